@@ -15,6 +15,7 @@ mod navigation;
 mod options;
 mod pages;
 mod positions;
+mod recovery;
 mod semantic_tokens;
 mod session;
 mod structure;
@@ -23,7 +24,7 @@ mod sync;
 mod syntax;
 
 use gen_lsp_types::{InitializeParams, InitializeResult, ServerInfo};
-use lsp_server::{Connection, ErrorCode, Message, Notification, Request, Response};
+use lsp_server::{Connection, ErrorCode, Message, Request, Response};
 use options::Client;
 use session::Session;
 use std::collections::VecDeque;
@@ -56,17 +57,19 @@ pub fn serve(connection: &Connection) -> bool {
             Message::Notification(notification) if notification.method == "exit" => {
                 return is_shut_down;
             }
-            Message::Notification(notification) => dispatch::notify(&mut session, notification),
+            Message::Notification(notification) => {
+                session.run_or_warn(|session| dispatch::notify(session, notification));
+            }
             Message::Request(request) => {
                 let response = if is_shut_down {
                     refuse(&request, ErrorCode::InvalidRequest, "the server is shut down")
-                } else if let Some(refused) = server.outdated(&request) {
-                    refused
+                } else if server.is_cancelled(&request) {
+                    refuse(&request, ErrorCode::RequestCanceled, "cancelled")
                 } else if request.method == "shutdown" {
                     is_shut_down = true;
                     Response::new_ok(request.id, ())
                 } else {
-                    dispatch::answer(&mut session, request)
+                    session.answer_or_fail(request, dispatch::answer)
                 };
                 if server.connection.sender.send(response.into()).is_err() {
                     return false;
@@ -134,7 +137,7 @@ impl Server<'_> {
         self.queue.extend(self.connection.receiver.try_iter());
         self.send(session)?;
         if self.queue.is_empty() {
-            session.publish_diagnostics();
+            session.run_or_warn(Session::publish_diagnostics);
             self.send(session)?;
             self.queue.push_back(self.connection.receiver.recv().ok()?);
             self.queue.extend(self.connection.receiver.try_iter());
@@ -147,31 +150,12 @@ impl Server<'_> {
         session.outbox.drain(..).try_for_each(|message| self.connection.sender.send(message)).ok()
     }
 
-    /// Returns the response to a request that was cancelled, or whose document has changed since.
-    fn outdated(&self, request: &Request) -> Option<Response> {
-        let later = self.queue.iter().filter_map(|message| match message {
-            Message::Notification(notification) => Some(notification),
-            _ => None,
-        });
-        let document = |params: &serde_json::Value| params["textDocument"]["uri"].clone();
-        let uri = document(&request.params);
-        let is_cancelled = |later: &Notification| {
-            later.method == "$/cancelRequest"
-                && serde_json::to_value(&request.id).is_ok_and(|id| id == later.params["id"])
-        };
-        let is_changed = |later: &Notification| {
-            later.method == "textDocument/didChange"
-                && !uri.is_null()
-                && document(&later.params) == uri
-        };
-        for later in later {
-            if is_cancelled(later) {
-                return Some(refuse(request, ErrorCode::RequestCanceled, "cancelled"));
-            }
-            if is_changed(later) {
-                return Some(refuse(request, ErrorCode::ContentModified, "the text has changed"));
-            }
-        }
-        None
+    /// Checks whether a cancellation of `request` is waiting.
+    fn is_cancelled(&self, request: &Request) -> bool {
+        let Ok(id) = serde_json::to_value(&request.id) else { return false };
+        self.queue.iter().any(|message| {
+            matches!(message, Message::Notification(later)
+                if later.method == "$/cancelRequest" && later.params["id"] == id)
+        })
     }
 }

@@ -82,6 +82,10 @@ pub(super) struct Client {
     pub(super) has_snippets: bool,
     /// Whether documents with the pages of lints can be opened.
     pub(super) shows_pages: bool,
+    /// Whether the symbols of a document can be a tree.
+    pub(super) nests_symbols: bool,
+    /// Whether `prepareRename` can be requested.
+    prepares_rename: bool,
 }
 
 impl Client {
@@ -107,7 +111,13 @@ impl Client {
         };
         let watches_files =
             || workspace.as_ref()?.did_change_watched_files.as_ref()?.dynamic_registration;
+        let nests_symbols = || {
+            text_document.as_ref()?.document_symbol.as_ref()?.hierarchical_document_symbol_support
+        };
+        let prepares_rename = || text_document.as_ref()?.rename.as_ref()?.prepare_support;
         Self {
+            nests_symbols: nests_symbols().unwrap_or(false),
+            prepares_rename: prepares_rename().unwrap_or(false),
             encoding: Encoding::choose(offered.unwrap_or_default()),
             resolves_edits: resolves_edits().unwrap_or(false),
             has_snippets: has_snippets().unwrap_or(false),
@@ -158,6 +168,9 @@ impl Client {
             document_highlight_provider: has(Feature::Highlight)
                 .then_some(DocumentHighlightProvider::Bool(true)),
             rename_provider: has(Feature::Rename).then(|| {
+                if !self.prepares_rename {
+                    return RenameProvider::Bool(true);
+                }
                 RenameProvider::RenameOptions(RenameOptions {
                     prepare_provider: Some(true),
                     ..RenameOptions::default()

@@ -25,6 +25,8 @@ pub(super) struct Session {
     pub(super) is_changed: bool,
     /// Messages to send.
     pub(super) outbox: Vec<Message>,
+    /// The last internal error that was shown.
+    pub(super) last_error: Option<String>,
 }
 
 /// A workspace folder, or a file outside of them.
@@ -74,6 +76,7 @@ impl Session {
             published: BTreeMap::new(),
             is_changed: true,
             outbox: Vec::new(),
+            last_error: None,
         };
         if let Some(error) = &session.client.error {
             session.warn(format!("rf: invalid initialization options: {error}"));
@@ -82,10 +85,11 @@ impl Session {
         let root = params.root_uri.clone();
         let root = root.map(|uri| WorkspaceFolder { uri, name: String::new() });
         let folders = &params.workspace_folders_initialize_params.workspace_folders;
-        session.add_folders(match folders {
+        let folders = match folders {
             Some(WorkspaceFolders::WorkspaceFolderList(folders)) => folders,
             _ => root.as_slice(),
-        });
+        };
+        session.run_or_warn(|session| session.add_folders(folders));
         session
     }
 
@@ -198,6 +202,10 @@ pub(super) struct Opened<'s> {
 
 /// Returns the path of a file, without a trailing `/`; `None` for other URIs.
 pub(super) fn file_path(uri: &Uri) -> Option<PathBuf> {
+    // `to_file_path` ignores the scheme, but `git:/a.tf` is another document than `file:/a.tf`.
+    if uri.scheme() != "file" {
+        return None;
+    }
     let path = uri.to_file_path().ok()?;
     Some(path.components().collect())
 }

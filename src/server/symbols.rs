@@ -6,8 +6,8 @@ use crate::languages::FileType;
 use crate::project::FileOccurrences;
 use gen_lsp_types::{
     BaseSymbolInformation, DocumentSymbol, DocumentSymbolParams, DocumentSymbolResponse, Location,
-    SymbolKind, WorkspaceSymbol, WorkspaceSymbolLocation, WorkspaceSymbolParams,
-    WorkspaceSymbolResponse,
+    SymbolInformation, SymbolKind, Uri, WorkspaceSymbol, WorkspaceSymbolLocation,
+    WorkspaceSymbolParams, WorkspaceSymbolResponse,
 };
 
 /// Maximum depth of the outline. Editors do not show more, and JSON can be nested very deeply.
@@ -28,7 +28,27 @@ pub(super) fn outline(
     let syntax = Syntax::new(opened.text);
     let range = |span| opened.positions.range(span);
     let symbols = items(&syntax, None, &range, 0);
-    Some(DocumentSymbolResponse::DocumentSymbolList(symbols))
+    if opened.view.client.nests_symbols {
+        return Some(DocumentSymbolResponse::DocumentSymbolList(symbols));
+    }
+    let mut list = Vec::new();
+    flatten(symbols, None, &params.text_document.uri, &mut list);
+    Some(DocumentSymbolResponse::SymbolInformationList(list))
+}
+
+/// Appends `symbols`, each followed by its children.
+fn flatten(
+    symbols: Vec<DocumentSymbol>,
+    parent: Option<&str>,
+    uri: &Uri,
+    out: &mut Vec<SymbolInformation>,
+) {
+    for DocumentSymbol { name, kind, range, children, .. } in symbols {
+        let container_name = parent.map(str::to_owned);
+        let base = BaseSymbolInformation { name: name.clone(), kind, tags: None, container_name };
+        out.push(SymbolInformation::new(None, Location { uri: uri.clone(), range }, base));
+        flatten(children.unwrap_or_default(), Some(&name), uri, out);
+    }
 }
 
 fn items(

@@ -96,3 +96,11 @@ fn one_dialect_is_drawn() {
     let warning = "warning: the dialect has errors, so parts of it may be missing; run `rf lint`\n";
     assert!(dir.rf(&["graph", "a"]).status(0).err(warning).out.contains("rule_worker"));
 }
+
+#[test]
+fn mermaid_labels_are_escaped() {
+    let dialect = DIALECT.replace("acme_worker", "a&lt;<b#");
+    let dir = TestDir::new(&[("dialect.rf.hcl", &dialect)]);
+    let run = dir.rf(&["graph", "--format", "mermaid"]).status(0);
+    assert!(run.out.contains("a#amp;lt;#lt;b#35;"), "{}", run.out);
+}

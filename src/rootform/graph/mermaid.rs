@@ -25,8 +25,11 @@ pub fn mermaid(graph: &Graph) -> String {
             EmissionKind::Relation => "-->",
             EmissionKind::Contribution => "==>",
         };
-        let label =
-            if edge.label.is_empty() { String::new() } else { format!("|\"{}\"|", edge.label) };
+        let label = if edge.label.is_empty() {
+            String::new()
+        } else {
+            format!("|\"{}\"|", escape(&edge.label))
+        };
         let _ = writeln!(out, "  {from} {arrow}{label} {to}");
         if edge.is_unreachable {
             unreachable.push(at.to_string());
@@ -43,14 +46,17 @@ pub fn mermaid(graph: &Graph) -> String {
 }
 
 fn label(node: &Node) -> String {
-    let mut label = format!("<b>{}</b>", node.title);
+    let mut label = format!("<b>{}</b>", escape(&node.title));
     for line in &node.lines {
-        // `#` starts a character reference.
-        let line = line.replace('#', "#35;").replace('"', "#quot;").replace('<', "#lt;");
-        let _ = write!(label, "<br>{line}");
+        let _ = write!(label, "<br>{}", escape(line));
     }
     if node.is_unreachable {
         label.push_str("<br><i>no rule</i>");
     }
     label
+}
+
+/// Escapes text for a quoted label, which is HTML with `#` at the start of character references.
+fn escape(text: &str) -> String {
+    text.replace('#', "#35;").replace('&', "#amp;").replace('"', "#quot;").replace('<', "#lt;")
 }

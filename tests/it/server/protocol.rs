@@ -69,7 +69,7 @@ fn positions_are_right_in_all_encodings() {
 }
 
 #[test]
-fn cancelled_and_outdated_requests_are_refused() {
+fn a_waiting_cancellation_refuses_a_request_and_a_waiting_change_does_not() {
     let mut client = Client::new(&[]);
     client.open("a.hcl", "a = 1\n");
     client.settle();
@@ -83,7 +83,7 @@ fn cancelled_and_outdated_requests_are_refused() {
     let outdated = client.send("textDocument/formatting", params);
     client.edit("a.hcl", 0..text.len(), "");
     assert_eq!(client.response(cancelled).unwrap_err()["code"], -32800);
-    assert_eq!(client.response(outdated).unwrap_err()["code"], -32801);
+    assert_eq!(client.response(outdated), Ok(Value::Null));
 }
 
 #[test]
@@ -181,4 +181,27 @@ fn all_responses_are_written_before_the_program_ends() {
     let input: String = messages.iter().map(frame).collect();
     let run = TestDir::new(&[]).pipe(&["lsp"], input).status(0);
     assert!(run.out.ends_with(r#"{"jsonrpc":"2.0","id":2,"result":null}"#), "{}", run.out);
+}
+
+#[test]
+fn documents_of_other_schemes_do_not_replace_files() {
+    let mut client = Client::new(&[]);
+    client.open("a.hcl", "a = b.0\n");
+    let uri = client.uri("a.hcl").replace("file://", "git:") + "?ref=HEAD";
+    let document = json!({"uri": uri, "languageId": "hcl", "version": 1, "text": "old = \n"});
+    let params = json!({"textDocument": document, "contentChanges": [{"text": "older = \n"}]});
+    for method in ["didOpen", "didChange", "didClose"] {
+        client.notify(&format!("textDocument/{method}"), params.clone());
+        assert_eq!(client.lints("a.hcl"), ["legacy-index"], "{method}");
+    }
+    client.act("a.hcl", "Fix all safely fixable problems (rf)");
+    assert_eq!(client.texts["a.hcl"], "a = b[0]\n");
+}
+
+#[test]
+fn preparing_a_rename_is_only_offered_to_clients_that_support_it() {
+    assert_eq!(Client::new(&[]).capabilities["renameProvider"], true);
+    let capabilities = json!({"textDocument": {"rename": {"prepareSupport": true}}});
+    let client = Client::with(&[], &capabilities, &Value::Null);
+    assert_eq!(client.capabilities["renameProvider"]["prepareProvider"], true);
 }

@@ -12,7 +12,8 @@ fn ask(client: &mut Client, method: &str, name: &str) -> Value {
 
 #[test]
 fn the_outline_has_all_items_even_after_a_syntax_error() {
-    let mut client = Client::new(&[]);
+    let symbols = json!({"documentSymbol": {"hierarchicalDocumentSymbolSupport": true}});
+    let mut client = Client::with(&[], &json!({"textDocument": symbols}), &Value::Null);
     client.open("a.hcl", &format!("x = \n{TEXT}"));
     let found = ask(&mut client, "documentSymbol", "a.hcl");
     let names: Vec<_> = found.as_array().unwrap().iter().map(|found| &found["name"]).collect();
@@ -85,4 +86,38 @@ fn only_the_items_in_a_range_are_formatted() {
     assert_eq!(client.request("textDocument/rangeFormatting", params), typed);
     client.apply("a.hcl", &typed);
     assert_eq!(client.texts["a.hcl"], text.replace("c=1", "  c = 1"));
+}
+
+#[test]
+fn the_outline_is_flat_unless_the_client_supports_trees() {
+    let mut client = Client::new(&[]);
+    client.open("a.hcl", TEXT);
+    let found = ask(&mut client, "documentSymbol", "a.hcl");
+    assert_eq!(found[1].get("children"), None);
+    assert_eq!(found[2]["containerName"], "d \"e\"");
+    assert_eq!(client.text_in("a.hcl", &found[2]["location"]["range"]), "f = 1");
+}
+
+#[test]
+fn typing_a_line_break_keeps_the_new_line_and_skipped_items() {
+    let mut client = Client::new(&[]);
+    for name in ["a.hcl", "a.tf", "a.rf.hcl"] {
+        for (before, after, formatted) in [
+            ("b {\nc=1\n  ", "\n}\n", "b {\n  c = 1\n  "),
+            ("b {\r\nc=1\r\n\t", "\r\n}\r\n", "b {\r\n  c = 1\r\n\t"),
+            ("b   {\n  ", "\n}\n", "b {\n  "),
+            ("b {\n  c = [\n1,\n\n    ", "\n  ]\n}\n", "b {\n  c = [\n    1,\n\n    "),
+            ("# rf-fmt: skip\nb {\nc=1\n  ", "\n}\n", "# rf-fmt: skip\nb {\nc=1\n  "),
+        ] {
+            client.open(name, &format!("{before}{after}"));
+            let mut params = client.at(name, before, after);
+            params["ch"] = json!("\n");
+            params["options"] = json!({"tabSize": 2, "insertSpaces": true});
+            let edits = client.request("textDocument/onTypeFormatting", params);
+            if !edits.is_null() {
+                client.apply(name, &edits);
+            }
+            assert_eq!(client.texts[name], format!("{formatted}{after}"), "{name}");
+        }
+    }
 }

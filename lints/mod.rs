@@ -8,6 +8,7 @@
 //!
 //! `cargo fmt` does not format modules that a macro declares: use `cargo fmt -- lints/*/mod.rs`.
 
+pub(crate) mod renamed;
 pub mod tflint;
 
 use crate::lint::Lint;

@@ -6,6 +6,7 @@ use super::output::Output;
 use super::status::Status;
 use crate::config::{EXAMPLE, FILE_NAME, Leveled, json_schema};
 use crate::lint::{self, Group, known_names};
+use crate::lints::renamed;
 use crate::source::sentence;
 use crate::source::temp_file::write_whole;
 use std::io::{ErrorKind, Write};
@@ -48,5 +49,5 @@ fn leveled() -> Vec<Leveled<'static>> {
             Leveled { name, about, fixed: false, options: &[] }
         }
     };
-    known_names().map(one).collect()
+    known_names().chain(renamed::former()).map(one).collect()
 }

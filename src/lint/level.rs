@@ -68,6 +68,7 @@ impl Levels {
     ///
     /// Lints with a fixed level are skipped, unless `name` is the name of one, which is an error.
     pub fn set(&mut self, name: &str, level: Level) -> Result<(), LevelError> {
+        let name = lints::renamed::current(name);
         if let Some(lint) = find(name)
             && lint.fixed_level
         {
@@ -95,6 +96,7 @@ impl Levels {
     /// Returns the level of the lint `name`. An unknown lint has the level deny, so that no
     /// diagnostic is lost.
     pub fn level(&self, name: &str) -> Level {
+        let name = lints::renamed::current(name);
         let at = lints::ALL.iter().position(|lint| lint.name == name);
         at.map_or(Level::Deny, |at| self.levels[at])
     }

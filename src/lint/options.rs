@@ -68,7 +68,8 @@ pub fn check_options(config: &Config) -> Vec<ConfigError> {
         errors.extend(config.check_options(lint.name, &known));
         errors.extend(check_ranges(config, lint));
     }
-    for name in Group::ALL.iter().map(|group| group.name()).chain(["warnings", "all"]) {
+    let groups = Group::ALL.iter().map(|group| group.name()).chain(["warnings", "all"]);
+    for name in groups.chain(lints::renamed::former()) {
         errors.extend(config.check_options(name, &[]));
     }
     errors

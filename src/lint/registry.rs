@@ -165,6 +165,7 @@ pub struct Lint {
 
 /// Returns the lint with this name.
 pub fn find(name: &str) -> Option<&'static Lint> {
+    let name = lints::renamed::current(name);
     lints::ALL.iter().copied().find(|lint| lint.name == name)
 }
 

@@ -35,6 +35,7 @@ impl Selection {
     }
 
     fn set(&mut self, name: &str, run: bool) -> Result<(), LevelError> {
+        let name = lints::renamed::current(name);
         let group = Group::from_name(name);
         if name != "all" && group.is_none() && find(name).is_none() {
             return Err(LevelError::Unknown(name.to_owned()));

@@ -73,7 +73,7 @@ impl SettingsCache {
 
 /// Returns errors in a configuration about unknown or invalid lints.
 pub(super) fn check_config(config: &Config) -> Vec<ConfigError> {
-    let known: Vec<&str> = known_names().collect();
+    let known: Vec<&str> = known_names().chain(lints::renamed::former()).collect();
     let fixed: Vec<&str> =
         lints::ALL.iter().filter(|lint| lint.fixed_level).map(|lint| lint.name).collect();
     let mut errors = config.check_names(&known);

@@ -201,6 +201,11 @@ impl LintedFile {
         }
         if let Some(subject) = subject {
             if errors.is_empty() {
+                super::literal_json::drop_in_literals(
+                    document,
+                    subject.path,
+                    &mut self.diagnostics,
+                );
                 let checked = subject.check(document);
                 self.sensitive = checked.sensitive;
                 self.add_checked(checked.diagnostics);

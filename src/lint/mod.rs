@@ -11,6 +11,7 @@ mod file;
 pub mod fix;
 mod group;
 mod level;
+mod literal_json;
 mod one_line;
 mod options;
 mod registry;

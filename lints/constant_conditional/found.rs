@@ -1,8 +1,8 @@
 //! Finds conditionals with constant conditions in an expression.
 
-use crate::eval::{Constant, Value, evaluate};
-use hcl_edit::expr::{Conditional as Node, Expression};
-use hcl_edit::visit::{Visit, visit_conditional, visit_expr};
+use crate::eval::{Constant, Type, Value, evaluate};
+use hcl_edit::expr::{Conditional as Node, Expression, ObjectKey};
+use hcl_edit::visit::{Visit, visit_conditional, visit_expr, visit_object_key};
 use std::ops::Range;
 
 /// Conditional with a constant condition. Its ranges are relative to the parsed text.
@@ -16,21 +16,23 @@ pub(super) struct Conditional {
     pub(super) branch: Range<usize>,
     /// Value of the condition.
     pub(super) value: bool,
-    /// Whether the type of the branch is, or may be, converted to that of the other branch.
-    pub(super) converts: bool,
+    /// Whether the branch alone has the same value, type, sensitivity and errors.
+    pub(super) is_equivalent: bool,
 }
 
 /// Visitor that collects the conditionals of an expression.
 pub(super) struct Conditionals<'t> {
     text: &'t str,
     found: Vec<Conditional>,
+    /// Whether this is in an object key, where a name is literal and a reference is an error.
+    is_in_key: bool,
 }
 
 impl Conditionals<'_> {
     /// Returns the conditionals with constant conditions in an expression that was parsed from
     /// `text`. Outer conditionals come before those in the branch that they take.
     pub(super) fn in_expression(expr: &Expression, text: &str) -> Vec<Conditional> {
-        let mut conditionals = Conditionals { text, found: Vec::new() };
+        let mut conditionals = Conditionals { text, found: Vec::new(), is_in_key: false };
         conditionals.visit_expr(expr);
         conditionals.found
     }
@@ -52,22 +54,51 @@ impl Conditionals<'_> {
         } else {
             (&node.false_expr, &node.true_expr)
         };
-        let whole = Expression::from(node.clone());
-        let converts = match (evaluate(&whole, self.text), evaluate(branch, self.text)) {
-            (Constant::Known(whole), Constant::Known(branch)) => whole != branch,
-            (Constant::Error(_), _) => true,
-            // A string is never converted, and null takes the type of the other branch.
-            _ => !is_string(branch) && !matches!(bare(other), Expression::Null(_)),
-        };
         let conditional = Conditional {
             whole: self.range(node)?,
             condition: self.range(&node.cond_expr)?,
             branch: self.range(branch)?,
             value,
-            converts,
+            is_equivalent: !self.is_in_key && self.is_equivalent(node, branch, other),
         };
         Some((conditional, value))
     }
+
+    /// Checks whether `node` is the same as its `branch` without the `other` one.
+    fn is_equivalent(&self, node: &Node, branch: &Expression, other: &Expression) -> bool {
+        // A reference gives its type and sensitivity to the result, and is a dependency, even in a
+        // branch that is not taken.
+        if has_names(&node.cond_expr) || has_names(other) {
+            return false;
+        }
+        let value = |expr: &Expression| match evaluate(expr, self.text) {
+            Constant::Known(value) => Some(value),
+            Constant::NotConstant(_) | Constant::Error(_) => None,
+        };
+        match value(other) {
+            None => false,
+            Some(Value::Null(Type::Dynamic)) => true,
+            Some(Value::Bool(_) | Value::Number(_) | Value::String(_)) if is_string(branch) => true,
+            Some(_) if has_names(branch) => false,
+            Some(_) => value(branch).is_some_and(|kept| value(&node.clone().into()) == Some(kept)),
+        }
+    }
+}
+
+/// Checks whether an expression contains a variable or a function call.
+fn has_names(expr: &Expression) -> bool {
+    struct Names(bool);
+    impl Visit for Names {
+        fn visit_expr(&mut self, expr: &Expression) {
+            self.0 |= matches!(expr, Expression::Variable(_) | Expression::FuncCall(_));
+            if !self.0 {
+                visit_expr(self, expr);
+            }
+        }
+    }
+    let mut names = Names(false);
+    names.visit_expr(expr);
+    names.0
 }
 
 /// Returns the expression without surrounding parentheses.
@@ -89,6 +120,16 @@ fn is_string(expr: &Expression) -> bool {
 }
 
 impl Visit for Conditionals<'_> {
+    fn visit_object_key(&mut self, key: &ObjectKey) {
+        let is_bare = matches!(
+            key,
+            ObjectKey::Expression(Expression::Conditional(_) | Expression::Traversal(_))
+        );
+        let outer = std::mem::replace(&mut self.is_in_key, is_bare);
+        visit_object_key(self, key);
+        self.is_in_key = outer;
+    }
+
     fn visit_conditional(&mut self, node: &Node) {
         let Some((conditional, value)) = self.known(node) else {
             visit_conditional(self, node);

@@ -130,7 +130,7 @@ fn diagnostic(
     let order = replacement(&source(branch));
     match taken(document, whole, branch, value) {
         Some((edits, comments)) => {
-            let safe = !comments && !conditional.converts;
+            let safe = !comments && conditional.is_equivalent;
             let safety = if safe { Safety::Safe } else { Safety::Unsafe };
             diagnostic.fix(Fix { message: order, safety, edits })
         }

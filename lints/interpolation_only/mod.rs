@@ -112,6 +112,8 @@ fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnosti
         }
         // `terraform fmt` removes these interpolations too.
         let is_safe = is_string(inner) || language.semantics == Semantics::Terraform;
+        let is_reference = inner.get(1).is_some_and(|token| token.kind == T::Dot);
+        let is_safe = is_safe && (is_reference || !may_index_key(&tokens[at - 1 + length..]));
         let safety = if is_safe { Safety::Safe } else { Safety::Unsafe };
         out.push(diagnostic(text, value, Place::Other, safety));
         // The value may contain other templates, but its nested wrappers are part of this
@@ -120,6 +122,24 @@ fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnosti
             at = tokens.partition_point(|token| token.span.start < first.span.start);
         }
     }
+}
+
+/// Checks whether the tokens `after` a value may be the rest of an object key in which it is an
+/// index. `{ a["${0}"] = b }` is valid, but `{ a[0] = b }` is not.
+fn may_index_key(after: &[Token]) -> bool {
+    let mut kinds = after.iter().map(|token| token.kind).skip_while(|kind| is_trivia(*kind));
+    let mut depth = 0;
+    let ends_traversal = |kind: &T| {
+        let continues = depth > 0
+            || matches!(
+                kind,
+                T::Dot | T::Identifier | T::Number | T::OpenBracket | T::BlockComment
+            );
+        depth += kind.nesting();
+        !continues
+    };
+    kinds.next() == Some(T::CloseBracket)
+        && matches!(kinds.find(ends_traversal), Some(T::Equal | T::Colon))
 }
 
 /// Checks whether the wrappers `value` contain a quoted string or heredoc.

@@ -54,12 +54,23 @@ fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnosti
             let is_index = |span: Span| {
                 let content = interpolation_around(text, tokens, span);
                 !content.is_some_and(language.is_placeholder)
+                    && !traversal_up_to(text, tokens, span).is_some_and(language.is_placeholder)
             };
             let found = out.split_off(from);
             out.extend(found.into_iter().filter(|diagnostic| is_index(diagnostic.span)));
         }
         Document::Json { text, value } => in_json(text, value, out),
     }
+}
+
+/// Returns the names and indexes with dots up to the end of `span`, if they start with a variable.
+fn traversal_up_to<'t>(text: &'t str, tokens: &[Token], span: Span) -> Option<&'t str> {
+    let mut dot = tokens.partition_point(|token| token.span.start < span.start);
+    while dot >= 2 && tokens[dot - 2].kind == T::Dot {
+        dot -= 2;
+    }
+    let root = tokens[..dot].last().filter(|token| token.kind == T::Identifier)?;
+    Some(&text[root.span.to(span).range()])
 }
 
 /// Returns the content of the innermost `${…}` that contains `span`.

@@ -1,13 +1,13 @@
 //! `legacy-lookup`: a call of Terraform's `lookup` function without a default value.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::edit::{Edit, Fix, Safety};
 use crate::languages::{Language, Semantics};
 use crate::lint::{Check, FixKind, Group, Lint, Scope, visit_expressions};
 use crate::schema::source::Document;
 use crate::span::Span;
-use hcl_edit::expr::{Expression, FuncCall, TraversalOperator};
-use hcl_edit::visit::{Visit, visit_func_call};
+use hcl_edit::expr::{Expression, FuncCall, ObjectKey, TraversalOperator};
+use hcl_edit::visit::{Visit, visit_func_call, visit_object_key};
 use std::ops::Range;
 
 /// The entry in the catalogue.
@@ -18,7 +18,7 @@ pub static LINT: Lint = Lint {
     scope: Scope::Module,
     summary: "`lookup` without a default value",
     page: include_str!("page.md"),
-    fix: FixKind::Safe,
+    fix: FixKind::Either,
     fixed_level: false,
     options: &[],
     checks: &[Check::Other(check)],
@@ -27,7 +27,7 @@ pub static LINT: Lint = Lint {
 fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     if language.semantics == Semantics::Terraform {
         visit_expressions(document, "lookup", &mut |expr, text, place| {
-            Lookups { text, place, out }.visit_expr(expr);
+            Lookups { text, place, out, is_in_try: false, key_start: None }.visit_expr(expr);
         });
     }
 }
@@ -37,6 +37,10 @@ struct Lookups<'a> {
     text: &'a str,
     place: &'a dyn Fn(Range<usize>) -> Span,
     out: &'a mut Vec<Diagnostic>,
+    /// Whether this is in `try` or `can`, which turn errors into values.
+    is_in_try: bool,
+    /// The offset of the last object key.
+    key_start: Option<usize>,
 }
 
 impl Visit for Lookups<'_> {
@@ -49,7 +53,15 @@ impl Visit for Lookups<'_> {
         {
             self.out.extend(self.diagnostic(node, map, key));
         }
+        let outer = self.is_in_try;
+        self.is_in_try |= matches!(node.name.name.as_str(), "try" | "can");
         visit_func_call(self, node);
+        self.is_in_try = outer;
+    }
+
+    fn visit_object_key(&mut self, key: &ObjectKey) {
+        self.key_start = self.range(key).map(|range| range.start);
+        visit_object_key(self, key);
     }
 }
 
@@ -60,6 +72,8 @@ impl Lookups<'_> {
         map: &Expression,
         key: &Expression,
     ) -> Option<Diagnostic> {
+        let is_safe = !self.is_in_try && is_attribute_name(key) && !may_have_instances(map);
+        let safety = if is_safe { Safety::Safe } else { Safety::Unsafe };
         let [call, inner, key] = [self.range(call)?, self.range(map)?, self.range(key)?];
         let message = "`lookup` without a default value";
         let diagnostic = Diagnostic::new(LINT.name, (self.place)(call.clone()), message);
@@ -75,10 +89,13 @@ impl Lookups<'_> {
         }
         let is_grouped = !can_be_indexed(map) || written(&inner).contains('\n');
         let (open, close) = if is_grouped { ("(", ")[") } else { ("", "[") };
-        let edits = gaps.into_iter().zip([open, close, "]"]);
+        // A reference as an object key is an error without parentheses.
+        let is_key = !is_grouped && self.key_start == Some(call.start);
+        let texts = if is_key { ["(", "[", "])"] } else { [open, close, "]"] };
+        let edits = gaps.into_iter().zip(texts);
         let edits: Vec<Edit> =
             edits.map(|(gap, text)| Edit::replace((self.place)(gap), text)).collect();
-        Some(diagnostic.fix(Fix::safe("write the key in brackets", edits)))
+        Some(diagnostic.fix(Fix { message: "write the key in brackets".to_owned(), safety, edits }))
     }
 
     /// Returns the range of a node without surrounding whitespace.
@@ -100,4 +117,23 @@ fn can_be_indexed(expr: &Expression) -> bool {
         }),
         _ => false,
     }
+}
+
+/// Checks whether a key is a literal string that is not a number. A number is a valid index of a
+/// list, on which `lookup` fails. Other keys may be sensitive, which the index of an object ignores.
+fn is_attribute_name(key: &Expression) -> bool {
+    let may_start_number = |c: char| c.is_ascii_digit() || matches!(c, '+' | '-' | '.');
+    key.as_str().is_some_and(|key| !key.starts_with(may_start_number))
+}
+
+/// Checks whether the expression may be a whole resource or module call. Terraform reads an index
+/// after these as the key of an instance.
+fn may_have_instances(expr: &Expression) -> bool {
+    let Expression::Traversal(traversal) = expr else { return false };
+    let names = match traversal.expr.as_variable().map(hcl_edit::Ident::as_str) {
+        None | Some("var" | "local" | "each" | "self") => return false,
+        Some("data" | "ephemeral" | "resource") => 2,
+        Some(_) => 1,
+    };
+    traversal.operators.len() == names
 }

@@ -9,7 +9,9 @@ use crate::schema::match_body::{BodyContents, Fault};
 use crate::schema::source::{Attribute, Block};
 use crate::schema::{Attribute as DeclaredAttribute, Block as Declared, Body, Item, Labels};
 use crate::span::Span;
+use regex::Regex;
 use std::collections::HashSet;
+use std::sync::LazyLock;
 
 impl<'t, 's> Walk<'t, 's> {
     pub(super) fn deprecated_attribute(
@@ -27,6 +29,7 @@ impl<'t, 's> Walk<'t, 's> {
         // Renaming one of two duplicates would hide the error.
         let twice = |fault: &Fault| matches!(fault, Fault::DuplicateAttribute { again, .. } if again.name.text == *name);
         if let Some(meant) = renamed(declared, found.declared)
+            && is_replacement(&said.value, &meant.name)
             && !found.stands(&meant.name)
             && !found.faults.iter().any(twice)
         {
@@ -56,6 +59,8 @@ impl<'t, 's> Walk<'t, 's> {
         let meant = named(&said.value, found.declared, true, &declared.block_type);
         if let Some(meant) = meant.and_then(|meant| found.declared.block(meant))
             && self.can_rename(meant, block, found, spot)
+            // Checked last, since `can_rename` also finds sensitive values.
+            && is_replacement(&said.value, &meant.block_type)
         {
             diagnostic = diagnostic.fix(self.rename(block.block_type.span, &meant.block_type));
         }
@@ -141,14 +146,38 @@ fn labels_of<'b>(block: &'b Block<'_>) -> impl Iterator<Item = &'b str> {
     block.labels.iter().map(|label| &*label.text)
 }
 
-/// Returns the attribute of `body` that replaces the deprecated attribute `declared`, according to
-/// the deprecation message.
+/// Returns the attribute of `body` that the deprecation message of `declared` mentions.
 pub(super) fn renamed<'s>(
     declared: &DeclaredAttribute,
     body: &'s Body,
 ) -> Option<&'s DeclaredAttribute> {
     let said = declared.rules.as_ref()?.deprecated.as_ref()?;
     body.attribute(named(&said.value, body, false, &declared.name)?)
+}
+
+/// Checks whether a deprecation `message` states that `name` is the replacement, without a negation
+/// or a condition.
+fn is_replacement(message: &str, name: &str) -> bool {
+    static STATEMENT: LazyLock<Regex> = LazyLock::new(|| {
+        let pattern = r#"(?xi)
+            \b(?: use | prefer | now\ called | in\ favou?r\ of
+                | (?:replaced?|superseded)\ (?:it\ )?(?:by|with)
+                | (?:renamed?|migrate|switch)\ (?:it\ )?to )
+            \ (?:(?:the|an?|new|block|attribute|argument)\ )*?
+            [`'"]?([\w-]+)[`'"]? (?:\ (?:blocks?|attribute|argument))?
+            (?: \ instead(?:\ of\ \S+)? | \ (?:in|since)\ (?:version\ |v)?\d[\d.]* )? [.!]?$"#;
+        Regex::new(pattern).expect("a valid pattern")
+    });
+    let restricts = |word: &&str| {
+        let word = word.to_lowercase();
+        ["not", "never", "cannot", "if", "unless", "when", "for", "or"].contains(&&*word)
+            || word.ends_with("n't")
+    };
+    message.split(". ").flat_map(|sentence| sentence.split(';')).any(|sentence| {
+        let words: Vec<&str> = sentence.split_whitespace().collect();
+        !words.iter().any(restricts)
+            && STATEMENT.captures(&words.join(" ")).is_some_and(|found| &found[1] == name)
+    })
 }
 
 /// Returns the only sibling that `words` mentions, ignoring `own` and deprecated siblings.

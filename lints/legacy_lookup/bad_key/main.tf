@@ -1,0 +1,7 @@
+variable "sizes" {
+  type = map(string)
+}
+
+output "size" {
+  value = lookup(var.sizes, terraform.workspace)
+}

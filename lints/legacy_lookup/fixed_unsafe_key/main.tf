@@ -1,0 +1,7 @@
+variable "sizes" {
+  type = map(string)
+}
+
+output "size" {
+  value = var.sizes[terraform.workspace]
+}

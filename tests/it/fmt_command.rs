@@ -231,3 +231,32 @@ fn output_does_not_depend_on_the_number_of_threads() {
     assert_eq!(dir.rf(&["fmt", "-j", "8"]).status(1).out, names);
     dir.rf(&["fmt", "--check"]).status(1).out("");
 }
+
+#[test]
+fn expressions_stay_as_they_are_if_formatting_would_make_them_too_long() {
+    for form in [
+        "source.a==\"@\"",
+        "(\nsource.a == \"@\" ||\nsource.b == 1\n)",
+        "source.a == \"@\" || source.b == 1e18",
+        "\"${source.a == \"@\" ||\nsource.b == 1}\"",
+    ] {
+        for length in [4000, 4090, 4095, 4096] {
+            let value = form.replace('@', &"v".repeat(length + 1 - form.len()));
+            let rule = |name, value| {
+                format!(
+                    "rule \"{name}\" {{\nas=rf.concept.subnet\nmatch {{\nwhere={value}\ntype=\"{name}\"\n}}\n}}\n"
+                )
+            };
+            let text = rule("z", &*value) + &rule("a", "source.c==1");
+            let dir = TestDir::new(&[("a.rf.hcl", &text)]);
+            dir.rf(&["fmt"]).status(0);
+            dir.rf(&["lint", "--select", "limit-exceeded"]).status(0);
+            dir.rf(&["fmt", "--check"]).status(0);
+            let text = dir.read("a.rf.hcl");
+            assert!(text.contains("    where = source.c == 1\n"), "{form}");
+            if matches!(length, 4000 | 4096) {
+                assert_eq!(text.contains(&value), length == 4096, "{form}");
+            }
+        }
+    }
+}

@@ -8,12 +8,14 @@
 //! Labels, order, blank lines and line breaks only need tokens and the outline: `label`, `order`,
 //! `blank`, `ending`, and `gap` for the space between two items.
 //!
-//! Before a changed Rootform file is returned, `verify` compares it with the original.
+//! Before a changed Rootform file is returned, `verify` compares it with the original, and `length`
+//! restores expressions that have become too long.
 
 mod blank;
 mod ending;
 mod gap;
 mod label;
+mod length;
 mod meaning;
 mod order;
 mod passes;
@@ -186,7 +188,13 @@ pub fn format(
     let before = Document::new(text, &original.tokens, &original.outline);
     let after = Document::new(&out, &reader.tokens, &reader.outline);
     verify::check(&before, &after, schema, *file)?;
-    Ok(Some(out))
+    let Some(out) = length::restored(&before, &after) else { return Ok(Some(out)) };
+    // An expression cannot be restored if a comment was moved out of it.
+    let is_valid = reader.read(&out).is_empty() && {
+        let after = Document::new(&out, &reader.tokens, &reader.outline);
+        verify::check(&before, &after, schema, *file).is_ok()
+    };
+    Ok((is_valid && out != text).then_some(out))
 }
 
 /// Returns the text after the first step that changes it, or `None` if none does.

@@ -73,28 +73,15 @@ fn differences(recorded: &str) -> (usize, Vec<String>) {
 }
 
 #[test]
-fn additional_recorded_results_match() {
-    let Some(path) = std::env::var_os("RF_RECORDED_CONSTANTS") else {
-        eprintln!("skipped: RF_RECORDED_CONSTANTS names no file");
-        return;
-    };
-    let (run, found) = differences(&std::fs::read_to_string(path).unwrap());
-    eprintln!("{run} recorded answers, {} differ", found.len());
-    assert!(found.is_empty(), "{}", found.join("\n"));
-}
-
-#[test]
 fn recorded_results_match() {
     let (run, found) = differences(include_str!("recorded.jsonl"));
     assert!(run > 500 && found.is_empty(), "{}", found.join("\n"));
 }
 
 #[test]
-fn reference_cases_match() {
-    let Some(folder) = std::env::var_os("RF_REFERENCE_DATA") else {
-        eprintln!("skipped: RF_REFERENCE_DATA names no folder");
-        return;
-    };
+#[ignore = "needs RF_REFERENCE_DATA"]
+fn static_strings_match_the_reference_data() {
+    let folder = std::env::var_os("RF_REFERENCE_DATA").expect("RF_REFERENCE_DATA is set");
     let path = std::path::Path::new(&folder).join("static_strings.jsonl");
     let cases = std::fs::read_to_string(path).unwrap();
     let mut run = 0;

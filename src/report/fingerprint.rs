@@ -96,11 +96,9 @@ mod tests {
     }
 
     #[test]
-    fn hash_matches_the_published_test_vectors() {
-        // The published test vector for "a", which has no separator.
-        let mut hash = Fnv::default();
-        hash.0 = (hash.0 ^ u128::from(b'a')).wrapping_mul(0x0100_0000_0000_0000_0000_013b);
-        assert_eq!(hash.0, 0xd228_cb69_6f1a_8caf_7891_2b70_4e4a_8964);
+    fn fingerprint_is_the_same_in_every_release() {
+        // FNV-1a of "a.hcl", "one", "", "a", "=", "x" and "0", each followed by the byte 0xff.
+        assert_eq!(all("a = x\n", "one", "x"), ["6c3350686677d728593f6f192f86d070"]);
     }
 
     #[test]

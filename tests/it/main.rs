@@ -40,6 +40,7 @@ mod lint_fix;
 mod lint_fixtures;
 mod lint_registry;
 mod project;
+mod safe_fixes;
 mod server;
 mod single_mistakes;
 mod terraform;
@@ -72,7 +73,9 @@ mod fuzz_corpus;
 mod other_commands;
 mod plain_english;
 mod properties;
+mod real_tools;
 mod reference_data;
+mod released;
 #[cfg(unix)]
 mod resource_limits;
 #[cfg(unix)]

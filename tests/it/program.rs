@@ -127,7 +127,7 @@ pub(crate) fn command(dir: &Path, args: &[&str]) -> Command {
 
 /// Runs `command` with `input` on standard input and waits for it.
 pub(crate) fn finish(command: &mut Command, input: &[u8]) -> Run {
-    let mut child = command.spawn().expect("the program is built");
+    let mut child = command.spawn().unwrap_or_else(|error| panic!("{command:?}: {error}"));
     let mut stdin = child.stdin.take().expect("it is a pipe");
     let input = input.to_owned();
     let writer = std::thread::spawn(move || {

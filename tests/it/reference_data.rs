@@ -1,7 +1,7 @@
 //! Comparison with the reference implementation of HCL.
 //!
 //! The environment variable `RF_REFERENCE_DATA` is the path of a folder with the expected results.
-//! The tests print a note and pass if it is not set. The folder contains unformatted documents and
+//! The tests are ignored by default, and need it. The folder contains unformatted documents and
 //! their layouts (`layout.jsonl`), valid and invalid documents (`syntax.jsonl`), expressions that
 //! may be constant strings (`static_strings.jsonl`), and Terraform files with the output of
 //! `terraform fmt` (`terraform.jsonl`).
@@ -15,17 +15,15 @@ use rf_lint::syntax::native::Reader;
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 
-/// Returns the records of the file `name`, or `None` if there is no reference data.
-fn records(name: &str) -> Option<Vec<Value>> {
-    let Some(folder) = std::env::var_os("RF_REFERENCE_DATA").map(PathBuf::from) else {
-        eprintln!("note: RF_REFERENCE_DATA is not set; {name} is not compared with");
-        return None;
-    };
+/// Returns the records of the file `name`.
+fn records(name: &str) -> Vec<Value> {
+    let folder =
+        PathBuf::from(std::env::var_os("RF_REFERENCE_DATA").expect("RF_REFERENCE_DATA is set"));
     let text = std::fs::read_to_string(folder.join(name)).expect("the folder holds the file");
     let records: Vec<Value> =
         text.lines().map(|line| serde_json::from_str(line).expect("a line is an object")).collect();
     assert!(!records.is_empty(), "{name} is empty");
-    Some(records)
+    records
 }
 
 fn string<'a>(record: &'a Value, field: &str) -> &'a str {
@@ -55,8 +53,9 @@ fn assert_none(wrong: &[String], of: usize) {
 }
 
 #[test]
+#[ignore = "needs RF_REFERENCE_DATA"]
 fn layout_matches_the_reference_and_is_stable() {
-    let Some(records) = records("layout.jsonl") else { return };
+    let records = records("layout.jsonl");
     let mut wrong = Vec::new();
     for record in &records {
         let (text, out) = (string(record, "in"), string(record, "out"));
@@ -71,8 +70,9 @@ fn layout_matches_the_reference_and_is_stable() {
 }
 
 #[test]
+#[ignore = "needs RF_REFERENCE_DATA"]
 fn terraform_files_are_formatted_like_terraform_fmt() {
-    let Some(records) = records("terraform.jsonl") else { return };
+    let records = records("terraform.jsonl");
     let mut wrong = Vec::new();
     for record in &records {
         let (name, out) = (string(record, "name"), string(record, "out"));
@@ -88,8 +88,9 @@ fn terraform_files_are_formatted_like_terraform_fmt() {
 }
 
 #[test]
+#[ignore = "needs RF_REFERENCE_DATA"]
 fn syntax_check_agrees_with_the_reference() {
-    let Some(records) = records("syntax.jsonl") else { return };
+    let records = records("syntax.jsonl");
     let mut wrong = Vec::new();
     for record in &records {
         let valid = record["valid"].as_bool().expect("`valid` is true or false");
@@ -112,8 +113,9 @@ fn description(text: &str) -> &str {
 }
 
 #[test]
+#[ignore = "needs RF_REFERENCE_DATA"]
 fn accepted_constants_are_replaced_with_their_literals() {
-    let Some(records) = records("static_strings.jsonl") else { return };
+    let records = records("static_strings.jsonl");
     for case in records {
         let expr = string(&case, "expr");
         let text = definition(expr);
@@ -137,8 +139,9 @@ fn accepted_constants_are_replaced_with_their_literals() {
 }
 
 #[test]
+#[ignore = "needs RF_REFERENCE_DATA"]
 fn constant_strings_are_accepted_like_in_the_reference() {
-    let Some(records) = records("static_strings.jsonl") else { return };
+    let records = records("static_strings.jsonl");
     let mut wrong = Vec::new();
     for case in &records {
         let expr = string(case, "expr");

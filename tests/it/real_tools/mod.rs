@@ -1,0 +1,26 @@
+//! Comparisons with the programs whose files `rf` reads. These tests are ignored by default, and
+//! fail if a program is not on `PATH`. `.ci/run` installs the programs and runs them.
+
+mod safe_fixes;
+
+use crate::program::{Run, TestDir, clean_command, finish};
+use std::process::Stdio;
+
+/// Name of a program on `PATH`.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Tool(pub(crate) &'static str);
+
+pub(crate) const TERRAFORM: Tool = Tool("terraform");
+pub(crate) const TOFU: Tool = Tool("tofu");
+
+impl Tool {
+    /// Runs the program in `dir` with `input` on standard input, without checks for updates.
+    pub(crate) fn run(self, dir: &TestDir, args: &[&str], input: &str) -> Run {
+        let mut command = clean_command(self.0);
+        command.args(args).current_dir(dir.path(""));
+        command.env("HOME", dir.path(".git")).env("CHECKPOINT_DISABLE", "1");
+        command.env("TF_IN_AUTOMATION", "1").env("TF_INPUT", "0");
+        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        finish(&mut command, input.as_bytes())
+    }
+}

@@ -236,6 +236,7 @@ fn output_does_not_depend_on_the_number_of_threads() {
 fn expressions_stay_as_they_are_if_formatting_would_make_them_too_long() {
     for form in [
         "source.a==\"@\"",
+        "\"${/* c */source.a==\"@\"||source.b==1e18}\"",
         "(\nsource.a == \"@\" ||\nsource.b == 1\n)",
         "source.a == \"@\" || source.b == 1e18",
         "\"${source.a == \"@\" ||\nsource.b == 1}\"",

@@ -1,5 +1,5 @@
 //! Rootform limits the bytes of an expression, including its whitespace. An expression that only
-//! exceeds the limit when it is formatted stays as it was.
+//! exceeds the limit when it is formatted stays as it was, with the block that it is aligned with.
 
 use super::Document;
 use crate::edit::{Edit, apply};
@@ -10,8 +10,8 @@ use crate::schema::source::ValueRef;
 use crate::schema::{BodyId, Value};
 use crate::syntax::literal::span_of;
 
-/// Returns the text of `after` with the values of `before` that have become too long, if there are
-/// any. Both must have the same items.
+/// Returns the text of `after` with the blocks of `before` in which a value has become too long, if
+/// there are any. Both must have the same items.
 pub(super) fn restored(before: &Document, after: &Document) -> Option<String> {
     let is_long = |index| {
         !after.outline.item(index).is_block() && span_of(after.value(index)).len() > MAX_BYTES
@@ -27,6 +27,7 @@ pub(super) fn restored(before: &Document, after: &Document) -> Option<String> {
 /// Adds the edits for a block, whose indexes in the two documents are `blocks`.
 fn restore(docs: [&Document; 2], blocks: [Option<usize>; 2], body: BodyId, out: &mut Vec<Edit>) {
     let [before, after] = docs;
+    let from = out.len();
     let body = STRUCTURE.schema.body(body);
     for (old, new) in by_name(before, blocks[0]).into_iter().zip(by_name(after, blocks[1])) {
         if after.outline.item(new).is_block() {
@@ -37,8 +38,12 @@ fn restore(docs: [&Document; 2], blocks: [Option<usize>; 2], body: BodyId, out: 
             let (old, new) = (before.value(old), after.value(new));
             if is_too_long(after.text, ValueRef::Native(new), &attribute.value)
                 && !is_too_long(before.text, ValueRef::Native(old), &attribute.value)
+                && let [Some(old), Some(new)] = blocks
             {
-                out.push(Edit::replace(span_of(new), &before.text[span_of(old).range()]));
+                let span = |doc: &Document, at| span_of(&doc.tokens[doc.outline.item(at).tokens()]);
+                out.truncate(from);
+                out.push(Edit::replace(span(after, new), &before.text[span(before, old).range()]));
+                return;
             }
         }
     }

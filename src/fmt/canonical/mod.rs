@@ -189,12 +189,11 @@ pub fn format(
     let after = Document::new(&out, &reader.tokens, &reader.outline);
     verify::check(&before, &after, schema, *file)?;
     let Some(out) = length::restored(&before, &after) else { return Ok(Some(out)) };
-    // An expression cannot be restored if a comment was moved out of it.
-    let is_valid = reader.read(&out).is_empty() && {
-        let after = Document::new(&out, &reader.tokens, &reader.outline);
-        verify::check(&before, &after, schema, *file).is_ok()
-    };
-    Ok((is_valid && out != text).then_some(out))
+    if !reader.read(&out).is_empty() {
+        return Err(Rejection::Syntax);
+    }
+    verify::check(&before, &Document::new(&out, &reader.tokens, &reader.outline), schema, *file)?;
+    Ok((out != text).then_some(out))
 }
 
 /// Returns the text after the first step that changes it, or `None` if none does.

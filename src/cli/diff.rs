@@ -2,6 +2,7 @@
 
 use crate::project::Change;
 use crate::report::{Style, masked};
+use crate::source::raw_bytes::Escapes;
 use similar::{ChangeTag, TextDiff};
 use std::fmt::Write as _;
 use std::path::Path;
@@ -15,17 +16,19 @@ const GREEN: &str = "\x1b[32m";
 const CYAN: &str = "\x1b[36m";
 
 /// Returns a change as a unified diff, without its sensitive values.
-pub(super) fn unified(change: &Change, style: Style) -> String {
+pub(super) fn unified(change: &Change, style: Style) -> Vec<u8> {
     let [before, after] =
         [&change.before, &change.after].map(|text| masked(&text.text, &text.sensitive));
-    diff([&change.path; 2], &before, &after, style)
+    let diff = diff([&change.path; 2], &before, &after, style);
+    Escapes::of(&change.before.text).encode(&diff).into_owned()
 }
 
 /// Returns the renaming of a file `from` another path as a diff that `git apply` accepts.
-pub(super) fn renamed(from: &Path, change: &Change, style: Style) -> String {
+pub(super) fn renamed(from: &Path, change: &Change, style: Style) -> Vec<u8> {
     let [old, new] = [from, &change.path].map(header_name);
     let content = diff([from, &change.path], &change.before.text, &change.after.text, style);
-    format!("diff --git {old} {new}\nrename from {old}\nrename to {new}\n{content}")
+    let diff = format!("diff --git {old} {new}\nrename from {old}\nrename to {new}\n{content}");
+    Escapes::of(&change.before.text).encode(&diff).into_owned()
 }
 
 /// Returns the diff from `old` to `new`; empty if they are equal. `paths` are the old and the new

@@ -6,6 +6,7 @@ use super::status::Status;
 use crate::lint::{self, Lint};
 use crate::lints::{self, tflint};
 use crate::project::discovery_error::CODE_PAGES;
+use crate::report::unchecked;
 use crate::suggest::{did_you_mean, similar_name};
 
 /// Runs the command.
@@ -21,7 +22,8 @@ pub(super) fn run(args: &ExplainArgs) -> Status {
         },
     };
     if found.is_empty() {
-        let Some((_, page)) = CODE_PAGES.iter().find(|(known, _)| *known == code) else {
+        let page = CODE_PAGES.iter().find(|(known, _)| *known == code).map(|(_, page)| *page);
+        let Some(page) = page.or_else(|| unchecked::page(name)) else {
             output.error(&unknown(name));
             return output.finish(Status::Usage);
         };

@@ -7,6 +7,7 @@ use super::status::Status;
 use crate::config::{ConfigChoice, ConfigError};
 use crate::lint::Level;
 use crate::project::{OpenError, Overrides, Problem, Project, Stdin};
+use crate::report::unchecked::Unchecked;
 use crate::report::{self, LabeledSpan};
 use crate::syntax::other_format::OtherFormat;
 use std::path::Path;
@@ -20,6 +21,8 @@ pub(super) enum Input {
     Stdin(Box<Project>),
     /// The text of standard input, if the configuration excludes its name.
     Excluded(Vec<u8>),
+    /// Standard input that could not be read, which was reported on standard error.
+    Unreadable(Problem),
 }
 
 /// Returns the options that apply to all files.
@@ -48,6 +51,10 @@ pub(super) fn open(
         return match opened {
             Ok(Stdin::Project(project)) => Ok(Input::Stdin(project)),
             Ok(Stdin::Excluded(bytes)) => Ok(Input::Excluded(bytes)),
+            Err(OpenError::Read(problem)) => {
+                output.error(&problem.to_string());
+                Ok(Input::Unreadable(problem))
+            }
             Err(error) => Err(report_open_error(&error, output)),
         };
     }
@@ -81,6 +88,11 @@ pub(super) fn report_problems(problems: &[Problem], output: &mut Output) -> Stat
         output.error(&format!("{problem}{code}"));
     }
     if problems.is_empty() { Status::Success } else { Status::Io }
+}
+
+/// Returns the entry in reports for a path that could not be read.
+pub(super) fn unchecked(problem: &Problem, level: Level) -> Unchecked {
+    Unchecked::failed(&problem.path, level, problem.to_string(), problem.code())
 }
 
 /// Reports a file that was skipped because it is written in another format.

@@ -8,6 +8,7 @@ use super::status::Status;
 use crate::lint::Level;
 use crate::project::{FormatMode, FormatOutcome, Project};
 use crate::report::{FileReport, Format, Reporter};
+use crate::source::raw_bytes::encode;
 use std::path::Path;
 
 /// Runs the command.
@@ -33,6 +34,7 @@ pub(super) fn run(args: &FmtArgs) -> Status {
             }
             Status::Success
         }
+        Ok(Input::Unreadable(_)) => Status::Io,
         Err(status) => status,
     };
     output.finish(status)
@@ -72,7 +74,7 @@ fn format_stdin(project: &Project, output: &mut Output) -> Status {
     let text = project.text(&path);
     match project.format(FormatMode::Diff).pop() {
         Some(FormatOutcome::Diff(change)) => {
-            output.print(change.after.text);
+            output.print(encode(&change.after.text));
             Status::Success
         }
         Some(failure) => {
@@ -80,7 +82,7 @@ fn format_stdin(project: &Project, output: &mut Output) -> Status {
             report_failure(failure, &mut reporter, output)
         }
         None => {
-            output.print(text.as_deref().unwrap_or_default());
+            output.print(encode(text.as_deref().unwrap_or_default()));
             Status::Success
         }
     }

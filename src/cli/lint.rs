@@ -10,9 +10,12 @@ use super::status::Status;
 use crate::edit::Safety;
 use crate::lint::{Level, LevelError, Selection, known_names};
 use crate::project::{FileDiagnostics, Fixes, LintOverrides, Overrides, Project};
-use crate::report::{Counts, FileReport, Reporter};
+use crate::report::unchecked::Unchecked;
+use crate::report::{Counts, FileReport, Format, Reporter};
+use crate::source::raw_bytes::encode;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{counted, quoted};
+use std::collections::HashSet;
 use std::path::Path;
 
 /// What to do with fixes.
@@ -61,7 +64,12 @@ fn open(
 }
 
 fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
+    let mut unreadable = None;
     let (mode, mut project) = match input {
+        Input::Unreadable(problem) => {
+            unreadable = Some(files::unchecked(&problem, Level::Deny));
+            (if args.fix { Mode::Print } else { Mode::Report }, None)
+        }
         Input::Excluded(bytes) => {
             if args.fix && !args.diff {
                 output.print(bytes);
@@ -81,7 +89,11 @@ fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
     if report.shows_diagnostics() {
         report.write(output, &report.reporter.begin());
     }
-    let status = project.as_mut().map_or(Status::Success, |project| {
+    let status = unreadable.map_or(Status::Success, |file| {
+        report.unchecked(&file, output);
+        Status::Io
+    });
+    let status = project.as_mut().map_or(status, |project| {
         let allowed = if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe };
         report.project(project, allowed, output)
     });
@@ -103,12 +115,15 @@ fn unknown_name(error: &LevelError, known: &[&str]) -> String {
 /// Prints and counts the diagnostics of a run.
 struct Report {
     reporter: Reporter,
+    format: Format,
     /// The files of `--report`.
     files: Reports,
     mode: Mode,
     /// The table of `--statistics`, which replaces the diagnostics.
     statistics: Option<Statistics>,
     counts: Counts,
+    /// The entries for files that were not checked, which `--max-warnings` does not count.
+    unchecked: Counts,
     fixed: usize,
     /// The number of checked files.
     checked: usize,
@@ -126,6 +141,8 @@ impl Report {
             mode,
             statistics: args.statistics.then(Statistics::default),
             counts: Counts::default(),
+            unchecked: Counts::default(),
+            format: args.format,
             fixed: 0,
             checked: 0,
             all_read: false,
@@ -148,7 +165,7 @@ impl Report {
         }
         if self.mode == Mode::Print {
             let path = project.paths().next().map(Path::to_owned).unwrap_or_default();
-            output.print(project.text(&path).as_deref().unwrap_or_default());
+            output.print(encode(project.text(&path).as_deref().unwrap_or_default()));
         }
         with_progress(project, Project::check);
         // Problems of the search for files were reported before.
@@ -157,10 +174,23 @@ impl Report {
         if !project.problems().is_empty() {
             status = Status::Io;
         }
+        let mut unchecked = HashSet::new();
+        for (problems, level) in
+            [(project.problems(), Level::Deny), (project.root_problems(), Level::Warn)]
+        {
+            for problem in problems.iter().filter(|problem| unchecked.insert(&*problem.path)) {
+                self.unchecked(&files::unchecked(problem, level), output);
+            }
+        }
         for (path, format) in project.other_formats() {
             report_other_format(path, format, output);
+            self.unchecked(
+                &Unchecked::skipped(path, format!("skipped: looks like {format}")),
+                output,
+            );
+            unchecked.insert(path);
         }
-        self.checked = project.paths().count() - project.other_formats().count();
+        self.checked = project.paths().filter(|path| !unchecked.contains(path)).count();
         self.all_read = self.checked > 0 && status != Status::Io;
         project.diagnostics().map(|file| self.file(file, output)).fold(status, Status::max)
     }
@@ -201,25 +231,43 @@ impl Report {
         let report = FileReport::new(&path, file.text, file.diagnostics).hiding(file.sensitive);
         let counts = report.counts();
         self.counts += counts;
-        self.files.file(&report, output);
-        if self.shows_diagnostics() {
-            let text = self.reporter.file(&report);
-            self.write(output, &text);
-        } else if let Some(statistics) = &mut self.statistics {
-            statistics.add(&report);
-        }
+        self.show(&report, output);
         if counts.errors > 0 { Status::Diagnostics } else { Status::Success }
     }
 
+    /// Adds a file that was not checked to all reports.
+    fn unchecked(&mut self, file: &Unchecked, output: &mut Output) {
+        let report = file.report();
+        self.unchecked += report.counts();
+        if self.format == Format::Text && self.statistics.is_none() {
+            // The same text is on standard error.
+            self.files.file(&report, output);
+        } else {
+            self.show(&report, output);
+        }
+    }
+
+    fn show(&mut self, report: &FileReport<'_>, output: &mut Output) {
+        self.files.file(report, output);
+        if self.shows_diagnostics() {
+            let text = self.reporter.file(report);
+            self.write(output, &text);
+        } else if let Some(statistics) = &mut self.statistics {
+            statistics.add(report);
+        }
+    }
+
     fn end(mut self, output: &mut Output, max_warnings: Option<usize>) -> Status {
+        let mut total = self.counts;
+        total += self.unchecked;
         match &self.statistics {
             Some(statistics) => self.write(output, &statistics.table()),
             None if self.shows_diagnostics() => {
-                self.write(output, &self.reporter.end(&self.counts));
+                self.write(output, &self.reporter.end(&total));
             }
             None => {}
         }
-        let written = std::mem::take(&mut self.files).end(&self.counts, output);
+        let written = std::mem::take(&mut self.files).end(&total, output);
         if let Some(summary) = self.summary() {
             output.print_error(&format!("{summary}\n"));
         }

@@ -2,7 +2,7 @@
 //! bundles one with its imports.
 
 use super::args::{Color, SchemaArgs, SchemaCommand};
-use super::files::report_open_error;
+use super::files::{report_open_error, unchecked};
 use super::output::Output;
 use super::status::Status;
 use crate::diagnostic::Diagnostic;
@@ -51,6 +51,7 @@ fn title(path: &Path) -> String {
 fn check(paths: &[PathBuf], strict: bool, format: Format, output: &mut Output) -> Status {
     let mut reporter = Reporter::new(format, output.style);
     let mut counts = Counts::default();
+    let mut unread = 0;
     let mut status = Status::Success;
     output.print(reporter.begin().as_bytes());
     let levels = Levels::default();
@@ -59,8 +60,10 @@ fn check(paths: &[PathBuf], strict: bool, format: Format, output: &mut Output) -
             Ok(document) => document,
             Err(error) => {
                 status = status.max(report_open_error(&error, output));
-                if matches!(error, OpenError::Config(_)) {
-                    return status;
+                let OpenError::Read(problem) = error else { return status };
+                unread += 1;
+                if format != Format::Text {
+                    output.print(reporter.file(&unchecked(&problem, Level::Deny).report()));
                 }
                 continue;
             }
@@ -72,9 +75,12 @@ fn check(paths: &[PathBuf], strict: bool, format: Format, output: &mut Output) -
         output.print(reporter.file(&report));
         counts += report.counts();
     }
-    output.print(reporter.end(&counts));
+    output.print(reporter.end(&Counts { errors: counts.errors + unread, ..counts }));
     if counts != Counts::default() || status == Status::Success {
-        output.print_error(&format!("checked {}: {counts}\n", counted(paths.len(), "schema")));
+        output.print_error(&format!(
+            "checked {}: {counts}\n",
+            counted(paths.len() - unread, "schema")
+        ));
     }
     if counts.errors > 0 { status.max(Status::Diagnostics) } else { status }
 }

@@ -1,6 +1,6 @@
 //! The JSON format: one object, with one diagnostic per line.
 
-use super::{Counts, FileReport};
+use super::{Counts, FileReport, unchecked};
 use crate::diagnostic::{Diagnostic, Related};
 use crate::edit::{Fix, Safety};
 use crate::lint::{Level, find};
@@ -90,7 +90,9 @@ fn json_diagnostic<'a>(
 ) -> JsonDiagnostic<'a> {
     JsonDiagnostic {
         lint: diagnostic.lint,
-        group: find(diagnostic.lint).map(|lint| lint.group.name()),
+        group: find(diagnostic.lint)
+            .map(|lint| lint.group.name())
+            .or_else(|| unchecked::group(diagnostic.lint)),
         level: level.word(),
         code: diagnostic.code,
         message: &diagnostic.message,
@@ -98,14 +100,14 @@ fn json_diagnostic<'a>(
         span: place(index, diagnostic.span),
         related: diagnostic.related.iter().map(|related| other(path, index, related)).collect(),
         help: diagnostic.help.as_deref(),
-        fix: diagnostic.fix.as_ref().map(|fix| repair(path, fix)),
+        fix: diagnostic.fix.as_ref().map(|fix| repair(path, index, fix)),
     }
 }
 
 fn place(index: &LineIndex, span: Span) -> Place {
     let point = |offset| {
         let at = index.position(offset);
-        Point { line: at.line, column: at.column, offset }
+        Point { line: at.line, column: at.column, offset: index.file_offset(offset) }
     };
     Place { start: point(span.start), end: point(span.end) }
 }
@@ -120,15 +122,15 @@ fn other<'a>(path: &'a str, index: &LineIndex, related: &'a Related) -> Other<'a
     Other { message: &related.message, path, span }
 }
 
-fn repair<'a>(path: &'a str, fix: &'a Fix) -> Repair<'a> {
+fn repair<'a>(path: &'a str, index: &LineIndex, fix: &'a Fix) -> Repair<'a> {
     let safety = match fix.safety {
         Safety::Safe => "safe",
         Safety::Unsafe => "unsafe",
     };
     let edits = fix.edits.iter().map(|edit| Change {
         path,
-        start: edit.span.start,
-        end: edit.span.end,
+        start: index.file_offset(edit.span.start),
+        end: index.file_offset(edit.span.end),
         text: &edit.text,
     });
     Repair { message: &fix.message, safety, edits: edits.collect() }

@@ -2,6 +2,7 @@
 //! suite, with a failed test for each diagnostic. A run without diagnostics is reported as one
 //! passed test, because some services reject reports without tests.
 
+use super::unchecked::SKIPPED;
 use super::{FileReport, Root};
 use crate::source::text::LineIndex;
 use std::fmt::Write as _;
@@ -24,6 +25,18 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
     let path = escaped(&plain);
     let count = report.diagnostics().len();
     // Writing to a string cannot fail.
+    if let [(_, diagnostic)] = report.diagnostics()
+        && diagnostic.lint == SKIPPED
+    {
+        let _ = writeln!(
+            out,
+            "  <testsuite name=\"{path}\" tests=\"1\" failures=\"0\" errors=\"0\" skipped=\"1\">\n    \
+             <testcase name=\"{SKIPPED}\" classname=\"{path}\" file=\"{path}\">\n      \
+             <skipped message=\"{}\"/>\n    </testcase>\n  </testsuite>",
+            escaped(&diagnostic.message),
+        );
+        return;
+    }
     let _ = writeln!(
         out,
         "  <testsuite name=\"{path}\" tests=\"{count}\" failures=\"{count}\" errors=\"0\">"

@@ -19,6 +19,7 @@ mod source_window;
 mod suggestion;
 mod summary;
 mod text;
+pub(crate) mod unchecked;
 
 pub use plain::{LabeledSpan, message, message_at};
 pub use redact::masked;
@@ -28,6 +29,7 @@ pub use summary::Counts;
 use crate::diagnostic::Diagnostic;
 use crate::edit::Safety;
 use crate::lint::Level;
+use crate::source::raw_bytes::Escapes;
 use crate::span::Span;
 use clap::ValueEnum;
 use std::borrow::Cow;
@@ -86,6 +88,8 @@ pub struct FileReport<'a> {
     diagnostics: Vec<(Level, Diagnostic)>,
     /// The spans of sensitive values, in order.
     hidden: &'a [Span],
+    /// Whether the file was checked. If not, there is no text to show.
+    is_checked: bool,
 }
 
 /// Lint whose diagnostics come before others at the same position, which explain why no variant
@@ -104,7 +108,7 @@ impl<'a> FileReport<'a> {
             };
             key(a).cmp(&key(b)).then_with(|| a.message.cmp(&b.message))
         });
-        Self { path, text, diagnostics, hidden: &[] }
+        Self { path, text, diagnostics, hidden: &[], is_checked: true }
     }
 
     /// Sets the spans of sensitive values, which must be in order.
@@ -198,8 +202,10 @@ impl Reporter {
         }
         let (root, first) = (&self.root, !self.any);
         match self.format {
-            Format::Text => text::render(report, self.style, &mut self.seen, &mut out),
-            Format::Concise => concise::render(report, self.style, &mut out),
+            Format::Text if report.is_checked => {
+                text::render(report, self.style, &mut self.seen, &mut out);
+            }
+            Format::Text | Format::Concise => concise::render(report, self.style, &mut out),
             Format::Json => json::render(report, first, &mut out),
             Format::Sarif => sarif::render(report, root, first, &mut out),
             Format::Github => github::render(report, root, &mut out),
@@ -207,7 +213,7 @@ impl Reporter {
             Format::Junit => junit::render(report, root, &mut out),
         }
         self.any = true;
-        out
+        Escapes::of(report.text).display(out)
     }
 
     /// Returns the end of the report, with the total `counts` of all files.

@@ -311,9 +311,10 @@ fn repair<'a>(file: &File<'_>, fix: &'a Fix) -> SarifFix<'a> {
 /// Returns the region that an edit replaces: as bytes, which are exact, and as lines for tools that
 /// work on text. A byte order mark does not belong to the text, so only its bytes are given.
 fn deleted(file: &File<'_>, span: Span) -> Region {
+    let [start, end] = [span.start, span.end].map(|offset| file.index.file_offset(offset));
     let in_mark = has_bom(file.text) && (span.start as usize) < BOM.len_utf8();
     Region {
         lines: (!in_mark).then(|| lines(file.index, span)),
-        bytes: Some(Bytes { byte_offset: span.start, byte_length: span.len() }),
+        bytes: Some(Bytes { byte_offset: start, byte_length: (end - start) as usize }),
     }
 }

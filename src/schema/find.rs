@@ -14,6 +14,7 @@ use crate::config::Config;
 use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Semantics};
 use crate::messages::{invalid_schema, unresolved_schema};
+use crate::source::raw_bytes::encode;
 use crate::source::{Documents, is_url};
 use crate::span::Span;
 use own::Own;
@@ -106,7 +107,7 @@ impl Schemas {
         slot.get_or_init(|| match read() {
             Ok(text) => Entry::Loaded {
                 loaded: Box::new(self.load(path, &text, config)),
-                digest: digest(text.as_bytes()),
+                digest: digest(&encode(&text)),
             },
             Err(reason) => Entry::Unreadable(reason),
         });

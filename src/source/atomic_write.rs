@@ -2,6 +2,7 @@
 //! new one, by renaming a temporary file from [`super::temp_file`].
 
 use super::Source;
+use super::raw_bytes::Escapes;
 use super::read::{sentence, without_waiting};
 use super::signals::undivided;
 use super::temp_file::{self, Readers, directory_of};
@@ -77,11 +78,13 @@ fn replace_file(
 ) -> Result<(), ReplaceErrorKind> {
     let mut file = temp_file::create(directory_of(target), Readers::Owner)
         .map_err(ReplaceErrorKind::Directory)?;
-    file.write_all(new_text.as_bytes())?;
+    let escapes = Escapes::of(&source.text);
+    let (old_bytes, new_bytes) = (escapes.encode(&source.text), escapes.encode(new_text));
+    file.write_all(&new_bytes)?;
     keep_owner(file.as_file(), &old.metadata)?;
     // After the owner, because changing the owner clears the set-user-ID bit.
     file.as_file().set_permissions(old.metadata.permissions())?;
-    match now(target, &old.metadata, &source.text, new_text)? {
+    match now(target, &old.metadata, &old_bytes, &new_bytes)? {
         Now::New => Ok(()),
         Now::Old => rename(file, target),
         Now::Other => Err(ReplaceErrorKind::Changed),
@@ -160,7 +163,7 @@ enum Now {
 
 /// Compares the content of the file at `path` with the old and the new text. If it is not the
 /// `locked` file, another run has replaced it since, and its content does not count as old.
-fn now(path: &Path, locked: &Metadata, old: &str, new: &str) -> Result<Now, ReplaceErrorKind> {
+fn now(path: &Path, locked: &Metadata, old: &[u8], new: &[u8]) -> Result<Now, ReplaceErrorKind> {
     let mut file = without_waiting(OpenOptions::new().read(true)).open(path)?;
     let metadata = file.metadata()?;
     let length = metadata.len();
@@ -169,9 +172,9 @@ fn now(path: &Path, locked: &Metadata, old: &str, new: &str) -> Result<Now, Repl
     }
     let mut text = Vec::with_capacity(old.len().max(new.len()) + 1);
     file.read_to_end(&mut text)?;
-    Ok(if text == new.as_bytes() {
+    Ok(if text == new {
         Now::New
-    } else if text == old.as_bytes() && is_same(&metadata, locked) {
+    } else if text == old && is_same(&metadata, locked) {
         Now::Old
     } else {
         Now::Other

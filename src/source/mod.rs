@@ -5,6 +5,7 @@
 pub mod atomic_write;
 mod documents;
 mod path;
+pub(crate) mod raw_bytes;
 mod read;
 mod signals;
 pub(crate) mod temp_file;

@@ -1,6 +1,8 @@
 //! Reading a file or standard input into a [`Source`].
 
+use super::raw_bytes::{self, Escapes};
 use super::text::{LineIndex, Position};
+use crate::languages::{FileType, Semantics};
 use std::fmt;
 use std::fs::{self, OpenOptions};
 use std::io::{self, Read};
@@ -18,7 +20,8 @@ const MAX_LEN: u64 = u32::MAX as u64;
 pub struct Source {
     /// The path, as it was opened and is shown.
     pub path: PathBuf,
-    /// The whole text, including a byte order mark.
+    /// The whole text, including a byte order mark. Bytes in comments that are not UTF-8 are
+    /// private-use characters, which [`super::atomic_write`] converts back.
     pub text: String,
 }
 
@@ -45,7 +48,7 @@ impl Source {
     pub fn read_regular(path: impl Into<PathBuf>, buffer: String) -> Result<Self, ReadError> {
         let path = path.into();
         match read_bytes(&path, buffer.into_bytes()) {
-            Ok(bytes) => Self::decode(path, bytes),
+            Ok(bytes) => Self::decode(path, bytes, allows_raw_comments),
             Err(Failure::Io(error)) => Err(ReadError::from_io(path, error)),
             Err(Failure::Kind(kind)) => Err(ReadError { path, kind }),
         }
@@ -55,7 +58,8 @@ impl Source {
     pub fn read_stdin(name: impl Into<PathBuf>) -> Result<Self, ReadError> {
         let name = name.into();
         let bytes = Self::read_stdin_bytes(&name)?;
-        Self::decode(name, bytes)
+        // The language may depend on the text, so it is not known yet.
+        Self::decode(name, bytes, |name| !FileType::of(name).is_json)
     }
 
     /// Reads the bytes of standard input. `name` is only used for errors.
@@ -73,21 +77,53 @@ impl Source {
         }
     }
 
-    /// Decodes `bytes`, which must be UTF-8.
-    fn decode(path: PathBuf, bytes: Vec<u8>) -> Result<Self, ReadError> {
-        match String::from_utf8(bytes) {
-            Ok(text) => Ok(Self { path, text }),
+    /// Decodes `bytes`, which must be UTF-8, except in comments if the file `allows` that.
+    fn decode(path: PathBuf, bytes: Vec<u8>, allows: fn(&Path) -> bool) -> Result<Self, ReadError> {
+        let (refused, bytes) = match String::from_utf8(bytes) {
+            // Without a byte order mark, UTF-16 can be valid UTF-8, and even a single comment.
+            Ok(text) if is_utf16(text.as_bytes()) => (Some(0), text.into_bytes()),
+            Ok(text) if Escapes::of(&text).is_empty() => return Ok(Self { path, text }),
+            Ok(text) => (None, text.into_bytes()),
             Err(error) => {
-                let offset = error.utf8_error().valid_up_to();
-                let bytes = error.as_bytes();
-                let utf16 = bytes.starts_with(&[0xff, 0xfe]) || bytes.starts_with(&[0xfe, 0xff]);
-                let valid = str::from_utf8(&bytes[..offset]).unwrap_or_default();
-                let position = LineIndex::new(valid).position(offset as u32);
+                let is_refused = !allows(&path) || is_utf16(error.as_bytes());
+                (is_refused.then_some(error.utf8_error().valid_up_to()), error.into_bytes())
+            }
+        };
+        // Escapes make a text up to three times as long.
+        if bytes.len() as u64 > MAX_LEN / 3 {
+            return Err(ReadError { path, kind: ReadErrorKind::TooLarge });
+        }
+        match refused.map_or_else(|| raw_bytes::decode(&bytes), Err) {
+            Ok(text) => Ok(Self { path, text }),
+            Err(offset) => {
+                let utf16 = is_utf16(&bytes);
+                let before = String::from_utf8_lossy(&bytes[..offset]);
+                let position = LineIndex::new(&before).position(before.len() as u32);
                 let offset = offset as u32;
                 Err(ReadError { path, kind: ReadErrorKind::NotUtf8 { position, offset, utf16 } })
             }
         }
     }
+}
+
+/// Checks whether the program that reads the file accepts any bytes in comments.
+fn allows_raw_comments(path: &Path) -> bool {
+    let file_type = FileType::of(path);
+    !file_type.is_json
+        && file_type.semantics() != Semantics::Rootform
+        && path.extension() != Some("toml".as_ref())
+}
+
+/// Checks whether `bytes` start with the byte order mark of UTF-16, or with two of its ASCII
+/// characters.
+const fn is_utf16(bytes: &[u8]) -> bool {
+    matches!(
+        bytes,
+        [0xff, 0xfe, ..]
+            | [0xfe, 0xff, ..]
+            | [1..0x80, 0, 1..0x80, 0, ..]
+            | [0, 1..0x80, 0, 1..0x80, ..]
+    )
 }
 
 /// Number of bytes that are read before the type and size of a file are checked.
@@ -190,7 +226,7 @@ pub enum ReadErrorKind {
         position: Position,
         /// The offset of that byte, starting at 0.
         offset: u32,
-        /// Whether the file begins with the byte order mark of UTF-16.
+        /// Whether the file is UTF-16.
         utf16: bool,
     },
     /// Any other error of the operating system.

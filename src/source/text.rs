@@ -1,5 +1,6 @@
 //! Positions in a text: lines and columns of byte offsets, line endings and byte order marks.
 
+use super::raw_bytes::Escapes;
 use crate::span::Span;
 use std::ops::Range;
 use std::sync::OnceLock;
@@ -40,6 +41,7 @@ pub struct LineIndex<'t> {
     /// The number of characters before each multiple of [`STRIDE`]. Computed for the first position
     /// in a long line, so that not every position has to count them again.
     counted: OnceLock<Vec<u32>>,
+    escapes: OnceLock<Escapes>,
 }
 
 impl<'t> LineIndex<'t> {
@@ -47,7 +49,12 @@ impl<'t> LineIndex<'t> {
     pub fn new(text: &'t str) -> Self {
         let breaks = text.match_indices('\n').map(|(at, _)| at as u32 + 1);
         let starts = std::iter::once(0).chain(breaks).collect();
-        Self { text, starts, counted: OnceLock::new() }
+        Self { text, starts, counted: OnceLock::new(), escapes: OnceLock::new() }
+    }
+
+    /// Converts an offset in the text to one in the file, whose comments may not be UTF-8.
+    pub(crate) fn file_offset(&self, offset: u32) -> u32 {
+        self.escapes.get_or_init(|| Escapes::of(self.text)).file_offset(offset)
     }
 
     /// Returns the text.

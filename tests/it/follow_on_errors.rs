@@ -194,7 +194,8 @@ fn unreadable_file_belongs_to_its_source_root() {
     for file in ["acme/c.rf.hcl", "acme/r.rf.hcl", "acme/dialect.rf.hcl", "pack/pack.rf.hcl"] {
         let dir = with("acme/c.rf.hcl", CONCEPT);
         std::fs::write(dir.path(file), b"\xff\xfe").unwrap();
-        assert_eq!(found(&dir), [""; 0], "{file}");
+        let found = found(&dir);
+        assert!(matches!(&found[..], [only] if only.ends_with(" unchecked-file")), "{found:?}");
         assert_eq!(dir.rf(&["lint", "acme", "pack"]).status(4).out, "", "{file}");
     }
 }

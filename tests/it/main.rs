@@ -18,6 +18,7 @@ mod to_json;
 mod atomic_write;
 mod config_json_schema;
 mod config_lookup;
+mod encodings;
 #[cfg(unix)]
 mod file_discovery;
 mod file_selection;
@@ -65,6 +66,7 @@ mod report_files;
 mod report_formats;
 mod report_text;
 mod sensitive_values;
+mod unchecked_files;
 
 // Whole program.
 mod dependencies;

@@ -7,6 +7,7 @@ use crate::schema::match_body::check;
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::source::Block;
 use crate::source::is_url;
+use crate::source::raw_bytes::encode;
 use sha2::{Digest, Sha256};
 use std::fmt::Write as _;
 use std::path::{Component, Path, PathBuf};
@@ -80,7 +81,7 @@ impl Loader<'_> {
             },
         };
         if let Some(wanted) = wanted {
-            let actual = digest(self.schema.files[of].text.as_bytes());
+            let actual = digest(&encode(&self.schema.files[of].text));
             if !wanted.value.trim().eq_ignore_ascii_case(&actual) {
                 let at = wanted.origin.map_or(span, |origin| origin.span);
                 self.fault(file, unresolved_schema::wrong_digest(at, name, &actual));

@@ -3,15 +3,15 @@
 use super::{MAX_DEPTH, error};
 use crate::diagnostic::Diagnostic;
 use crate::messages::nesting_too_deep;
-use crate::source::text::strip_bom;
 use crate::span::Span;
+use crate::syntax::lexer::BYTE_ORDER_MARK;
 use memchr::memchr2;
 use serde::de::IgnoredAny;
 
 /// Calls `visit` with the span of each token of `text`. Returns the first error, if there is one: a
 /// `syntax-error`, or `nesting-too-deep` if there are more than [`MAX_DEPTH`] open brackets.
 pub(crate) fn visit_tokens(text: &str, mut visit: impl FnMut(Span)) -> Result<(), Vec<Diagnostic>> {
-    let json = strip_bom(text);
+    let json = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text);
     let mark = text.len() - json.len();
     if let Err(error) = serde_json::from_str::<IgnoredAny>(json) {
         return Err(vec![error::diagnostic(text, mark, &error)]);

@@ -97,3 +97,12 @@ fn json_output_has_its_fields() {
     assert_fields(Some(&found), &expected, "report");
     assert_eq!(found["version"], 1);
 }
+
+#[test]
+fn json_list_of_lints_has_its_fields() {
+    let list = TestDir::new(&[]).rf(&["lints", "--format", "json"]).out;
+    let expected = json!([
+        {"name": "", "group": "", "level": "", "scope": "", "summary": "", "fix": "", "codes": []},
+    ]);
+    assert_fields(serde_json::from_str(&list).ok().as_ref(), &expected, "lints");
+}

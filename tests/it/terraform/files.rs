@@ -59,7 +59,9 @@ fn several_modules_can_share_a_file() {
     dir.write("b/main.tf", "output \"o\" {\n  value = [var.v, local.unknown]\n}\n");
     assert!(errors(&dir, ".").contains("unknown local value `unknown`"));
     symlink("missing.tf", dir.path("b/dangling.tf")).unwrap();
-    assert_eq!(errors(&dir, "."), "");
+    let found = errors(&dir, ".");
+    assert!(found.starts_with("b/dangling.tf:1:1: error[unchecked-file]"), "{found}");
+    assert_eq!(found.lines().count(), 1, "{found}");
 }
 
 #[test]

@@ -61,6 +61,15 @@ impl Fix {
         Self { message: message.into(), safety: Safety::Unsafe, edits: edits.into() }
     }
 
+    /// Creates a fix that passes the expression at `span` to `function`.
+    pub(crate) fn call(span: Span, function: &str) -> Self {
+        let open = Edit::insert(span.start as usize, format!("{function}("));
+        Self::risky(
+            format!("convert it with `{function}`"),
+            [open, Edit::insert(span.end as usize, ")")],
+        )
+    }
+
     /// Creates a fix that replaces the misspelled name at `span` with `name`.
     pub fn rename(span: Span, name: &str) -> Self {
         Self::risky(did_you_mean(name), [Edit::replace(span, name)])

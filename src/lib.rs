@@ -38,3 +38,4 @@ pub mod symbol;
 pub mod syntax;
 pub mod terraform;
 pub mod text;
+mod types;

@@ -25,8 +25,12 @@ pub(crate) mod duplicate_labels;
 pub(crate) mod duplicate_manifest;
 #[path = "../lints/duplicate_object_key/messages.rs"]
 pub(crate) mod duplicate_object_key;
+#[path = "../lints/empty_collection_comparison/messages.rs"]
+pub(crate) mod empty_collection_comparison;
 #[path = "../lints/failed_validation/messages.rs"]
 pub(crate) mod failed_validation;
+#[path = "../lints/invalid_call/messages.rs"]
+pub(crate) mod invalid_call;
 #[path = "../lints/invalid_composition/messages.rs"]
 pub(crate) mod invalid_composition;
 #[path = "../lints/invalid_definition/messages.rs"]
@@ -35,6 +39,8 @@ pub(crate) mod invalid_definition;
 pub(crate) mod invalid_expression;
 #[path = "../lints/invalid_fact/messages.rs"]
 pub(crate) mod invalid_fact;
+#[path = "../lints/invalid_index/messages.rs"]
+pub(crate) mod invalid_index;
 #[path = "../lints/invalid_label/messages.rs"]
 pub(crate) mod invalid_label;
 #[path = "../lints/invalid_policy/messages.rs"]
@@ -47,6 +53,10 @@ pub(crate) mod invalid_reference;
 pub(crate) mod invalid_rule;
 #[path = "../lints/invalid_schema/messages.rs"]
 pub(crate) mod invalid_schema;
+#[path = "../lints/invalid_template/messages.rs"]
+pub(crate) mod invalid_template;
+#[path = "../lints/invalid_type/messages.rs"]
+pub(crate) mod invalid_type;
 #[path = "../lints/invalid_value/messages.rs"]
 pub(crate) mod invalid_value;
 #[path = "../lints/legacy_syntax/messages.rs"]
@@ -59,6 +69,8 @@ pub(crate) mod misplaced_policy;
 pub(crate) mod missing_attribute;
 #[path = "../lints/missing_companion/messages.rs"]
 pub(crate) mod missing_companion;
+#[path = "../lints/missing_file/messages.rs"]
+pub(crate) mod missing_file;
 #[path = "../lints/missing_manifest/messages.rs"]
 pub(crate) mod missing_manifest;
 #[path = "../lints/missing_null_policy/messages.rs"]
@@ -93,6 +105,8 @@ pub(crate) mod unknown_attribute;
 pub(crate) mod unknown_block;
 #[path = "../lints/unknown_directive/messages.rs"]
 pub(crate) mod unknown_directive;
+#[path = "../lints/unknown_function/messages.rs"]
+pub(crate) mod unknown_function;
 #[path = "../lints/unknown_match_kind/messages.rs"]
 pub(crate) mod unknown_match_kind;
 #[path = "../lints/unknown_symbol/messages.rs"]

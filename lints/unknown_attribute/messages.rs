@@ -3,7 +3,7 @@
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::{Name, Span};
-use crate::suggest::did_you_mean;
+use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{in_body, listed, quoted};
 
 /// The name of the lint.
@@ -76,6 +76,40 @@ pub(crate) fn unknown(name: &Name<'_>, body: Option<&str>, hint: Hint<'_>) -> Di
     let message = format!("unknown attribute `{}` {}", name.text, in_body(body));
     let diagnostic = Diagnostic::new(NAME, name.span, message).code(CODE);
     hint.add(diagnostic, name, "attribute", body)
+}
+
+/// Reports an access to an attribute of an object that only has the attributes `known`.
+pub(crate) fn of_object(span: Span, name: &str, known: &[&str]) -> Diagnostic {
+    let diagnostic = Diagnostic::new(NAME, span, format!("this object has no attribute `{name}`"));
+    let is_plain = |name: &&str| hcl_edit::Ident::try_new(*name).is_ok();
+    match similar_name(name, known).filter(is_plain) {
+        Some(meant) => diagnostic.fix(Fix::rename(span, meant)),
+        None if known.is_empty() => diagnostic,
+        None => diagnostic.help(format!("use {}", listed(known, "or"))),
+    }
+}
+
+/// Reports an access to an attribute of `noun`, such as "a list". `of_elements` says whether its
+/// elements have attributes.
+pub(crate) fn of_other_value(span: Span, name: &str, noun: &str, of_elements: bool) -> Diagnostic {
+    let diagnostic = Diagnostic::new(NAME, span, format!("{noun} has no attribute `{name}`"));
+    if of_elements {
+        return diagnostic.help(format!("select one element, or write `[*].{name}` for all"));
+    }
+    diagnostic
+}
+
+/// Reports an attribute that a conversion drops, and that is similar to the optional one `meant`.
+/// `is_name` says whether `span` is its name.
+#[allow(dead_code, reason = "the Terraform analyzer does not use it yet")]
+pub(crate) fn dropped(span: Span, path: &str, meant: &str, is_name: bool) -> Diagnostic {
+    let diagnostic =
+        Diagnostic::new(NAME, span, format!("unknown attribute `{path}` is ignored")).mild();
+    if is_name {
+        diagnostic.fix(Fix::rename(span, meant))
+    } else {
+        diagnostic.help(did_you_mean(meant))
+    }
 }
 
 /// Reports an attribute with the name of a block type. `example` shows how to write the block.

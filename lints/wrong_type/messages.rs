@@ -2,6 +2,8 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
+use crate::text::shorten;
+use std::fmt::Display;
 
 /// The name of the lint.
 pub(crate) const NAME: &str = "wrong-type";
@@ -14,4 +16,16 @@ pub(crate) fn mismatch(span: Span, name: &str, reason: &str, missing: Option<&st
         Some(example) => diagnostic.help(format!("add `{example}`")),
         None => diagnostic,
     }
+}
+
+/// Reports a part of an expression, such as "the condition", that has the wrong type.
+pub(crate) fn in_expression(span: Span, subject: &dyn Display, reason: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("wrong type for {subject}: {reason}"))
+}
+
+/// Reports the results of a conditional, whose types are `yes` and `no`.
+pub(crate) fn branches(span: Span, yes: &dyn Display, no: &dyn Display) -> Diagnostic {
+    let [yes, no] = [yes, no].map(|of| shorten(&of.to_string()));
+    Diagnostic::new(NAME, span, "the results of this conditional have incompatible types")
+        .label(format!("`{yes}` and `{no}`"))
 }

@@ -310,7 +310,7 @@ pub(super) fn type_of(evaluated: &Evaluated) -> Type {
 
 /// Parses a number literal. The parser includes a leading minus sign, and anything between the sign
 /// and the digits, in the literal.
-fn number_literal(written: &str) -> Option<Number> {
+pub(crate) fn number_literal(written: &str) -> Option<Number> {
     if !written.starts_with('-') {
         return Number::parse(written);
     }

@@ -23,6 +23,7 @@ mod unify;
 mod value;
 
 pub use convert::Unfit;
+pub(crate) use evaluate::number_literal;
 pub use number::Number;
 pub use static_string::{StaticFault, source_string, static_string};
 pub use unify::unify;

@@ -112,12 +112,12 @@ impl Number {
         matches!(self.size, Size::Infinite)
     }
 
-    pub(super) fn negated(mut self) -> Self {
+    pub(crate) fn negated(mut self) -> Self {
         self.negative = !self.negative;
         self
     }
 
-    pub(super) fn add(&self, other: &Self) -> Result<Self, Undefined> {
+    pub(crate) fn add(&self, other: &Self) -> Result<Self, Undefined> {
         let (a, b) = match (&self.size, &other.size) {
             (Size::Infinite, Size::Infinite) if self.negative != other.negative => {
                 return Err("add two opposite infinities");
@@ -162,11 +162,11 @@ impl Number {
         })
     }
 
-    pub(super) fn subtract(&self, other: &Self) -> Result<Self, Undefined> {
+    pub(crate) fn subtract(&self, other: &Self) -> Result<Self, Undefined> {
         self.add(&other.clone().negated()).map_err(|_| "subtract infinity from itself")
     }
 
-    pub(super) fn multiply(&self, other: &Self) -> Result<Self, Undefined> {
+    pub(crate) fn multiply(&self, other: &Self) -> Result<Self, Undefined> {
         let negative = self.negative != other.negative;
         if let (
             Size::Finite { mantissa: a, exponent: i },
@@ -181,7 +181,7 @@ impl Number {
         Ok(Self::infinity(negative))
     }
 
-    pub(super) fn divide(&self, other: &Self) -> Result<Self, Undefined> {
+    pub(crate) fn divide(&self, other: &Self) -> Result<Self, Undefined> {
         let negative = self.negative != other.negative;
         match (&self.size, &other.size) {
             (Size::Infinite, Size::Infinite) => Err("divide infinity by infinity"),
@@ -204,7 +204,7 @@ impl Number {
 
     /// Returns the remainder of the truncated division. Like the reference implementation, it uses
     /// the rounded quotient, and returns the dividend if the divisor is zero.
-    pub(super) fn remainder(&self, other: &Self) -> Result<Self, Undefined> {
+    pub(crate) fn remainder(&self, other: &Self) -> Result<Self, Undefined> {
         if other.is_zero() {
             return Ok(self.clone());
         }

@@ -13,6 +13,7 @@ use crate::syntax::parse::{expression, unwrapped};
 use crate::syntax::template::JsonTemplate;
 use crate::syntax::token::TokenKind;
 use crate::syntax::validator::check_value;
+use crate::types::{self, NoScope, infer, infer_json, infer_tokens};
 use hcl_edit::expr::{Expression, ObjectKey};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -41,6 +42,18 @@ pub fn value_of(text: &str, value: ValueRef<'_>) -> Option<Value> {
         }
         ValueRef::Json(value) => json_value(text, value, 0),
     }
+}
+
+/// Returns what is known about `value` if all names and functions are unknown.
+pub(super) fn type_of(text: &str, value: ValueRef<'_>) -> types::Type {
+    let inferred = match value {
+        ValueRef::Native(tokens) => infer_tokens(&mut NoScope, text, tokens).or_else(|| {
+            let source = text.get(value.span().range())?;
+            Some(infer(&mut NoScope, &expression(source)?, source, &|span| span))
+        }),
+        ValueRef::Json(value) => Some(infer_json(Some(&mut NoScope), text, value)),
+    };
+    inferred.filter(|it| it.problems.is_empty()).map_or(types::Type::UNKNOWN, |it| it.of)
 }
 
 /// Returns the value of the expression `source`.
@@ -98,7 +111,7 @@ fn template(text: &str) -> Option<Value> {
 
 /// Returns the span of the part of `value` at `path` in the document `text`. If that part is
 /// computed, the span of the innermost enclosing part that is written out.
-pub(super) fn place(text: &str, value: ValueRef<'_>, path: &[Step]) -> Span {
+pub(crate) fn place(text: &str, value: ValueRef<'_>, path: &[Step]) -> Span {
     match value {
         ValueRef::Native(_) => {
             let span = value.span();

@@ -12,6 +12,7 @@ pub mod native;
 pub mod other_format;
 pub mod outline;
 pub mod parse;
+pub(crate) mod pattern;
 pub mod template;
 pub mod token;
 pub mod validator;

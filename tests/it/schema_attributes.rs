@@ -103,13 +103,21 @@ fn values_that_are_not_constant_are_skipped() {
         ("x", "\"${x}\""),
         ("f(1)", "\"${f(1)}\""),
         ("[x]", "[\"${x}\"]"),
-        ("{ a = y.z }", "{\"a\": \"${y.z}\"}"),
-        ("\"a${x}\"", "\"a${x}\""),
         ("1 + \"a\"", "\"${1 + \\\"a\\\"}\""),
     ] {
         value("type = list(number)\nmin = 9", native, json, "");
         value("enum = [1]", native, json, "");
     }
+}
+
+#[test]
+fn known_parts_of_values_are_checked() {
+    value("type = list(number)", "{ a = y.z }", r#"{"a": "${y.z}"}"#, "wrong-type");
+    value("type = list(number)", r#""a${x}""#, r#""a${x}""#, "wrong-type");
+    value("type = number\nmin = 9", r#""1${x}""#, r#""1${x}""#, "");
+    let body = "attribute \"a\" {\ntype = object({ port = number, name = string })\n}";
+    assert_eq!(found(body, "a.hcl", "a = { port = \"x\", name = var.n }\n"), ["1:14 wrong-type"]);
+    assert_eq!(found(body, "a.hcl", "a = { port = \"1\", name = var.n }\n"), [""; 0]);
 }
 
 #[test]

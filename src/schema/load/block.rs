@@ -1,17 +1,17 @@
 //! Loading of `block_header` blocks: labels, counts and bodies.
 
-use super::pattern::compile;
 use super::reading::Reading;
 use super::{Draft, Loader, Pending};
 use crate::messages::invalid_schema;
 use crate::schema::evaluate::ExpressionText;
 use crate::schema::match_body::{BodyContents, check};
 use crate::schema::meta_schema::LANGUAGE;
-use crate::schema::rules::{BlockRules, LabelRule, Located};
+use crate::schema::rules::{BlockRules, LabelRule, Located, Pattern};
 use crate::schema::source::Block as Written;
 use crate::schema::{Block, Body, BodyId, Item, Labels, Value};
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
+use crate::syntax::pattern::compile;
 use std::collections::HashSet;
 
 impl Loader<'_> {
@@ -169,9 +169,9 @@ impl Loader<'_> {
         &mut self,
         reading: &Reading<'_>,
         said: &Located<String>,
-    ) -> Option<crate::schema::rules::Pattern> {
+    ) -> Option<Pattern> {
         match compile(&said.value) {
-            Ok(pattern) => Some(pattern),
+            Ok(regex) => Some(Pattern { regex, source: said.value.clone() }),
             Err(reason) => {
                 let span = said.origin.map(|origin| origin.span).unwrap_or_default();
                 self.fault(reading.file, invalid_schema::invalid_pattern(span, &reason));

@@ -10,7 +10,6 @@ mod block;
 mod body;
 mod condition;
 mod imports;
-mod pattern;
 mod reading;
 mod refs;
 

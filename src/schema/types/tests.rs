@@ -1,4 +1,3 @@
-use super::fit::in_sets;
 use super::*;
 use crate::eval::{Constant, Value, evaluate};
 use crate::syntax::parse::expression;
@@ -108,7 +107,10 @@ fn elements_of_sets_are_sorted() {
     ] {
         assert_eq!(set(of.clone(), items), set(of.clone(), ordered), "{items}");
         let Value::List(_, items) = set(of, items) else { panic!("a list") };
-        assert!(items.is_sorted_by(|a, b| in_sets(a, b).is_lt()), "{items:?}");
+        let Constant::Known(expected) = evaluate(&expression(ordered).unwrap(), ordered) else {
+            panic!("{ordered} is constant")
+        };
+        assert_eq!(crate::types::Type::from(&Value::Tuple(items)), (&expected).into());
     }
 }
 

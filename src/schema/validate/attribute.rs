@@ -7,7 +7,7 @@ use crate::messages::value_not_permitted::{self, Accepted};
 use crate::messages::{
     failed_validation, invalid_schema, out_of_bounds, pattern_mismatch, wrong_type,
 };
-use crate::schema::evaluate::{place, value_of};
+use crate::schema::evaluate::{place, type_of, value_of};
 use crate::schema::rules::{AttributeRules, Located, Validation};
 use crate::schema::source::{Attribute, ValueRef};
 use crate::schema::types::fit::Misfit;
@@ -17,6 +17,7 @@ use crate::suggest::similar_name;
 use crate::syntax::json::JsonString;
 use crate::syntax::literal::trimmed;
 use crate::text::spelled;
+use crate::types::convert;
 use std::cmp::Ordering;
 
 /// Attribute whose value is checked.
@@ -51,11 +52,24 @@ impl<'t> Walk<'t, '_> {
             return;
         };
         let value = attribute.value;
+        let span = if rules.sensitive { attribute.name.span } else { value.span() };
+        let place = attribute.name.span;
+        let subject = Subject { name: &declared.name, rules, place, span, value };
+        // Do not reveal which part of a sensitive value is wrong.
+        let most = if rules.sensitive { 1 } else { usize::MAX };
         let Some(known) = value_of(self.document.text(), value) else {
             if rules.constant {
                 out.push(invalid_schema::not_constant(value.span(), &declared.name));
             } else {
-                self.untold(attribute.name.span, || rules.asked());
+                let found = type_of(self.document.text(), value);
+                let mut mismatches =
+                    convert(&found, &rules.of.constraint()).err().unwrap_or_default();
+                mismatches.retain(|mismatch| mismatch.is_certain);
+                if mismatches.is_empty() {
+                    self.untold(attribute.name.span, || rules.asked());
+                }
+                let misfits = mismatches.into_iter().take(most).map(Misfit::new);
+                out.extend(misfits.map(|misfit| self.wrong_type(&subject, &misfit)));
             }
             return;
         };
@@ -65,14 +79,9 @@ impl<'t> Walk<'t, '_> {
             }
             return;
         }
-        let span = if rules.sensitive { attribute.name.span } else { value.span() };
-        let place = attribute.name.span;
-        let subject = Subject { name: &declared.name, rules, place, span, value };
         match rules.of.fit(known) {
             Ok(fitted) => self.fitted(&subject, &fitted, out),
             Err(misfits) => {
-                // Do not reveal which part of a sensitive value is wrong.
-                let most = if rules.sensitive { 1 } else { misfits.len() };
                 out.extend(misfits.iter().take(most).map(|m| self.wrong_type(&subject, m)));
             }
         }

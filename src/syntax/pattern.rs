@@ -3,8 +3,7 @@
 //! octal escapes are not supported, and literal braces must be escaped. Patterns that RE2 rejects
 //! are rejected even if the crate accepts them.
 
-use crate::schema::rules::Pattern;
-use regex::RegexBuilder;
+use regex::{Regex, RegexBuilder};
 use std::fmt::Write as _;
 
 /// Maximum repetition count in RE2.
@@ -15,11 +14,40 @@ const MAX_COUNT: u32 = 1000;
 const MAX_SIZE: usize = 2 << 20;
 
 /// Compiles the pattern `source`, or returns a short description of the error.
-pub(super) fn compile(source: &str) -> Result<Pattern, String> {
-    match RegexBuilder::new(&Translation::of(source)?).size_limit(MAX_SIZE).build() {
-        Ok(regex) => Ok(Pattern { regex, source: source.to_owned() }),
+pub(crate) fn compile(source: &str) -> Result<Regex, String> {
+    build(&Translation::of(source)?.out, MAX_SIZE)
+}
+
+/// Capture groups of a pattern.
+#[derive(Default)]
+pub(crate) struct Groups<'s> {
+    pub(crate) named: Vec<&'s str>,
+    pub(crate) unnamed: usize,
+}
+
+/// Returns the groups of a pattern without compiling it. Fails if RE2 certainly rejects the pattern,
+/// and returns `None` if only the crate may reject it.
+pub(crate) fn groups(source: &str) -> Result<Option<Groups<'_>>, String> {
+    const SHARED_ERRORS: [&str; 5] = [
+        "look-around",
+        "unclosed",
+        "unopened",
+        "repetition operator missing",
+        "invalid character class range",
+    ];
+    let translation = Translation::of(source)?;
+    match build(&translation.out, 0) {
+        Err(reason) if SHARED_ERRORS.iter().any(|start| reason.starts_with(start)) => Err(reason),
+        Err(reason) if !reason.starts_with("the compiled pattern") => Ok(None),
+        _ => Ok(Some(translation.groups)),
+    }
+}
+
+fn build(translated: &str, size: usize) -> Result<Regex, String> {
+    match RegexBuilder::new(translated).size_limit(size).build() {
+        Ok(regex) => Ok(regex),
         Err(regex::Error::CompiledTooBig(_)) => {
-            Err(format!("the compiled pattern exceeds {MAX_SIZE} bytes"))
+            Err(format!("the compiled pattern exceeds {size} bytes"))
         }
         Err(error) => {
             // The error message includes the pattern; only its last line describes the problem.
@@ -34,11 +62,16 @@ pub(super) fn compile(source: &str) -> Result<Pattern, String> {
 struct Translation<'s> {
     out: String,
     rest: &'s str,
+    groups: Groups<'s>,
 }
 
 impl<'s> Translation<'s> {
-    fn of(source: &'s str) -> Result<String, String> {
-        let mut of = Self { out: String::with_capacity(source.len()), rest: source };
+    fn of(source: &'s str) -> Result<Self, String> {
+        let mut of = Self {
+            out: String::with_capacity(source.len()),
+            rest: source,
+            groups: Groups::default(),
+        };
         let mut repeated = false;
         while let Some(c) = of.rest.chars().next() {
             let repeats = match c {
@@ -75,7 +108,7 @@ impl<'s> Translation<'s> {
             }
             repeated = repeats;
         }
-        Ok(of.out)
+        Ok(of)
     }
 
     /// Copies the next `length` bytes to the output.
@@ -112,6 +145,10 @@ impl<'s> Translation<'s> {
     /// Converts the start of a group, and checks its flags.
     fn group(&mut self) -> Result<(), String> {
         let flags = self.rest.strip_prefix("(?").unwrap_or_default();
+        let name =
+            flags.trim_start_matches('P').strip_prefix('<').and_then(|it| it.split_once('>'));
+        self.groups.named.extend(name.map(|(name, _)| name));
+        self.groups.unnamed += usize::from(flags.is_empty());
         let known = |c: &char| matches!(c, 'i' | 'm' | 's' | 'U' | '-');
         let length: usize = flags.chars().take_while(known).map(char::len_utf8).sum();
         match flags[length..].chars().next() {
@@ -148,9 +185,11 @@ impl<'s> Translation<'s> {
                 self.keep(end + 2);
                 continue;
             }
+            let is_class =
+                matches!(self.rest.as_bytes(), [b'\\', kind, ..] if b"dDwWsSpP".contains(kind));
             self.class_character()?;
-            // A dash at the end of a class is a literal.
-            let range = self.rest.starts_with('-') && !self.rest.starts_with("-]");
+            // A dash is a literal at the end of a class, and after a class such as `\w`.
+            let range = !is_class && self.rest.starts_with('-') && !self.rest.starts_with("-]");
             if range && self.rest.len() > 1 {
                 self.keep(1);
                 self.class_character()?;
@@ -221,7 +260,7 @@ impl<'s> Translation<'s> {
                 return Ok(());
             }
             // Escaped punctuation characters are literals.
-            c if c.is_ascii_punctuation() => {
+            c if c.is_ascii() && !c.is_ascii_alphanumeric() => {
                 self.out.push_str(&regex::escape(&self.rest[1..=c.len_utf8()]));
                 self.pass(2);
                 return Ok(());
@@ -270,7 +309,7 @@ mod tests {
     use super::*;
 
     fn matches(pattern: &str, text: &str) -> bool {
-        compile(pattern).expect(pattern).regex.is_match(text)
+        compile(pattern).expect(pattern).is_match(text)
     }
 
     #[test]
@@ -288,6 +327,7 @@ mod tests {
         assert!(matches(r"^[+--]+$", "+,-") && !matches(r"^[+--]+$", "."));
         assert!(matches(r"^[a-c-]+$", "b-") && matches(r"^[-a]+$", "-a"));
         assert!(matches(r"^[a\-z]+$", "a-z") && !matches(r"^[a\-z]+$", "b"));
+        assert!(matches(r"^[\w-.\ ]+$", "a-. ") && !matches(r"^[\d-z]$", "a"));
         assert!(matches(r"^[a^]+$", "^a"));
         assert!(matches(r"^[\Qa-]\E]+$", "a-]"));
         assert!(matches(r"^[\p{Greek}]+$", "\u{3b1}") && !matches(r"^\p{^Greek}$", "\u{3b1}"));

@@ -1,0 +1,20 @@
+//! Messages of `empty-collection-comparison`.
+
+use crate::diagnostic::Diagnostic;
+use crate::edit::{Edit, Fix};
+use crate::span::Span;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "empty-collection-comparison";
+
+/// Reports a comparison of `operand`, which is `noun`, with the literal `empty`.
+pub(crate) fn never_equal(operand: Span, noun: &str, literal: Span, empty: &str) -> Diagnostic {
+    let edits = [
+        Edit::insert(operand.start as usize, "length("),
+        Edit::insert(operand.end as usize, ")"),
+        Edit::replace(literal, "0"),
+    ];
+    Diagnostic::new(NAME, literal, format!("{noun} is never equal to `{empty}`"))
+        .about(operand.to(literal))
+        .fix(Fix::risky("compare the length with 0", edits))
+}

@@ -1,0 +1,42 @@
+//! Messages of `invalid-call`.
+
+use crate::diagnostic::Diagnostic;
+use crate::span::Span;
+use crate::text::counted;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "invalid-call";
+
+/// Reports a call with fewer than `least` or more than `most` arguments.
+pub(crate) fn argument_count(
+    span: Span,
+    name: &str,
+    signature: &str,
+    (least, most): (usize, Option<usize>),
+    found: usize,
+) -> Diagnostic {
+    let (bound, count) = match most {
+        Some(most) if most == least => ("", most),
+        Some(most) if found > most => ("at most ", most),
+        _ => ("at least ", least),
+    };
+    let expected = counted(count, "argument");
+    Diagnostic::new(NAME, span, format!("expected {bound}{expected} for `{name}`, found {found}"))
+        .help(format!("the signature is `{signature}`"))
+}
+
+/// Reports an argument with a value that the function rejects.
+pub(crate) fn argument(span: Span, subject: &str, reason: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("invalid {subject}: {reason}"))
+}
+
+/// Reports a call of `try` without an argument that can succeed.
+pub(crate) fn no_success(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "all arguments of `try` fail")
+        .help("add a default as the last argument")
+}
+
+/// Reports arithmetic without a result. `action` follows "cannot".
+pub(crate) fn undefined_operation(span: Span, action: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("cannot {action}"))
+}

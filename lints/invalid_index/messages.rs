@@ -1,0 +1,58 @@
+//! Messages of `invalid-index`.
+
+use crate::diagnostic::Diagnostic;
+use crate::edit::{Edit, Fix};
+use crate::span::Span;
+use crate::suggest::{did_you_mean, similar_name};
+use crate::text::{counted, spelled};
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "invalid-index";
+
+/// Reports an index on `noun`, such as "a string".
+pub(crate) fn not_indexable(span: Span, noun: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("cannot index {noun}"))
+}
+
+/// Reports an index on the set at `set`, which is `None` inside of a splat.
+pub(crate) fn of_set(span: Span, set: Option<Span>) -> Diagnostic {
+    let diagnostic = not_indexable(span, "a set").label("the elements of a set have no order");
+    match set {
+        Some(set) => diagnostic.fix(Fix::call(set, "tolist")),
+        None => diagnostic,
+    }
+}
+
+/// Reports an index that a list with `length` elements, or any list, does not have.
+pub(crate) fn out_of_range(span: Span, length: Option<usize>) -> Diagnostic {
+    Diagnostic::new(NAME, span, "index out of range").label(match length {
+        Some(length) => format!("the list has {}", counted(length, "element")),
+        None => "expected a whole number of at least 0".to_owned(),
+    })
+}
+
+/// Reports a key that is not one of `known`. It is `None` if it is sensitive.
+pub(crate) fn unknown_key(span: Span, key: Option<&str>, known: &[&str]) -> Diagnostic {
+    let diagnostic = Diagnostic::new(NAME, span, format!("unknown {}", named(key)));
+    match key.and_then(|key| similar_name(key, known)) {
+        Some(meant) => diagnostic.help(did_you_mean(meant)),
+        None => diagnostic,
+    }
+}
+
+/// Reports a key that a `for` expression produces twice. It is `None` if it is sensitive.
+pub(crate) fn duplicate_key(span: Span, key: Option<&str>) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("several elements have the same {}", named(key)))
+        .help("write `...` after the value to group them")
+}
+
+/// Reports an object key such as `a.b`, which HCL rejects.
+pub(crate) fn ambiguous_key(span: Span) -> Diagnostic {
+    let edits = [Edit::insert(span.start as usize, "("), Edit::insert(span.end as usize, ")")];
+    Diagnostic::new(NAME, span, "an object key with a dot needs parentheses or quotes")
+        .fix(Fix::risky("add parentheses to use the value as the key", edits))
+}
+
+fn named(key: Option<&str>) -> String {
+    key.map_or("key".to_owned(), |key| format!("key `{}`", spelled(key)))
+}

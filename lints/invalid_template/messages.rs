@@ -1,0 +1,25 @@
+//! Messages of `invalid-template`.
+
+use crate::diagnostic::Diagnostic;
+use crate::span::Span;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "invalid-template";
+
+/// Reports a syntax error at `position` in a template.
+pub(crate) fn syntax(span: Span, position: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("syntax error in the template at `{position}`"))
+        .help("write `$${` and `%%{` for a literal `${` and `%{`")
+}
+
+/// Reports a variable at `position` in a template that the call does not set.
+pub(crate) fn missing_variable(span: Span, position: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("missing the template variable used at `{position}`"))
+        .help("set the variable, or write `$${` in the template for a literal `${`")
+}
+
+/// Reports an expression at `position` in a template that has a problem of the kind `lint`.
+pub(crate) fn fails(span: Span, position: &str, lint: &str) -> Diagnostic {
+    let kind = lint.replace('-', " ");
+    Diagnostic::new(NAME, span, format!("{kind} in the template at `{position}`"))
+}

@@ -1,0 +1,76 @@
+//! Messages of `invalid-type`.
+
+use crate::diagnostic::Diagnostic;
+use crate::edit::{Edit, Fix};
+use crate::span::Span;
+use crate::suggest::similar_name;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "invalid-type";
+
+const KEYWORDS: [&str; 4] = ["string", "number", "bool", "any"];
+const CONSTRUCTORS: [&str; 6] = ["list", "set", "map", "tuple", "object", "optional"];
+const HELP: &str = "write a type such as `string`, `list(number)` or `object({ name = string })`";
+
+/// Reports a word that is not a type, or that has the wrong arguments if `is_call` is set.
+pub(crate) fn word(span: Span, word: &str, is_call: bool) -> Diagnostic {
+    let error = |message: String| Diagnostic::new(NAME, span, message);
+    let arguments = |example: &str| {
+        error(format!("expected one type argument for `{word}`"))
+            .help(format!("write `{word}({example})`"))
+    };
+    let meant = match (word, is_call) {
+        ("list" | "set" | "map", _) => return arguments("string"),
+        ("tuple", _) => return arguments("[string, number]"),
+        ("object", _) => return arguments("{ name = string }"),
+        ("optional", _) => {
+            return error(
+                "`optional(…)` is only allowed for attributes of an `object` type".into(),
+            );
+        }
+        _ if KEYWORDS.contains(&word) => return error(format!("`{word}` takes no arguments")),
+        ("boolean", false) => Some("bool"),
+        ("str" | "text", false) => Some("string"),
+        ("int" | "integer" | "float" | "num", false) => Some("number"),
+        ("array", true) => Some("list"),
+        ("dict", true) => Some("map"),
+        (_, false) => similar_name(word, &KEYWORDS),
+        (_, true) => similar_name(word, &CONSTRUCTORS),
+    };
+    let diagnostic = error(format!("unknown type `{word}`"));
+    match meant {
+        Some(meant) => diagnostic.fix(Fix::rename(span, meant)),
+        None => diagnostic.help(HELP),
+    }
+}
+
+/// Reports a type in quotes.
+pub(crate) fn quoted(span: Span, text: &str) -> Diagnostic {
+    let diagnostic = Diagnostic::new(NAME, span, "expected a type, found a string");
+    let meant = match text {
+        "list" | "map" => format!("{text}(string)"),
+        _ if KEYWORDS.contains(&text) => text.to_owned(),
+        _ => return diagnostic.help("write the type without quotes"),
+    };
+    diagnostic.fix(Fix::risky(format!("write `{meant}`"), [Edit::replace(span, meant)]))
+}
+
+/// Reports an expression that is not a type.
+pub(crate) fn not_a_type(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "expected a type").help(HELP)
+}
+
+/// Reports a key in an object type that is not a name.
+pub(crate) fn attribute_name(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "expected an attribute name without quotes")
+}
+
+/// Reports `optional(…)` with the wrong number of arguments.
+pub(crate) fn optional_arguments(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "expected a type and at most one default for `optional`")
+}
+
+/// Reports a default in `optional(…)` with a reference or a call.
+pub(crate) fn computed_default(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "the default of an attribute cannot use references or functions")
+}

@@ -1,0 +1,18 @@
+//! Messages of `unknown-function`.
+
+use crate::diagnostic::Diagnostic;
+use crate::edit::Fix;
+use crate::span::Span;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "unknown-function";
+
+/// Reports a call of an unknown function. `meant` is another name, or an example of a call.
+pub(crate) fn unknown(span: Span, name: &str, meant: Option<&str>) -> Diagnostic {
+    let diagnostic = Diagnostic::new(NAME, span, format!("unknown function `{name}`"));
+    match meant {
+        Some(example) if example.contains('(') => diagnostic.help(format!("write `{example}`")),
+        Some(meant) => diagnostic.fix(Fix::rename(span, meant)),
+        None => diagnostic,
+    }
+}

@@ -1,0 +1,91 @@
+//! Constants: their order and equality, and their form in [`crate::eval`].
+
+use super::unify::is_same;
+use super::value::{Collection, Field, Shape, Type};
+use crate::eval::{self, Value};
+use std::cmp::Ordering;
+
+/// Compares two constants of the same type in the order of sets, in which `null` is last.
+pub(super) fn compare(a: &Type, b: &Type) -> Ordering {
+    match (a.shape(), b.shape()) {
+        _ if a.is_null() || b.is_null() => a.is_null().cmp(&b.is_null()),
+        (Shape::String(a), Shape::String(b)) => a.cmp(b),
+        (Shape::Number(a), Shape::Number(b)) => a.cmp(b),
+        (Shape::Bool(a), Shape::Bool(b)) => a.cmp(b),
+        _ => {
+            let name = |at: usize| Some(a.fields()?[at].name.cmp(&b.fields()?[at].name));
+            let parts = a.parts().zip(b.parts()).enumerate();
+            parts
+                .map(|(at, (a, b))| name(at).unwrap_or(Ordering::Equal).then_with(|| compare(a, b)))
+                .find(|order| order.is_ne())
+                .unwrap_or_else(|| a.length().cmp(&b.length()))
+        }
+    }
+}
+
+/// Returns the result of `a == b`, if it is known.
+pub(super) fn equals(a: &Type, b: &Type) -> Option<bool> {
+    if a.is_null() || b.is_null() {
+        let is_known = |value: &Type| value.is_null() || value.is_present();
+        return (is_known(a) && is_known(b)).then(|| a.is_null() == b.is_null());
+    }
+    let is_known = |value: &Type| value.is_constant() && !value.is_open();
+    (is_known(a) && is_known(b)).then(|| is_same(a, b) && compare(a, b).is_eq())
+}
+
+impl From<&Value> for Type {
+    fn from(value: &Value) -> Self {
+        match value {
+            Value::Null(_) => Self::NULL,
+            Value::Bool(value) => Self::bool(*value),
+            Value::Number(value) => Self::number(value.clone()),
+            Value::String(value) => Self::string(value.as_str()),
+            Value::Tuple(items) | Value::List(_, items) => {
+                Self::tuple(items.iter().map(Self::from))
+            }
+            Value::Object(items) | Value::Map(_, items) => {
+                Self::object(items.iter().map(|(name, item)| Field::new(&**name, item.into())))
+            }
+        }
+    }
+}
+
+impl Type {
+    /// Returns the value if it is constant. Sets become lists.
+    pub(crate) fn to_value(&self) -> Option<Value> {
+        if self.is_null() {
+            return Some(Value::Null(self.value_type()));
+        }
+        let items = || self.parts().map(Self::to_value).collect::<Option<_>>();
+        let field = |field: &Field| Some((field.name.to_string(), field.of.to_value()?));
+        let fields = || self.fields()?.iter().map(field).collect::<Option<_>>();
+        Some(match self.shape() {
+            _ if !self.is_constant() => return None,
+            Shape::Unknown => return None,
+            Shape::Bool(value) => Value::Bool((*value)?),
+            Shape::Number(value) => Value::Number(value.as_deref()?.clone()),
+            Shape::String(value) => Value::String(value.as_deref()?.to_owned()),
+            Shape::Tuple(_) => Value::Tuple(items()?),
+            Shape::Object(_) => Value::Object(fields()?),
+            Shape::Collection(Collection::Map, all) => Value::Map(all.of.value_type(), fields()?),
+            Shape::Collection(_, all) => Value::List(all.of.value_type(), items()?),
+        })
+    }
+
+    fn value_type(&self) -> eval::Type {
+        match self.shape() {
+            Shape::Unknown => eval::Type::Dynamic,
+            Shape::Bool(_) => eval::Type::Bool,
+            Shape::Number(_) => eval::Type::Number,
+            Shape::String(_) => eval::Type::String,
+            Shape::Tuple(items) => eval::Type::Tuple(items.iter().map(Self::value_type).collect()),
+            Shape::Object(fields) => eval::Type::Object(
+                fields.iter().map(|it| (it.name.to_string(), it.of.value_type())).collect(),
+            ),
+            Shape::Collection(kind, all) if kind.is_keyed() => {
+                eval::Type::Map(all.of.value_type().into())
+            }
+            Shape::Collection(_, all) => eval::Type::List(all.of.value_type().into()),
+        }
+    }
+}

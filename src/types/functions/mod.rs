@@ -1,0 +1,123 @@
+//! Functions: tables of their signatures, and rules for what a signature cannot express.
+//!
+//! A table has one entry per line:
+//!
+//! | Entry | Meaning |
+//! | --- | --- |
+//! | `name(a: string, b: any?) -> number` | a signature; `?` allows `null` |
+//! | `name(a: string, [b]: any) -> any` | `b` is optional |
+//! | `name(a: string, b...: any) -> any` | `b` can be repeated or left out |
+//! | `name(a: any) -> any = other` | the rule of `other` applies; `= none` for no rule |
+//! | `name => other` | `name` does not exist, and `other` is probably meant |
+//! | `name::` | the functions are also in this namespace |
+//!
+//! By default, a function has the rule with its own name, if there is one. The rules describe the
+//! standard library of HCL with the additions of Terraform, which most tools share.
+
+mod call;
+mod encodings;
+mod files;
+mod format;
+mod maps;
+mod network;
+mod numbers;
+mod rule;
+mod sequences;
+mod strings;
+
+use super::constraint::constraint;
+use super::value::Type;
+use crate::syntax::parse::expression;
+use foldhash::HashMap;
+
+/// Functions of a language.
+#[derive(Default)]
+pub(crate) struct Functions {
+    signatures: HashMap<&'static str, Signature>,
+    replacements: HashMap<&'static str, &'static str>,
+    namespace: Option<&'static str>,
+}
+
+/// Signature of a function.
+pub(crate) struct Signature {
+    pub(crate) name: &'static str,
+    /// The signature as it is written in the table.
+    pub(crate) label: &'static str,
+    pub(crate) parameters: Vec<Parameter>,
+    result: Type,
+    rule: &'static str,
+    /// Minimum number of arguments.
+    required: usize,
+    is_variadic: bool,
+}
+
+/// Parameter of a function.
+pub(crate) struct Parameter {
+    pub(crate) name: &'static str,
+    pub(crate) of: Type,
+    is_nullable: bool,
+}
+
+impl Functions {
+    /// Reads tables that are part of the program. Later entries replace earlier ones.
+    ///
+    /// # Panics
+    ///
+    /// Panics if an entry is invalid.
+    pub(crate) fn new(tables: &[&'static str]) -> Self {
+        let mut functions = Self::default();
+        let lines = tables.iter().flat_map(|table| table.lines());
+        for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
+            if let Some((name, other)) = line.split_once(" => ") {
+                functions.signatures.remove(name);
+                functions.replacements.insert(name, other);
+            } else if let Some(namespace) = line.strip_suffix("::") {
+                functions.namespace = Some(namespace);
+            } else {
+                let signature = Signature::parse(line).expect(line);
+                functions.signatures.insert(signature.name, signature);
+            }
+        }
+        functions
+    }
+
+    pub(crate) fn get(&self, name: &str) -> Option<&Signature> {
+        self.signatures.get(name)
+    }
+
+    /// Returns all signatures, in no particular order.
+    pub(crate) fn all(&self) -> impl Iterator<Item = &Signature> {
+        self.signatures.values()
+    }
+}
+
+impl Signature {
+    fn parse(line: &'static str) -> Option<Self> {
+        let (name, _) = line.split_once('(')?;
+        let (label, rule) = line.split_once(" = ").unwrap_or((line, name));
+        let (list, result) = label[name.len() + 1..].split_once(") -> ")?;
+        let (mut parameters, mut required, mut is_variadic) = (Vec::new(), 0, false);
+        for parameter in list.split_terminator(", ") {
+            let (written, of) = parameter.split_once(": ")?;
+            let name = written.trim_matches(['[', ']', '.']);
+            required += usize::from(name == written);
+            is_variadic = written.ends_with("...");
+            let is_nullable = of.ends_with('?');
+            parameters.push(Parameter { name, of: parse(of.trim_end_matches('?'))?, is_nullable });
+        }
+        Some(Self { name, label, parameters, result: parse(result)?, rule, required, is_variadic })
+    }
+
+    /// Returns the parameter that takes the argument with the index `at`.
+    pub(crate) fn parameter(&self, at: usize) -> Option<&Parameter> {
+        self.parameters.get(at).or(self.parameters.last().filter(|_| self.is_variadic))
+    }
+}
+
+fn parse(text: &str) -> Option<Type> {
+    Type::named(text).or_else(|| {
+        let mut errors = Vec::new();
+        let of = constraint(&expression(text)?, text, &|span| span, &mut errors);
+        errors.is_empty().then_some(of)
+    })
+}

@@ -1,0 +1,80 @@
+//! Rules of the functions on numbers.
+
+use super::rule::{Outcome, expect, integer, invalid, list, whole};
+use crate::eval::Number;
+use crate::types::constant::compare;
+use crate::types::convert::convert;
+use crate::types::unify::is_same;
+use crate::types::value::{Collection, Type};
+
+/// Maximum length of the result of `range` in HCL.
+const MAX_RANGE: usize = 1024;
+
+pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
+    let are_constant = || arguments.iter().all(Type::is_constant);
+    Ok(match (rule, arguments) {
+        ("min", _) if are_constant() => arguments.iter().min_by(|a, b| compare(a, b)).cloned(),
+        ("max", _) if are_constant() => arguments.iter().max_by(|a, b| compare(a, b)).cloned(),
+        ("abs", [value]) => integer(value).map(|value| number(value.abs())),
+        ("signum", [value]) => whole(0, value)?.map(|value| number(value.signum())),
+        ("floor" | "ceil", [value]) => value.as_number().and_then(|it| round(it, rule == "ceil")),
+        ("sum", [items]) => {
+            let numbers = Type::collection(Collection::List, Type::NUMBER);
+            return match convert(items, &numbers) {
+                Err(mismatches) => invalid(0, &mismatches[0].reason),
+                Ok(_) if items.length() == Some(0) => invalid(0, "the list is empty"),
+                Ok(_) => Ok(None),
+            };
+        }
+        ("parseint", [text, base]) => {
+            expect((0, text), |of| is_same(of, &Type::STRING), "a string")?;
+            match (text.as_str(), whole(1, base)?) {
+                (_, Some(..2 | 63..)) => return invalid(1, "expected a base from 2 to 62"),
+                (Some(text), Some(base @ ..=36)) => {
+                    let base = base.unsigned_abs() as u32;
+                    let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
+                    if digits.is_empty() || !digits.chars().all(|digit| digit.is_digit(base)) {
+                        return invalid(0, "expected an integer in this base");
+                    }
+                    i64::from_str_radix(text, base).ok().map(number)
+                }
+                _ => None,
+            }
+        }
+        ("range", _) => range(&arguments.iter().map(integer).collect::<Vec<_>>())?,
+        _ => None,
+    })
+}
+
+fn number(value: i64) -> Type {
+    let size = Number::from(value.unsigned_abs());
+    Type::number(if value < 0 { size.negated() } else { size })
+}
+
+fn round(value: &Number, is_up: bool) -> Option<Type> {
+    if value.is_whole() {
+        return Some(Type::number(value.clone()));
+    }
+    let truncated: i32 = value.text()?.split('.').next()?.parse().ok()?;
+    Some(number(i64::from(truncated) - i64::from(value.is_negative()) + i64::from(is_up)))
+}
+
+fn range(bounds: &[Option<i64>]) -> Outcome {
+    let (start, end, step) = match *bounds {
+        [Some(end)] => (0, end, None),
+        [Some(start), Some(end)] => (start, end, None),
+        [Some(start), Some(end), Some(step)] if start != end => (start, end, Some(step)),
+        _ => return Ok(None),
+    };
+    let direction = if end < start { -1 } else { 1 };
+    let step = step.unwrap_or(direction);
+    if step.signum() != direction {
+        return invalid(2, "the step does not lead to the end");
+    }
+    let length = start.abs_diff(end).div_ceil(step.unsigned_abs());
+    if length > MAX_RANGE as u64 {
+        return invalid(0, &format!("the result has more than {MAX_RANGE} elements"));
+    }
+    let values = std::iter::successors(Some(start), |value| value.checked_add(step));
+    Ok(Some(list(Type::NUMBER, values.take(length as usize).map(number))))
+}

@@ -1,0 +1,102 @@
+//! Selection of the rule for a function, and what all rules share.
+
+use super::{encodings, format, maps, network, numbers, sequences, strings};
+use crate::types::convert::convert;
+use crate::types::value::{Collection, Marks, Type};
+
+/// Reason why a call fails. It never contains the value of an argument, which can be secret.
+pub(super) enum Failure {
+    /// The type of the argument with this index is wrong.
+    Type(usize, String),
+    /// The tool rejects this argument even if the others are unknown.
+    Argument(usize, String),
+    /// The tool rejects this argument when it knows all of them.
+    Value(usize, String),
+}
+
+/// Result of a call, or `None` if only the type in the signature is known.
+pub(super) type Outcome = Result<Option<Type>, Failure>;
+
+/// Fails unless the type of an argument is unknown or passes `test`.
+pub(super) fn expect(
+    (at, value): (usize, &Type),
+    test: fn(&Type) -> bool,
+    expected: &str,
+) -> Result<(), Failure> {
+    if value.is_unknown() || test(value) {
+        return Ok(());
+    }
+    Err(Failure::Type(at, value.instead_of(expected)))
+}
+
+pub(super) fn invalid<T>(at: usize, reason: &str) -> Result<T, Failure> {
+    Err(Failure::Value(at, reason.to_owned()))
+}
+
+/// Returns a list of `items`, which have the type `of`.
+pub(super) fn list(of: Type, items: impl IntoIterator<Item = Type>) -> Type {
+    Type::filled(Collection::List, of, Type::tuple(items))
+}
+
+/// Returns the value of a constant integer.
+pub(super) fn integer(value: &Type) -> Option<i64> {
+    let number = value.as_number()?;
+    if number.is_negative() {
+        return i64::try_from(number.clone().negated().as_index()?).ok().map(|size| -size);
+    }
+    number.as_index()?.try_into().ok()
+}
+
+/// Like [`integer`], and fails for a fraction.
+pub(super) fn whole(at: usize, value: &Type) -> Result<Option<i64>, Failure> {
+    match value.as_number() {
+        Some(number) if !number.is_whole() => invalid(at, "expected a whole number"),
+        _ => Ok(integer(value)),
+    }
+}
+
+/// Applies a rule to arguments that match the signature, which has the result type `result`.
+pub(super) fn apply(rule: &str, arguments: &[Type], result: &Type) -> Outcome {
+    match (rule, arguments) {
+        ("tobool" | "tonumber" | "tostring" | "tolist" | "toset" | "tomap", [value]) => {
+            convert(value, result)
+                .map(Some)
+                .map_err(|mut all| Failure::Type(0, all.swap_remove(0).reason))
+        }
+        ("sensitive", [value]) => Ok(Some(value.clone().marked(Marks::SENSITIVE))),
+        ("nonsensitive" | "ephemeralasnull", [value]) => Ok(Some(value.erased())),
+        ("format" | "formatlist", [text, values @ ..]) => {
+            format::apply(text, values, rule == "formatlist")
+        }
+        _ => {
+            let groups = [
+                maps::apply,
+                sequences::apply,
+                strings::apply,
+                numbers::apply,
+                network::apply,
+                encodings::apply,
+            ];
+            groups.iter().find_map(|group| group(rule, arguments).transpose()).transpose()
+        }
+    }
+}
+
+/// Returns the marks that the result of a call certainly gets from its arguments.
+pub(super) fn marks(rule: &str, arguments: &[Type]) -> Marks {
+    let of = |marks: fn(&Type) -> Marks| arguments.iter().fold(Marks::NONE, |a, b| a | marks(b));
+    let (outer, all) = (of(Type::marks), of(Type::all_marks));
+    let secret = match rule {
+        "nonsensitive" => outer.without(Marks::SENSITIVE),
+        "ephemeralasnull" => outer.without(Marks::EPHEMERAL),
+        "issensitive" | "templatefile" | "templatestring" | "none" => Marks::NONE,
+        "lookup" => arguments.first().map_or(Marks::NONE, Type::marks),
+        // These keep the marks of elements on the elements.
+        "length" | "keys" | "values" | "merge" | "concat" | "element" | "flatten" | "zipmap"
+        | "slice" | "reverse" | "chunklist" | "setproduct" | "tolist" | "tomap" | "sensitive" => {
+            outer
+        }
+        _ => all,
+    };
+    secret | (all & (Marks::DEFERRED | Marks::GUARD))
+}

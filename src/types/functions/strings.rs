@@ -1,0 +1,119 @@
+//! Rules of the functions on strings.
+
+use super::rule::{Failure, Outcome, invalid, list, whole};
+use crate::syntax::pattern::{self, Groups};
+use crate::types::template::MAX_LENGTH;
+use crate::types::value::{Collection, Field, Type};
+use foldhash::HashMap;
+use regex::{Captures, Regex};
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// Maximum number of compiled patterns that each thread keeps.
+const MAX_PATTERNS: usize = 64;
+
+pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
+    match (rule, arguments) {
+        ("regex" | "regexall", [pattern, text]) => regex(pattern, text, rule == "regexall"),
+        ("join", [separator, lists @ ..]) => {
+            if let Some(at) = lists.iter().position(|items| items.parts().any(Type::is_null)) {
+                return invalid(at + 1, "the list contains `null`");
+            }
+            let separator = separator.as_str().filter(|text| text.len() <= 16);
+            Ok(separator.filter(|_| lists.iter().all(Type::is_constant)).map(|separator| {
+                let parts = lists.iter().flat_map(Type::parts).filter_map(Type::as_str);
+                Type::string(parts.collect::<Vec<_>>().join(separator))
+            }))
+        }
+        ("substr", [text, offset, length]) => {
+            Ok(substring(text, whole(1, offset)?, whole(2, length)?).map(Type::string))
+        }
+        ("indent", [spaces, _]) => whole(0, spaces).map(|_| None),
+        ("replace", [_, search, _]) if search.as_str().is_some_and(|it| it.starts_with('/')) => {
+            let source = search.as_str().and_then(|text| text[1..].strip_suffix('/'));
+            match source.map(pattern::groups) {
+                Some(Err(reason)) => invalid(1, &reason),
+                _ => Ok(None),
+            }
+        }
+        _ => {
+            let texts: Option<Vec<&str>> = arguments.iter().map(Type::as_str).collect();
+            Ok(texts.and_then(|texts| evaluate(rule, &texts)))
+        }
+    }
+}
+
+fn evaluate(rule: &str, texts: &[&str]) -> Option<Type> {
+    Some(match (rule, texts) {
+        ("lower", [text]) if text.is_ascii() => Type::string(text.to_ascii_lowercase()),
+        ("upper", [text]) if text.is_ascii() => Type::string(text.to_ascii_uppercase()),
+        ("trimspace", [text]) => Type::string(text.trim()),
+        ("chomp", [text]) => Type::string(text.trim_end_matches(['\r', '\n'])),
+        ("trim", [text, set]) => Type::string(text.trim_matches(|c| set.contains(c))),
+        ("trimprefix", [text, part]) => Type::string(text.strip_prefix(part).unwrap_or(text)),
+        ("trimsuffix", [text, part]) => Type::string(text.strip_suffix(part).unwrap_or(text)),
+        ("startswith", [text, part]) => Type::bool(text.starts_with(part)),
+        ("endswith", [text, part]) => Type::bool(text.ends_with(part)),
+        ("strcontains", [text, part]) => Type::bool(text.contains(part)),
+        ("split", [separator, text]) if !separator.is_empty() => {
+            list(Type::STRING, text.split(separator).map(Type::string))
+        }
+        ("replace", [text, old, new]) if text.len().saturating_mul(new.len()) <= MAX_LENGTH => {
+            Type::string(text.replace(old, new))
+        }
+        _ => return None,
+    })
+}
+
+fn substring(text: &Type, offset: Option<i64>, length: Option<i64>) -> Option<&str> {
+    let text = text.as_str().filter(|text| text.is_ascii() && !text.contains('\r'))?;
+    let rest = text.get(usize::try_from(offset?).ok()?..)?;
+    Some(usize::try_from(length?).ok().and_then(|length| rest.get(..length)).unwrap_or(rest))
+}
+
+fn regex(pattern: &Type, text: &Type, is_all: bool) -> Outcome {
+    let Some(source) = pattern.as_str() else { return Ok(None) };
+    let groups = pattern::groups(source).map_err(|reason| Failure::Argument(0, reason))?;
+    let Some(Groups { named, unnamed }) = groups else { return Ok(None) };
+    if unnamed > 0 && !named.is_empty() {
+        return Err(Failure::Argument(0, "named and unnamed groups cannot be mixed".into()));
+    }
+    let result = |found: Option<Captures<'_>>| {
+        let group = |at: usize| match found.as_ref().map(|found| found.get(at)) {
+            Some(Some(part)) => Type::string(part.as_str()),
+            Some(None) => Type::STRING.null(),
+            None => Type::STRING,
+        };
+        match (unnamed, &named[..]) {
+            (0, []) => group(0),
+            (0, _) => {
+                Type::object(named.iter().zip(1..).map(|(it, at)| Field::new(*it, group(at))))
+            }
+            _ => Type::tuple((1..=unnamed).map(group)),
+        }
+    };
+    let of = result(None).erased();
+    let short = text.as_str().filter(|text| text.len() <= 256);
+    Ok(Some(match short.and_then(|text| Some((text, compiled(source)?))) {
+        None if is_all => Type::collection(Collection::List, of),
+        None => of,
+        Some((text, regex)) if is_all => list(of, regex.captures_iter(text).map(Some).map(result)),
+        Some((text, regex)) => match regex.captures(text) {
+            None => return invalid(1, "the pattern does not match"),
+            found => result(found),
+        },
+    }))
+}
+
+fn compiled(source: &str) -> Option<Rc<Regex>> {
+    thread_local! {
+        static PATTERNS: RefCell<HashMap<String, Option<Rc<Regex>>>> = RefCell::default();
+    }
+    PATTERNS.with_borrow_mut(|patterns| {
+        if patterns.len() > MAX_PATTERNS {
+            patterns.clear();
+        }
+        let compile = || pattern::compile(source).ok().map(Rc::new);
+        patterns.entry(source.to_owned()).or_insert_with(compile).clone()
+    })
+}

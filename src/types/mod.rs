@@ -1,0 +1,30 @@
+//! Types of HCL values, their conversion and unification, and their inference for expressions.
+//!
+//! A [`Type`] is what is known about a value without running a program: nothing, its type, or parts
+//! of the value itself. What is not known fits everything, and an expression with a mistake is
+//! unknown, so that the mistake is reported once.
+//!
+//! This module knows no language. Names, functions and files come from a [`Scope`].
+#![allow(dead_code, unused_imports, reason = "the Terraform analyzer does not use all of it yet")]
+
+mod constant;
+mod constraint;
+mod convert;
+mod display;
+mod functions;
+mod infer;
+mod loops;
+mod operators;
+mod scope;
+mod source;
+mod template;
+mod traversal;
+mod unify;
+mod value;
+
+pub(crate) use constraint::constraint;
+pub(crate) use convert::{Key, Mismatch, convert, misspelled_attributes};
+pub(crate) use functions::Functions;
+pub(crate) use scope::{Access, Certainty, File, NoScope, Problem, Reference, Scope, Step};
+pub(crate) use source::{Inferred, infer, infer_json, infer_tokens};
+pub(crate) use value::{Collection, Field, Marks, Shape, Type};

@@ -1,0 +1,130 @@
+//! What a language provides for inference, and the problems that it gets back.
+
+use super::functions::Functions;
+use super::value::{Marks, Type};
+use crate::diagnostic::Diagnostic;
+use crate::span::Span;
+use hcl_edit::expr::Expression;
+use std::sync::Arc;
+
+/// Names, functions and files that an expression can use.
+pub(crate) trait Scope {
+    /// Returns the type of the symbol that a reference starts with, and the number of steps that
+    /// belong to its name. It is called for every reference, also in code that is never evaluated,
+    /// and can be called for it more than once. The scope reports invalid names itself, and
+    /// adds failures that `try` can catch to `problems`.
+    fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize);
+
+    /// Returns the functions, or `None` if calls are not checked.
+    fn functions(&self) -> Option<&'static Functions> {
+        None
+    }
+
+    /// Looks for the file that `path` names, which is a constant or a [`Type::path`]. Its text is
+    /// only needed if `read` is set.
+    fn file(&mut self, _path: &Type, _read: bool) -> File {
+        File::Unknown
+    }
+
+    /// Receives the type of each expression, and of each traversal up to one of its steps. In a
+    /// loop, a span can have several types.
+    fn observe(&mut self, _span: Span, _of: &Type) {}
+}
+
+/// Scope in which all names and functions are unknown.
+pub(crate) struct NoScope;
+
+impl Scope for NoScope {
+    fn resolve(&mut self, _: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+        (Type::UNKNOWN, 0)
+    }
+}
+
+/// Result of [`Scope::file`].
+pub(crate) enum File {
+    /// The file was not read, or cannot be located.
+    Unknown,
+    Missing,
+    Text(Arc<str>),
+}
+
+/// Name that no `for` defines, with the steps after it.
+pub(crate) struct Reference<'a> {
+    pub(crate) root: &'a str,
+    /// Span of the root.
+    pub(crate) span: Span,
+    pub(crate) steps: &'a [Step<'a>],
+    /// Variables of the `for` expressions around it.
+    pub(crate) bound: &'a [(&'a str, Type)],
+}
+
+impl<'a> Reference<'a> {
+    /// Returns the name in a step, if the step is an attribute.
+    pub(crate) fn name(&self, step: usize) -> Option<&'a str> {
+        if let Access::Attribute(name) = self.steps.get(step)?.access { Some(name) } else { None }
+    }
+
+    /// Returns the span of the root and at most `steps` steps.
+    pub(crate) fn span_to(&self, steps: usize) -> Span {
+        self.steps.iter().take(steps).fold(self.span, |span, step| span.to(step.span))
+    }
+}
+
+/// Step of a traversal.
+#[derive(Clone, Copy)]
+pub(crate) struct Step<'a> {
+    pub(crate) access: Access<'a>,
+    /// Span of the step. For an attribute, it does not include the dot.
+    pub(crate) span: Span,
+}
+
+/// Kind of a [`Step`].
+#[derive(Clone, Copy)]
+pub(crate) enum Access<'a> {
+    /// `.name`
+    Attribute(&'a str),
+    /// `[key]`
+    Index(&'a Expression),
+    /// `.0`
+    LegacyIndex(u64),
+    /// `[*]`
+    Splat,
+    /// `.*`
+    LegacySplat,
+}
+
+/// When a problem makes the tool fail.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Certainty {
+    /// For some inputs, or never.
+    Possible,
+    /// Whenever the value is evaluated with all inputs.
+    Evaluated,
+    /// Even without inputs.
+    Always,
+}
+
+impl Certainty {
+    /// Returns the certainty of a problem with the type of `value`.
+    pub(crate) fn of(value: &Type) -> Self {
+        if value.marks().has(Marks::DEFERRED) { Self::Possible } else { Self::Always }
+    }
+}
+
+/// Mistake in an expression.
+#[derive(Clone, Debug)]
+pub(crate) struct Problem {
+    pub(crate) diagnostic: Diagnostic,
+    pub(crate) certainty: Certainty,
+    /// Whether it is a mistake even where failures are intended, such as in `try`.
+    pub(crate) is_static: bool,
+}
+
+impl Problem {
+    /// Returns the diagnostic, which is a warning unless the tool certainly fails. `is_evaluated`
+    /// says whether the tool evaluates the value for all inputs.
+    pub(crate) fn into_diagnostic(self, is_evaluated: bool) -> Diagnostic {
+        let least = if is_evaluated { Certainty::Evaluated } else { Certainty::Always };
+        if self.certainty >= least { self.diagnostic } else { self.diagnostic.mild() }
+    }
+}

@@ -17,6 +17,9 @@ macro_rules! catalogue {
     ($($name:ident)*) => {
         $(pub mod $name;)*
 
+        /// The number of lints.
+        pub(crate) const COUNT: usize = [$(stringify!($name)),*].len();
+
         /// All lints, sorted by group.
         pub static ALL: &[&Lint] = &[$(&$name::LINT),*];
     };

@@ -15,6 +15,7 @@ extern crate self as rf_lint;
 #[path = "../tests/it/cases.rs"]
 mod cases;
 
+mod analyzers;
 pub mod cli;
 pub mod config;
 pub mod diagnostic;
@@ -37,5 +38,7 @@ pub mod suggest;
 pub mod symbol;
 pub mod syntax;
 pub mod terraform;
+mod terragrunt;
 pub mod text;
 mod types;
+mod unit;

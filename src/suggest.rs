@@ -20,7 +20,8 @@ pub fn similar_name<'c>(word: &str, candidates: &[&'c str]) -> Option<&'c str> {
     // Messages are on one line, so names with line breaks are not suggested.
     let meant = candidates.iter().filter(|candidate| !candidate.contains(char::is_control));
     let near = meant.filter(|candidate| candidate.chars().count().abs_diff(length) <= 2);
-    let near: Vec<&'c str> = near.copied().collect();
+    let near: Vec<&'c str> =
+        near.copied().filter(|near| has_similar_characters(word, near)).collect();
     let lower = word.to_lowercase();
     let folded: Vec<String> = near.iter().map(|candidate| candidate.to_lowercase()).collect();
     let same = |at: usize| (folded[at] == lower).then_some(0);
@@ -38,6 +39,42 @@ pub fn similar_name<'c>(word: &str, candidates: &[&'c str]) -> Option<&'c str> {
     None
 }
 
+/// Maximum number of searches for a similar name in a unit. Each takes time in proportion to the size
+/// of the unit.
+const MAX_SEARCHES: usize = 100;
+
+/// Limit for the searches of one lint in one unit.
+#[derive(Default)]
+pub(crate) struct Budget(usize);
+
+impl Budget {
+    /// Counts a search, and returns whether it is allowed.
+    pub(crate) fn spend(&mut self) -> bool {
+        self.0 += 1;
+        self.0 <= MAX_SEARCHES
+    }
+
+    /// Calls [`similar_name`] if another search is allowed.
+    pub(crate) fn similar_name<'c>(
+        &mut self,
+        word: &str,
+        candidates: impl Iterator<Item = &'c str>,
+    ) -> Option<&'c str> {
+        self.spend().then(|| similar_name(word, &candidates.take(MOST + 1).collect::<Vec<_>>()))?
+    }
+}
+
+/// Checks quickly whether two words can be within two typos: each typo adds and removes at most one
+/// character.
+fn has_similar_characters(word: &str, other: &str) -> bool {
+    let mut counts = [0_i16; 32];
+    // The last five bits do not depend on the case of an ASCII letter.
+    for (text, change) in [(word, 1), (other, -1)] {
+        text.bytes().filter(u8::is_ascii).for_each(|byte| counts[usize::from(byte % 32)] += change);
+    }
+    counts.iter().map(|count| count.abs()).sum::<i16>() <= 4
+}
+
 /// Returns the help for a misspelled name.
 pub fn did_you_mean(name: &str) -> String {
     format!("did you mean `{name}`?")
@@ -46,7 +83,9 @@ pub fn did_you_mean(name: &str) -> String {
 /// Returns the number of typos between the two words, if it is small.
 fn slips(word: &str, candidate: &str) -> Option<usize> {
     let (word_length, length) = (word.chars().count(), candidate.chars().count());
-    let slips = strsim::damerau_levenshtein(word, candidate);
+    let common = word.chars().zip(candidate.chars()).take_while(|(a, b)| a == b);
+    let start = common.map(|(c, _)| c.len_utf8()).sum();
+    let slips = strsim::damerau_levenshtein(&word[start..], &candidate[start..]);
     let few = match slips {
         0 => true,
         1 => word_length.max(length) > 1,

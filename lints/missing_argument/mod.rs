@@ -2,8 +2,9 @@
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
-use crate::terraform::{LocalModules, Module, SymbolKind};
+use crate::terraform::{LocalModules, Module, Role, SymbolKind};
 use crate::text::listed;
+use foldhash::HashSet;
 
 /// The entry in the catalogue.
 pub static LINT: Lint = Lint {
@@ -25,17 +26,20 @@ fn check(
     _context: &Context<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
+    // An override file that cannot be read may set the argument.
+    if module.files.iter().any(|file| file.incomplete && file.role == Role::Override) {
+        return;
+    }
     for call in module.symbols(SymbolKind::Module) {
         let called = call.path().and_then(local).filter(|called| called.is_complete);
         let Some(called) = called else { continue };
-        let is_set = |name: &str| {
-            call.calls().any(|call| call.arguments.iter().any(|argument| &*argument.name == name))
-        };
+        let arguments = call.calls().flat_map(|call| &call.arguments);
+        let set: HashSet<&str> = arguments.map(|argument| &*argument.name).collect();
         let variables = called.symbols(SymbolKind::Variable);
         let required = variables.filter(|variable| !variable.variable().has_default);
         let mut missing: Vec<&str> = required
             .map(|variable| variable.first.symbol.name())
-            .filter(|name| !is_set(name))
+            .filter(|name| !set.contains(name))
             .collect();
         if missing.is_empty() {
             continue;

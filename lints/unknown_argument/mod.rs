@@ -3,7 +3,7 @@
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::edit::Fix;
 use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
-use crate::suggest::similar_name;
+use crate::suggest::Budget;
 use crate::terraform::{LocalModules, Module, Place, SymbolKind};
 
 /// The entry in the catalogue.
@@ -26,14 +26,15 @@ fn check(
     _context: &Context<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
-    for (file, call) in module.calls() {
-        let called = call.path().and_then(local).filter(|called| called.is_complete);
+    let mut budget = Budget::default();
+    for (file, call, merged) in module.merged_calls() {
+        let called = merged.path().and_then(local).filter(|called| called.is_complete);
         let Some(called) = called else { continue };
         let arguments = call.arguments.iter();
         let unknown = arguments.filter_map(|argument| {
-            let path = call.path().unwrap_or_default();
-            let message = format!("module `{path}` has no variable `{}`", argument.name);
-            unknown(called, argument, message)
+            let path = merged.path().unwrap_or_default();
+            let message = || format!("module `{path}` has no variable `{}`", argument.name);
+            unknown(called, argument, message, &mut budget)
         });
         out.extend(unknown.map(|diagnostic| FileDiagnostic { file, diagnostic }));
     }
@@ -43,23 +44,27 @@ fn check(
     for (file, index) in module.files.iter().enumerate() {
         // Terraform only warns about these.
         let unknown = index.values.iter().filter_map(|value| {
-            let message = format!("unknown variable `{}`", value.name);
-            Some(unknown(module, value, message)?.mild())
+            let message = || format!("unknown variable `{}`", value.name);
+            Some(unknown(module, value, message, &mut budget)?.mild())
         });
         out.extend(unknown.map(|diagnostic| FileDiagnostic { file, diagnostic }));
     }
 }
 
 /// Returns a diagnostic with this message if `module` has no variable for `argument`.
-fn unknown(module: &Module<'_>, argument: &Place, message: String) -> Option<Diagnostic> {
+fn unknown(
+    module: &Module<'_>,
+    argument: &Place,
+    message: impl Fn() -> String,
+    budget: &mut Budget,
+) -> Option<Diagnostic> {
     let name = &argument.name;
     if module.symbol(&format!("var.{name}")).is_some() {
         return None;
     }
-    let known: Vec<&str> =
-        module.symbols(SymbolKind::Variable).map(|known| known.first.symbol.name()).collect();
-    let diagnostic = Diagnostic::new(LINT.name, argument.span, message);
-    Some(match similar_name(name, &known) {
+    let known = module.symbols(SymbolKind::Variable).map(|known| known.first.symbol.name());
+    let diagnostic = Diagnostic::new(LINT.name, argument.span, message());
+    Some(match budget.similar_name(name, known) {
         Some(meant) => diagnostic.fix(Fix::rename(argument.span, meant)),
         None => diagnostic.help(format!("define `variable \"{name}\"` in the module")),
     })

@@ -49,3 +49,14 @@ impl Unknown<'_> {
         }
     }
 }
+
+/// Reports the first use of a variable in a Terraform directory that does not look like a module.
+pub(crate) fn fragment(span: Span) -> Diagnostic {
+    Diagnostic::new(
+        NAME,
+        span,
+        "names are not checked: this directory uses variables but defines none",
+    )
+    .help("if it is a whole module, define the variables or add a `terraform` block")
+    .mild()
+}

@@ -4,10 +4,8 @@ use super::NAME;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::edit::Fix;
 use crate::lint::Context;
-use crate::suggest::{did_you_mean, similar_name};
-use crate::terraform::{
-    LocalModules, Module, Place, Reference, Role, Symbol, SymbolKind as Kind, Usage,
-};
+use crate::suggest::{Budget, did_you_mean, similar_name};
+use crate::terraform::{LocalModules, Module, Place, Reference, Symbol, SymbolKind as Kind, Usage};
 
 pub(super) fn check(
     module: &Module<'_>,
@@ -18,45 +16,45 @@ pub(super) fn check(
     if !module.is_complete {
         return;
     }
+    let mut report = |file, diagnostic| out.push(FileDiagnostic { file, diagnostic });
+    let mut budget = Budget::default();
+    for (file, reference) in module.undefined() {
+        report(file, unknown(module, reference, &mut budget));
+    }
     for (file, reference) in module.references() {
-        // A test defines variables by setting them.
-        let is_test_variable =
-            reference.symbol.kind == Kind::Variable && module.files[file].role == Role::Test;
-        if reference.usage == Usage::Address
-            || reference.symbol.kind == Kind::Provider
-            || is_test_variable
+        if reference.symbol.kind == Kind::Data
+            && reference.usage != Usage::Address
+            && let Some(known) = module.symbol(&reference.symbol.address)
+            && let Some(scope) = known.first.scope
+            && (known.file != file || !(scope.start..scope.end).contains(&reference.span.start))
         {
-            continue;
+            report(file, out_of_scope(reference));
         }
-        let found = match module.symbol(&reference.symbol.address) {
-            None => Some(unknown(module, reference)),
-            Some(known) => match (known.first.scope, &reference.output) {
-                (Some(scope), _) => {
-                    let is_inside = known.file == file
-                        && scope.start <= reference.span.start
-                        && reference.span.end <= scope.end;
-                    (!is_inside).then(|| out_of_scope(reference))
-                }
-                (None, Some(output)) if reference.usage == Usage::Value => {
-                    let called = known.path().and_then(local);
-                    called.and_then(|called| unknown_output(called, reference, output))
-                }
-                _ => None,
-            },
-        };
-        out.extend(found.map(|diagnostic| FileDiagnostic { file, diagnostic }));
+    }
+    for (file, call, output) in module.required_outputs() {
+        let called =
+            module.symbol(&format!("module.{call}")).and_then(|known| local(known.path()?));
+        if let Some(found) =
+            called.and_then(|called| unknown_output(called, call, output, &mut budget))
+        {
+            report(file, found);
+        }
     }
 }
 
-fn unknown(module: &Module<'_>, reference: &Reference) -> Diagnostic {
+fn unknown(module: &Module<'_>, reference: &Reference, budget: &mut Budget) -> Diagnostic {
     let symbol = &reference.symbol;
     let (kind, name) = (symbol.kind, symbol.full_name());
     let message = format!("unknown {} `{name}`", kind.noun());
     let diagnostic = Diagnostic::new(NAME, reference.span, message);
-    let known = module.symbols(kind).map(|known| &known.first.symbol);
-    let alike = known.filter(|known| known.type_name() == symbol.type_name());
-    match similar_name(symbol.name(), &alike.map(Symbol::name).collect::<Vec<_>>()) {
-        Some(meant) => diagnostic.fix(Fix::rename(reference.name, meant)),
+    if !budget.spend() {
+        return diagnostic.help(definition(symbol));
+    }
+    match module.intended(symbol) {
+        Some(meant) if (meant.kind, meant.type_name()) == (kind, symbol.type_name()) => {
+            diagnostic.fix(Fix::rename(reference.name, meant.name()))
+        }
+        Some(meant) => diagnostic.help(did_you_mean(&meant.address)),
         None => diagnostic.help(match similar_address(module, symbol) {
             Some(meant) => did_you_mean(&meant),
             None => definition(symbol),
@@ -105,19 +103,19 @@ fn out_of_scope(reference: &Reference) -> Diagnostic {
 /// Reports an output that a local module does not have.
 fn unknown_output(
     called: &Module<'_>,
-    reference: &Reference,
+    module: &str,
     output: &Place,
+    budget: &mut Budget,
 ) -> Option<Diagnostic> {
     let address = format!("output.{}", output.name);
     if !called.is_complete || called.symbol(&address).is_some() {
         return None;
     }
-    let (module, name) = (reference.symbol.name(), &output.name);
+    let name = &output.name;
     let message = format!("module `{module}` has no output `{name}`");
     let diagnostic = Diagnostic::new(NAME, output.span, message);
-    let known: Vec<&str> =
-        called.symbols(Kind::Output).map(|known| known.first.symbol.name()).collect();
-    Some(match similar_name(name, &known) {
+    let known = called.symbols(Kind::Output).map(|known| known.first.symbol.name());
+    Some(match budget.similar_name(name, known) {
         Some(meant) => diagnostic.fix(Fix::rename(output.span, meant)),
         None => diagnostic.help(format!("define `output \"{name}\"` in the module")),
     })

@@ -27,8 +27,10 @@ fn check(
     _context: &Context<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
-    for (file, call) in module.calls() {
-        let Some(source) = &call.source else { continue };
+    for (file, call, merged) in module.merged_calls() {
+        let Some(source) = call.source.as_ref().filter(|_| !merged.replaces_source(call)) else {
+            continue;
+        };
         let (message, help) = if is_repository(&source.name) {
             match revision(&source.name) {
                 None => ("this module has no fixed revision".to_owned(), "add `?ref=` with a tag"),
@@ -38,7 +40,9 @@ fn check(
                 }
                 Some(_) => continue,
             }
-        } else if is_registry(&source.name) && !call.has_version {
+        } else if is_registry(&source.name)
+            && !merged.calls().chain([call]).any(|call| call.has_version)
+        {
             ("this module has no version constraint".to_owned(), "add a `version`")
         } else {
             continue;

@@ -38,6 +38,8 @@ fn check(
         Details::Provider { has_version: true, .. } => provider(found),
         _ => None,
     }));
+    let requirements = files().flat_map(|(_, file)| &file.requirements);
+    pinned.extend(requirements.filter(|found| found.has_version).map(|found| &*found.name.name));
     let mut report = |file: usize, name: &str, span: Span, help: String| {
         let message = format!("no version constraint for provider `{name}`");
         let diagnostic = Diagnostic::new(LINT.name, span, message).help(help);
@@ -46,7 +48,7 @@ fn check(
     for (file, index) in files() {
         for requirement in &index.requirements {
             let name = &*requirement.name.name;
-            if pinned.insert(name) && !requirement.has_version {
+            if pinned.insert(name) {
                 report(file, name, requirement.name.span, "add a `version`".to_owned());
             }
         }

@@ -3,8 +3,8 @@
 use super::LINT;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::lint::Context;
-use crate::suggest::similar_name;
-use crate::terraform::{Definition, Details, LocalModules, Module, Role, Symbol, SymbolKind};
+use crate::suggest::Budget;
+use crate::terraform::{Definition, Details, LocalModules, Module, Reference, Role, SymbolKind};
 use foldhash::HashSet;
 
 pub(super) fn check(
@@ -13,30 +13,35 @@ pub(super) fn check(
     _context: &Context<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
-    if !module.is_complete || module.files.iter().any(|file| file.has_unread_values) {
+    if !module.is_complete
+        || module.files.iter().any(|file| file.has_unread_values || file.incomplete)
+    {
         return;
     }
-    // In a test, `var` refers to the variables that the test sets.
-    let is_use = |file: usize, symbol: &Symbol| {
-        symbol.kind != SymbolKind::Variable || module.files[file].role != Role::Test
-    };
-    let references = module.references().filter(|(file, found)| is_use(*file, &found.symbol));
-    let used: HashSet<&Symbol> = references.map(|(_, reference)| &reference.symbol).collect();
+    let (mut used, mut used_by_tests) = (HashSet::default(), HashSet::default());
+    for (file, Reference { symbol, .. }) in module.references() {
+        // In a test, `var` refers to the variables that the test sets.
+        if symbol.kind == SymbolKind::Variable && module.files[file].role == Role::Test {
+            used_by_tests.insert(symbol);
+        } else {
+            used.insert(symbol);
+        }
+    }
+    // A misspelled reference is reported instead of the definition.
+    let mut budget = Budget::default();
+    for (_, reference) in module.undefined() {
+        if !budget.spend() {
+            return;
+        }
+        used.extend(module.intended(&reference.symbol));
+    }
     for (file, index) in module.files.iter().enumerate() {
         for definition in &index.definitions {
             let symbol = &definition.symbol;
-            if !can_be_unused(definition) || used.contains(symbol) {
-                continue;
-            }
-            // An unknown name that is similar to this one is probably a misspelling, which is
-            // reported instead.
-            let is_misspelled = used.iter().any(|other| {
-                other.kind == symbol.kind
-                    && other.type_name() == symbol.type_name()
-                    && module.symbol(&other.address).is_none()
-                    && similar_name(other.name(), &[symbol.name()]).is_some()
-            });
-            if is_misspelled {
+            // A test passes its variables and providers to the module.
+            let is_passed = index.role == Role::Test
+                && (used_by_tests.contains(symbol) || module.symbol(&symbol.address).is_some());
+            if !can_be_unused(definition) || used.contains(symbol) || is_passed {
                 continue;
             }
             let message = format!("unused {} `{}`", symbol.kind.noun(), symbol.full_name());

@@ -3,6 +3,7 @@
 //! A new language needs only a file that describes it and a line in [`ALL`].
 
 mod bake;
+mod content;
 mod hcl;
 mod nomad;
 mod packer;
@@ -10,6 +11,8 @@ mod rootform;
 mod schema;
 mod terraform;
 mod terragrunt;
+
+pub(crate) use content::{UNNAMED, is_template, name_of_stdin};
 
 use std::path::Path;
 use std::ptr;
@@ -131,7 +134,7 @@ impl FileType {
         let names =
             |language: &Language| if is_json { language.json_files } else { language.files };
         let language = ALL.into_iter().find(|language| names(language).iter().any(matches))?;
-        Some(Self { language, is_json })
+        (!is_template(path)).then_some(Self { language, is_json })
     }
 
     /// Returns the meaning of the blocks.

@@ -23,14 +23,15 @@ pub fn visit_expressions(document: Document<'_>, word: &str, visit: Visitor<'_>)
         Document::Native { .. } => return,
         Document::Json { text, value } => return visit_json(text, value, &contains, visit),
     };
-    for item in (0..outline.len()).map(|index| outline.item(index)) {
+    for index in 0..outline.len() {
+        let item = outline.item(index);
         let span = span_of(trimmed(&tokens[item.inside(tokens)]));
         let source = &text[span.range()];
         if !item.is_block()
             && contains(source)
-            && let Some(expr) = parse::expression(source)
+            && let Some(expr) = outline.expression(index, text, tokens)
         {
-            visit(&expr, source, &|range| Span::from(range).shifted(span.start));
+            visit(expr, source, &|range| Span::from(range).shifted(span.start));
         }
     }
 }

@@ -17,14 +17,14 @@ use crate::span::Span;
 use crate::syntax::json;
 use crate::syntax::native::Reader;
 use crate::terraform;
+use crate::unit::ParsedFile;
 use std::collections::HashSet;
 use std::sync::Arc;
 
-/// Lints one text after another and reuses its buffers.
+/// Lints single texts, without the other files of their units.
 #[derive(Default)]
-pub struct Linter {
-    reader: Reader,
-}
+#[non_exhaustive]
+pub struct Linter {}
 
 /// The diagnostics of one file, before suppressions are applied.
 #[derive(Clone, Default, Debug)]
@@ -85,7 +85,7 @@ impl Linter {
 
     /// Lints `text` with these options.
     pub fn lint_with(&mut self, text: &str, file_type: FileType, options: &Options) -> LintedFile {
-        self.lint_as(text, How { file_type, options, wanted: LintSet::ALL, subject: None })
+        lint_parsed(&ParsedFile::new(text.into(), file_type), None, options, LintSet::ALL)
     }
 
     /// Lints `text`, the text of `subject`, and checks it against its schema. Lints that are not
@@ -97,35 +97,49 @@ impl Linter {
         options: &Options,
         wanted: LintSet,
     ) -> LintedFile {
-        let file_type = subject.file_type;
-        self.lint_as(text, How { file_type, options, wanted, subject: Some(subject) })
-    }
-
-    fn lint_as(&mut self, text: &str, how: How<'_>) -> LintedFile {
-        let mut found =
-            if how.file_type.is_json { lint_json(text, how) } else { self.lint_native(text, how) };
-        found.diagnostics.extend(found.directives.take_faults());
-        hide(&mut found.diagnostics, &found.sensitive);
-        if found.diagnostics.iter().any(|f| find(f.lint).is_some_and(|lint| lint.fixed_level)) {
-            for diagnostic in &mut found.diagnostics {
-                diagnostic.fix_in_words();
-            }
+        let file = ParsedFile::new(text.into(), subject.file_type);
+        let terraform = match file.file_type.semantics() {
+            Semantics::Terraform => Some(terraform::Index::new(&file, subject.path).names),
+            Semantics::Terragrunt => file.document().and_then(terraform::FileIndex::of_terragrunt),
+            _ => None,
+        };
+        LintedFile {
+            terraform: terraform.map(Arc::new),
+            ..lint_parsed(&file, Some(subject), options, wanted)
         }
-        found
     }
+}
 
-    fn lint_native(&mut self, text: &str, how: How<'_>) -> LintedFile {
-        let diagnostics = self.reader.lint(text);
-        let Reader { tokens, outline } = &self.reader;
-        let directives = Directives::native(text, tokens, outline);
-        let document = Document::Native { text, tokens, outline };
-        let mut found = LintedFile { diagnostics, directives, ..LintedFile::default() };
-        found.check(document, how);
-        check_text(text, &self.reader.heredoc_texts(), how.wanted, &mut found.diagnostics);
-        if how.file_type.semantics() == Semantics::Rootform {
-            one_line::choose(text, tokens, outline, &mut found.diagnostics);
+/// Lints a file, and checks it against the schema of `subject`.
+pub(crate) fn lint_parsed(
+    file: &ParsedFile,
+    subject: Option<&Subject<'_>>,
+    options: &Options,
+    wanted: LintSet,
+) -> LintedFile {
+    let how = How { file_type: file.file_type, options, wanted, subject };
+    let mut found = LintedFile { diagnostics: file.diagnostics.clone(), ..LintedFile::default() };
+    match &file.native {
+        Some(reader) => lint_native(&file.text, reader, how, &mut found),
+        None => lint_json(&file.text, file.json.as_ref(), how, &mut found),
+    }
+    found.diagnostics.extend(found.directives.take_faults());
+    hide(&mut found.diagnostics, &found.sensitive);
+    if found.diagnostics.iter().any(|f| find(f.lint).is_some_and(|lint| lint.fixed_level)) {
+        for diagnostic in &mut found.diagnostics {
+            diagnostic.fix_in_words();
         }
-        found
+    }
+    found
+}
+
+fn lint_native(text: &str, reader: &Reader, how: How<'_>, found: &mut LintedFile) {
+    let Reader { tokens, outline } = reader;
+    found.directives = Directives::native(text, tokens, outline);
+    found.check(Document::Native { text, tokens, outline }, how);
+    check_text(text, &reader.heredoc_texts(), how.wanted, &mut found.diagnostics);
+    if how.file_type.semantics() == Semantics::Rootform {
+        one_line::choose(text, tokens, outline, &mut found.diagnostics);
     }
 }
 
@@ -139,30 +153,22 @@ struct How<'a> {
     subject: Option<&'a Subject<'a>>,
 }
 
-fn lint_json(text: &str, how: How<'_>) -> LintedFile {
+fn lint_json(text: &str, tree: Option<&json::Document>, how: How<'_>, found: &mut LintedFile) {
     let is_rootform = how.file_type.semantics() == Semantics::Rootform;
     let dialect = if is_rootform { json::Dialect::Rootform } else { json::Dialect::Hcl };
-    let mut found = LintedFile::default();
-    match json::parse(text) {
-        Ok(document) => {
-            found.diagnostics = json::duplicates(text, &document, dialect);
-            found.directives = Directives::json(text, &document);
-            if dialect == json::Dialect::Hcl && !is_bodies(&document.value) {
-                found.diagnostics.push(no_document(&document.value));
-            }
-            found.check(Document::Json { text, value: &document.value }, how);
+    if let Some(tree) = tree {
+        found.diagnostics = json::duplicates(text, tree, dialect);
+        found.directives = Directives::json(text, tree);
+        if dialect == json::Dialect::Hcl && !is_bodies(&tree.value) {
+            found.diagnostics.push(no_document(&tree.value));
         }
-        Err(diagnostics) => {
-            found.diagnostics = diagnostics;
-            found.index = is_rootform.then(|| Arc::new(FileIndex::unread()));
-            found.terraform = (how.file_type.semantics() == Semantics::Terraform)
-                .then(|| Arc::new(terraform::FileIndex::unread()));
-            found.sensitive =
-                how.subject.map(|subject| subject.secrets_of_unread(text)).unwrap_or_default();
-        }
+        found.check(Document::Json { text, value: &tree.value }, how);
+    } else {
+        found.index = is_rootform.then(|| Arc::new(FileIndex::unread()));
+        found.sensitive =
+            how.subject.map(|subject| subject.secrets_of_unread(text)).unwrap_or_default();
     }
     check_text(text, &[], how.wanted, &mut found.diagnostics);
-    found
 }
 
 /// Returns the diagnostic for a JSON text that is not an object or an array of objects.
@@ -217,16 +223,6 @@ impl LintedFile {
                 self.sensitive = subject.secrets_of_unread(document.text());
             }
         }
-        if let Some(subject) = subject {
-            let index = match file_type.semantics() {
-                Semantics::Terraform => {
-                    Some(terraform::FileIndex::of(document, subject.path, !errors.is_empty()))
-                }
-                Semantics::Terragrunt => terraform::FileIndex::of_terragrunt(document),
-                _ => None,
-            };
-            self.terraform = index.map(Arc::new);
-        }
         if file_type.semantics() == Semantics::Rootform {
             let from = self.diagnostics.len();
             let file = decode(document, &errors, &mut self.diagnostics);
@@ -263,8 +259,8 @@ mod tests {
         let text = "a = \"${b.c}\"\r\nc = 1\n";
         let found = |wanted: LintSet| {
             let options = &Options::default();
-            let how = How { file_type: FileType::HCL, options, wanted, subject: None };
-            let found = Linter::default().lint_as(text, how).diagnostics;
+            let file = ParsedFile::new(text.into(), FileType::HCL);
+            let found = lint_parsed(&file, None, options, wanted).diagnostics;
             found.into_iter().map(|diagnostic| diagnostic.lint).collect::<Vec<_>>()
         };
         assert_eq!(found(LintSet::ALL), ["interpolation-only", "mixed-line-endings"]);

@@ -18,6 +18,7 @@ mod registry;
 pub mod removal;
 mod selection;
 mod set;
+pub(crate) mod settings;
 mod suppression;
 
 pub use crate::config::{OptionDefault, OptionEntry};
@@ -25,6 +26,7 @@ pub use crate::diagnostic::Level;
 pub use condition::{Condition, ConditionKind, Conditions, quote};
 pub use explanation::without_comment;
 pub use expressions::{Visitor, visit_expressions};
+pub(crate) use file::lint_parsed;
 pub use file::{LintedFile, Linter};
 pub use group::Group;
 pub use level::{LevelError, Levels, known_names};

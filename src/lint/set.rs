@@ -5,9 +5,9 @@ use crate::lints;
 
 /// A set of lints, with one bit for each, in the order of [`lints::ALL`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct LintSet(u128);
+pub struct LintSet([u64; WORDS]);
 
-const _: () = assert!(lints::ALL.len() <= u128::BITS as usize, "a bit for every lint");
+const WORDS: usize = lints::COUNT.div_ceil(64);
 
 impl Default for LintSet {
     fn default() -> Self {
@@ -17,31 +17,35 @@ impl Default for LintSet {
 
 impl LintSet {
     /// Every lint.
-    pub const ALL: Self = Self(u128::MAX);
+    pub const ALL: Self = Self([u64::MAX; WORDS]);
 
     /// No lint.
-    pub const NONE: Self = Self(0);
+    pub const NONE: Self = Self([0; WORDS]);
 
     /// Returns the set of lints for which `is_wanted` returns `true`.
     pub fn of(is_wanted: impl Fn(&Lint) -> bool) -> Self {
-        let bit = |(at, lint): (usize, &&Lint)| if is_wanted(lint) { 1 << at } else { 0 };
-        Self(lints::ALL.iter().enumerate().map(bit).fold(0, |all, bit| all | bit))
+        let mut set = Self::NONE;
+        for (at, lint) in lints::ALL.iter().enumerate() {
+            set.0[at / 64] |= u64::from(is_wanted(lint)) << (at % 64);
+        }
+        set
     }
 
     /// Returns the union of both sets.
     #[must_use]
-    pub const fn or(self, other: Self) -> Self {
-        Self(self.0 | other.0)
+    pub const fn or(mut self, other: Self) -> Self {
+        let mut at = 0;
+        while at < WORDS {
+            self.0[at] |= other.0[at];
+            at += 1;
+        }
+        self
     }
 
     /// Returns the lints of the set, in the order of [`lints::ALL`].
     pub fn lints(self) -> impl Iterator<Item = &'static Lint> {
-        let mut left = self.0;
-        std::iter::from_fn(move || {
-            let lint = lints::ALL.get(left.trailing_zeros() as usize)?;
-            left &= left - 1;
-            Some(*lint)
-        })
+        let all = lints::ALL.iter().enumerate();
+        all.filter(move |(at, _)| self.0[at / 64] >> (at % 64) & 1 == 1).map(|(_, lint)| *lint)
     }
 
     /// Checks whether `lint` is in the set.

@@ -1,161 +1,179 @@
-//! Checking the files of a project: each by itself, then those of each source root together.
+//! Checking the files of a project: each by itself, then with its unit.
 
-use super::discover::by_path;
-use super::file::{File, FileDiagnostics};
-use super::members::{Member, RootDiagnostics};
-use super::modules::check_modules;
-use super::roots::{check_roots, dialects};
+use super::discover::{FileEntry, LeavesOut, by_path, discover};
+use super::file::{File, FileDiagnostics, Purpose, State};
 use super::{Problem, Project};
-use crate::lint::{LintedFile, Linter};
-use crate::messages::syntax_error;
+use crate::analyzers::{self, CheckedFile, Linted, UnitReport};
 use crate::rootform::root::Root;
-use crate::schema::find::Schemas;
-use crate::source::Documents;
-use rayon::prelude::*;
-use std::mem;
-use std::path::PathBuf;
+use crate::unit::{Storage, Text, parent};
+use foldhash::HashSet;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
-
-/// Number of files that one thread checks before it takes others.
-pub(super) const SHARE: usize = 32;
-
-/// Below this number of files, starting threads costs more than it saves.
-pub(super) const FEW: usize = 8;
+use std::sync::atomic::Ordering;
 
 impl Project {
     /// Returns the diagnostics of the last check, in the order of the paths. Files without any are
     /// left out.
     pub fn diagnostics(&self) -> impl Iterator<Item = FileDiagnostics<'_>> {
-        let mut requested: Vec<&File> = self.files.iter().filter(|file| file.requested).collect();
-        // Presentations are found last.
-        requested.sort_by(|a, b| by_path(&a.entry.path, &b.entry.path));
-        requested.into_iter().filter_map(|file| file.diagnostics(self.on_disk))
+        // A file with several paths has each diagnostic once, except for errors of its units.
+        let mut shown = HashSet::default();
+        let mut found: Vec<_> = (self.files.iter())
+            .filter_map(|file| {
+                let mut found = file.diagnostics(self.is_on_disk())?;
+                if file.entry.is_shared || !file.is_requested() {
+                    let real = self.workspace.files().real_path(&file.key);
+                    let errors: HashSet<_> = file.unit_errors().map(|error| error.span).collect();
+                    found.diagnostics.retain(|(_, found)| {
+                        shown.insert((real.clone(), found.span, found.message.clone()))
+                            || file.is_requested()
+                            || errors.contains(&found.span)
+                    });
+                }
+                (file.is_requested() || !found.diagnostics.is_empty()).then_some(found)
+            })
+            .collect();
+        found.sort_by(|a, b| by_path(a.path, b.path));
+        found.into_iter()
     }
 
-    /// Checks the files whose text has changed since the last check, and then their source roots.
+    /// Checks the files that the changes since the last check affect.
     pub fn check(&mut self) {
-        let mut files = mem::take(&mut self.files);
-        let changed = files.iter().any(|file| file.linted.is_none());
-        let problems = self.check_files(&mut files);
-        self.files = files;
-        self.problems.extend(problems);
-        if changed {
-            if self.on_disk {
-                self.complete_roots();
-                self.complete_modules();
+        self.apply_changes();
+        while !self.unchecked.is_empty() {
+            let unchecked = std::mem::take(&mut self.unchecked);
+            let files = self.workspace.files();
+            self.map(&unchecked, |at| {
+                // A panic happens again below, where it is reported.
+                let _ =
+                    catch_unwind(AssertUnwindSafe(|| Linted::prepare(&self.files[*at].key, files)));
+                self.progress.fetch_add(1, Ordering::Relaxed);
+            });
+            let results = self.map(&unchecked, |at| {
+                let File { key, entry, .. } = &self.files[*at];
+                Problem::catch(&entry.path, || files.get::<CheckedFile>(key))
+            });
+            let mut units = Vec::new();
+            for (at, result) in unchecked.into_iter().zip(results) {
+                self.set_result(at, result);
+                let unit = self.files[at].checked().and_then(|checked| checked.unit.as_ref());
+                if let Some((unit, report)) = unit
+                    && units.last().is_none_or(|(_, last)| !Arc::ptr_eq(last, report))
+                {
+                    units.push((unit.clone(), Arc::clone(report)));
+                }
             }
-            self.find_presentations();
-            self.check_roots();
-        }
-        for file in &mut self.files {
-            if !file.has_diagnostics() {
-                file.text = None;
-            } else if file.text.is_none() {
-                file.text = Some(read_text(&self.documents, file));
+            for (unit, report) in units {
+                self.add_attachments(&report);
+                self.add_unit_problems(&unit, &report);
             }
         }
     }
 
-    /// Checks each of `files` whose text has changed, and returns those that could not be read.
-    pub(super) fn check_files(&self, files: &mut [File]) -> Vec<Problem> {
-        let Self { documents, schemas, progress, .. } = self;
-        let check = |files: &mut [File]| check_share(files, documents, schemas, progress);
-        if files.iter().filter(|file| file.linted.is_none()).take(FEW + 1).count() <= FEW {
-            return check(files);
+    /// Marks the files whose results are outdated.
+    pub(super) fn apply_changes(&mut self) {
+        for key in self.workspace.apply_changes::<CheckedFile>() {
+            if let Some(&at) = self.positions.get(&*key)
+                && !matches!(self.files[at].state, State::Unchecked)
+            {
+                self.files[at].state = State::Unchecked;
+                self.unchecked.push(at);
+            }
         }
-        self.in_threads(|| files.par_chunks_mut(SHARE).flat_map_iter(check).collect())
+    }
+
+    fn set_result(&mut self, at: usize, result: Result<Arc<CheckedFile>, Problem>) {
+        let file = &mut self.files[at];
+        self.rechecked.insert(at);
+        file.state = match result {
+            Ok(checked) => {
+                let parsed = &checked.linted.parsed;
+                if parsed.document().is_none() && file.is_requested() {
+                    let error = self.workspace.files().get::<Text>(&file.key).take_error();
+                    self.problems.extend(error.map(Problem::from));
+                }
+                let format =
+                    file.other_format(&parsed.text, parsed.errors(), self.overrides.force_exclude);
+                format.map_or(State::Checked(AssertUnwindSafe(checked)), State::Skipped)
+            }
+            Err(problem) => {
+                self.problems.push(problem);
+                State::Failed
+            }
+        };
+    }
+
+    /// Adds the files of a unit that are not HCL, if their directory was searched.
+    fn add_attachments(&mut self, report: &UnitReport) {
+        for path in &report.attachments {
+            let shown = self
+                .walked
+                .iter()
+                .find_map(|(given, walked)| Some(given.join(path.strip_prefix(walked).ok()?)));
+            if let Some(shown) = shown
+                && !self.workspace.finder.excludes(path)
+            {
+                let entry = FileEntry { named: false, ..self.entry(super::walk::shown(&shown)) };
+                self.add(entry, Purpose::Requested);
+            }
+        }
+    }
+
+    /// Records why files that a unit needs could not be read.
+    fn add_unit_problems(&mut self, unit: &Path, report: &UnitReport) {
+        for path in &report.unread {
+            let is_same =
+                |problem: &Problem| self.workspace.finder.absolute(&problem.path) == *path;
+            if !self.is_on_disk() || self.problems.iter().chain(&self.root_problems).any(is_same) {
+                continue;
+            }
+            let files = self.workspace.files();
+            let start =
+                Path::new(".").join(files.shown(if path.starts_with(unit) { unit } else { path }));
+            let found = discover(&[start], &self.discover_options(LeavesOut::Nothing)).problems;
+            let of_text =
+                || path.is_file().then(|| files.get::<Text>(path).take_error())?.map(Problem::from);
+            let problem = found.into_iter().find(is_same).or_else(of_text);
+            self.root_problems.extend(problem);
+        }
+    }
+
+    /// Also reports the errors in the files that the requested ones can break: the other files of
+    /// their units, and those of the units that depend on them.
+    pub(crate) fn add_affected(&mut self) {
+        let files = self.workspace.files();
+        let changed: Vec<&Path> = self.files.iter().map(|file| &*file.key).collect();
+        let affected = analyzers::affected(&changed, files);
+        // A search applies the ignore files and the configuration.
+        let mut roots: Vec<_> =
+            affected.iter().map(|path| files.repository(parent(path))).collect();
+        roots.dedup();
+        if roots.is_empty() || !self.is_on_disk() {
+            return;
+        }
+        let (found, links) = self.discover(&roots);
+        let found: HashSet<_> =
+            found.files.into_iter().chain(links).map(|entry| entry.path).collect();
+        let is_attachment = |path: &Path| {
+            analyzers::of(path, files).is_some_and(|analyzer| analyzer.is_attachment(path))
+        };
+        let wanted = affected.iter().filter(|path| {
+            found.contains(*path) || (is_attachment(path) && !files.is_excluded(path))
+        });
+        let entries: Vec<_> = wanted
+            .map(|path| FileEntry { named: false, ..self.entry(files.shown(path).to_owned()) })
+            .collect();
+        for entry in entries {
+            self.add(entry, Purpose::Affected);
+        }
     }
 
     /// Returns the dialects that contain requested files, with their directories.
     pub fn dialect_roots(&self) -> Vec<(PathBuf, Arc<Root>)> {
-        dialects(self.members())
+        analyzers::dialects(self.workspace.files())
     }
 
-    /// Returns the files that are checked together with others.
-    fn members(&self) -> Vec<Member<'_>> {
-        let is_member = |(_, file): &(usize, &File)| {
-            file.index().is_some() || file.terraform().is_some() || file.is_presentation
-        };
-        let members = self.files.iter().enumerate().filter(is_member).map(|(at, file)| {
-            let path = self.finder.absolute(&file.entry.path);
-            let named =
-                self.named.iter().filter(|named| !file.entry.named && path.starts_with(named));
-            let named = named.max_by_key(|named| named.as_os_str().len()).map(|named| &**named);
-            Member { at, path, file, named }
-        });
-        members.collect()
+    pub(super) fn is_on_disk(&self) -> bool {
+        self.workspace.storage == Storage::Disk
     }
-
-    fn check_roots(&mut self) {
-        let mut known = mem::take(&mut self.known_roots);
-        let members = self.members();
-        if members.is_empty() {
-            return;
-        }
-        let mut found = vec![RootDiagnostics::default(); self.files.len()];
-        let read = |file: &File| read_text(&self.documents, file);
-        let (sources, others) =
-            members.into_iter().partition(|member| member.file.terraform().is_none());
-        self.in_threads(|| {
-            let roots = check_roots(sources, &mut known, &read, &mut found);
-            check_modules(others, roots, &read, &mut found);
-        });
-        self.known_roots = known;
-        for (file, found) in self.files.iter_mut().zip(found) {
-            file.from_root = found;
-        }
-    }
-}
-
-/// Returns the text of a file that was checked, and reads it again if it was not kept.
-fn read_text(documents: &Documents, file: &File) -> String {
-    let read = || documents.read(&file.entry.path).map(|source| source.text).unwrap_or_default();
-    file.text.clone().unwrap_or_else(read)
-}
-
-/// Checks files one after the other, in the same buffers.
-fn check_share(
-    files: &mut [File],
-    documents: &Documents,
-    schemas: &Schemas,
-    progress: &AtomicU64,
-) -> Vec<Problem> {
-    let mut linter = Linter::default();
-    let mut buffer = String::new();
-    let mut problems = Vec::new();
-    for file in files.iter_mut().filter(|file| file.linted.is_none()) {
-        if file.is_presentation {
-            (file.linted, file.text) = (Some(LintedFile::default()), None);
-            continue;
-        }
-        match documents.read_regular(&file.entry.path, mem::take(&mut buffer)) {
-            Ok(source) => {
-                let settings = &file.settings;
-                let subject = file.subject(schemas);
-                let found =
-                    linter.lint_file(&source.text, &subject, &settings.options, settings.reported);
-                let errors =
-                    found.diagnostics.iter().filter(|found| found.lint == syntax_error::NAME);
-                if let Some(format) = file.detect_other_format(&source.text, errors) {
-                    file.other_format = Some(format);
-                    file.linted = Some(LintedFile::default());
-                    buffer = source.text;
-                    continue;
-                }
-                // Whether the file has diagnostics is only known after the check of its source
-                // root.
-                let is_kept = !found.is_empty() || found.index.is_some();
-                file.text = is_kept.then(|| source.text.clone());
-                buffer = source.text;
-                file.linted = Some(found);
-            }
-            Err(error) => {
-                file.set_unreadable();
-                problems.push(error.into());
-            }
-        }
-        progress.fetch_add(1, Ordering::Relaxed);
-    }
-    problems
 }

@@ -5,10 +5,11 @@
 use super::discovery_error::{Problem, ProblemKind};
 use super::walk::{FoundFile, Outside, Root, walk};
 use crate::config::{Config, ConfigFinder};
-use crate::languages::FileType;
+use crate::languages::{FileType, is_template};
+use crate::source::Source;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, HashMap};
-use std::ffi::OsStr;
+use std::ffi::{OsStr, OsString};
 use std::fs;
 use std::io;
 use std::path::{Component, Path, PathBuf};
@@ -82,13 +83,44 @@ pub struct Discovered {
 /// Symlinks are followed, and cycles are ignored. A file that is found by several paths is listed
 /// once, with a path without symlinks if possible, then the shortest, then the first.
 pub fn discover(paths: &[PathBuf], options: &Options<'_>) -> Discovered {
+    discover_with(paths, options, &|_, _| false).0
+}
+
+/// Function that checks whether a file may be read through a symlink that leaves the searched
+/// directory.
+pub(super) type MayLeave<'a> = &'a (dyn Fn(&Path, FileType) -> bool + Sync);
+
+/// Checks whether a search skips the file at `path` because of its language.
+pub(super) fn is_skipped(path: &Path, config: &Config) -> bool {
+    let is_included = || {
+        std::path::absolute(path)
+            .is_ok_and(|path| config.below(&path).is_some_and(|below| config.takes(below)))
+    };
+    is_template(path)
+        || (FileType::recognize(path).is_some_and(|known| !has_language(path, known, config))
+            && !is_included())
+}
+
+/// Checks whether the configuration selects the language of a file whose name implies `file_type`.
+pub(super) fn has_language(path: &Path, file_type: FileType, config: &Config) -> bool {
+    let read = || Some(Source::read(path).ok()?.text);
+    config.settings.languages.is_none()
+        || config.settings.has_language(file_type.with_text(read).language)
+}
+
+/// Like [`discover`]. Also returns the paths that were left out because they lead to the same file.
+pub(super) fn discover_with(
+    paths: &[PathBuf],
+    options: &Options<'_>,
+    may_leave: MayLeave<'_>,
+) -> (Discovered, Vec<FileEntry>) {
     let here = [PathBuf::from(".")];
     let paths = if paths.is_empty() { &here } else { paths };
     let mut search = Search::new(options);
     for (argument, path) in paths.iter().enumerate() {
         search.argument(argument, path);
     }
-    search.finish()
+    search.finish(may_leave)
 }
 
 /// Compares paths byte by byte, with `/` before all other bytes. This keeps the files of a
@@ -146,7 +178,9 @@ impl<'a> Search<'a> {
             })?;
         }
         let absolute = self.options.finder.absolute(path);
-        if self.options.force_exclude && self.options.finder.excludes(&absolute) {
+        let finder = self.options.finder;
+        let is_skipped = || metadata.is_file() && is_skipped(path, &finder.for_file(path));
+        if self.options.force_exclude && (finder.excludes(&absolute) || is_skipped()) {
             self.excluded = true;
             return Ok(());
         }
@@ -195,8 +229,9 @@ impl<'a> Search<'a> {
         Ok(place)
     }
 
-    fn finish(self) -> Discovered {
-        let harvest = walk(&self.roots, self.options);
+    fn finish(self, may_leave: MayLeave<'_>) -> (Discovered, Vec<FileEntry>) {
+        let mut links = Vec::new();
+        let harvest = walk(&self.roots, self.options, may_leave);
         let mut problems = self.problems;
         problems.extend(harvest.problems);
         problems.extend(outside(harvest.outside, &self.roots));
@@ -216,10 +251,11 @@ impl<'a> Search<'a> {
                 let place = place(&found, &self.roots);
                 (entry(found, &self.roots), place)
             });
-            once_each(self.named.into_iter().chain(walked))
+            once_each(self.named.into_iter().chain(walked), &mut links)
         };
         files.sort_unstable_by(|a, b| by_path(&a.path, &b.path));
-        Discovered { files, problems, excluded: harvest.excluded || self.excluded }
+        links.sort_unstable_by(|a, b| by_path(&a.path, &b.path));
+        (Discovered { files, problems, excluded: harvest.excluded || self.excluded }, links)
     }
 }
 
@@ -239,12 +275,15 @@ fn place(found: &FoundFile, roots: &[Root]) -> PathBuf {
     root.canonical.join(below)
 }
 
-/// Removes duplicates: keeps the best path of each file.
-fn once_each(files: impl Iterator<Item = (FileEntry, PathBuf)>) -> Vec<FileEntry> {
-    let mut best: HashMap<PathBuf, FileEntry> = HashMap::new();
+/// Removes duplicates: keeps the best path of each file, and adds the rest to `others`.
+fn once_each(
+    files: impl Iterator<Item = (FileEntry, PathBuf)>,
+    others: &mut Vec<FileEntry>,
+) -> Vec<FileEntry> {
+    let mut best: foldhash::HashMap<OsString, FileEntry> = HashMap::default();
     for (file, place) in files {
-        let Some(other) = best.get_mut(&place) else {
-            best.insert(place, file);
+        let Some(other) = best.get_mut(place.as_os_str()) else {
+            best.insert(place.into(), file);
             continue;
         };
         let argument = file.argument.min(other.argument);
@@ -259,9 +298,7 @@ fn once_each(files: impl Iterator<Item = (FileEntry, PathBuf)>) -> Vec<FileEntry
                 shorter.then_with(|| by_path(&file.path, &other.path)).is_lt()
             }
         };
-        if is_better {
-            *other = file;
-        }
+        others.push(if is_better { std::mem::replace(other, file) } else { file });
         (other.argument, other.named, other.is_shared) = (argument, named, is_shared);
     }
     best.into_values().collect()

@@ -3,7 +3,8 @@
 use crate::source::{ReadError, sentence};
 use std::fmt;
 use std::io;
-use std::path::PathBuf;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::{Path, PathBuf};
 
 /// The codes of these errors and of those that only Rootform reports, with their documentation.
 pub const CODE_PAGES: [(&str, &str); 6] = [
@@ -63,9 +64,27 @@ impl From<ReadError> for Problem {
 }
 
 impl Problem {
+    /// Runs `work` for the file at `path`. A panic fails only this file.
+    pub(super) fn catch<T>(path: &Path, work: impl FnOnce() -> T) -> Result<T, Self> {
+        catch_unwind(AssertUnwindSafe(work)).map_err(|panic| {
+            let message = panic
+                .downcast_ref::<String>()
+                .map(String::as_str)
+                .or(panic.downcast_ref().copied());
+            let error = io::Error::other(Panic(message.unwrap_or("unknown cause").to_owned()));
+            Self { path: path.to_owned(), kind: ProblemKind::Unreadable(error) }
+        })
+    }
+
+    /// Checks whether the cause is a bug in `rf`.
+    pub(crate) fn is_panic(&self) -> bool {
+        matches!(&self.kind, ProblemKind::Unreadable(error) if error.get_ref().is_some_and(<dyn std::error::Error + Send + Sync>::is::<Panic>))
+    }
+
     /// Returns Rootform's diagnostic code, if the compiler reports this error too.
     pub fn code(&self) -> Option<&'static str> {
         match &self.kind {
+            _ if self.is_panic() => None,
             ProblemKind::File(error) => Some(error.code()),
             ProblemKind::NotFound | ProblemKind::IgnoreFile(_) => None,
             ProblemKind::OutsideRoot { .. } => Some("SYMLINK_OUTSIDE_ROOT"),
@@ -81,6 +100,9 @@ impl fmt::Display for Problem {
         let path = self.path.display();
         match &self.kind {
             ProblemKind::File(error) => error.fmt(f),
+            ProblemKind::Unreadable(error) if self.is_panic() => {
+                write!(f, "cannot process `{path}`: {error}")
+            }
             ProblemKind::NotFound => write!(f, "`{path}` does not exist"),
             ProblemKind::Dangling => {
                 write!(f, "`{path}` is a broken symlink; restore its target or remove it")
@@ -115,3 +137,27 @@ impl fmt::Display for Problem {
 }
 
 impl std::error::Error for Problem {}
+
+/// The message of a panic.
+#[derive(Debug)]
+struct Panic(String);
+
+impl fmt::Display for Panic {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "internal error: {}; this is a bug in rf, please report it", self.0)
+    }
+}
+
+impl std::error::Error for Panic {}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn panic_becomes_a_problem_of_its_file() {
+        let problem = Problem::catch(Path::new("a.tf"), || panic!("no {}", 1)).unwrap_err();
+        assert!(problem.is_panic() && problem.code().is_none());
+        assert!(problem.to_string().starts_with("cannot process `a.tf`: internal error: no 1;"));
+    }
+}

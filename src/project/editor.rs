@@ -1,23 +1,24 @@
 //! Operations that editors need: files that are opened while the project is open, results for
 //! single files, and changes on the disk.
 
-use super::Project;
-use super::discover::{FileEntry, by_path};
-use super::file::{File, FileDiagnostics};
+use super::discover::FileEntry;
+use super::file::{FileDiagnostics, Purpose};
 use super::fix::{Selected, formatted};
-use super::settings::SettingsCache;
-use crate::config::{ConfigError, FILE_NAME, FmtSettings};
+use super::open::directory_of;
+use super::{Overrides, Project};
+use crate::analyzers;
+use crate::config::{ConfigChoice, ConfigError, ConfigFinder, FILE_NAME, FmtSettings};
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Safety};
 use crate::fmt::{Formatted, Formatter};
-use crate::languages::{FileType, Semantics};
+use crate::languages::{FileType, is_template};
 use crate::lint::fix::apply_fixes;
+use crate::lint::settings::check_config;
 use crate::lint::suppress;
-use crate::rootform::grammar::STRUCTURE;
 use crate::schema::source::Document;
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
-use std::collections::{HashMap, HashSet};
+use crate::unit::{Stamps, Tree};
 use std::mem;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -27,39 +28,60 @@ impl Project {
     /// of an HCL file or if it is ignored. Returns `false` if the configuration excludes it, or if
     /// it is JSON without an extension of HCL.
     pub fn open_file(&mut self, path: &Path) -> bool {
-        let path = self.finder.absolute(path);
-        if path.file_name() == Some(FILE_NAME.as_ref()) || self.finder.excludes(&path) {
+        let path = self.workspace.finder.absolute(path);
+        if path.ends_with(FILE_NAME) || is_template(&path) || self.workspace.finder.excludes(&path)
+        {
             return false;
         }
         if let Some(at) = self.position(&path) {
-            if self.files[at].requested {
-                return true;
-            }
-            // The source root is checked again, now with diagnostics for this file.
-            let mut file = self.files.remove(at);
-            file.linted = None;
-            file.requested = true;
-            self.insert(file);
+            self.files[at].purpose = Purpose::Requested;
             return true;
         }
         let entry = self.entry(path);
         let FileEntry { path, file_type, config, .. } = &entry;
         let is_included = || config.below(path).is_some_and(|below| config.takes(below));
-        if file_type.is_json && FileType::recognize(path).is_none() && !is_included() {
+        let is_known = || {
+            FileType::recognize(path).is_some()
+                || analyzers::of(&self.key(path), self.workspace.files()).is_some()
+        };
+        if (file_type.is_json && !is_known() && !is_included())
+            || self.has_invalid_config(&entry, &self.config_errors())
+        {
             return false;
         }
-        let settings = SettingsCache::default().get(&self.overrides.lints, config, path);
-        self.insert(File::new(entry, settings, true));
-        self.manifests = None;
+        self.add(entry, Purpose::Requested);
+        self.apply_changes();
         true
     }
 
-    /// Inserts a requested file in the order of the paths.
-    fn insert(&mut self, file: File) {
-        let is_before =
-            |other: &File| other.requested && by_path(&other.entry.path, &file.entry.path).is_lt();
-        let at = self.files.partition_point(is_before);
-        self.files.insert(at, file);
+    /// Opens a folder or a single file of an editor. Files whose configuration has errors are left out;
+    /// see [`Project::config_errors`].
+    pub(crate) fn open_folder(path: &Path, overrides: Overrides) -> Self {
+        let mut project = Self::empty(&[path.to_owned()], overrides);
+        project.workspace.boundaries = vec![directory_of(path.to_owned())];
+        project.workspace.stamps = Some(Stamps::default());
+        project.search();
+        project.watch();
+        project
+    }
+
+    /// Detects new files and changed configurations from now on.
+    fn watch(&self) {
+        let files = self.workspace.files();
+        for (_, directory) in &self.walked {
+            files.get::<Tree>(directory);
+        }
+        for directory in self.workspace.boundaries.iter().flat_map(|folder| folder.ancestors()) {
+            files.watch(&directory.join(FILE_NAME));
+        }
+        if let ConfigChoice::File(path) = &self.overrides.config {
+            files.watch(path);
+        }
+    }
+
+    /// Returns the files and directories of a folder that have changed on the disk since the last call.
+    pub(crate) fn changed_on_disk(&self) -> Vec<PathBuf> {
+        self.workspace.poll()
     }
 
     /// Finds the files and their configurations again, after changes of the files at `changed`.
@@ -67,35 +89,56 @@ impl Project {
     ///
     /// If a configuration has errors, they are returned and the project stays as it is.
     pub fn reload(&mut self, changed: &[PathBuf]) -> Result<(), Vec<ConfigError>> {
-        let documents = Arc::clone(&self.documents);
-        let mut new = Self::search(&self.paths, self.overrides.clone(), documents)?;
-        let changed: HashSet<PathBuf> = changed.iter().map(|p| self.finder.absolute(p)).collect();
-        // A new schema document may be one that was missing.
+        let new = self.new_finder();
+        let old = mem::replace(&mut self.workspace.finder, new);
+        self.discover(&self.paths);
+        let checked = self.check_config();
+        self.workspace.finder = old;
+        checked.map(|()| self.refresh(changed))
+    }
+
+    fn new_finder(&self) -> ConfigFinder {
+        ConfigFinder::new(
+            self.overrides.config.clone(),
+            Arc::clone(&self.workspace.documents),
+            check_config,
+        )
+    }
+
+    /// Like [`Project::reload`], but leaves out the files whose configuration has errors.
+    pub(crate) fn refresh(&mut self, changed: &[PathBuf]) {
+        let changed: Vec<PathBuf> = changed.iter().map(|path| self.key(path)).collect();
         let affects_all = |path: &PathBuf| {
-            path.file_name() == Some(FILE_NAME.as_ref())
-                || FileType::of(path).semantics() == Semantics::Schema
-                || self.schemas.has_loaded(path)
+            path.ends_with(FILE_NAME)
+                || self.overrides.config == ConfigChoice::File(path.clone())
+                || self.workspace.schemas.may_depend_on(path)
         };
-        if !changed.iter().any(affects_all) {
-            new.schemas = mem::take(&mut self.schemas);
-            new.known_roots = mem::take(&mut self.known_roots);
-            let known = self.files.drain(..).filter(|file| !changed.contains(&file.entry.path));
-            let mut known: HashMap<PathBuf, File> =
-                known.map(|file| (file.entry.path.clone(), file)).collect();
-            for file in &mut new.files {
-                if let Some(File { linted, text, .. }) = known.remove(&file.entry.path) {
-                    (file.linted, file.text) = (linted, text);
-                }
-            }
+        if changed.iter().any(affects_all) {
+            self.workspace.outdate_all();
         }
-        *self = new;
-        Ok(())
+        self.workspace.finder = self.new_finder();
+        self.workspace.changed_on_disk(&changed);
+        self.take_files();
+        self.apply_changes();
+        self.search();
+        self.apply_changes();
+        if self.workspace.stamps.is_some() {
+            self.watch();
+        }
+    }
+
+    /// Returns the paths of the files that were checked since the last call.
+    pub(crate) fn take_rechecked(&mut self) -> Vec<PathBuf> {
+        mem::take(&mut self.rechecked)
+            .into_iter()
+            .map(|at| self.files[at].entry.path.clone())
+            .collect()
     }
 
     /// Returns the diagnostics of the last check of the file at `path`, if there are any.
     pub fn file_diagnostics(&self, path: &Path) -> Option<FileDiagnostics<'_>> {
         let file = &self.files[self.position(path)?];
-        file.diagnostics(self.on_disk).filter(|_| file.requested)
+        file.diagnostics(self.is_on_disk())
     }
 
     /// Returns the formatted `text`, which is all or a part of the text of the file at `path`.
@@ -119,7 +162,7 @@ impl Project {
     /// last check. The text is formatted if it was before.
     pub fn with_fix(&self, path: &Path, diagnostic: &Diagnostic) -> Option<String> {
         let file = &self.files[self.position(path)?];
-        let text = file.text.as_deref()?;
+        let text = file.text()?;
         let fixed = apply_fixes(text, [diagnostic], Safety::Unsafe)?;
         Some(formatted(file, Some(text), fixed.text))
     }
@@ -128,7 +171,7 @@ impl Project {
     /// `path`, if it can be suppressed.
     pub fn suppression(&self, path: &Path, diagnostic: &Diagnostic) -> Option<Edit> {
         let file = &self.files[self.position(path)?];
-        suppress(file.text.as_deref()?, file.entry.file_type, diagnostic.lint, diagnostic.span)
+        suppress(file.text()?, file.entry.file_type, diagnostic.lint, diagnostic.span)
     }
 
     /// Returns the text of the file at `path` after all fixes that are `allowed`, or only those of
@@ -141,7 +184,7 @@ impl Project {
     ) -> Option<String> {
         let at = self.position(path)?;
         let path = self.files[at].entry.path.clone();
-        let before = self.documents.get(&path);
+        let before = self.workspace.documents.get(&path);
         let rejected = self.files[at].rejected_fixes.clone();
         let fixes =
             self.fix_selected(Selected { allowed, file: Some(at), lint, is_migration: false });
@@ -162,23 +205,22 @@ impl Project {
         read: impl FnOnce(&Schema, BodyId) -> T,
     ) -> Option<T> {
         let file = &self.files[self.position(path)?];
-        if file.entry.file_type.semantics() == Semantics::Rootform {
-            return Some(read(&STRUCTURE.schema, STRUCTURE.file));
-        }
-        file.subject(&self.schemas).with_schema(document, read)
+        let mut read = Some(read);
+        let own = file
+            .subject(&self.workspace.schemas)
+            .with_schema(document, |schema, body| Some(read.take()?(schema, body)));
+        own.flatten().or_else(|| {
+            let (schema, body) =
+                analyzers::of(&file.key, self.workspace.files())?.grammar(&file.key)?;
+            Some(read?(schema, body))
+        })
     }
 
     /// Returns the path of the schema that the file at `path` refers to, and the span of the
     /// reference.
     pub fn schema_link(&self, path: &Path, document: Document<'_>) -> Option<(Span, PathBuf)> {
         let file = &self.files[self.position(path)?];
-        let (span, schema) = file.subject(&self.schemas).schema_link(document)?;
-        Some((span, self.finder.absolute(&schema)))
-    }
-
-    /// Returns the index of the file at `path`.
-    pub(super) fn position(&self, path: &Path) -> Option<usize> {
-        let path = self.finder.absolute(path);
-        self.files.iter().position(|file| self.finder.absolute(&file.entry.path) == path)
+        let (span, schema) = file.subject(&self.workspace.schemas).schema_link(document)?;
+        Some((span, self.workspace.finder.absolute(&schema)))
     }
 }

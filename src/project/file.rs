@@ -1,38 +1,49 @@
-//! A file of a project, with the results of its checks.
+//! A requested file, with the results of its checks.
 
 use super::discover::FileEntry;
-use super::members::RootDiagnostics;
-use super::settings::Settings;
+use crate::analyzers::{CheckedFile, Linted};
 use crate::diagnostic::Diagnostic;
 use crate::fmt::canonical;
-use crate::languages::{FileType, Semantics};
-use crate::lint::{Group, Level, LintedFile, find};
-use crate::rootform::root::FileIndex;
+use crate::languages::{FileType, is_template};
+use crate::lint::{Group, Level, find};
 use crate::schema::find::{Schemas, Subject};
 use crate::span::Span;
 use crate::syntax::other_format::OtherFormat;
-use crate::terraform;
-use std::path::Path;
+use std::panic::AssertUnwindSafe;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// A file of a project.
+/// A file whose diagnostics are reported.
 pub(super) struct File {
     pub(super) entry: FileEntry,
-    pub(super) settings: Arc<Settings>,
-    /// Whether it was requested. Other files are only read for the check of their source root.
-    pub(super) requested: bool,
-    /// Whether it is the `presentation.json` of a dialect.
-    pub(super) is_presentation: bool,
-    /// The result of linting it; `None` until it was checked.
-    pub(super) linted: Option<LintedFile>,
-    /// The diagnostics of its source root.
-    pub(super) from_root: RootDiagnostics,
-    /// The text, if there are diagnostics.
-    pub(super) text: Option<String>,
+    /// The absolute path that identifies it in the workspace.
+    pub(super) key: PathBuf,
+    pub(super) purpose: Purpose,
+    pub(super) state: State,
     /// Lints whose fixes caused errors in this file and are not applied again.
     pub(super) rejected_fixes: Vec<&'static str>,
-    /// The format of the text, if it was found in a directory and is not HCL.
-    pub(super) other_format: Option<OtherFormat>,
+}
+
+/// The reason why a file is part of a project.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Purpose {
+    Requested,
+    /// It was requested, but is a symlink that leaves the searched directories. It is not written.
+    ReadOnly,
+    /// It is a further path of a requested file, and makes it a part of another unit.
+    Link,
+    /// A requested file can break it. Only its errors are reported.
+    Affected,
+}
+
+/// The progress of the check of a file.
+pub(super) enum State {
+    Unchecked,
+    Checked(AssertUnwindSafe<Arc<CheckedFile>>),
+    /// It is not HCL.
+    Skipped(OtherFormat),
+    /// The check has panicked.
+    Failed,
 }
 
 /// The diagnostics of one file.
@@ -48,37 +59,8 @@ pub struct FileDiagnostics<'p> {
 }
 
 impl File {
-    pub(super) fn new(entry: FileEntry, settings: Arc<Settings>, requested: bool) -> Self {
-        Self {
-            entry,
-            settings,
-            requested,
-            is_presentation: false,
-            linted: None,
-            from_root: RootDiagnostics::default(),
-            text: None,
-            rejected_fixes: Vec::new(),
-            other_format: None,
-        }
-    }
-
-    /// Creates an entry for a path that could not be read. It may contain sources, so its source
-    /// root is incomplete.
-    pub(super) fn unreadable(entry: FileEntry) -> Self {
-        let mut file = Self::new(entry, Arc::default(), false);
-        file.set_unreadable();
-        file
-    }
-
-    pub(super) fn set_unreadable(&mut self) {
-        let linted = if self.entry.file_type.semantics() == Semantics::Terraform {
-            let terraform = Some(Arc::new(terraform::FileIndex::unread()));
-            LintedFile { terraform, ..LintedFile::default() }
-        } else {
-            let index = Some(Arc::new(FileIndex::unread()));
-            LintedFile { index, ..LintedFile::default() }
-        };
-        self.linted = Some(linted);
+    pub(super) fn is_requested(&self) -> bool {
+        matches!(self.purpose, Purpose::Requested | Purpose::ReadOnly)
     }
 
     /// Returns the file as the subject of a schema.
@@ -87,14 +69,18 @@ impl File {
         Subject { schemas, path, file_type: *file_type, config }
     }
 
-    /// Returns the format of `text` if it is not HCL but was only found because of its name. `errors`
-    /// are its syntax errors.
-    pub(super) fn detect_other_format<'d>(
+    /// Returns the format of `text` if the file is skipped because it is not HCL. `errors` are its
+    /// syntax errors. A named file is only skipped for them with `force_exclude`.
+    pub(super) fn other_format<'d>(
         &self,
         text: &str,
         errors: impl Iterator<Item = &'d Diagnostic>,
+        force_exclude: bool,
     ) -> Option<OtherFormat> {
-        if self.entry.named || self.entry.file_type != FileType::HCL {
+        if is_template(&self.entry.path) {
+            return Some(OtherFormat::Template);
+        }
+        if (self.entry.named && !force_exclude) || self.entry.file_type != FileType::HCL {
             return None;
         }
         OtherFormat::detect(text, errors.map(|error| error.span))
@@ -104,63 +90,74 @@ impl File {
         self.entry.config.settings.fmt
     }
 
+    pub(super) fn checked(&self) -> Option<&CheckedFile> {
+        match &self.state {
+            State::Checked(checked) => Some(checked),
+            _ => None,
+        }
+    }
+
+    /// Returns the text of the last check.
+    pub(super) fn text(&self) -> Option<&str> {
+        Some(&self.checked()?.linted.parsed.text)
+    }
+
+    pub(super) fn unit(&self) -> Option<&Path> {
+        Some(&self.checked()?.unit.as_ref()?.0)
+    }
+
     /// Returns the spans of sensitive values, in order.
     pub(super) fn sensitive(&self) -> &[Span] {
-        self.linted.as_ref().map_or(&[], |linted| &linted.sensitive)
+        self.checked().map_or(&[], |checked| &checked.linted.found.sensitive)
     }
 
-    pub(super) fn index(&self) -> Option<&Arc<FileIndex>> {
-        self.linted.as_ref()?.index.as_ref()
-    }
-
-    pub(super) fn terraform(&self) -> Option<&terraform::FileIndex> {
-        self.linted.as_ref()?.terraform.as_deref()
-    }
-
-    pub(super) fn has_manifest(&self) -> bool {
-        self.index().is_some_and(|index| index.has_manifest())
-    }
-
-    /// Checks whether the file may have diagnostics to report.
-    pub(super) fn has_diagnostics(&self) -> bool {
-        !self.from_root.diagnostics.is_empty()
-            || self.linted.as_ref().is_some_and(|linted| !linted.is_empty())
-    }
-
-    /// Returns the diagnostics to report, if there are any.
+    /// Returns the diagnostics to report, if there may be any.
     ///
-    /// `with_root` is whether the whole source root was checked. If not, unused suppressions of
-    /// lints that check roots are not reported.
-    pub(super) fn diagnostics(&self, with_root: bool) -> Option<FileDiagnostics<'_>> {
-        if !self.has_diagnostics() {
+    /// `with_unit` is whether the whole unit was checked. If not, unused suppressions of lints that
+    /// check units are not reported.
+    pub(super) fn diagnostics(&self, with_unit: bool) -> Option<FileDiagnostics<'_>> {
+        let checked = self.checked()?;
+        let Linted { parsed, settings, found: own, .. } = &*checked.linted;
+        if own.is_empty() && checked.from_unit.is_empty() {
             return None;
         }
-        let (linted, text) = (self.linted.as_ref()?, self.text.as_deref()?);
-        let Settings { levels, reported, .. } = &*self.settings;
-        let mut found = linted.clone();
-        found.add(&self.from_root.diagnostics);
-        found.refuted = self.from_root.refuted;
-        let mut found = found.apply(|lint| reported.contains(lint), with_root);
-        for diagnostic in &mut found {
-            if self.rejected_fixes.contains(&diagnostic.lint) {
+        let mut found = own.clone();
+        found.add(&checked.from_unit);
+        found.refuted = checked.refuted;
+        let found =
+            found.apply(|lint| settings.reported.contains(lint), with_unit && !checked.is_shared);
+        let mut diagnostics: Vec<_> =
+            found.into_iter().map(|found| (settings.levels.of(&found), found)).collect();
+        diagnostics.retain(|(level, _)| self.purpose != Purpose::Affected || *level == Level::Deny);
+        for (_, diagnostic) in &mut diagnostics {
+            if self.purpose != Purpose::Requested || self.rejected_fixes.contains(&diagnostic.lint)
+            {
                 diagnostic.fix_in_words();
             }
         }
-        let diagnostics = found.into_iter().map(|found| (levels.of(&found), found)).collect();
-        let (path, sensitive) = (&self.entry.path, &linted.sensitive);
-        Some(FileDiagnostics { path, text, diagnostics, sensitive })
+        Some(FileDiagnostics {
+            path: &self.entry.path,
+            text: &parsed.text,
+            diagnostics,
+            sensitive: &own.sensitive,
+        })
     }
 
     /// Returns the errors that the file has on its own, at any level. Fixes must not increase their
     /// number.
     pub(super) fn errors(&self) -> impl Iterator<Item = &Diagnostic> {
-        let found = self.linted.iter().flat_map(|linted| &linted.diagnostics);
-        found.filter(|found| is_error(found) && !found.assumptions.meet(self.from_root.refuted))
+        self.checked().into_iter().flat_map(|checked| {
+            let found = checked.linted.found.diagnostics.iter();
+            found.filter(|found| is_error(found) && !found.assumptions.meet(checked.refuted))
+        })
     }
 
-    /// Returns the errors of the check of the source root in this file.
-    pub(super) fn root_errors(&self) -> impl Iterator<Item = &Diagnostic> {
-        self.from_root.diagnostics.iter().filter(|found| is_error(found))
+    /// Returns the errors of the check of the unit in this file.
+    pub(super) fn unit_errors(&self) -> impl Iterator<Item = &Diagnostic> {
+        self.checked()
+            .into_iter()
+            .flat_map(|checked| &checked.from_unit)
+            .filter(|found| is_error(found))
     }
 }
 

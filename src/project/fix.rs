@@ -1,7 +1,7 @@
 //! Fixing the files of a project. Fixes are applied in memory until none remains, and then written.
 
-use super::Project;
 use super::file::File;
+use super::{Problem, Project};
 use crate::edit::Safety;
 use crate::fmt::{Formatted, Formatter};
 use crate::lint::fix::apply_fixes;
@@ -9,7 +9,6 @@ use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::source::text::strip_bom;
 use crate::span::Span;
-use rayon::prelude::*;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::path::PathBuf;
 
@@ -110,7 +109,7 @@ impl Project {
         }
         let change = |(file, (before, fixes)): (usize, (Text, usize))| {
             let path = self.files[file].entry.path.clone();
-            let text = self.documents.get(&path)?.to_string();
+            let text = self.workspace.documents.get(&path)?.to_string();
             let sensitive = self.files[file].sensitive().to_vec();
             let is_changed = text != before.text;
             is_changed.then_some(Change { path, fixes, before, after: Text { text, sensitive } })
@@ -136,27 +135,27 @@ impl Project {
     fn change(&mut self, file: usize, text: &str) {
         let path = self.files[file].entry.path.clone();
         self.set_document(&path, Some(text));
-        self.files[file].linted = None;
     }
 
     /// Returns the files in which fixes can be applied, with their new texts.
     fn next_round(&self, selected: Selected<'_>) -> Vec<Round> {
         let Selected { allowed, file: only, lint, is_migration } = selected;
-        let next = |(at, file): (usize, &File)| {
-            if !file.requested || only.is_some_and(|only| only != at) {
-                return None;
-            }
-            let found = file.diagnostics(self.on_disk)?;
+        let next = |at: usize, file: &File| {
+            let found = file.diagnostics(self.is_on_disk())?;
             let found = found.diagnostics.iter().map(|(_, diagnostic)| diagnostic);
             let found = found.filter(|found| lint.is_none_or(|lint| lint == found.lint));
-            let text = file.text.as_deref()?;
+            let text = file.text()?;
             let fixed = apply_fixes(text, found, allowed)?;
             let before = Text { text: text.to_owned(), sensitive: file.sensitive().to_vec() };
             let after = formatted(file, (!is_migration).then_some(text), fixed.text);
             (after != text).then_some(Round { file: at, before, after, lints: fixed.lints })
         };
-        let files = self.files.par_iter().enumerate();
-        self.in_threads(|| files.filter_map(next).collect())
+        let wanted: Vec<usize> = only.map_or(0..self.files.len(), |only| only..only + 1).collect();
+        // After a panic, the file stays as it is and its diagnostics are reported.
+        let rounds = self.map(&wanted, |&at| {
+            Problem::catch(&self.files[at].key, || next(at, &self.files[at])).ok()?
+        });
+        rounds.into_iter().flatten().collect()
     }
 }
 
@@ -191,16 +190,17 @@ struct Errors {
     /// The errors that each file has on its own.
     files: Vec<usize>,
     /// The errors that depend on the whole source root, by root and lint.
-    roots: HashMap<(usize, &'static str), usize>,
+    roots: HashMap<(PathBuf, &'static str), usize>,
 }
 
 impl Errors {
     fn of(files: &[File]) -> Self {
         let mut roots = HashMap::new();
         for file in files {
-            for error in file.root_errors() {
-                *roots.entry((file.from_root.root.unwrap_or_default(), error.lint)).or_default() +=
-                    1;
+            for error in file.unit_errors() {
+                *roots
+                    .entry((file.unit().unwrap_or(&file.key).to_owned(), error.lint))
+                    .or_default() += 1;
             }
         }
         Self { files: files.iter().map(|file| file.errors().count()).collect(), roots }
@@ -210,10 +210,11 @@ impl Errors {
     fn worse(&self, after: &Self, rounds: &[Round], files: &[File]) -> Vec<bool> {
         let before = |key| self.roots.get(key).copied().unwrap_or(0);
         let worse = after.roots.iter().filter(|(key, count)| **count > before(key));
-        let worse: HashSet<usize> = worse.map(|((root, _), _)| *root).collect();
+        let worse: HashSet<_> = worse.map(|((root, _), _)| root.as_path()).collect();
         let is_worse = |round: &Round| {
-            after.files[round.file] > self.files[round.file]
-                || files[round.file].from_root.root.is_some_and(|root| worse.contains(&root))
+            files[round.file].checked().is_none()
+                || after.files[round.file] > self.files[round.file]
+                || files[round.file].unit().is_some_and(|root| worse.contains(&root))
         };
         rounds.iter().map(is_worse).collect()
     }

@@ -1,18 +1,18 @@
 //! Formatting the files of a project.
 
-use super::check::{FEW, SHARE};
-use super::file::File;
+use super::discovery_error::ProblemKind;
+use super::file::{File, Purpose};
 use super::{Change, Problem, Project, Text};
 use crate::diagnostic::Diagnostic;
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
+use crate::languages::is_template;
 use crate::lint::{LintSet, Linter, Options};
 use crate::schema::redact::hide;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::span::Span;
 use crate::syntax::other_format::OtherFormat;
-use rayon::prelude::*;
 use std::path::PathBuf;
 use std::sync::atomic::Ordering;
 
@@ -58,29 +58,28 @@ impl Project {
     /// with errors, in the order of their paths.
     pub fn format(&self, mode: FormatMode) -> Vec<FormatOutcome> {
         let replacer = Replacer::default();
-        let format = |files: &[&File]| {
-            let mut formatter = Formatter::default();
-            let mut buffer = String::new();
-            let mut out = Vec::new();
-            for file in files {
-                match self.documents.read_regular(&file.entry.path, std::mem::take(&mut buffer)) {
-                    Ok(source) => {
-                        let (file_type, options) = (file.entry.file_type, file.format_options());
-                        let result = formatter.format(&source.text, file_type, options);
-                        out.extend(self.outcome(file, &source, result, (mode, &replacer)));
-                        buffer = source.text;
-                    }
-                    Err(error) => out.push(FormatOutcome::NotRead(error.into())),
-                }
+        let files: Vec<&File> = self.files.iter().filter(|file| file.is_requested()).collect();
+        let outcomes =
+            self.map_with(&files, |(formatter, buffer): &mut (Formatter, String), file| {
+                let path = &file.entry.path;
                 self.progress.fetch_add(1, Ordering::Relaxed);
-            }
-            out
-        };
-        let files: Vec<&File> = self.files.iter().filter(|file| file.requested).collect();
-        if files.len() <= FEW {
-            return format(&files);
-        }
-        self.in_threads(|| files.par_chunks(SHARE).flat_map_iter(format).collect())
+                if is_template(path) {
+                    return Some(FormatOutcome::Skipped(path.clone(), OtherFormat::Template));
+                }
+                let source =
+                    match self.workspace.documents.read_regular(path, std::mem::take(buffer)) {
+                        Ok(source) => source,
+                        Err(error) => return Some(FormatOutcome::NotRead(error.into())),
+                    };
+                let outcome = Problem::catch(path, || {
+                    let result =
+                        formatter.format(&source.text, file.entry.file_type, file.format_options());
+                    self.outcome(file, &source, result, (mode, &replacer))
+                });
+                *buffer = source.text;
+                outcome.unwrap_or_else(|problem| Some(FormatOutcome::NotRead(problem)))
+            });
+        outcomes.into_iter().flatten().collect()
     }
 
     fn outcome(
@@ -96,6 +95,14 @@ impl Project {
             Formatted::Unchanged => return None,
             Formatted::Changed(text) => match mode {
                 FormatMode::Check => FormatOutcome::Changed(path),
+                FormatMode::Write if file.purpose == Purpose::ReadOnly => {
+                    let root = self.paths.get(file.entry.argument).cloned().unwrap_or(".".into());
+                    let target = file.entry.target.clone().unwrap_or_default();
+                    FormatOutcome::NotRead(Problem {
+                        path,
+                        kind: ProblemKind::OutsideRoot { root, target, first: None, more: 0 },
+                    })
+                }
                 FormatMode::Write => match replacer.replace(source, &text) {
                     Ok(()) => FormatOutcome::Changed(path),
                     Err(error) => FormatOutcome::NotWritten(error),
@@ -107,7 +114,9 @@ impl Project {
             },
             Formatted::Rejected(failure) => FormatOutcome::Rejected(path, failure),
             Formatted::Invalid(mut errors) => {
-                if let Some(format) = file.detect_other_format(&source.text, errors.iter()) {
+                if let Some(format) =
+                    file.other_format(&source.text, errors.iter(), self.overrides.force_exclude)
+                {
                     return Some(FormatOutcome::Skipped(path, format));
                 }
                 let text = with_places(source.text.clone());
@@ -119,7 +128,7 @@ impl Project {
 
     /// Returns the spans of sensitive values in `text`, the text of `file`.
     fn sensitive(&self, file: &File, text: &str) -> Vec<Span> {
-        let subject = file.subject(&self.schemas);
+        let subject = file.subject(&self.workspace.schemas);
         let (options, none) = (Options::default(), LintSet::NONE);
         Linter::default().lint_file(text, &subject, &options, none).sensitive
     }

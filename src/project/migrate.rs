@@ -1,6 +1,7 @@
 //! Updating Rootform sources from before language 0.1.0: renames files and applies the fixes of
 //! `legacy-syntax`.
 
+use super::file::File;
 use super::fix::Selected;
 use super::{Change, Fixes, Project, Text};
 use crate::edit::Safety;
@@ -39,8 +40,14 @@ pub struct Conflict {
 impl Project {
     /// Updates the requested Rootform sources in memory. Other files are removed from the project.
     pub fn migrate(&mut self) -> Migration {
-        self.files.retain(|file| file.entry.file_type.semantics() == Semantics::Rootform);
-        let (renamed, conflicts) = self.rename_legacy_files();
+        let mut files = self.take_files();
+        files.retain(|file| {
+            file.is_requested() && file.entry.file_type.semantics() == Semantics::Rootform
+        });
+        let (renamed, conflicts) = self.rename_legacy_files(&mut files);
+        for file in files {
+            self.add(file.entry, file.purpose);
+        }
         let Fixes { changes, .. } = self.fix_selected(Selected {
             allowed: Safety::Unsafe,
             file: None,
@@ -50,7 +57,7 @@ impl Project {
         let mut changes: BTreeMap<PathBuf, Change> =
             changes.into_iter().map(|change| (change.path.clone(), change)).collect();
         let unchanged = |path: &Path| {
-            let text = self.documents.get(path).unwrap_or_default().to_string();
+            let text = self.workspace.documents.get(path).unwrap_or_default().to_string();
             let [before, after] = [text.clone(), text].map(|text| Text { text, sensitive: vec![] });
             Change { path: path.to_owned(), fixes: 0, before, after }
         };
@@ -78,11 +85,13 @@ impl Project {
 
     /// Gives files with the old extension `.rf` their new paths. Returns the old paths by the new
     /// ones.
-    fn rename_legacy_files(&mut self) -> (BTreeMap<PathBuf, PathBuf>, Vec<Conflict>) {
+    fn rename_legacy_files(
+        &mut self,
+        files: &mut [File],
+    ) -> (BTreeMap<PathBuf, PathBuf>, Vec<Conflict>) {
         let (mut renamed, mut conflicts) = (BTreeMap::new(), Vec::new());
-        let taken: HashSet<PathBuf> =
-            self.files.iter().map(|file| file.entry.path.clone()).collect();
-        for file in &mut self.files {
+        let taken: HashSet<PathBuf> = files.iter().map(|file| file.entry.path.clone()).collect();
+        for file in files {
             let from = file.entry.path.clone();
             let to = from.with_extension("rf.hcl");
             if file.entry.file_type != FileType::LEGACY_ROOTFORM {
@@ -97,8 +106,9 @@ impl Project {
                 continue;
             }
             // A file that cannot be read is reported by the check.
-            if let Ok(source) = self.documents.read(&from) {
-                self.documents.set(&to, Some(&source.text));
+            if let Ok(source) = self.workspace.documents.read(&from) {
+                self.set_document(&to, Some(&source.text));
+                self.workspace.set_exists(&file.key, false);
                 file.entry.file_type = FileType::of(&to);
                 file.entry.path.clone_from(&to);
                 renamed.insert(to, from);

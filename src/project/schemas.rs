@@ -1,11 +1,11 @@
 //! Commands for single schema documents: loading a schema, and inferring one from samples.
 
-use super::settings::check_config;
 use super::{OpenError, Problem};
 use crate::config::{ConfigChoice, ConfigFinder};
 use crate::diagnostic::Diagnostic;
 use crate::fmt::{Formatted, Formatter, canonical};
 use crate::languages::FileType;
+use crate::lint::settings::check_config;
 use crate::schema::find::Schemas;
 use crate::schema::infer::SampleBody;
 use crate::schema::load::{Loaded, Options, load};

@@ -1,7 +1,7 @@
 //! Parallel search of directories for sources, with excluded files and symlinks. Named files,
 //! duplicates and sorting are handled by [`super::discover`].
 
-use super::discover::{LeavesOut, Options};
+use super::discover::{LeavesOut, MayLeave, Options, has_language};
 use super::discovery_error::{Problem, ProblemKind};
 use super::ignore_files::IgnoreFiles;
 use crate::config::Config;
@@ -61,7 +61,7 @@ pub(super) struct Outside {
 }
 
 /// Searches all `roots`.
-pub(super) fn walk(roots: &[Root], options: &Options<'_>) -> Harvest {
+pub(super) fn walk(roots: &[Root], options: &Options<'_>, may_leave: MayLeave<'_>) -> Harvest {
     let heed = options.leaves_out == LeavesOut::IgnoredAndExcluded;
     let ignore_files = IgnoreFiles::default();
     let mut walked =
@@ -91,6 +91,7 @@ pub(super) fn walk(roots: &[Root], options: &Options<'_>) -> Harvest {
         roots,
         by_path,
         options,
+        may_leave,
         followed: AtomicBool::new(false),
         links: RwLock::default(),
         harvest: Mutex::default(),
@@ -106,6 +107,7 @@ struct Shared<'a> {
     roots: &'a [Root],
     by_path: HashMap<&'a Path, usize>,
     options: &'a Options<'a>,
+    may_leave: MayLeave<'a>,
     /// Whether `links` is not empty. Avoids locking it if there are no symlinks.
     followed: AtomicBool,
     /// The symlinks to directories, with their targets. A symlink is added before any entry behind
@@ -216,8 +218,8 @@ impl Visitor<'_, '_> {
     /// Returns the type of the file at `path`, or `None` if it is not a source.
     fn file_type(&mut self, root: usize, path: &Path) -> Option<FileType> {
         let here = self.here(root, path);
-        let settings = &here.config.settings;
-        let known = FileType::recognize(path).filter(|known| settings.has_language(known.language));
+        let known =
+            FileType::recognize(path).filter(|known| has_language(path, *known, &here.config));
         let is_included = || path.file_name().is_some_and(|name| here.takes(name));
         known.or_else(|| is_included().then(|| FileType::of(path)))
     }
@@ -235,6 +237,7 @@ impl Visitor<'_, '_> {
         let path = shown(entry.path());
         if let Some((link, target)) = &target
             && !target.starts_with(&place.canonical)
+            && !(self.shared.may_leave)(&path, file_type)
         {
             let (link, target) = (link.clone(), target.clone());
             if entry.path_is_symlink() {

@@ -79,6 +79,11 @@ impl Schemas {
         })
     }
 
+    /// Checks whether the file at `path` was loaded, or can be a document that was missing.
+    pub(crate) fn may_depend_on(&self, path: &Path) -> bool {
+        FileType::of(path).semantics() == Semantics::Schema || self.has_loaded(path)
+    }
+
     /// Discards all loaded documents, so that they are loaded again when needed.
     pub fn reload(&mut self) {
         self.loaded = Mutex::default();

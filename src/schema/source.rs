@@ -9,6 +9,7 @@ use crate::syntax::json as tree;
 use crate::syntax::literal::{elements, span_of, trimmed, unescape, wrapped};
 use crate::syntax::outline::Outline;
 use crate::syntax::token::{Token, TokenKind};
+use hcl_edit::expr::Expression;
 use memchr::memmem;
 use std::borrow::Cow;
 
@@ -89,6 +90,16 @@ pub struct Block<'t> {
     pub body: BodyRef<'t>,
 }
 
+impl<'t> Item<'t> {
+    /// Returns the name of an attribute or the type of a block.
+    pub(crate) fn name(&self) -> &Name<'t> {
+        match self {
+            Self::Attribute(attribute) => &attribute.name,
+            Self::Block(block) => &block.block_type,
+        }
+    }
+}
+
 impl ValueRef<'_> {
     /// Returns the span of the value without surrounding comments.
     pub fn span(self) -> Span {
@@ -142,6 +153,21 @@ impl<'t> Document<'t> {
     /// where any character can be escaped.
     pub fn may_hold(self, written: &str) -> bool {
         self.is_json() || memmem::find(self.text().as_bytes(), written.as_bytes()).is_some()
+    }
+
+    /// Returns the tree of the whole value of an attribute in native syntax, which is parsed at most
+    /// once. Its offsets start at [`ValueRef::span`].
+    pub(crate) fn expression(self, value: ValueRef<'_>) -> Option<&'t Expression> {
+        let (Self::Native { text, tokens, outline }, ValueRef::Native(value)) = (self, value)
+        else {
+            return None;
+        };
+        outline.expression(outline.attribute_of(value, tokens)?, text, tokens)
+    }
+
+    /// Returns the items of a body without a schema. In JSON, all objects are blocks without labels.
+    pub(crate) fn plain_items(self, body: BodyRef<'t>) -> Vec<Item<'t>> {
+        self.items(body, &super::Schema::default(), &Body::default())
     }
 
     /// Checks whether the document is JSON.

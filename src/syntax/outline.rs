@@ -3,9 +3,13 @@
 //! It is built during the syntax check, without copying text or parsing expressions. It is enough
 //! to move, align or compare items.
 
+use super::literal::span_of;
+use super::parse;
 use super::token::{Token, TokenKind};
 use super::validator::Events;
+use hcl_edit::expr::Expression;
 use std::ops::Range;
+use std::sync::OnceLock;
 
 /// Items of a document. Each comes before the items inside it.
 #[derive(Default, Debug)]
@@ -13,7 +17,11 @@ pub struct Outline {
     items: Vec<Item>,
     /// Items that are still open while the outline is built.
     open: Vec<usize>,
+    /// The trees of the values that were needed so far, by the index of their attribute.
+    values: OnceLock<Box<[Tree]>>,
 }
+
+type Tree = OnceLock<Option<Box<Expression>>>;
 
 /// An attribute or a block.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -61,6 +69,7 @@ impl Outline {
     pub fn clear(&mut self) {
         self.items.clear();
         self.open.clear();
+        self.values.take();
     }
 
     /// Returns the number of items, including those inside others.
@@ -95,6 +104,27 @@ impl Outline {
     /// Returns the index after the item `index` and all items inside it.
     pub fn after(&self, index: usize) -> usize {
         self.items[index].next
+    }
+
+    /// Returns the tree of the value of the attribute `index`, which is parsed at most once. Its
+    /// offsets start at the first token of the value.
+    pub(crate) fn expression(
+        &self,
+        index: usize,
+        text: &str,
+        tokens: &[Token],
+    ) -> Option<&Expression> {
+        let values = self.values.get_or_init(|| self.items.iter().map(|_| Tree::new()).collect());
+        let source = || &text[span_of(&tokens[self.items[index].inside(tokens)]).range()];
+        values[index].get_or_init(|| parse::expression(source()).map(Box::new)).as_deref()
+    }
+
+    /// Returns the index of the attribute whose whole value is `value`.
+    pub(crate) fn attribute_of(&self, value: &[Token], tokens: &[Token]) -> Option<usize> {
+        let span = span_of(value);
+        let after = self.items.partition_point(|item| tokens[item.name].span.start < span.start);
+        let index = after.checked_sub(1)?;
+        (span_of(&tokens[self.items[index].inside(tokens)]) == span).then_some(index)
     }
 
     fn open(&mut self, name: usize, brace: Option<usize>) {

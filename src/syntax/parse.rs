@@ -11,7 +11,9 @@
 use super::lexer::lex;
 use super::literal::is_trivia;
 use super::token::TokenKind;
-use hcl_edit::expr::Expression;
+use crate::span::Span;
+use hcl_edit::Span as _;
+use hcl_edit::expr::{Expression, ObjectKey};
 use hcl_edit::parser::parse_expr;
 use hcl_edit::template::Element;
 
@@ -28,6 +30,18 @@ pub fn unwrapped(expr: &Expression) -> &Expression {
         },
         _ => expr,
     }
+}
+
+/// Returns the literal keys of an object, each with its span inside of any quotes and its value.
+pub(crate) fn keys(expr: &Expression) -> impl Iterator<Item = (&str, Span, &Expression)> {
+    expr.as_object().into_iter().flatten().filter_map(|(key, value)| {
+        let range = key.span()?;
+        let (name, quote) = match key {
+            ObjectKey::Ident(name) => (name.as_str(), 0),
+            ObjectKey::Expression(key) => (key.as_str()?, 1),
+        };
+        Some((name, Span::new(range.start + quote, range.end - quote), value.expr()))
+    })
 }
 
 /// Reason why hcl-edit rejects a valid expression.

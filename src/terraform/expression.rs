@@ -1,15 +1,18 @@
 //! References in expressions.
 
+mod calls;
+
+use super::connections::{CallUse, Connections, Selector};
 use super::file_index::{EmptyComparison, FileIndex, Place, Reference, Symbol, SymbolKind, Usage};
 use crate::span::Span;
 use crate::syntax::token::{Token, TokenKind};
-use hcl_edit::Decorated;
 use hcl_edit::expr::{
     BinaryOp, BinaryOperator, Expression, ForExpr, FuncCall, ObjectKey, Traversal,
     TraversalOperator,
 };
 use hcl_edit::template::ForTemplateExpr;
 use hcl_edit::visit::{self, Visit};
+use hcl_edit::{Decorated, Ident};
 use std::mem;
 use std::ops::Range;
 
@@ -33,11 +36,36 @@ const BUILT_IN: [&str; 15] = [
 ];
 
 /// A step of a traversal.
+#[derive(Clone, Copy)]
 pub(super) enum Step<'a> {
     /// `.name`
     Attribute(&'a str, Span),
-    /// An index or a splat.
-    Other,
+    /// `["name"]`, with the span inside of the quotes.
+    Key(&'a str, Span),
+    /// Any other index.
+    Index,
+    Splat,
+}
+
+impl Step<'_> {
+    fn selector(self) -> Selector {
+        match self {
+            Self::Attribute(name, span) | Self::Key(name, span) => {
+                Selector::Name(Place { name: name.into(), span })
+            }
+            Self::Index => Selector::Element,
+            Self::Splat => Selector::Splat,
+        }
+    }
+}
+
+/// A name that is defined around an expression.
+pub(super) struct Binding {
+    pub(super) name: String,
+    /// Whether the element is in its attribute `value`, as in `each.value`.
+    pub(super) is_iterator: bool,
+    /// The element, if it is a part of the value of a module call.
+    pub(super) element: Option<CallUse>,
 }
 
 /// Collects the references in an expression.
@@ -46,13 +74,14 @@ pub(super) struct References<'a> {
     pub(super) place: &'a dyn Fn(Range<usize>) -> Span,
     /// The names that are defined around the expression: iterators of `dynamic` blocks, followed by
     /// the variables of `for` expressions.
-    pub(super) bound: Vec<String>,
+    pub(super) bound: Vec<Binding>,
     /// The use of the references.
     pub(super) usage: Usage,
     /// Whether names refer to provider configurations.
     pub(super) to_providers: bool,
     /// The index to which the references are added.
     pub(super) index: &'a mut FileIndex,
+    pub(super) connections: &'a mut Connections,
 }
 
 impl References<'_> {
@@ -63,9 +92,20 @@ impl References<'_> {
         mut steps: impl Iterator<Item = Step<'s>>,
     ) {
         let (root, start) = root;
-        let is_other = self.bound.iter().any(|bound| bound == root) || BUILT_IN.contains(&root);
-        if is_other && !self.to_providers {
-            return;
+        if !self.to_providers {
+            if let Some(binding) = self.bound.iter().rfind(|binding| binding.name == root) {
+                let Some(mut element) = binding.element.clone() else { return };
+                if !(binding.is_iterator && matches!(steps.next(), Some(Step::Attribute("key", _))))
+                {
+                    element.call.span = start;
+                    element.selectors.extend(steps.map(Step::selector));
+                    self.connections.uses.push(element);
+                }
+                return;
+            }
+            if BUILT_IN.contains(&root) {
+                return self.add_test_output(root, steps);
+            }
         }
         let mut next = || match steps.next() {
             Some(Step::Attribute(name, span)) => Some((name, span)),
@@ -93,10 +133,9 @@ impl References<'_> {
             None => Symbol::new(kind, &[name]),
         };
         let output = match kind {
-            SymbolKind::Module => steps.find_map(|step| match step {
-                Step::Attribute(name, span) => Some(Place { name: name.into(), span }),
-                Step::Other => None,
-            }),
+            SymbolKind::Module => {
+                self.add_call(Place { name: name.into(), span }, &steps.collect::<Vec<_>>())
+            }
             _ => None,
         };
         let (whole, usage) = (start.to(span), self.usage);
@@ -145,10 +184,20 @@ impl References<'_> {
         }
     }
 
-    /// Visits an expression in which the names in `bound` are defined.
-    fn within(&mut self, bound: &[&str], visit: impl FnOnce(&mut Self)) {
+    /// Visits the collection of a `for`, and then its body with the names of the key and the value.
+    fn iterate(
+        &mut self,
+        key: Option<&Ident>,
+        value: &Ident,
+        collection: &Expression,
+        visit: impl FnOnce(&mut Self),
+    ) {
+        let element = self.elements_of(collection);
+        let bind =
+            |name: &Ident, element| Binding { name: name.to_string(), is_iterator: false, element };
         let outside = self.bound.len();
-        self.bound.extend(bound.iter().map(|&name| name.to_owned()));
+        self.bound.extend(key.map(|key| bind(key, None)));
+        self.bound.push(bind(value, element));
         visit(self);
         self.bound.truncate(outside);
     }
@@ -162,16 +211,30 @@ impl Visit for References<'_> {
             Expression::Null(null) if self.to_providers => Some(("null", self.span(null))),
             _ => None,
         };
-        if let Some(root) = root {
-            let steps = node.operators.iter().map(|operator| match operator.value() {
-                TraversalOperator::GetAttr(name) => Step::Attribute(name.as_str(), self.span(name)),
-                _ => Step::Other,
-            });
-            let steps: Vec<Step<'_>> = steps.collect();
-            self.add(root, steps.into_iter());
+        let steps = node.operators.iter().map(|operator| match operator.value() {
+            TraversalOperator::GetAttr(name) => Step::Attribute(name.as_str(), self.span(name)),
+            TraversalOperator::Index(Expression::String(key)) => {
+                let Span { start, end } = self.span(key);
+                let span = Span { start: start + 1, end: end.saturating_sub(1) };
+                // With escapes, the span is not that of the name.
+                if start < span.end && span.len() == key.len() {
+                    Step::Key(key, span)
+                } else {
+                    Step::Index
+                }
+            }
+            TraversalOperator::Index(_) | TraversalOperator::LegacyIndex(_) => Step::Index,
+            _ => Step::Splat,
+        });
+        let steps: Vec<Step<'_>> = steps.collect();
+        match root {
+            Some(root) => self.add(root, steps.into_iter()),
+            None => self.select_from(&node.expr, &steps),
         }
         let to_providers = mem::take(&mut self.to_providers);
-        visit::visit_traversal(self, node);
+        for operator in &node.operators {
+            self.visit_traversal_operator(operator);
+        }
         self.to_providers = to_providers;
     }
 
@@ -207,25 +270,37 @@ impl Visit for References<'_> {
         if node.name.namespace.is_empty() && matches!(node.name.name.as_str(), "try" | "can") {
             self.usage = Usage::Fallback;
         }
-        visit::visit_func_call(self, node);
+        match calls::argument(node, &["keys", "length"]) {
+            Some(collection) => drop(self.elements_of(collection)),
+            None => visit::visit_func_call(self, node),
+        }
         self.usage = usage;
     }
 
     fn visit_for_expr(&mut self, node: &ForExpr) {
-        self.visit_expr(&node.intro.collection_expr);
-        let key = node.intro.key_var.iter().map(|name| name.as_str());
-        let bound: Vec<&str> = key.chain([node.intro.value_var.as_str()]).collect();
-        self.within(&bound, |inside| {
-            node.key_expr.iter().for_each(|key| inside.visit_expr(key));
-            inside.visit_expr(&node.value_expr);
-            node.cond.iter().for_each(|cond| inside.visit_expr(&cond.expr));
-        });
+        let intro = &node.intro;
+        self.iterate(
+            intro.key_var.as_deref(),
+            &intro.value_var,
+            &intro.collection_expr,
+            |inside| {
+                node.key_expr.iter().for_each(|key| inside.visit_expr(key));
+                inside.visit_expr(&node.value_expr);
+                node.cond.iter().for_each(|cond| inside.visit_expr(&cond.expr));
+            },
+        );
     }
 
     fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
-        self.visit_expr(&node.collection_expr);
-        let key = node.key_var.iter().map(|name| name.as_str());
-        let bound: Vec<&str> = key.chain([node.value_var.as_str()]).collect();
-        self.within(&bound, |inside| inside.visit_template(&node.template));
+        self.iterate(node.key_var.as_deref(), &node.value_var, &node.collection_expr, |inside| {
+            inside.visit_template(&node.template);
+        });
+    }
+
+    fn visit_expr(&mut self, node: &Expression) {
+        match node {
+            Expression::Variable(name) => self.add((name, self.span(name)), [].into_iter()),
+            _ => visit::visit_expr(self, node),
+        }
     }
 }

@@ -1,30 +1,65 @@
 //! Indexing of a file: finds the definitions, and passes each value to [`References`].
 
 mod structure;
+mod test_files;
 mod values;
 
+use super::connections::{Connections, Index, Repetition};
+use super::expression::Binding;
 use super::file_index::{
     Call, Definition, Details, FileIndex, Place, Requirement, Symbol, SymbolKind, Usage, Variable,
 };
 use super::role::Role;
 use crate::schema::source::{Block, BodyRef, Document, Item};
 use crate::span::{Name, Span};
+use crate::unit::{Derived, Files, ParsedFile};
 use std::path::Path;
 pub(super) use structure::labels_of;
 use structure::{STRUCTURE, Structure};
-use values::{Meaning, type_word};
+use values::{Meaning, is_built_in, type_word};
 
 /// Arguments of a `module` block that are not passed to the module.
-const META_ARGUMENTS: [&str; 8] =
-    ["count", "depends_on", "for_each", "lifecycle", "providers", "source", "version", "locals"];
+const META_ARGUMENTS: [&str; 9] = [
+    "count",
+    "depends_on",
+    "for_each",
+    "ignore_nested_deprecations",
+    "lifecycle",
+    "providers",
+    "source",
+    "version",
+    "locals",
+];
 
-impl FileIndex {
-    /// Creates the index of the file at `path`. If `document` has syntax errors, definitions can be
-    /// missing.
-    pub fn of(document: Document<'_>, path: &Path, has_errors: bool) -> Self {
+impl Derived for Index {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        Self::new(&files.get(path), path)
+    }
+}
+
+impl Index {
+    /// Creates the index of the file at `path`.
+    pub(crate) fn new(file: &ParsedFile, path: &Path) -> Self {
+        match file.document() {
+            Some(document) => Self::of(document, path, file.errors().next().is_some()),
+            None => Self {
+                names: FileIndex { role: Role::of(path).0, ..FileIndex::unread() },
+                ..Self::default()
+            },
+        }
+    }
+
+    fn of(document: Document<'_>, path: &Path, has_errors: bool) -> Self {
         let (role, stem) = Role::of(path);
-        let index = Self { role, stem: stem.into(), incomplete: has_errors, ..Self::default() };
-        let mut indexer = Indexer { document, index, iterators: Vec::new() };
+        let index =
+            FileIndex { role, stem: stem.into(), incomplete: has_errors, ..FileIndex::default() };
+        let mut indexer = Indexer {
+            document,
+            index,
+            connections: Connections::default(),
+            iterators: Vec::new(),
+            in_lifecycle: false,
+        };
         for item in indexer.items(document.root(), true) {
             match item {
                 Item::Attribute(attribute) if role == Role::Values => {
@@ -40,14 +75,21 @@ impl FileIndex {
                 Item::Block(block) => indexer.top_level(&block),
             }
         }
-        indexer.index
+        Self { names: indexer.index, connections: indexer.connections }
+    }
+}
+
+impl FileIndex {
+    /// Creates the index of the file at `path`. If `document` has syntax errors, definitions can be
+    /// missing.
+    pub fn of(document: Document<'_>, path: &Path, has_errors: bool) -> Self {
+        Index::of(document, path, has_errors).names
     }
 
     /// Creates the index of a configuration of Terragrunt, if it may add files to the module in its
     /// directory.
     pub fn of_terragrunt(document: Document<'_>) -> Option<Self> {
-        let indexer = Indexer { document, index: Self::default(), iterators: Vec::new() };
-        let items = indexer.items(document.root(), true);
+        let items = document.plain_items(document.root());
         items.iter().any(|item| matches!(name_of(item), "generate" | "include")).then(Self::unread)
     }
 }
@@ -56,8 +98,11 @@ impl FileIndex {
 struct Indexer<'t> {
     document: Document<'t>,
     index: FileIndex,
-    /// The iterators of the `dynamic` blocks around the current item.
-    iterators: Vec<String>,
+    connections: Connections,
+    /// The iterators of the blocks around the current item.
+    iterators: Vec<Binding>,
+    /// Whether the current item is in a `lifecycle` block.
+    in_lifecycle: bool,
 }
 
 impl<'t> Indexer<'t> {
@@ -90,12 +135,17 @@ impl<'t> Indexer<'t> {
             "terraform" => self.settings(block),
             "check" => self.check(block),
             "moved" | "removed" | "import" => self.refactoring(block),
+            "action" | "list" => self.body(block.body, 1),
             "run" if self.index.role == Role::Test => self.run(block),
+            "variables" | "override_module" if self.index.role == Role::Test => {
+                self.test_block(block)
+            }
             block_type => match resource_kind(block_type) {
                 Some(kind) => self.resource(kind, block, None),
                 None => self.body(block.body, 0),
             },
         }
+        self.iterators.clear();
     }
 
     /// Adds the definition of `kind` with the labels of `block` as its names.
@@ -120,6 +170,7 @@ impl<'t> Indexer<'t> {
                     variable.has_type = true;
                     variable.collection = type_word(self.document.text(), attribute.value);
                 }
+                ("deprecated", _) => {}
                 ("default", _) => variable.has_default = true,
                 ("description", _) => variable.has_description = true,
                 _ => self.item(&item, 0),
@@ -132,7 +183,10 @@ impl<'t> Indexer<'t> {
         let items = self.items(block.body, false);
         let has_description = items.iter().any(|item| name_of(item) == "description");
         self.define(SymbolKind::Output, block, Details::Output { has_description });
-        for item in &items {
+        // In JSON, these are literal text and not templates.
+        let is_json = self.document.is_json();
+        let is_literal = |item| is_json && matches!(name_of(item), "description" | "deprecated");
+        for item in items.iter().filter(|item| !is_literal(item)) {
             self.item(item, 0);
         }
     }
@@ -158,14 +212,24 @@ impl<'t> Indexer<'t> {
 
     fn call(&mut self, block: &Block<'t>) {
         let mut call = Call::default();
-        for item in self.items(block.body, false) {
-            let name = match &item {
-                Item::Attribute(attribute) => &attribute.name,
-                Item::Block(block) => &block.block_type,
-            };
+        let mut items = self.items(block.body, false);
+        let repetition = items.iter().find_map(|item| match name_of(item) {
+            "count" => Some(Repetition::Count),
+            "for_each" => Some(Repetition::ForEach),
+            _ => None,
+        });
+        let label = block.labels.last().map(|label| label.text.as_ref().into());
+        self.connections.repeated.extend(label.zip(repetition));
+        self.bind("each".to_owned(), &mut items);
+        for item in items {
+            let name = item.name();
             match (&*name.text, &item) {
                 ("source", Item::Attribute(source)) => call.source = self.string(source.value),
                 ("version", _) => call.has_version = true,
+                ("_", Item::Block(escaped)) => {
+                    let items = self.items(escaped.body, false);
+                    call.arguments.extend(items.iter().map(|item| self.place(item.name())));
+                }
                 (name, _) if META_ARGUMENTS.contains(&name) => {}
                 (_, Item::Block(_)) if !self.document.is_json() => {}
                 _ => call.arguments.push(self.place(name)),
@@ -177,7 +241,9 @@ impl<'t> Indexer<'t> {
 
     fn resource(&mut self, kind: SymbolKind, block: &Block<'t>, scope: Option<Span>) {
         let (mut provider, mut has_conditions) = (None, false);
-        for item in self.items(block.body, false) {
+        let mut items = self.items(block.body, false);
+        self.bind("each".to_owned(), &mut items);
+        for item in items {
             match &item {
                 Item::Attribute(attribute) if attribute.name.text == "provider" => {
                     provider = self.provider_name(attribute.value);
@@ -224,6 +290,7 @@ impl<'t> Indexer<'t> {
     }
 
     fn settings(&mut self, block: &Block<'t>) {
+        self.connections.has_settings = true;
         for item in self.items(block.body, false) {
             match (name_of(&item), &item) {
                 ("required_version", _) => self.index.has_required_version = true,
@@ -250,7 +317,13 @@ impl<'t> Indexer<'t> {
                             self.passed_in_json(aliases.value);
                         }
                     }
-                    (&block.block_type, items.iter().any(|item| name_of(item) == "version"))
+                    let is_pinned = |item: &Item<'t>| match (name_of(item), item) {
+                        ("source", Item::Attribute(source)) => self
+                            .string(source.value)
+                            .is_some_and(|source| is_built_in(&source.name)),
+                        (name, _) => name == "version",
+                    };
+                    (&block.block_type, items.iter().any(is_pinned))
                 }
             };
             let name = self.place(name);
@@ -274,19 +347,15 @@ impl<'t> Indexer<'t> {
         for item in self.items(block.body, false) {
             match &item {
                 Item::Attribute(attribute) if matches!(&*attribute.name.text, "from" | "to") => {
+                    match &*block.block_type.text {
+                        "moved" => self.connections.moved.push(attribute.span),
+                        "removed" => self.connections.removed.push(attribute.span),
+                        _ => {}
+                    }
                     self.value(attribute.value, Meaning::Addresses(Usage::Address));
                 }
                 _ => self.item(&item, 1),
             }
-        }
-    }
-
-    /// Indexes a `run` block. With a `module` block, its expressions refer to that module.
-    fn run(&mut self, block: &Block<'t>) {
-        let items = self.items(block.body, false);
-        let has_module = items.iter().any(|item| name_of(item) == "module");
-        for item in items.iter().filter(|item| !has_module || name_of(item) == "providers") {
-            self.item(item, 1);
         }
     }
 
@@ -302,14 +371,18 @@ impl<'t> Indexer<'t> {
         let meaning = match (name_of(item), depth) {
             ("depends_on", 0 | 1) => Meaning::Addresses(Usage::Value),
             ("provider" | "providers", 1) => Meaning::Providers,
-            ("ignore_changes", _) => return,
+            ("ignore_changes", 2) if self.in_lifecycle => return,
             ("target" | "targets" | "replace", _) if self.index.role == Role::Test => {
                 Meaning::Addresses(Usage::Address)
             }
             _ => return self.content(item),
         };
+        let first = self.connections.uses.len();
         match item {
-            Item::Attribute(attribute) => self.value(attribute.value, meaning),
+            Item::Attribute(attribute) => {
+                self.value(attribute.value, meaning);
+                self.connections.uses[first..].iter_mut().for_each(|found| found.escapes = false);
+            }
             Item::Block(block) => {
                 for item in self.items(block.body, false) {
                     if let Item::Attribute(attribute) = item {
@@ -321,20 +394,21 @@ impl<'t> Indexer<'t> {
     }
 
     fn content(&mut self, item: &Item<'t>) {
+        self.template(item.name());
         let block = match item {
             Item::Attribute(attribute) => return self.value(attribute.value, Meaning::Expression),
             Item::Block(block) => block,
         };
-        if self.document.is_json() {
-            self.template(&block.block_type);
+        let outside = self.iterators.len();
+        let mut items = self.items(block.body, false);
+        if let Some(iterator) = self.iterator(block) {
+            self.bind(iterator, &mut items);
         }
-        let iterator = self.iterator(block);
-        let is_dynamic = iterator.is_some();
-        self.iterators.extend(iterator);
-        self.body(block.body, 2);
-        if is_dynamic {
-            self.iterators.pop();
+        for item in &items {
+            self.in_lifecycle = block.block_type.text == "lifecycle";
+            self.item(item, 2);
         }
+        self.iterators.truncate(outside);
     }
 
     /// Returns the name of the iterator of a `dynamic` block.
@@ -361,8 +435,5 @@ fn resource_kind(block_type: &str) -> Option<SymbolKind> {
 
 /// Returns the name of an attribute or the type of a block.
 fn name_of<'i>(item: &'i Item<'_>) -> &'i str {
-    match item {
-        Item::Attribute(attribute) => &attribute.name.text,
-        Item::Block(block) => &block.block_type.text,
-    }
+    &item.name().text
 }

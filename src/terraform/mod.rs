@@ -3,6 +3,7 @@
 //! [`FileIndex::of`] records them for one file, native or JSON. [`Module::new`] combines the files
 //! of a directory, as [`crate::rootform::root`] does for source roots.
 
+mod connections;
 mod expression;
 mod file_index;
 mod grammar;
@@ -12,7 +13,9 @@ mod role;
 mod symbols;
 #[cfg(test)]
 mod tests;
+mod unit;
 
+pub(crate) use connections::{Index, Selector};
 pub use file_index::{
     Call, Definition, Details, EmptyComparison, FileIndex, Place, Reference, Requirement, Symbol,
     SymbolKind, Usage, Variable,
@@ -20,4 +23,6 @@ pub use file_index::{
 pub use grammar::check_blocks;
 pub use module::{Defined, LocalModules, Module};
 pub use role::Role;
+pub(crate) use symbols::all_occurrences;
 pub use symbols::occurrences;
+pub(crate) use unit::{Callers, Calls, ModuleFile, ModuleFiles, module_directory};

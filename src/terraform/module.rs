@@ -1,8 +1,12 @@
 //! Modules: the files of a directory, and the symbols that they define.
 
-use super::file_index::{Call, Definition, Details, FileIndex, Reference, SymbolKind, Variable};
+use super::connections::{CallUse, Connections, Repetition, Selector};
+use super::file_index::{
+    Call, Definition, Details, FileIndex, Place, Reference, Symbol, SymbolKind, Usage, Variable,
+};
 use super::role::Role;
-use foldhash::HashMap;
+use crate::suggest::{MOST, similar_name};
+use foldhash::{HashMap, HashMapExt, HashSet};
 
 /// A module.
 #[derive(Debug)]
@@ -13,6 +17,10 @@ pub struct Module<'a> {
     symbols: HashMap<&'a str, Defined<'a>>,
     /// Whether all definitions are known, so that others are missing.
     pub is_complete: bool,
+    /// The connections of its files; empty if it was created from the names alone.
+    pub(super) connections: Vec<&'a Connections>,
+    /// The number of files at the end that Terragrunt generates.
+    pub(super) generated: usize,
 }
 
 /// Function that returns the module in a directory, whose path is relative to the calling module.
@@ -27,6 +35,8 @@ pub struct Defined<'a> {
     pub first: &'a Definition,
     /// Definitions in override files, which are merged into the first.
     overrides: Vec<&'a Definition>,
+    /// Definitions that take its place for OpenTofu or in a Terragrunt unit.
+    alternatives: Vec<&'a Definition>,
 }
 
 impl<'a> Module<'a> {
@@ -35,39 +45,161 @@ impl<'a> Module<'a> {
     /// Always pass the files in the same order, such as sorted by path: of two conflicting
     /// definitions, the second is reported.
     pub fn new(files: impl IntoIterator<Item = &'a FileIndex>) -> Self {
-        let files: Vec<&FileIndex> = files.into_iter().collect();
-        let mut module = Self { files, symbols: HashMap::default(), is_complete: true };
+        let mut module = Self::assemble(files.into_iter().collect());
+        module.is_complete &= module.fragment_reference().is_none();
+        module
+    }
+
+    /// Creates a module from files that are known to be a whole module.
+    pub(super) fn assemble(files: Vec<&'a FileIndex>) -> Self {
+        let count = files.iter().map(|file| file.definitions.len()).sum();
+        let mut module = Self {
+            files,
+            symbols: HashMap::with_capacity(count),
+            is_complete: true,
+            connections: Vec::new(),
+            generated: 0,
+        };
         for is_override in [false, true] {
             for (file, index) in module.files.iter().enumerate() {
-                if (index.role == Role::Override) != is_override {
+                if (index.role == Role::Override) != is_override || index.role == Role::Test {
                     continue;
                 }
                 for definition in &index.definitions {
                     let address = &*definition.symbol.address;
                     let known = module.symbols.entry(address);
-                    let symbol =
-                        known.or_insert(Defined { file, first: definition, overrides: Vec::new() });
+                    let symbol = known.or_insert(Defined {
+                        file,
+                        first: definition,
+                        overrides: Vec::new(),
+                        alternatives: Vec::new(),
+                    });
                     if is_override {
                         symbol.overrides.push(definition);
+                    } else if symbol.file != file {
+                        symbol.alternatives.push(definition);
                     }
                 }
             }
         }
-        module.is_complete = module.files.iter().all(|file| !file.incomplete)
-            && module.files.iter().any(|file| file.role != Role::Test && file.role != Role::Values)
-            && !module.is_fragment();
+        let configuration = || module.files.iter().filter(|file| file.role.is_configuration());
+        module.is_complete =
+            configuration().next().is_some() && configuration().all(|file| !file.incomplete);
         module
     }
 
-    /// Checks whether the files use variables but define none. They are then parts of modules, which
-    /// other programs put together.
-    fn is_fragment(&self) -> bool {
-        let is_variable = |kind: SymbolKind| kind == SymbolKind::Variable;
-        let configuration = || self.files.iter().filter(|file| file.role != Role::Test);
-        !self.symbols.values().any(|symbol| is_variable(symbol.first.symbol.kind))
-            && configuration()
-                .flat_map(|file| &file.references)
-                .any(|reference| is_variable(reference.symbol.kind))
+    /// Returns the first use of a variable if there is neither a variable nor a `terraform` or
+    /// `provider` block. Such files may be parts of modules that other programs put together.
+    pub(crate) fn fragment_reference(&self) -> Option<(usize, &'a Reference)> {
+        let is_whole = self.connections.iter().any(|file| file.has_settings)
+            || self
+                .symbols(SymbolKind::Variable)
+                .chain(self.symbols(SymbolKind::Provider))
+                .next()
+                .is_some();
+        if is_whole {
+            return None;
+        }
+        self.references().find(|(file, found)| {
+            found.symbol.kind == SymbolKind::Variable && self.files[*file].role.is_configuration()
+        })
+    }
+
+    /// Returns the uses of the values of module calls, each with the index of its file and the
+    /// selector of its output.
+    pub(crate) fn call_uses(&self) -> Vec<(usize, &'a CallUse, Option<&'a Selector>)> {
+        let repeated = self.connections.iter().flat_map(|file| &file.repeated);
+        let repeated: HashMap<&str, Repetition> =
+            repeated.map(|(name, how)| (&**name, *how)).collect();
+        let files = self.connections.iter().enumerate();
+        let uses = files.flat_map(|(at, file)| file.uses.iter().map(move |found| (at, found)));
+        uses.map(|(at, found)| (at, found, found.output(repeated.get(&*found.call.name).copied())))
+            .collect()
+    }
+
+    /// Returns the outputs that called modules must have, each after the index of the file and the
+    /// name of the call.
+    pub(crate) fn required_outputs(&self) -> Vec<(usize, &'a str, &'a Place)> {
+        if self.connections.is_empty() {
+            let references = self.references().filter(|(_, found)| found.usage == Usage::Value);
+            return references
+                .filter_map(|(at, found)| Some((at, found.symbol.name(), found.output.as_ref()?)))
+                .collect();
+        }
+        let required =
+            self.call_uses().into_iter().filter_map(|(at, found, output)| match output? {
+                Selector::Name(output) if found.is_direct && found.usage == Usage::Value => {
+                    Some((at, &*found.call.name, output))
+                }
+                _ => None,
+            });
+        required.collect()
+    }
+
+    /// Returns all calls of modules with the indexes of their files, and with the symbols into which
+    /// override files are merged.
+    pub(crate) fn merged_calls(&self) -> impl Iterator<Item = (usize, &'a Call, &Defined<'a>)> {
+        let files = self.files.iter().enumerate();
+        let definitions =
+            files.flat_map(|(at, file)| file.definitions.iter().map(move |found| (at, found)));
+        definitions.filter_map(|(at, definition)| match &definition.details {
+            Details::Call(call) => Some((at, &**call, self.symbol(&definition.symbol.address)?)),
+            _ => None,
+        })
+    }
+
+    /// Returns the references to symbols that are not defined, with the indexes of their files.
+    pub(crate) fn undefined(&self) -> impl Iterator<Item = (usize, &'a Reference)> {
+        let tests = self.files.iter().filter(|file| file.role == Role::Test);
+        let of_tests: HashSet<&Symbol> =
+            tests.flat_map(|file| &file.definitions).map(|found| &found.symbol).collect();
+        self.references().filter(move |(file, Reference { symbol, usage, .. })| {
+            // A test defines variables by setting them.
+            let is_of_test = self.files[*file].role == Role::Test
+                && (symbol.kind == SymbolKind::Variable || of_tests.contains(symbol));
+            *usage != Usage::Address
+                && symbol.kind != SymbolKind::Provider
+                && !is_of_test
+                && self.symbol(&symbol.address).is_none()
+        })
+    }
+
+    /// Returns the symbol that was probably meant by an undefined one: it has another prefix, or a
+    /// similar name.
+    pub(crate) fn intended(&self, symbol: &Symbol) -> Option<&'a Symbol> {
+        use SymbolKind::{Data, Ephemeral, Local, Module, Resource, Variable};
+        let find = |kind: SymbolKind, name: &str| {
+            Some(&self.symbol(&[kind.prefix(), name].concat())?.first.symbol)
+        };
+        let misspelled_prefix =
+            || match similar_name(symbol.type_name()?, &["var", "variable", "local", "module"])? {
+                "local" => find(Local, symbol.name()),
+                "module" => find(Module, symbol.name()),
+                _ => find(Variable, symbol.name()),
+            };
+        let similar = || {
+            let known = || {
+                self.symbols(symbol.kind)
+                    .map(|known| &known.first.symbol)
+                    .filter(|known| known.type_name() == symbol.type_name())
+            };
+            let name = similar_name(
+                symbol.name(),
+                &known().map(Symbol::name).take(MOST + 1).collect::<Vec<_>>(),
+            )?;
+            known().find(|known| known.name() == name)
+        };
+        let kinds = [Variable, Local, Module, Resource, Data, Ephemeral];
+        kinds
+            .into_iter()
+            .find_map(|kind| find(kind, symbol.full_name()))
+            .or_else(misspelled_prefix)
+            .or_else(similar)
+            .or_else(|| {
+                [Module, Local, Variable]
+                    .into_iter()
+                    .find_map(|kind| find(kind, symbol.type_name()?))
+            })
     }
 
     /// Returns the symbol with this address.
@@ -88,18 +220,12 @@ impl<'a> Module<'a> {
 
     /// Returns all calls of modules, with the indexes of their files.
     pub fn calls(&self) -> impl Iterator<Item = (usize, &'a Call)> {
-        let files = self.files.iter().enumerate();
-        let definitions =
-            files.flat_map(|(at, file)| file.definitions.iter().map(move |found| (at, found)));
-        definitions.filter_map(|(at, definition)| match &definition.details {
-            Details::Call(call) => Some((at, &**call)),
-            _ => None,
-        })
+        self.merged_calls().map(|(file, call, _)| (file, call))
     }
 
     /// Returns the definitions that conflict with an earlier one, with the indexes of their files.
     pub fn duplicates(&self) -> impl Iterator<Item = (usize, &'a Definition, &Defined<'a>)> {
-        let files = self.files.iter().enumerate();
+        let files = self.files[..self.files.len() - self.generated].iter().enumerate();
         let files =
             files.filter(|(_, file)| file.role == Role::Terraform || file.role == Role::OpenTofu);
         let definitions =
@@ -130,21 +256,32 @@ impl<'a> Module<'a> {
 }
 
 impl<'a> Defined<'a> {
+    /// Checks whether an override file replaces the source of `call`.
+    pub(crate) fn replaces_source(&self, call: &Call) -> bool {
+        self.calls()
+            .skip_while(|other| !std::ptr::eq(*other, call))
+            .skip(1)
+            .any(|later| later.source.is_some())
+    }
+
     fn all(&self) -> impl Iterator<Item = &'a Definition> {
         [self.first].into_iter().chain(self.overrides.iter().copied())
     }
 
     /// Returns the properties of a variable.
     pub fn variable(&self) -> Variable {
-        self.all().fold(Variable::default(), |all, definition| match &definition.details {
-            Details::Variable(variable) => Variable {
-                has_type: all.has_type || variable.has_type,
-                collection: variable.collection.or(all.collection),
-                has_default: all.has_default || variable.has_default,
-                has_description: all.has_description || variable.has_description,
+        self.alternatives.iter().copied().chain(self.all()).fold(
+            Variable::default(),
+            |all, definition| match &definition.details {
+                Details::Variable(variable) => Variable {
+                    has_type: all.has_type || variable.has_type,
+                    collection: variable.collection.or(all.collection),
+                    has_default: all.has_default || variable.has_default,
+                    has_description: all.has_description || variable.has_description,
+                },
+                _ => all,
             },
-            _ => all,
-        })
+        )
     }
 
     /// Returns the calls of a module: the first, and those in override files.
@@ -157,6 +294,8 @@ impl<'a> Defined<'a> {
 
     /// Returns the relative path of the directory of a called local module.
     pub fn path(&self) -> Option<&'a str> {
-        self.calls().filter(|call| call.source.is_some()).last()?.path()
+        let path = self.calls().filter(|call| call.source.is_some()).last()?.path();
+        let is_same = |other: &&Definition| matches!(&other.details, Details::Call(call) if call.path() == path);
+        path.filter(|_| self.alternatives.iter().all(is_same))
     }
 }

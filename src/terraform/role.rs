@@ -19,6 +19,11 @@ pub enum Role {
 }
 
 impl Role {
+    /// Checks whether the file defines a part of the module.
+    pub(crate) fn is_configuration(self) -> bool {
+        !matches!(self, Self::Values | Self::Test)
+    }
+
     /// Returns the role of the file at `path`, and its name without extensions.
     pub fn of(path: &Path) -> (Self, &str) {
         let name = path.file_name().unwrap_or_default().to_str().unwrap_or_default();

@@ -1,6 +1,8 @@
 //! Symbols of a Terraform file for editors.
 
+use super::connections::{Mention, Selector};
 use super::file_index::{Details, FileIndex, SymbolKind};
+use super::module::Module;
 use crate::span::Span;
 use crate::symbol::{Occurrence, Role, Symbol};
 
@@ -33,6 +35,36 @@ pub fn occurrences(index: &FileIndex) -> Vec<Occurrence> {
     }
     found.retain(|found| found.symbol.kind != SymbolKind::Provider.noun());
     found.sort_by_key(|found| found.name);
+    found
+}
+
+/// Returns all names in one file of a module, including those in addresses and tests.
+///
+/// An owner is a list of steps that are separated by line breaks: names of calls, and sources.
+pub(crate) fn all_occurrences(module: &Module<'_>, file: usize) -> Vec<Occurrence> {
+    let mut found = occurrences(module.files[file]);
+    // Only the whole module shows whether a name after a call is an output or the key of an instance.
+    found.retain(|found| {
+        found.symbol.kind != SymbolKind::Output.noun() || found.symbol.owner.is_none()
+    });
+    let mut add = |symbol, name| found.push(Occurrence { symbol, name, role: Role::Reference });
+    for (at, used, output) in module.call_uses() {
+        if at == file
+            && let Some(Selector::Name(output)) = output
+        {
+            add(
+                named(SymbolKind::Output, &output.name, Some(used.call.name.to_string())),
+                output.span,
+            );
+        }
+    }
+    for mention @ Mention { source, calls, .. } in &module.connections[file].mentions {
+        let steps: Vec<&str> = source.iter().chain(calls).map(|step| &**step).collect();
+        let owner = (!steps.is_empty()).then(|| steps.join("\n"));
+        add(Symbol { owner, ..symbol(&mention.symbol) }, mention.name);
+    }
+    found.sort_by_key(|found| found.name);
+    found.dedup_by_key(|found| found.name);
     found
 }
 

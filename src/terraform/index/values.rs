@@ -1,9 +1,9 @@
 //! Indexing of the values of attributes.
 
-use super::super::expression::References;
+use super::super::expression::{Binding, References};
 use super::super::file_index::{Definition, Details, Place, Usage};
 use super::Indexer;
-use crate::schema::source::ValueRef;
+use crate::schema::source::{Item, ValueRef};
 use crate::span::{Name, Span};
 use crate::syntax::json::{JsonString, Kind, Value};
 use crate::syntax::literal::{quoted, span_of, trimmed};
@@ -49,6 +49,24 @@ impl<'t> Indexer<'t> {
         }
     }
 
+    /// Defines the iterator `name` of the block with these `items`. If it iterates over a module
+    /// call, indexes and removes the `for_each`.
+    pub(super) fn bind(&mut self, name: String, items: &mut Vec<Item<'t>>) {
+        let mut element = None;
+        if let Some(at) = items.iter().position(|item| item.name().text == "for_each")
+            && let Item::Attribute(attribute) = &items[at]
+            && let span = attribute.value.span()
+            && self.document.text()[span.range()].contains("module")
+            && let Some(expr) = self.document.expression(attribute.value)
+        {
+            let convert = |range| Span::from(range).shifted(span.start);
+            element = self
+                .with_references(&convert, Meaning::Expression, |found| found.elements_of(expr));
+            items.remove(at);
+        }
+        self.iterators.push(Binding { name, is_iterator: true, element });
+    }
+
     /// Adds the definitions in a `configuration_aliases`.
     fn passed_providers(&mut self, expr: &Expression, convert: Convert<'_>) {
         let from = self.index.references.len();
@@ -64,14 +82,13 @@ impl<'t> Indexer<'t> {
         self.index.definitions.extend(passed);
     }
 
-    /// Indexes the value of a required provider and returns whether it contains a version.
+    /// Indexes the value of a required provider and returns whether it has a version or needs none.
     pub(super) fn requirement(&mut self, value: ValueRef<'t>) -> bool {
         let ValueRef::Native(tokens) = value else {
             return self.string(value).is_some();
         };
         let span = span_of(tokens);
-        let text = &self.document.text()[span.range()];
-        let Some(Expression::Object(object)) = expression(text) else {
+        let Some(Expression::Object(object)) = self.document.expression(value) else {
             return quoted(self.document.text(), trimmed(tokens)).is_some();
         };
         let name = |key: &ObjectKey| match key {
@@ -79,9 +96,10 @@ impl<'t> Indexer<'t> {
             ObjectKey::Expression(key) => key.as_str().map(str::to_owned),
         };
         let mut has_version = false;
-        for (key, value) in &object {
+        for (key, value) in object {
             match name(key).as_deref() {
                 Some("version") => has_version = true,
+                Some("source") => has_version |= value.expr().as_str().is_some_and(is_built_in),
                 Some("configuration_aliases") => {
                     self.passed_providers(value.expr(), &|range| {
                         Span::from(range).shifted(span.start)
@@ -108,7 +126,7 @@ impl<'t> Indexer<'t> {
 
     /// Adds the references in the name of a JSON property, which is a template in expressions.
     pub(super) fn template(&mut self, name: &Name<'t>) {
-        if name.text.contains("${") {
+        if self.document.is_json() && (name.text.contains("${") || name.text.contains("%{")) {
             let string = JsonString { span: name.span, escaped: true };
             self.json_string(&string, Meaning::Expression);
         }
@@ -153,9 +171,13 @@ impl<'t> Indexer<'t> {
             return;
         }
         let span = span_of(tokens);
-        match expression(&text[span.range()]) {
+        let whole = self.document.expression(ValueRef::Native(tokens));
+        // An element of a list of addresses has no tree of its own.
+        let is_part = whole.is_none() && meaning != Meaning::Expression;
+        let part = is_part.then(|| expression(&text[span.range()])).flatten();
+        match whole.or(part.as_ref()) {
             Some(expr) => {
-                self.visit(&expr, &|range| Span::from(range).shifted(span.start), meaning);
+                self.visit(expr, &|range| Span::from(range).shifted(span.start), meaning);
             }
             None => self.index.has_unread_values = true,
         }
@@ -177,8 +199,14 @@ impl<'t> Indexer<'t> {
         };
         let bound = mem::take(&mut self.iterators);
         let to_providers = meaning == Meaning::Providers;
-        let mut references =
-            References { place, bound, usage, to_providers, index: &mut self.index };
+        let mut references = References {
+            place,
+            bound,
+            usage,
+            to_providers,
+            index: &mut self.index,
+            connections: &mut self.connections,
+        };
         let result = add(&mut references);
         self.iterators = references.bound;
         result
@@ -220,6 +248,11 @@ impl<'t> Indexer<'t> {
             self.visit(&expr, &|range| decoded.span(range), meaning);
         }
     }
+}
+
+/// Checks whether the provider with this source is part of Terraform, and so has no version.
+pub(super) fn is_built_in(source: &str) -> bool {
+    source.starts_with("terraform.io/builtin/")
 }
 
 fn native(value: ValueRef<'_>) -> Option<&[Token]> {

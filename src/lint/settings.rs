@@ -1,9 +1,10 @@
 //! The lints that run on each file, with their levels: a combination of the command line and the
 //! configuration.
 
-use crate::config::{Config, ConfigError};
+use crate::config::{Config, ConfigError, FILE_NAME};
 use crate::lint::{self, Level, LevelError, Levels, LintSet, Options, Selection, known_names};
 use crate::lints;
+use crate::unit::{Derived, Files};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -40,39 +41,37 @@ impl LintOverrides {
 
 /// The lint settings of a file.
 #[derive(Default, Debug)]
-pub(super) struct Settings {
-    pub(super) levels: Levels,
+pub(crate) struct Settings {
+    pub(crate) levels: Levels,
     /// The lints whose diagnostics are reported.
-    pub(super) reported: LintSet,
-    pub(super) options: Options,
+    pub(crate) reported: LintSet,
+    pub(crate) options: Options,
 }
 
-/// Cache for the settings of files. Only the last settings are kept, because consecutive files
-/// usually have the same configuration.
-#[derive(Default)]
-pub(super) struct SettingsCache(Option<(Arc<Config>, Arc<Settings>)>);
+impl Derived for Settings {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let default = LintOverrides::default();
+        let config = if path.as_os_str().is_empty() { Arc::default() } else { files.config(path) };
+        files.option().unwrap_or(&default).settings(&config, path)
+    }
+}
 
-impl SettingsCache {
-    pub(super) fn get(
-        &mut self,
-        overrides: &LintOverrides,
-        config: &Arc<Config>,
-        path: &Path,
-    ) -> Arc<Settings> {
-        if let Some((known, settings)) = &self.0
-            && Arc::ptr_eq(known, config)
-            && config.settings.overrides.is_empty()
-        {
-            return Arc::clone(settings);
+impl Settings {
+    /// Returns the settings of the file at `path`, whose configuration is `config`. Without
+    /// overrides, all files of a configuration share them.
+    pub(crate) fn of(path: &Path, config: &Config, files: Files<'_>) -> Arc<Self> {
+        if config.path.is_none() {
+            files.get(Path::new(""))
+        } else if config.settings.overrides.is_empty() {
+            files.get(&config.directory.join(FILE_NAME))
+        } else {
+            files.get(path)
         }
-        let settings = Arc::new(overrides.settings(config, path));
-        self.0 = Some((Arc::clone(config), Arc::clone(&settings)));
-        settings
     }
 }
 
 /// Returns errors in a configuration about unknown or invalid lints.
-pub(super) fn check_config(config: &Config) -> Vec<ConfigError> {
+pub(crate) fn check_config(config: &Config) -> Vec<ConfigError> {
     let known: Vec<&str> = known_names().chain(lints::renamed::former()).collect();
     let fixed: Vec<&str> =
         lints::ALL.iter().filter(|lint| lint.fixed_level).map(|lint| lint.name).collect();

@@ -1,0 +1,103 @@
+//! The results of checking a file: on its own, and with its unit.
+
+use super::{Registered, of_type};
+use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
+use crate::lint::settings::Settings;
+use crate::lint::{LintedFile, lint_parsed};
+use crate::schema::find::Subject;
+use crate::unit::{Derived, Files, ParsedFile};
+use foldhash::HashMap;
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// A file with the diagnostics that it has on its own.
+pub(crate) struct Linted {
+    pub(crate) parsed: Arc<ParsedFile>,
+    pub(crate) settings: Arc<Settings>,
+    pub(crate) found: LintedFile,
+    analyzer: Option<&'static Registered>,
+}
+
+impl Derived for Linted {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let (parsed, config) = (files.get::<ParsedFile>(path), &files.config(path));
+        let settings = Settings::of(path, config, files);
+        let file_type = parsed.file_type;
+        let analyzer = of_type(path, file_type, files);
+        let mut found = LintedFile::default();
+        if analyzer.is_none_or(|analyzer| !analyzer.is_attachment(path)) {
+            let subject =
+                Subject { schemas: files.schemas(), path: files.shown(path), file_type, config };
+            found = lint_parsed(&parsed, Some(&subject), &settings.options, settings.reported);
+        }
+        Self { parsed, settings, found, analyzer }
+    }
+}
+
+impl Linted {
+    /// Does all work for the file at `path` that does not need its unit.
+    pub(crate) fn prepare(path: &Path, files: Files<'_>) {
+        if let Some(analyzer) = files.get::<Self>(path).analyzer {
+            analyzer.index(path, files);
+        }
+    }
+}
+
+impl Derived for RelatedFile {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let linted = files.get::<Linted>(path);
+        let related = Self::new(files.shown(path), &*linted.parsed.text);
+        related.hide(linted.found.sensitive.clone());
+        related
+    }
+}
+
+/// The result of checking a unit.
+#[derive(Default)]
+pub(crate) struct UnitReport {
+    files: HashMap<OsString, (Vec<Diagnostic>, Assumptions)>,
+    /// Files and directories that the check needs and that could not be read.
+    pub(crate) unread: Vec<PathBuf>,
+    /// Members that a search for HCL files does not find.
+    pub(crate) attachments: Vec<PathBuf>,
+}
+
+impl UnitReport {
+    pub(super) fn add(&mut self, path: &Path, diagnostic: Diagnostic) {
+        self.files.entry(path.into()).or_default().0.push(diagnostic);
+    }
+
+    /// Records that assumptions of the diagnostics of a file do not hold.
+    pub(super) fn refute(&mut self, path: &Path, assumptions: Assumptions) {
+        self.files.entry(path.into()).or_default().1 = assumptions;
+    }
+}
+
+/// A file with all of its diagnostics.
+pub(crate) struct CheckedFile {
+    pub(crate) linted: Arc<Linted>,
+    pub(crate) unit: Option<(PathBuf, Arc<UnitReport>)>,
+    /// The diagnostics of the check of its unit.
+    pub(crate) from_unit: Vec<Diagnostic>,
+    /// Assumptions of diagnostics that its unit refutes.
+    pub(crate) refuted: Assumptions,
+    /// Whether it has suppressions that other units with this file may need.
+    pub(crate) is_shared: bool,
+}
+
+impl Derived for CheckedFile {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let linted = files.get::<Linted>(path);
+        let unit = linted.analyzer.and_then(|analyzer| {
+            let unit = analyzer.unit_of(path, files)?;
+            let report = (analyzer.report)(&unit, files);
+            Some((unit, report))
+        });
+        let found = unit.as_ref().and_then(|(_, report)| report.files.get(path.as_os_str()));
+        let (from_unit, refuted) = found.cloned().unwrap_or_default();
+        let is_shared =
+            unit.is_some() && !linted.found.directives.is_empty() && files.aliases(path).len() > 1;
+        Self { linted, unit, from_unit, refuted, is_shared }
+    }
+}

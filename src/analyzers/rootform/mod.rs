@@ -1,0 +1,153 @@
+//! Rootform: checks each source root, and the policies of a pack against the dialects.
+
+mod roots;
+mod symbols;
+
+use super::{Analyzer, Linted, UnitReport};
+use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
+use crate::languages::{FileType, Semantics};
+use crate::lint::{Context, LintSet, check_presentation, check_root};
+use crate::messages::missing_manifest;
+use crate::rootform::grammar::STRUCTURE;
+use crate::rootform::root::{Linked, Root, RootKind};
+use crate::schema::{BodyId, Schema};
+use crate::unit::{Files, parent};
+use roots::{Dialects, RootOf, SourceRoot};
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The file next to the manifest of a dialect that describes how it is drawn.
+const PRESENTATION: &str = "presentation.json";
+
+#[derive(Default)]
+pub(super) struct Rootform;
+
+impl Analyzer for Rootform {
+    fn handles(&self, path: &Path, file_type: FileType, files: Files<'_>) -> bool {
+        let is_in_root = || files.get::<RootOf>(parent(path)).0.as_deref() == Some(parent(path));
+        file_type.semantics() == Semantics::Rootform
+            || (file_type.is_json && self.is_attachment(path) && is_in_root())
+    }
+
+    fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf> {
+        let root = files.get::<RootOf>(parent(path)).0.clone();
+        root.or_else(|| files.named_directory(path).map(Path::to_owned))
+    }
+
+    fn members(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        let source = files.get::<SourceRoot>(unit);
+        source.paths.iter().cloned().chain(presentation(unit, &source, files)).collect()
+    }
+
+    fn is_attachment(&self, path: &Path) -> bool {
+        path.file_name().is_some_and(|name| name == PRESENTATION)
+    }
+
+    fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        let source = files.get::<SourceRoot>(unit);
+        let pack = source.paths.first().filter(|_| source.root.kind == RootKind::Pack);
+        pack.into_iter().flat_map(|path| Dialects::of(path, files).roots.clone()).collect()
+    }
+
+    fn grammar(&self, _: &Path) -> Option<(&'static Schema, BodyId)> {
+        Some((&STRUCTURE.schema, STRUCTURE.file))
+    }
+
+    fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
+        let source = files.get::<SourceRoot>(unit);
+        let SourceRoot { root, paths, .. } = &*source;
+        let mut report = UnitReport::default();
+        let texts = |at: usize| files.get(&paths[at]);
+        let mut found;
+        if source.has_manifest && !paths.is_empty() {
+            report.unread.clone_from(&source.unread);
+            let read = paths.iter().filter(|path| !source.unread.contains(path));
+            let wanted = read
+                .map(|path| files.get::<Linted>(path).settings.reported)
+                .fold(LintSet::NONE, LintSet::or);
+            let manifest = files.get::<Linted>(&paths[root.manifest().map_or(0, |(file, _)| file)]);
+            let context = Context { texts: &texts, options: &manifest.settings.options };
+            found = check_root(root, false, &context, wanted);
+            if let Some((file, header)) = root.manifest()
+                && manifest.parsed.file_type == FileType::LEGACY_ROOTFORM
+            {
+                found.push(FileDiagnostic {
+                    file,
+                    diagnostic: missing_manifest::unread(header, root.kind.block_type()),
+                });
+            }
+            let by_dialects = link(&source, files, &mut found, &mut report);
+            for (path, refuted) in paths.iter().zip(root.refuted()) {
+                report.refute(path, refuted.and(by_dialects));
+            }
+        } else {
+            found = root.check(true, &texts);
+            found.retain(|found| found.diagnostic.lint == missing_manifest::NAME);
+        }
+        for FileDiagnostic { file, diagnostic } in found {
+            report.add(&paths[file], diagnostic);
+        }
+        if let Some(path) = presentation(unit, &source, files) {
+            let Linted { parsed, settings, .. } = &*files.get(&path);
+            for diagnostic in check_presentation(&parsed.text, root, settings.reported) {
+                report.add(&path, diagnostic);
+            }
+            report.attachments.push(path);
+        }
+        report
+    }
+}
+
+fn presentation(unit: &Path, source: &SourceRoot, files: Files<'_>) -> Option<PathBuf> {
+    let is_dialect = source.has_manifest && source.root.kind == RootKind::Dialect;
+    let target = is_dialect.then(|| files.file(unit, PRESENTATION))??;
+    target.starts_with(unit).then(|| unit.join(PRESENTATION))
+}
+
+/// Checks the policies of a pack against the dialects. Returns the assumptions that these refute.
+fn link(
+    pack: &SourceRoot,
+    files: Files<'_>,
+    found: &mut Vec<FileDiagnostic>,
+    report: &mut UnitReport,
+) -> Assumptions {
+    if pack.root.kind != RootKind::Pack {
+        return Assumptions::NONE;
+    }
+    let known = Dialects::of(&pack.paths[0], files);
+    report.unread.extend_from_slice(&known.missing);
+    let dialects: Vec<Arc<SourceRoot>> = known.roots.iter().map(|root| files.get(root)).collect();
+    let locate = |dialect: &Root| {
+        let source =
+            dialects.iter().find(|source| std::ptr::eq(Arc::as_ptr(&source.root), dialect))?;
+        let (file, span) = dialect.manifest()?;
+        Some(Location { file: Some(files.get(&source.paths[file])), span })
+    };
+    let is_complete = files.config(&pack.paths[0]).settings.link.complete && !known.is_partial;
+    let linked = Linked::new(dialects.iter().map(|source| &*source.root), is_complete, &locate);
+    found.extend(linked.check(&pack.root));
+    linked.refuted
+}
+
+/// Checks whether symlinks to files of this type must stay in the directory that is searched.
+pub(crate) fn is_confined(file_type: FileType) -> bool {
+    file_type.semantics() == Semantics::Rootform
+}
+
+/// Returns the dialects that contain requested files, with the directories of their manifests as
+/// they are shown.
+pub(crate) fn dialects(files: Files<'_>) -> Vec<(PathBuf, Arc<Root>)> {
+    let requested = files.requested();
+    let sources =
+        requested.0.iter().filter(|path| FileType::of(path).semantics() == Semantics::Rootform);
+    let roots: BTreeSet<_> =
+        sources.filter_map(|path| files.get::<RootOf>(parent(path)).0.clone()).collect();
+    let dialect = |directory: &PathBuf| {
+        let SourceRoot { root, paths, .. } = &*files.get(directory);
+        let manifest = root.files.iter().position(|file| file.has_manifest())?;
+        let shown = parent(files.shown(&paths[manifest])).to_owned();
+        (root.kind == RootKind::Dialect).then(|| (shown, Arc::clone(root)))
+    };
+    roots.iter().filter_map(dialect).collect()
+}

@@ -1,0 +1,190 @@
+//! Source roots: a directory with a manifest, and the sources below it that are in no other root.
+
+use crate::analyzers::Linted;
+use crate::languages::{FileType, Semantics};
+use crate::rootform::root::{FileIndex, Root, RootKind};
+use crate::source::absolute;
+use crate::unit::{Derived, Entry, EntryKind, Files, Listing, parent};
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+fn is_source(entry: &Entry) -> bool {
+    entry.file_type.map(FileType::semantics) == Some(Semantics::Rootform)
+}
+
+fn index(path: &Path, files: Files<'_>) -> Arc<FileIndex> {
+    files.get::<Linted>(path).found.index.clone().unwrap_or_else(|| Arc::new(FileIndex::unread()))
+}
+
+/// The directory of the source root that the sources in a directory belong to.
+#[derive(PartialEq, Eq)]
+pub(super) struct RootOf(pub(super) Option<PathBuf>);
+
+impl Derived for RootOf {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let is_manifest = |Entry { path, .. }: &Entry| {
+            (files.may_contain(path, "dialect") || files.may_contain(path, "policy_pack"))
+                && index(path, files).has_manifest()
+        };
+        if files
+            .get::<Listing>(directory)
+            .entries
+            .iter()
+            .filter(|entry| is_source(entry))
+            .any(is_manifest)
+        {
+            return Self(Some(directory.to_owned()));
+        }
+        let above = directory.parent().filter(|_| !files.is_git_root(directory));
+        Self(above.and_then(|above| files.get::<Self>(above).0.clone()))
+    }
+}
+
+/// A source root with its files. In a directory without a manifest, these are the requested sources
+/// that belong to no root.
+pub(super) struct SourceRoot {
+    pub(super) root: Arc<Root>,
+    /// The paths of [`Root::files`].
+    pub(super) paths: Vec<PathBuf>,
+    pub(super) has_manifest: bool,
+    /// The files and directories that could not be read.
+    pub(super) unread: Vec<PathBuf>,
+}
+
+impl Derived for SourceRoot {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let has_manifest = files.get::<RootOf>(directory).0.is_some();
+        let mut search = Search { root: directory, files, paths: Vec::new(), unread: Vec::new() };
+        search.directory(directory);
+        let Search { mut paths, mut unread, .. } = search;
+        let is_current = |path: &PathBuf| path.extension().is_none_or(|end| end != "rf");
+        if !has_manifest {
+            paths.retain(|path| files.named_directory(path) == Some(directory));
+        } else if paths.iter().any(|path| is_current(path) && index(path, files).has_manifest()) {
+            // Without such a manifest, the files are checked as if they had the current extension.
+            paths.retain(is_current);
+        }
+        let mut indexes: Vec<_> = paths.iter().map(|path| index(path, files)).collect();
+        let read = paths.len();
+        paths.extend(unread.iter().cloned());
+        let broken = paths[..read]
+            .iter()
+            .zip(&indexes)
+            .filter(|(path, index)| index.incomplete && files.text(path).is_none());
+        unread.extend(broken.map(|(path, _)| path.clone()));
+        indexes.resize_with(paths.len(), || Arc::new(FileIndex::unread()));
+        Self { root: Arc::new(Root::new(indexes)), paths, has_manifest, unread }
+    }
+}
+
+struct Search<'a> {
+    root: &'a Path,
+    files: Files<'a>,
+    paths: Vec<PathBuf>,
+    unread: Vec<PathBuf>,
+}
+
+impl Search<'_> {
+    fn directory(&mut self, directory: &Path) {
+        let listing = self.files.get::<Listing>(directory);
+        if listing.is_unreadable {
+            self.unread.push(directory.to_owned());
+        }
+        let root_of = |directory| self.files.get::<RootOf>(directory);
+        if root_of(directory) != root_of(self.root) {
+            return;
+        }
+        for entry in listing.entries.iter().filter(|entry| {
+            is_source(entry) || entry.kind != EntryKind::File && entry.file_type.is_none()
+        }) {
+            let Entry { path, kind, target, .. } = entry;
+            let leaves_root = target.as_ref().is_some_and(|target| !target.starts_with(self.root));
+            match (kind, target) {
+                (EntryKind::Directory, None) => self.directory(path),
+                (EntryKind::File, None) => self.paths.push(path.clone()),
+                (EntryKind::Unreadable, _) => self.unread.push(path.clone()),
+                _ if leaves_root => self.unread.push(path.clone()),
+                // A target with the name of a source is found by itself.
+                (EntryKind::File, Some(target))
+                    if FileType::of(target).semantics() != Semantics::Rootform =>
+                {
+                    self.paths.push(path.clone())
+                }
+                _ => {}
+            }
+        }
+    }
+}
+
+/// The dialects that the policies in a directory can refer to: those in the repository, in the run
+/// and in the configuration.
+#[derive(Default, PartialEq, Eq)]
+pub(super) struct Dialects {
+    pub(super) roots: BTreeSet<PathBuf>,
+    /// Whether there are sources without a manifest that may be part of a dialect.
+    pub(super) is_partial: bool,
+    /// Directories in the configuration that contain nothing.
+    pub(super) missing: Vec<PathBuf>,
+}
+
+impl Dialects {
+    /// Returns the dialects for the file at `path`.
+    pub(super) fn of(path: &Path, files: Files<'_>) -> Arc<Self> {
+        let config = files.config(path);
+        let is_plain = config.settings.link.dialects.is_empty();
+        files.get(&if is_plain { files.repository(parent(path)) } else { parent(path).to_owned() })
+    }
+}
+
+impl Derived for Dialects {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let mut dialects = Self::default();
+        let (requested, tree) = (files.requested(), files.tree(directory));
+        let config = files.config(&directory.join(crate::config::FILE_NAME));
+        let mut linked = Vec::new();
+        for listed in &config.settings.link.dialects {
+            let path = absolute(directory, &listed.value);
+            let tree = files.get::<crate::unit::Tree>(&path);
+            dialects.missing.extend(tree.directories.is_empty().then_some(path));
+            linked.push(tree);
+        }
+        let has_excludes = |path: &Path| files.config(path).path.is_some();
+        let found = tree.files().filter(|entry| {
+            is_source(entry) && !(has_excludes(&entry.path) && files.is_excluded(&entry.path))
+        });
+        let linked = linked.iter().flat_map(|tree| tree.files()).filter(|entry| is_source(entry));
+        let requested =
+            requested.0.iter().filter(|path| FileType::of(path).semantics() == Semantics::Rootform);
+        let mut last = None;
+        for path in found.chain(linked).map(|entry| &entry.path).chain(requested) {
+            let directory = parent(path).as_os_str();
+            if last == Some(directory) {
+                continue;
+            }
+            if let Some(root) = &files.get::<RootOf>(directory.as_ref()).0 {
+                last = Some(directory);
+                dialects.roots.extend(files.get::<IsDialect>(root).0.then(|| root.clone()));
+            } else {
+                let index = index(path, files);
+                dialects.is_partial |= index.incomplete || index.is_of_dialect();
+            }
+        }
+        dialects
+    }
+}
+
+#[derive(PartialEq, Eq)]
+struct IsDialect(bool);
+
+impl Derived for IsDialect {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        Self(files.get::<SourceRoot>(root).root.kind == RootKind::Dialect)
+    }
+}

@@ -1,0 +1,136 @@
+//! Terraform: checks each module.
+//!
+//! A module is first checked with its own files. Only if that finds something is the repository
+//! searched for what can refute it: Terragrunt units, and modules that share its files.
+
+mod generated;
+mod moved;
+mod rename;
+mod shared;
+mod symbols;
+
+use super::{Analyzer, UnitReport};
+use crate::diagnostic::FileDiagnostic;
+use crate::languages::{FileType, Semantics};
+use crate::lint::settings::Settings;
+use crate::lint::{Context, LintSet, check_module};
+use crate::lints;
+use crate::messages::unknown_symbol;
+use crate::terraform::{Callers, Calls, Index, ModuleFiles, module_directory};
+use crate::terragrunt::Units;
+use crate::unit::{Derived, Files};
+use foldhash::HashMap;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+#[derive(Default)]
+pub(super) struct Terraform;
+
+impl Analyzer for Terraform {
+    fn handles(&self, _: &Path, file_type: FileType, _: Files<'_>) -> bool {
+        file_type.semantics() == Semantics::Terraform
+    }
+
+    fn index(&self, path: &Path, files: Files<'_>) {
+        files.get::<Index>(path);
+    }
+
+    fn unit_of(&self, path: &Path, _: Files<'_>) -> Option<PathBuf> {
+        Some(module_directory(path).to_owned())
+    }
+
+    fn members(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        ModuleFiles::paths(unit, files)
+    }
+
+    fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        let mut needed = files.get::<Calls>(unit).0.clone();
+        for runner in Units::around(unit, files).running(unit) {
+            needed.extend(
+                runner.configs.iter().chain(&runner.templates).chain([&runner.directory]).cloned(),
+            );
+        }
+        needed
+    }
+
+    fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
+        let checked = files.get::<CheckedModule>(unit);
+        let mut report = UnitReport::default();
+        let own = checked.module.files.iter().filter(|file| !file.is_generated);
+        let unread =
+            own.filter(|file| file.index.names.incomplete && files.text(&file.path).is_none());
+        report.unread.extend(unread.map(|file| file.path.clone()));
+        for found in checked.found.chunk_by(|a, b| a.file == b.file) {
+            let file = &checked.module.files[found[0].file];
+            let mut diagnostics = found.iter().map(|found| found.diagnostic.clone()).collect();
+            if found.iter().any(is_refutable) {
+                shared::reconcile(&checked.module, file, &mut diagnostics, files);
+            }
+            for diagnostic in diagnostics {
+                report.add(&file.path, diagnostic);
+            }
+        }
+        report
+    }
+}
+
+/// Checks whether files outside of the module can show that a diagnostic is wrong.
+fn is_refutable(found: &FileDiagnostic) -> bool {
+    let local = [
+        &lints::missing_description::LINT,
+        &lints::naming_convention::LINT,
+        &lints::unpinned_module::LINT,
+        &lints::untyped_variable::LINT,
+    ];
+    local.iter().all(|lint| lint.name != found.diagnostic.lint)
+}
+
+/// A module with the diagnostics that it has if no other module shares its files.
+struct CheckedModule {
+    module: Arc<ModuleFiles>,
+    /// The diagnostics, sorted by file and span.
+    found: Vec<FileDiagnostic>,
+}
+
+impl Derived for CheckedModule {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let mut module = files.get::<ModuleFiles>(directory);
+        let mut found = check(&module, files);
+        if found.iter().any(is_refutable)
+            && let Some(whole) = generated::with_generated(&module, files)
+        {
+            found = check(&whole, files);
+            found.retain(|found| !whole.files[found.file].is_generated);
+            module = Arc::new(whole);
+        }
+        found.sort_by_key(|found| (found.file, found.diagnostic.span));
+        Self { module, found }
+    }
+}
+
+/// Runs the lints of modules.
+fn check(unit: &ModuleFiles, files: Files<'_>) -> Vec<FileDiagnostic> {
+    let Some(first) = unit.files.first() else { return Vec::new() };
+    let settings = |path| Settings::of(path, &files.config(path), files);
+    let own = unit.files.iter().filter(|file| !file.is_generated);
+    let wanted = own.map(|file| settings(&file.path).reported).fold(LintSet::NONE, LintSet::or);
+    let mut module = unit.module();
+    let mut found = Vec::new();
+    if module.is_complete
+        && !unit.has_terragrunt_unit
+        && let Some((file, reference)) = module.fragment_reference()
+        && files.get::<Callers>(&unit.directory).0.is_empty()
+    {
+        module.is_complete = false;
+        found.push(FileDiagnostic { file, diagnostic: unknown_symbol::fragment(reference.span) });
+    }
+    let sources = module.calls().filter_map(|(_, call)| call.path());
+    let called: HashMap<_, _> =
+        sources.filter_map(|source| Some((source, unit.called(source, files)?))).collect();
+    let called: HashMap<_, _> =
+        called.iter().map(|(source, unit)| (*source, unit.module())).collect();
+    let texts = |at: usize| generated::related(&unit.files[at], files);
+    let context = Context { texts: &texts, options: &settings(&first.path).options };
+    found.extend(check_module(&module, &|source| called.get(source), &context, wanted));
+    found
+}

@@ -1,0 +1,106 @@
+//! Recognition of a language by the content of a file, where the name is not enough.
+
+use super::{FileType, nomad};
+use crate::syntax::native::Reader;
+use crate::syntax::token::TokenKind;
+use std::path::Path;
+
+/// Top-level blocks that only Rootform has, with their numbers of labels.
+const ROOTFORM: [(&str, usize); 7] = [
+    ("concept", 1),
+    ("context", 1),
+    ("dialect", 1),
+    ("policy", 1),
+    ("policy_pack", 1),
+    ("relation", 1),
+    ("rule", 1),
+];
+
+const NOMAD: [(&str, usize); 1] = [("job", 1)];
+
+const TERRAFORM_TEST: [(&str, usize); 8] = [
+    ("mock_data", 1),
+    ("mock_provider", 1),
+    ("mock_resource", 1),
+    ("override_data", 0),
+    ("override_module", 0),
+    ("override_resource", 0),
+    ("run", 1),
+    ("variables", 0),
+];
+
+const TERRAFORM: [(&str, usize); 14] = [
+    ("action", 2),
+    ("check", 1),
+    ("data", 2),
+    ("ephemeral", 2),
+    ("import", 0),
+    ("locals", 0),
+    ("module", 1),
+    ("moved", 0),
+    ("output", 1),
+    ("provider", 1),
+    ("removed", 0),
+    ("resource", 2),
+    ("terraform", 0),
+    ("variable", 1),
+];
+
+/// The name of standard input, if nothing indicates another language.
+pub(crate) const UNNAMED: &str = "stdin.rf.hcl";
+
+/// Names of standard input by its blocks. The first that matches applies.
+const NAMES: [(&[(&str, usize)], &str); 5] = [
+    (&ROOTFORM, UNNAMED),
+    (&NOMAD, "stdin.nomad.hcl"),
+    (&TERRAFORM_TEST, "stdin.tftest.hcl"),
+    (&[("list", 2)], "stdin.tfquery.hcl"),
+    (&TERRAFORM, "stdin.tf"),
+];
+
+/// Returns the types of the top-level blocks, with their numbers of labels.
+fn blocks<'a>(text: &'a str, reader: &'a Reader) -> impl Iterator<Item = (&'a str, usize)> {
+    let Reader { tokens, outline } = reader;
+    outline.body(None).map(|at| outline.item(at)).filter(|item| item.is_block()).map(|item| {
+        let kinds = tokens[item.labels()].iter().map(|token| token.kind);
+        let labels =
+            kinds.filter(|kind| matches!(kind, TokenKind::Identifier | TokenKind::OpenQuote));
+        (tokens[item.name].text(text), labels.count())
+    })
+}
+
+/// Returns the name for a text on standard input, which determines its language.
+pub(crate) fn name_of_stdin(text: &str) -> &'static str {
+    let mut reader = Reader::default();
+    reader.read(text);
+    // Comments alone count as attributes, so that a file whose code is commented out keeps its form.
+    if blocks(text, &reader).next().is_none() {
+        return "stdin.tfvars";
+    }
+    let has = |known: &[(&str, usize)]| blocks(text, &reader).any(|block| known.contains(&block));
+    NAMES.iter().find(|(known, _)| has(known)).map_or(UNNAMED, |(_, name)| name)
+}
+
+/// Checks whether the file at `path` is a text template, although its name ends like that of HCL.
+pub(crate) fn is_template(path: &Path) -> bool {
+    let name = path.as_os_str().as_encoded_bytes();
+    [".pkrtpl.hcl", ".tftpl.hcl"].iter().any(|end| name.ends_with(end.as_bytes()))
+}
+
+impl FileType {
+    /// Returns the type of a file whose name implies `self`, and whose `text` the `reader` has read.
+    pub(crate) fn with_content(self, text: &str, reader: &Reader) -> Self {
+        if self == Self::HCL && blocks(text, reader).any(|block| NOMAD.contains(&block)) {
+            return Self { language: &nomad::NOMAD, ..self };
+        }
+        self
+    }
+
+    /// Like [`FileType::with_content`]. Calls `read` for the text only if it matters.
+    pub(crate) fn with_text(self, read: impl FnOnce() -> Option<String>) -> Self {
+        let Some(text) = (self == Self::HCL).then(read).flatten() else { return self };
+        let mut reader = Reader::default();
+        reader.read(&text);
+        self.with_content(&text, &reader)
+    }
+}

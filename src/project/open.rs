@@ -1,0 +1,246 @@
+//! Opening a project: which files are requested.
+
+use super::discover::{self, Discovered, FileEntry, LeavesOut, discover_with};
+use super::file::{File, Purpose, State};
+use super::{OpenError, Overrides, Problem, Project, Stdin};
+use crate::analyzers::is_confined;
+use crate::config::{self, ConfigError, ConfigFinder};
+use crate::languages::{FileType, UNNAMED, is_template, name_of_stdin};
+use crate::lint::settings::check_config;
+use crate::schema::find::Schemas;
+use crate::source::{Documents, Source};
+use crate::unit::{EntryKind, Request, Storage, Workspace, parent};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+impl Project {
+    /// Finds the files that `paths` refer to; without paths, searches the current directory.
+    /// Returns the errors in the configuration if there are any.
+    pub fn open(paths: &[PathBuf], overrides: Overrides) -> Result<Self, Vec<ConfigError>> {
+        let mut project = Self::empty(paths, overrides);
+        project.search();
+        project.check_config()?;
+        Ok(project)
+    }
+
+    /// Opens texts as the files at these paths. They are the whole project: no other files of their
+    /// units are read from the disk.
+    pub fn in_memory(
+        texts: impl IntoIterator<Item = (PathBuf, String)>,
+        overrides: Overrides,
+    ) -> Result<Self, Vec<ConfigError>> {
+        Self::empty(&[], overrides).with_texts(texts.into_iter().collect(), Storage::Memory)
+    }
+
+    /// Reads standard input as the text of the file at `path`. Without a path, the content determines
+    /// the language.
+    pub fn open_stdin(path: Option<&Path>, overrides: Overrides) -> Result<Stdin, OpenError> {
+        let name = path.unwrap_or(Path::new(UNNAMED));
+        let project = Self::empty(&[name.to_owned()], overrides);
+        let finder = &project.workspace.finder;
+        let is_excluded = || {
+            finder.excludes(&finder.absolute(name))
+                || path.is_some_and(|path| discover::is_skipped(path, &finder.for_file(path)))
+        };
+        if is_template(name) || (project.overrides.force_exclude && is_excluded()) {
+            project.check_config()?;
+            return Ok(Stdin::Excluded(Source::read_stdin_bytes(name).map_err(Problem::from)?));
+        }
+        let text = Source::read_stdin(name).map_err(Problem::from)?.text;
+        let (name, storage) = match path {
+            Some(path) => (path.to_owned(), Storage::Disk),
+            None => (name_of_stdin(&text).into(), Storage::Excerpt),
+        };
+        Ok(Stdin::Project(Box::new(project.with_texts(vec![(name, text)], storage)?)))
+    }
+
+    fn with_texts(
+        mut self,
+        mut texts: Vec<(PathBuf, String)>,
+        storage: Storage,
+    ) -> Result<Self, Vec<ConfigError>> {
+        self.workspace.storage = storage;
+        texts.sort_by(|a, b| discover::by_path(&a.0, &b.0));
+        for (path, text) in &texts {
+            self.set_text(path, Some(text));
+        }
+        for (path, _) in texts.into_iter().filter(|(path, _)| !path.ends_with(config::FILE_NAME)) {
+            self.add(self.entry(path), Purpose::Requested);
+        }
+        self.check_config()?;
+        Ok(self)
+    }
+
+    #[expect(clippy::default_trait_access, reason = "the fields name the types")]
+    pub(super) fn empty(paths: &[PathBuf], overrides: Overrides) -> Self {
+        let documents = Arc::<Documents>::default();
+        let finder =
+            ConfigFinder::new(overrides.config.clone(), Arc::clone(&documents), check_config);
+        let schemas = Schemas::new(
+            overrides.schema.clone(),
+            overrides.strict_schemas,
+            Arc::clone(&documents),
+        );
+        // The root of the file system is not a project.
+        let current = Some(finder.absolute(Path::new("."))).filter(|path| path.parent().is_some());
+        let given = paths.iter().map(|path| finder.absolute(path));
+        let outside =
+            given.filter(|path| current.as_ref().is_none_or(|current| !path.starts_with(current)));
+        let mut boundaries: Vec<_> = outside.map(directory_of).collect();
+        boundaries.extend(current);
+        boundaries.sort();
+        boundaries.dedup();
+        let mut workspace = Workspace::new(documents, finder, schemas);
+        workspace.boundaries = boundaries;
+        workspace.set_option(overrides.lints.clone());
+        Self {
+            paths: paths.to_vec(),
+            overrides,
+            workspace,
+            files: Vec::new(),
+            positions: Default::default(),
+            unchecked: Vec::new(),
+            rechecked: Default::default(),
+            opened_as: Default::default(),
+            walked: Vec::new(),
+            problems: Vec::new(),
+            root_problems: Vec::new(),
+            progress: Arc::default(),
+            threads: Default::default(),
+        }
+    }
+
+    /// Finds the files that the paths of the project refer to.
+    pub(super) fn search(&mut self) {
+        let here = [PathBuf::from(".")];
+        let searched = if self.paths.is_empty() { &here[..] } else { &self.paths };
+        let (files, finder) = (self.workspace.files(), &self.workspace.finder);
+        let directories = searched.iter().filter(|path| path.is_dir());
+        self.walked = directories
+            .map(|path| (path.clone(), files.real_path(&finder.absolute(path))))
+            .collect();
+        let is_direct = self.walked.iter().all(|(given, real)| finder.absolute(given) == *real);
+        let writable: Vec<_> =
+            self.walked.iter().filter_map(|(given, _)| given.canonicalize().ok()).collect();
+        if !self.paths.is_empty() {
+            self.workspace.named_directories =
+                self.walked.iter().map(|(_, real)| real.clone()).collect();
+        }
+        let (Discovered { files, problems, .. }, links) = self.discover(&self.paths);
+        self.take_files();
+        self.positions.reserve(files.len());
+        let invalid = self.config_errors();
+        for entry in files {
+            let leaves = |target: &PathBuf| !writable.iter().any(|root| target.starts_with(root));
+            match &entry.target {
+                _ if self.has_invalid_config(&entry, &invalid) => {}
+                Some(target) if !entry.named && leaves(target) => {
+                    self.add(entry, Purpose::ReadOnly)
+                }
+                None if is_direct && !entry.named => self.add_as(
+                    self.workspace.finder.absolute(&entry.path),
+                    entry,
+                    Purpose::Requested,
+                ),
+                _ => self.add(entry, Purpose::Requested),
+            }
+        }
+        for entry in links {
+            if !self.has_invalid_config(&entry, &invalid) {
+                self.add(entry, Purpose::Link);
+            }
+        }
+        (self.problems, self.root_problems) = (problems, Vec::new());
+    }
+
+    /// Returns the files that `paths` refer to, and their further paths through symlinks.
+    pub(super) fn discover(&self, paths: &[PathBuf]) -> (Discovered, Vec<FileEntry>) {
+        let leaves_out = if self.overrides.no_ignore {
+            LeavesOut::Excluded
+        } else {
+            LeavesOut::IgnoredAndExcluded
+        };
+        let may_leave = |path: &Path, file_type| {
+            let path = self.workspace.finder.absolute(path);
+            let found = self.workspace.files().locate(parent(&path), &path);
+            !is_confined(file_type) && matches!(found, Some((_, EntryKind::File)))
+        };
+        discover_with(paths, &self.discover_options(leaves_out), &may_leave)
+    }
+
+    pub(super) fn discover_options(&self, leaves_out: LeavesOut) -> discover::Options<'_> {
+        let Overrides { threads, force_exclude, .. } = self.overrides;
+        discover::Options { threads, leaves_out, force_exclude, finder: &self.workspace.finder }
+    }
+
+    /// Returns the file at `path`, which was not searched for.
+    pub(super) fn entry(&self, path: PathBuf) -> FileEntry {
+        let (file_type, config) = (FileType::of(&path), self.workspace.finder.for_file(&path));
+        FileEntry {
+            path,
+            file_type,
+            config,
+            argument: 0,
+            named: true,
+            target: None,
+            is_shared: false,
+        }
+    }
+
+    /// Adds a file, unless it is already part of the project.
+    pub(super) fn add(&mut self, entry: FileEntry, purpose: Purpose) {
+        self.add_as(self.key(&entry.path), entry, purpose);
+    }
+
+    fn add_as(&mut self, key: PathBuf, entry: FileEntry, purpose: Purpose) {
+        let at = self.files.len();
+        if *self.positions.entry(key.clone().into()).or_insert(at) != at {
+            return;
+        }
+        if entry.named {
+            self.workspace.set_exists(&key, true);
+        }
+        self.workspace
+            .set_request(&key, Some(Request { shown: entry.path.clone(), is_named: entry.named }));
+        self.unchecked.push(at);
+        self.files.push(File {
+            entry,
+            key,
+            purpose,
+            state: State::Unchecked,
+            rejected_fixes: Vec::new(),
+        });
+    }
+
+    /// Removes all files from the project.
+    pub(super) fn take_files(&mut self) -> Vec<File> {
+        self.positions.clear();
+        self.unchecked.clear();
+        self.rechecked.clear();
+        for file in &self.files {
+            self.workspace.set_request(&file.key, None);
+        }
+        std::mem::take(&mut self.files)
+    }
+
+    /// Returns the errors in all configurations that were read.
+    pub(crate) fn config_errors(&self) -> Vec<ConfigError> {
+        self.workspace.finder.errors()
+    }
+
+    pub(super) fn check_config(&self) -> Result<(), Vec<ConfigError>> {
+        let errors = self.config_errors();
+        if errors.is_empty() { Ok(()) } else { Err(errors) }
+    }
+
+    /// Checks whether one of `errors` is in the configuration of a file.
+    pub(super) fn has_invalid_config(&self, entry: &FileEntry, errors: &[ConfigError]) -> bool {
+        let finder = &self.workspace.finder;
+        errors.iter().any(|error| Arc::ptr_eq(&entry.config, &finder.for_file(&error.path)))
+    }
+}
+
+/// Returns `path` if it is a directory, or else the directory that contains it.
+pub(super) fn directory_of(path: PathBuf) -> PathBuf {
+    if path.is_dir() { path } else { parent(&path).to_owned() }
+}

@@ -1,0 +1,158 @@
+//! The files of a module, and the calls between the modules of a repository.
+
+use super::{Details, Index, Module, Role};
+use crate::languages::{FileType, Semantics};
+use crate::unit::{Derived, Entry, EntryKind, Files, Listing, ParsedFile, Storage, parent};
+use foldhash::HashMap;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The files of the module in a directory.
+#[derive(Clone)]
+pub(crate) struct ModuleFiles {
+    pub(crate) directory: PathBuf,
+    /// The files in the order of their paths, then the tests in `tests`, then generated files.
+    pub(crate) files: Vec<ModuleFile>,
+    /// Whether the module may have further files.
+    pub(crate) is_partial: bool,
+    /// Whether Terragrunt is known to run it.
+    pub(crate) has_terragrunt_unit: bool,
+}
+
+/// A file of a module.
+#[derive(Clone)]
+pub(crate) struct ModuleFile {
+    /// The path. For a generated file, it is that of the file that contains the text.
+    pub(crate) path: PathBuf,
+    pub(crate) parsed: Arc<ParsedFile>,
+    pub(crate) index: Arc<Index>,
+    /// Whether Terragrunt adds it to the module. Nothing is reported in such a file.
+    pub(crate) is_generated: bool,
+}
+
+fn terraform_files(listing: &Listing) -> impl Iterator<Item = &Path> {
+    let is_terraform =
+        |entry: &&Entry| entry.file_type.map(FileType::semantics) == Some(Semantics::Terraform);
+    listing.entries.iter().filter(is_terraform).map(|entry| &*entry.path)
+}
+
+/// Returns the directory of the module that the file at `path` belongs to.
+pub(crate) fn module_directory(path: &Path) -> &Path {
+    let directory = parent(path);
+    let is_test = directory.ends_with("tests") && Role::of(path).0 == Role::Test;
+    if is_test { parent(directory) } else { directory }
+}
+
+impl Derived for ModuleFiles {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let read = |path: PathBuf| ModuleFile {
+            parsed: files.get(&path),
+            index: files.get(&path),
+            path,
+            is_generated: false,
+        };
+        Self {
+            directory: directory.to_owned(),
+            files: Self::paths(directory, files).into_iter().map(read).collect(),
+            is_partial: files.storage() == Storage::Excerpt
+                || files.get::<Listing>(directory).is_unreadable,
+            has_terragrunt_unit: false,
+        }
+    }
+}
+
+impl ModuleFiles {
+    /// Returns the paths of the files of the module in `directory`, without reading them.
+    pub(crate) fn paths(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        let own = files.get::<Listing>(directory);
+        let tests =
+            own.entry(&directory.join("tests")).filter(|tests| tests.kind == EntryKind::Directory);
+        let tests = tests.map(|tests| files.get::<Listing>(&tests.path));
+        let paths = [&own].into_iter().chain(&tests).flat_map(|listing| terraform_files(listing));
+        paths.filter(|path| module_directory(path) == directory).map(Path::to_owned).collect()
+    }
+
+    /// Returns the symbols of the module.
+    pub(crate) fn module(&self) -> Module<'_> {
+        let mut module =
+            Module::assemble(self.files.iter().map(|file| &file.index.names).collect());
+        module.connections = self.files.iter().map(|file| &file.index.connections).collect();
+        module.generated = self.files.iter().filter(|file| file.is_generated).count();
+        module.is_complete &= !self.is_partial;
+        module
+    }
+
+    /// Returns the local module that this one calls with `source`. For a caller with `*.tofu` files,
+    /// `x.tofu` replaces `x.tf` in it.
+    pub(crate) fn called(&self, source: &str, files: Files<'_>) -> Option<Arc<Self>> {
+        let called = files.get::<Self>(&files.directory(&self.directory, source)?);
+        if self.tofu_stems().next().is_none() || called.tofu_stems().next().is_none() {
+            return Some(called);
+        }
+        let mut for_tofu = Self::clone(&called);
+        for_tofu.files.retain(|file| {
+            let names = &file.index.names;
+            names.role != Role::Terraform || called.tofu_stems().all(|stem| *stem != *names.stem)
+        });
+        Some(Arc::new(for_tofu))
+    }
+
+    fn tofu_stems(&self) -> impl Iterator<Item = &str> {
+        let names = self.files.iter().map(|file| &file.index.names);
+        names.filter(|names| names.role == Role::OpenTofu).map(|names| &*names.stem)
+    }
+}
+
+/// The directories of the local modules that the module in a directory calls.
+#[derive(PartialEq, Eq)]
+pub(crate) struct Calls(pub(crate) Vec<PathBuf>);
+
+impl Derived for Calls {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let mut called = Vec::new();
+        let listing = files.get::<Listing>(directory);
+        let may_call =
+            |path: &&Path| files.may_contain(path, "\".") && files.may_contain(path, "module");
+        for path in terraform_files(&listing).filter(may_call) {
+            for definition in &files.get::<Index>(path).names.definitions {
+                if let Details::Call(call) = &definition.details {
+                    called
+                        .extend(call.path().and_then(|source| files.directory(directory, source)));
+                }
+            }
+        }
+        called.sort();
+        called.dedup();
+        Self(called)
+    }
+}
+
+/// The callers of all modules of a repository.
+struct CallGraph(HashMap<PathBuf, Vec<PathBuf>>);
+
+impl Derived for CallGraph {
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let mut callers: HashMap<PathBuf, Vec<PathBuf>> = HashMap::default();
+        for (directory, _) in &files.tree(root).directories {
+            for called in &files.get::<Calls>(directory).0 {
+                callers.entry(called.clone()).or_default().push(directory.clone());
+            }
+        }
+        Self(callers)
+    }
+}
+
+/// The directories of the modules that call the module in a directory. Searches the repository.
+#[derive(PartialEq, Eq)]
+pub(crate) struct Callers(pub(crate) Vec<PathBuf>);
+
+impl Derived for Callers {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let graph = files.get::<CallGraph>(&files.repository(directory));
+        Self(graph.0.get(directory).cloned().unwrap_or_default())
+    }
+}

@@ -1,0 +1,185 @@
+//! Values that are computed on demand and kept until something that they have read changes.
+
+use super::{Files, Workspace};
+use foldhash::HashMap;
+use foldhash::fast::FixedState;
+use std::any::{Any, TypeId};
+use std::ffi::OsStr;
+use std::hash::BuildHasher;
+use std::mem;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::Path;
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak};
+
+/// A value that is computed for a path, such as the index of a file or the module in a directory.
+///
+/// Other threads wait while it is computed. It must therefore not depend on itself, and must not
+/// use the thread pool.
+pub(crate) trait Derived: Send + Sync + Sized + 'static {
+    /// Comparison of an old and a new value. With it, a change that leaves the value as it was does
+    /// not affect the values that have read it.
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = None;
+
+    /// Computes the value for an absolute `path`. Everything has to be read through `files`.
+    fn derive(path: &Path, files: Files<'_>) -> Self;
+}
+
+/// Number of separately locked parts of the cache.
+const SHARDS: usize = 32;
+
+type Shard = HashMap<Arc<OsStr>, Vec<Arc<Node>>>;
+
+/// Function that computes the value of a removed node again, and returns the new node if the value
+/// is the same.
+type Confirm = fn(&Node, &Workspace) -> Option<Arc<Node>>;
+
+/// All derived values.
+#[derive(Default)]
+pub(super) struct Cache([Mutex<Shard>; SHARDS]);
+
+/// A derived value with its readers.
+pub(super) struct Node {
+    kind: TypeId,
+    path: Arc<OsStr>,
+    value: OnceLock<Arc<dyn Any + Send + Sync>>,
+    readers: Mutex<Vec<Weak<Node>>>,
+    confirm: Option<Confirm>,
+}
+
+pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+impl Node {
+    pub(super) fn path(&self) -> &Path {
+        Path::new(&self.path)
+    }
+
+    pub(super) fn is<T: Derived>(&self) -> bool {
+        self.kind == TypeId::of::<T>()
+    }
+
+    fn value<T: Derived>(self: &Arc<Self>, workspace: &Workspace) -> Arc<T> {
+        let files = Files { workspace, reader: Some(self) };
+        let value = self.value.get_or_init(|| Arc::new(T::derive(self.path(), files)));
+        Arc::clone(value).downcast().expect("a node has the value of its kind")
+    }
+
+    fn add_reader(&self, reader: &Arc<Self>) {
+        let mut readers = lock(&self.readers);
+        if readers.last().is_some_and(|last| last.as_ptr() == Arc::as_ptr(reader)) {
+            return;
+        }
+        if readers.len() == readers.capacity() {
+            readers.retain(|reader| reader.strong_count() > 0);
+        }
+        readers.push(Arc::downgrade(reader));
+    }
+
+    fn take_readers(&self) -> impl Iterator<Item = Arc<Self>> + use<> {
+        mem::take(&mut *lock(&self.readers)).into_iter().filter_map(|reader| reader.upgrade())
+    }
+}
+
+fn confirm<T: Derived>(old: &Node, workspace: &Workspace) -> Option<Arc<Node>> {
+    let before = old.value.get()?.downcast_ref::<T>()?;
+    let new = workspace.cache.node::<T>(old.path());
+    // A panic happens again, and is reported, when a reader needs the value.
+    let after = catch_unwind(AssertUnwindSafe(|| new.value::<T>(workspace))).ok()?;
+    T::IS_SAME?(before, &after).then_some(new)
+}
+
+impl Files<'_> {
+    /// Returns the value for an absolute `path` without `.` and `..`.
+    pub(crate) fn get<T: Derived>(self, path: &Path) -> Arc<T> {
+        let node = self.workspace.cache.node::<T>(path);
+        if let Some(reader) = self.reader {
+            node.add_reader(reader);
+        }
+        node.value(self.workspace)
+    }
+}
+
+impl Cache {
+    fn shard(&self, path: &OsStr) -> MutexGuard<'_, Shard> {
+        lock(&self.0[FixedState::default().hash_one(path) as usize % SHARDS])
+    }
+
+    fn node<T: Derived>(&self, path: &Path) -> Arc<Node> {
+        let create = |path| {
+            Arc::new(Node {
+                kind: TypeId::of::<T>(),
+                path,
+                value: OnceLock::new(),
+                readers: Mutex::default(),
+                confirm: T::IS_SAME.map(|_| confirm::<T> as Confirm),
+            })
+        };
+        let path = path.as_os_str();
+        let mut shard = self.shard(path);
+        let Some(nodes) = shard.get_mut(path) else {
+            let node = create(path.into());
+            shard.entry(Arc::clone(&node.path)).or_default().push(Arc::clone(&node));
+            return node;
+        };
+        if let Some(node) = nodes.iter().find(|node| node.is::<T>()) {
+            return Arc::clone(node);
+        }
+        let node = create(nodes.first().map_or_else(|| path.into(), |node| Arc::clone(&node.path)));
+        nodes.push(Arc::clone(&node));
+        node
+    }
+
+    /// Returns the node of a value, if it was computed.
+    pub(super) fn find<T: Derived>(&self, path: &Path) -> Option<Arc<Node>> {
+        let shard = self.shard(path.as_os_str());
+        shard.get(path.as_os_str())?.iter().find(|node| node.is::<T>()).cloned()
+    }
+
+    /// Returns all nodes that `is_wanted` accepts.
+    pub(super) fn filter(&self, is_wanted: impl Fn(&Node) -> bool) -> Vec<Arc<Node>> {
+        let mut found = Vec::new();
+        for shard in &self.0 {
+            found.extend(lock(shard).values().flatten().filter(|node| is_wanted(node)).cloned());
+        }
+        found
+    }
+
+    /// Removes a node, and returns whether it was there.
+    fn remove(&self, node: &Arc<Node>) -> bool {
+        let mut shard = self.shard(&node.path);
+        let Some(nodes) = shard.get_mut(&node.path) else { return false };
+        nodes.extract_if(.., |other| Arc::ptr_eq(other, node)).next().is_some()
+    }
+}
+
+impl Workspace {
+    /// Discards the values that the changes since the last call affect. Returns the paths of those of
+    /// type `T`.
+    pub(crate) fn apply_changes<T: Derived>(&mut self) -> Vec<Arc<OsStr>> {
+        let mut outdated = mem::take(&mut self.outdated.0);
+        let (mut discarded, mut unconfirmed) = (Vec::new(), Vec::new());
+        while !outdated.is_empty() {
+            while let Some(node) = outdated.pop() {
+                if !self.cache.remove(&node) {
+                    continue;
+                }
+                if node.is::<T>() {
+                    discarded.push(Arc::clone(&node.path));
+                }
+                match node.confirm {
+                    Some(confirm) => unconfirmed.push((node, confirm)),
+                    None => outdated.extend(node.take_readers()),
+                }
+            }
+            // A value that is confirmed with an outdated one is discarded again in the next round.
+            for (old, confirm) in unconfirmed.drain(..) {
+                match confirm(&old, self) {
+                    Some(new) => lock(&new.readers).append(&mut lock(&old.readers)),
+                    None => outdated.extend(old.take_readers()),
+                }
+            }
+        }
+        discarded
+    }
+}

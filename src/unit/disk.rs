@@ -1,0 +1,191 @@
+//! Texts of files and entries of directories.
+
+use super::cache::lock;
+use super::{Derived, Files, Storage, parent};
+use crate::languages::FileType;
+use crate::source::{ReadError, Source};
+use std::cell::Cell;
+use std::fs;
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex};
+
+/// The subdirectories and HCL files of a directory, without hidden ones.
+#[derive(Default, PartialEq, Eq)]
+pub(crate) struct Listing {
+    /// The entries, sorted by name.
+    pub(crate) entries: Vec<Entry>,
+    /// Whether the directory exists and cannot be read.
+    pub(crate) is_unreadable: bool,
+    /// Whether it is another repository or belongs to a build tool or package manager.
+    pub(super) is_foreign: bool,
+}
+
+/// An entry of a directory.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Entry {
+    pub(crate) path: PathBuf,
+    pub(crate) kind: EntryKind,
+    /// The type that the name of a file implies.
+    pub(crate) file_type: Option<FileType>,
+    /// The target, if it is a symlink that stays in the repository.
+    pub(crate) target: Option<PathBuf>,
+}
+
+/// Kind of an entry. For a symlink, it is that of its target.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum EntryKind {
+    File,
+    Directory,
+    /// A pipe, a device, or a symlink that is broken or leaves the repository.
+    Unreadable,
+}
+
+impl EntryKind {
+    pub(super) fn of(kind: fs::FileType) -> Self {
+        match (kind.is_file(), kind.is_dir()) {
+            (true, _) => Self::File,
+            (_, true) => Self::Directory,
+            _ => Self::Unreadable,
+        }
+    }
+}
+
+impl Entry {
+    fn new(path: PathBuf, kind: EntryKind, target: Option<PathBuf>) -> Self {
+        let file_type = FileType::recognize(&path).filter(|_| kind != EntryKind::Directory);
+        Self { path, kind, file_type, target }
+    }
+}
+
+impl Derived for Listing {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let mut listing = Self::default();
+        if files.storage() == Storage::Disk {
+            listing.read(directory, files);
+        }
+        let mut added = Vec::new();
+        for (path, kind) in files.workspace.overlay.get(directory).into_iter().flatten() {
+            match (listing.position(path), *kind) {
+                (Some(at), None) => drop(listing.entries.remove(at)),
+                (Some(at), Some(EntryKind::File)) => listing.entries[at].kind = EntryKind::File,
+                (None, Some(kind)) => added.push(Entry::new(path.clone(), kind, None)),
+                _ => {}
+            }
+        }
+        if !added.is_empty() {
+            listing.entries.extend(added);
+            listing.sort();
+        }
+        listing
+    }
+}
+
+impl Listing {
+    fn read(&mut self, directory: &Path, files: Files<'_>) {
+        files.watch_directory(directory);
+        let entries = match fs::read_dir(directory) {
+            Ok(entries) => entries,
+            Err(error) => {
+                self.is_unreadable = error.kind() == ErrorKind::PermissionDenied;
+                return;
+            }
+        };
+        for entry in entries.flatten() {
+            let (name, Ok(kind)) = (entry.file_name(), entry.file_type()) else { continue };
+            let bytes = name.as_encoded_bytes();
+            self.is_foreign |= matches!(bytes, b".git" | b"CACHEDIR.TAG" | b"pyvenv.cfg");
+            if bytes.starts_with(b".") {
+                continue;
+            }
+            let path = directory.join(name);
+            let entry = match kind.is_symlink().then(|| files.follow(&path)).flatten() {
+                Some((target, kind)) => Entry::new(path, kind, Some(target)),
+                None => Entry::new(path, EntryKind::of(kind), None),
+            };
+            let is_directory = kind.is_dir() || (kind.is_symlink() && entry.path.is_dir());
+            if is_directory || entry.file_type.is_some() {
+                self.entries.push(entry);
+            }
+        }
+        self.sort();
+    }
+
+    fn sort(&mut self) {
+        self.entries.sort_unstable_by(|a, b| a.path.as_os_str().cmp(b.path.as_os_str()));
+    }
+
+    fn position(&self, path: &Path) -> Option<usize> {
+        self.entries.binary_search_by(|entry| entry.path.as_os_str().cmp(path.as_os_str())).ok()
+    }
+
+    pub(crate) fn entry(&self, path: &Path) -> Option<&Entry> {
+        self.position(path).map(|at| &self.entries[at])
+    }
+}
+
+/// The text of a file.
+#[derive(Default)]
+pub(crate) struct Text {
+    /// The text, unless the file cannot or must not be read.
+    pub(crate) text: Option<Arc<str>>,
+    error: Mutex<Option<ReadError>>,
+}
+
+thread_local! {
+    static BUFFER: Cell<String> = const { Cell::new(String::new()) };
+}
+
+impl Derived for Text {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(|old, new| old.text == new.text);
+
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let found = |text| Self { text, ..Self::default() };
+        let documents = &files.workspace.documents;
+        let text = documents.get(path);
+        if text.is_some() || files.storage() != Storage::Disk {
+            return found(text);
+        }
+        let listing = files.get::<Listing>(parent(path));
+        let entry = listing.entry(path);
+        let target = entry.and_then(|entry| entry.target.as_ref());
+        if let Some(text) = target.and_then(|target| files.text(target)) {
+            return found(Some(text));
+        }
+        files.watch(path);
+        let read = match entry.map(|entry| entry.kind) {
+            Some(EntryKind::File) => documents.read_regular(files.shown(path), BUFFER.take()),
+            Some(_) if path.is_symlink() => return found(None),
+            _ => documents.read(files.shown(path)),
+        };
+        match read {
+            Ok(Source { text, .. }) => {
+                let shared = text.as_str().into();
+                BUFFER.set(text);
+                found(Some(shared))
+            }
+            Err(error) => Self { text: None, error: Mutex::new(Some(error)) },
+        }
+    }
+}
+
+impl Text {
+    /// Returns why the file could not be read, the first time that it is called.
+    pub(crate) fn take_error(&self) -> Option<ReadError> {
+        lock(&self.error).take()
+    }
+}
+
+impl Files<'_> {
+    /// Returns the text of a file. `path` has to come from a [`Listing`] or from [`Files::file`].
+    pub(crate) fn text(self, path: &Path) -> Option<Arc<str>> {
+        self.get::<Text>(path).text.clone()
+    }
+
+    /// Checks whether a file can contain `word`, without parsing it. JSON can escape any character.
+    pub(crate) fn may_contain(self, path: &Path, word: &str) -> bool {
+        self.text(path).is_some_and(|text| text.contains(word) || text.contains("\\u"))
+    }
+}

@@ -1,0 +1,87 @@
+//! A file with its syntax.
+
+use super::{Derived, Files};
+use crate::diagnostic::Diagnostic;
+use crate::languages::FileType;
+use crate::messages::{nesting_too_deep, syntax_error};
+use crate::schema::source::Document;
+use crate::syntax::json;
+use crate::syntax::native::Reader;
+use crate::syntax::token::Token;
+use std::cell::Cell;
+use std::mem;
+use std::path::Path;
+use std::sync::Arc;
+
+/// A file with its tokens and outline. Values are parsed on demand; see [`Document::expression`].
+pub(crate) struct ParsedFile {
+    /// The type, by the name and the content.
+    pub(crate) file_type: FileType,
+    /// The text; empty if the file cannot be read.
+    pub(crate) text: Arc<str>,
+    /// The diagnostics that depend only on the syntax.
+    pub(crate) diagnostics: Vec<Diagnostic>,
+    /// The tokens and the outline, in native syntax.
+    pub(crate) native: Option<Reader>,
+    /// The tree, if it is valid JSON.
+    pub(crate) json: Option<json::Document>,
+}
+
+thread_local! {
+    static TOKENS: Cell<Vec<Token>> = const { Cell::new(Vec::new()) };
+}
+
+impl Derived for ParsedFile {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let file_type = FileType::of(path);
+        match files.text(path) {
+            Some(text) => Self::new(text, file_type),
+            None => Self::unparsed(Arc::default(), file_type),
+        }
+    }
+}
+
+impl ParsedFile {
+    fn unparsed(text: Arc<str>, file_type: FileType) -> Self {
+        Self { file_type, text, diagnostics: Vec::new(), native: None, json: None }
+    }
+
+    /// Parses the text of a file whose name implies `file_type`.
+    pub(crate) fn new(text: Arc<str>, file_type: FileType) -> Self {
+        let mut file = Self::unparsed(text, file_type);
+        if file_type.is_json {
+            match json::parse(&file.text) {
+                Ok(tree) => file.json = Some(tree),
+                Err(errors) => file.diagnostics = errors,
+            }
+        } else {
+            let mut reader = Reader { tokens: TOKENS.take(), ..Reader::default() };
+            file.diagnostics = reader.lint(&file.text);
+            let exact = reader.tokens.clone();
+            TOKENS.set(mem::replace(&mut reader.tokens, exact));
+            file.file_type = file_type.with_content(&file.text, &reader);
+            file.native = Some(reader);
+        }
+        file
+    }
+
+    /// Returns the attributes and blocks, unless the file is unreadable or invalid JSON.
+    pub(crate) fn document(&self) -> Option<Document<'_>> {
+        let text = &self.text;
+        match &self.native {
+            Some(Reader { tokens, outline }) => Some(Document::Native { text, tokens, outline }),
+            None => Some(Document::Json { text, value: &self.json.as_ref()?.value }),
+        }
+    }
+
+    /// Returns the errors after which items can be missing.
+    pub(crate) fn errors(&self) -> impl Iterator<Item = &Diagnostic> {
+        let lints = [syntax_error::NAME, nesting_too_deep::NAME];
+        self.diagnostics.iter().filter(move |found| lints.contains(&found.lint))
+    }
+
+    /// Returns the attributes and blocks if all of them could be read.
+    pub(crate) fn valid_document(&self) -> Option<Document<'_>> {
+        self.document().filter(|_| self.errors().next().is_none())
+    }
+}

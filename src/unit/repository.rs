@@ -1,0 +1,172 @@
+//! The repository around a file. Paths in files and symlinks are only followed inside of it.
+
+use super::{Derived, Entry, EntryKind, Files, Listing, Storage, parent};
+use crate::source::absolute;
+use foldhash::HashMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The nearest directory with a `.git` at or above a directory.
+#[derive(PartialEq, Eq)]
+pub(super) struct RepositoryRoot(Option<PathBuf>);
+
+impl Derived for RepositoryRoot {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let is_root = match files.storage() {
+            Storage::Disk => directory.join(".git").exists(),
+            Storage::Memory | Storage::Excerpt => directory.parent().is_none(),
+        };
+        let above = || files.get::<Self>(directory.parent()?).0.clone();
+        Self(is_root.then(|| directory.to_owned()).or_else(above))
+    }
+}
+
+/// A path without the symlinks inside its repository, and what is there. `None` if nothing is.
+#[derive(PartialEq, Eq)]
+pub(super) struct Resolved(Option<(PathBuf, EntryKind)>);
+
+impl Derived for Resolved {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let Some((directory, name)) = path.parent().zip(path.file_name()) else {
+            return Self(Some((path.to_owned(), EntryKind::Directory)));
+        };
+        // The user has chosen these, so symlinks in them are part of the name.
+        if files.workspace.boundaries.iter().any(|boundary| boundary.starts_with(path)) {
+            return Self(Some((path.to_owned(), EntryKind::Directory)));
+        }
+        match &files.get::<Self>(directory).0 {
+            Some((real, EntryKind::Directory)) if real == directory => {}
+            Some((real, EntryKind::Directory)) => {
+                return Self(files.get::<Self>(&real.join(name)).0.clone());
+            }
+            Some((_, EntryKind::Unreadable)) => {
+                return Self(Some((path.to_owned(), EntryKind::Unreadable)));
+            }
+            _ => return Self(None),
+        }
+        let overlay = files.workspace.overlay.get(directory).and_then(|entries| entries.get(path));
+        let mut kind = None;
+        if files.storage() == Storage::Disk {
+            files.watch(path);
+            kind = fs::symlink_metadata(path).ok().map(|metadata| metadata.file_type());
+        }
+        let target = kind.filter(fs::FileType::is_symlink).and_then(|_| files.follow(path));
+        let kind = overlay.copied().unwrap_or(kind.map(EntryKind::of));
+        Self(target.or(kind.map(|kind| (path.to_owned(), kind))))
+    }
+}
+
+/// The directories of a repository that contain HCL files.
+pub(crate) struct Tree {
+    /// The directories with their entries, in the order of their paths.
+    pub(crate) directories: Vec<(PathBuf, Arc<Listing>)>,
+    /// The symlinks to files, by their targets.
+    links: HashMap<PathBuf, Vec<PathBuf>>,
+}
+
+impl Derived for Tree {
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let mut tree = Self { directories: Vec::new(), links: HashMap::default() };
+        let mut left = vec![root.to_owned()];
+        while let Some(directory) = left.pop() {
+            let listing = files.get::<Listing>(&directory);
+            if listing.is_foreign && directory != root {
+                continue;
+            }
+            for Entry { path, kind, target, .. } in listing.entries.iter().rev() {
+                match (kind, target) {
+                    (EntryKind::Directory, None) if !path.ends_with("node_modules") => {
+                        left.push(path.clone());
+                    }
+                    (EntryKind::File, Some(target)) => {
+                        tree.links.entry(target.clone()).or_default().push(path.clone());
+                    }
+                    _ => {}
+                }
+            }
+            if listing.entries.iter().any(|entry| entry.file_type.is_some()) {
+                tree.directories.push((directory, listing));
+            }
+        }
+        tree
+    }
+}
+
+impl Tree {
+    /// Returns all HCL files.
+    pub(crate) fn files(&self) -> impl Iterator<Item = &Entry> {
+        let entries = self.directories.iter().flat_map(|(_, listing)| &listing.entries);
+        entries.filter(|entry| entry.file_type.is_some())
+    }
+}
+
+impl Files<'_> {
+    /// Returns the root of the repository that contains `directory`.
+    pub(crate) fn repository(self, directory: &Path) -> PathBuf {
+        self.get::<RepositoryRoot>(directory).0.clone().unwrap_or_else(|| {
+            let mut boundaries = self.workspace.boundaries.iter().map(PathBuf::as_path);
+            boundaries.find(|root| directory.starts_with(root)).unwrap_or(directory).to_owned()
+        })
+    }
+
+    /// Checks whether `directory` contains a `.git`.
+    pub(crate) fn is_git_root(self, directory: &Path) -> bool {
+        self.get::<RepositoryRoot>(directory).0.as_deref() == Some(directory)
+    }
+
+    /// Searches the repository that contains `directory`. Only call it if a result depends on it.
+    pub(crate) fn tree(self, directory: &Path) -> Arc<Tree> {
+        self.get(&self.repository(directory))
+    }
+
+    /// Returns all paths of the file at `path`: the one without symlinks, then the symlinks to it.
+    /// Searches the repository.
+    pub(crate) fn aliases(self, path: &Path) -> Vec<PathBuf> {
+        let listing = self.get::<Listing>(parent(path));
+        let real = listing.entry(path).and_then(|entry| entry.target.as_deref()).unwrap_or(path);
+        let tree = self.tree(parent(path));
+        let links = tree.links.get(real).into_iter().flatten().cloned();
+        [real.to_owned()].into_iter().chain(links).collect()
+    }
+
+    /// Returns `path` without the symlinks inside its repository.
+    pub(crate) fn real_path(self, path: &Path) -> PathBuf {
+        self.get::<Resolved>(path).0.as_ref().map_or(path, |(real, _)| real).to_owned()
+    }
+
+    /// Returns what is at `path`, which starts at the directory `from`, and its path without
+    /// symlinks. Everything outside of the repository is [`EntryKind::Unreadable`].
+    pub(crate) fn locate(self, from: &Path, path: &Path) -> Option<(PathBuf, EntryKind)> {
+        let path = absolute(from, path);
+        if self.storage() == Storage::Excerpt || !path.starts_with(self.repository(from)) {
+            return Some((path, EntryKind::Unreadable));
+        }
+        self.get::<Resolved>(&path).0.clone()
+    }
+
+    /// Returns the file at `path`, if there is one; see [`Files::locate`].
+    pub(crate) fn file(self, from: &Path, path: impl AsRef<Path>) -> Option<PathBuf> {
+        let (path, kind) = self.locate(from, path.as_ref())?;
+        (kind == EntryKind::File).then_some(path)
+    }
+
+    /// Returns the directory at `path`, if there is one; see [`Files::locate`].
+    pub(crate) fn directory(self, from: &Path, path: impl AsRef<Path>) -> Option<PathBuf> {
+        let (path, kind) = self.locate(from, path.as_ref())?;
+        (kind == EntryKind::Directory).then_some(path)
+    }
+
+    /// Returns the target of a symlink, if it is in the repository and not in its `.git`.
+    pub(super) fn follow(self, link: &Path) -> Option<(PathBuf, EntryKind)> {
+        let root = self.repository(parent(link));
+        let target = fs::canonicalize(link).ok()?;
+        let below = target.strip_prefix(fs::canonicalize(&root).ok()?).ok()?;
+        let kind = EntryKind::of(fs::metadata(&target).ok()?.file_type());
+        (!below.starts_with(".git")).then(|| (absolute(&root, below), kind))
+    }
+}

@@ -1,0 +1,42 @@
+//! Tests of what is computed again after a change.
+
+use super::*;
+use crate::config::ConfigChoice;
+
+#[derive(PartialEq)]
+struct Length(usize);
+
+impl Derived for Length {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        Self(files.text(path).unwrap().len())
+    }
+}
+
+struct Total(usize);
+
+impl Derived for Total {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let listing = files.get::<Listing>(directory);
+        Self(listing.entries.iter().map(|entry| files.get::<Length>(&entry.path).0).sum())
+    }
+}
+
+#[test]
+fn only_values_that_depend_on_a_change_are_discarded() {
+    let documents = Arc::<Documents>::default();
+    let finder = ConfigFinder::new(ConfigChoice::None, Arc::clone(&documents), |_| Vec::new());
+    let mut workspace = Workspace::new(documents, finder, Schemas::default());
+    workspace.storage = Storage::Memory;
+    let mut set = |path: &str, text| {
+        workspace.set_text(Path::new(path), text);
+        let discarded = workspace.apply_changes::<Total>().len();
+        (discarded, ["/a", "/b"].map(|path| workspace.files().get::<Total>(Path::new(path)).0))
+    };
+    assert_eq!(set("/a/x.hcl", Some("1")), (0, [1, 0]));
+    assert_eq!(set("/b/x.hcl", Some("22")), (1, [1, 2]));
+    assert_eq!(set("/b/x.hcl", Some("33")), (0, [1, 2]));
+    assert_eq!(set("/b/x.hcl", Some("444")), (1, [1, 3]));
+    assert_eq!(set("/a/x.hcl", None), (1, [0, 3]));
+}

@@ -11,7 +11,7 @@
 - id: rf-lint
   name: rf lint
   description: Check HCL files
-  entry: rf lint --force-exclude
+  entry: rf lint --affected --force-exclude
   language: rust
   files: \.(hcl|tf|tfvars|tofu|nomad|rf)$|\.rf\.json$
   types: [text]

@@ -199,6 +199,13 @@ pub(super) struct LintArgs {
     #[arg(long, group = "repair", conflicts_with_all = ["format", "statistics"])]
     pub(super) diff: bool,
 
+    /// Also report errors in the files that the given ones can break
+    ///
+    /// These are the other files of their modules and source roots, and those of the modules and
+    /// policy packs that depend on them. They are not fixed.
+    #[arg(long)]
+    pub(super) affected: bool,
+
     /// Run only these lints or groups; allowed lints are reported as warnings
     ///
     /// `syntax-error` and `nesting-too-deep` are always reported.

@@ -94,6 +94,9 @@ fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
         Status::Io
     });
     let status = project.as_mut().map_or(status, |project| {
+        if args.affected {
+            project.add_affected();
+        }
         let allowed = if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe };
         report.project(project, allowed, output)
     });

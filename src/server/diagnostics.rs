@@ -3,18 +3,17 @@
 use super::options::{DiagnosticMode, Feature};
 use super::pages;
 use super::positions::Positions;
-use super::session::{Session, View};
+use super::session::{Folder, Session, View};
 use crate::config::ConfigError;
 use crate::diagnostic::{Diagnostic, Level, Related};
 use crate::edit::Edit;
 use crate::lint::{Group, find};
-use crate::project::FileDiagnostics;
 use gen_lsp_types::{
     Code, DiagnosticRelatedInformation, DiagnosticSeverity, DiagnosticTag, Location, Message,
     Notification as _, PublishDiagnosticsNotification, PublishDiagnosticsParams,
 };
 use lsp_server::Notification;
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::mem;
 use std::path::{Path, PathBuf};
 
@@ -32,57 +31,80 @@ pub(super) struct Shown {
 impl Session {
     /// Checks what has changed and sends the diagnostics that are different from before.
     pub(super) fn publish_diagnostics(&mut self) {
-        if !mem::take(&mut self.is_changed) || !self.client.options.has(Feature::Diagnostics) {
+        if !mem::take(&mut self.is_changed) {
             return;
         }
-        for project in self.folders.iter_mut().filter_map(|folder| folder.project.as_mut()) {
-            project.check();
-        }
-        let found = self.diagnostics();
-        let known = mem::replace(&mut self.published, found);
-        let gone = known.keys().filter(|path| !self.published.contains_key(*path));
-        let changed = self.published.iter().filter(|(path, now)| known.get(*path) != Some(*now));
-        let none = Shown::default();
-        let all = changed.chain(gone.map(|path| (path, &none)));
-        let messages: Vec<_> = all.filter_map(|(path, now)| self.message(path, now)).collect();
-        self.outbox.extend(messages);
-    }
-
-    /// Returns the diagnostics to show of all projects. Open documents are always included.
-    fn diagnostics(&self) -> BTreeMap<PathBuf, Shown> {
-        let mut found = BTreeMap::<PathBuf, Shown>::new();
-        let shows_all = self.client.options.diagnostic_mode == DiagnosticMode::Workspace;
-        let convert = |file: &FileDiagnostics<'_>| {
-            let (view, positions) = (self.view(), self.view().positions(file.text));
-            let convert = |(level, found): &(Level, Diagnostic)| {
-                view.diagnostic(file.path, &positions, *level, found)
-            };
-            let (errors, warnings): (Vec<_>, Vec<_>) =
-                file.diagnostics.iter().partition(|(level, _)| *level == Level::Deny);
-            errors.into_iter().chain(warnings).take(MAX_DIAGNOSTICS).map(convert).collect()
-        };
-        for (at, folder) in self.folders.iter().enumerate() {
-            for error in &folder.config_errors {
-                let path = std::path::absolute(&error.path).unwrap_or_default();
-                found.entry(path).or_default().diagnostics.push(self.view().config_error(error));
-            }
-            if let Some(project) = folder.project.as_ref().filter(|_| shows_all) {
-                let files = project.diagnostics().filter(|file| self.owner(file.path) == Some(at));
-                for file in files {
-                    found.entry(file.path.to_owned()).or_default().diagnostics = convert(&file);
+        if self.client.options.has(Feature::Diagnostics) {
+            for path in self.check() {
+                let now = self.shown(&path);
+                if self.published.remove(&path).unwrap_or_default() != now {
+                    self.outbox.extend(self.message(&path, &now));
+                }
+                if now != Shown::default() {
+                    self.published.insert(path, now);
                 }
             }
         }
-        for (path, document) in &self.documents {
-            let project = self.owner(path).and_then(|at| self.folders[at].project.as_ref());
-            let file = project.and_then(|project| project.file_diagnostics(path));
-            let shown = found.entry(path.clone()).or_default();
-            shown.version = Some(document.version);
-            if let Some(file) = file.filter(|_| !shows_all) {
-                shown.diagnostics = convert(&file);
+        self.warn_about_skipped_files();
+    }
+
+    /// Checks the projects, and returns the files whose diagnostics may have changed.
+    fn check(&mut self) -> BTreeSet<PathBuf> {
+        let mut paths: BTreeSet<PathBuf> = self.documents.keys().cloned().collect();
+        if mem::take(&mut self.is_reloaded) {
+            paths.extend(self.published.keys().cloned());
+        }
+        for Folder { project, .. } in &mut self.folders {
+            project.check();
+            paths.extend(project.config_errors().iter().map(path_of));
+            if self.client.options.diagnostic_mode == DiagnosticMode::Workspace {
+                paths.extend(project.take_rechecked());
             }
         }
-        found
+        paths
+    }
+
+    /// Returns what the client has to show for a file.
+    fn shown(&self, path: &Path) -> Shown {
+        let (view, version) =
+            (self.view(), self.documents.get(path).map(|document| document.version));
+        let errors = self.folders.iter().flat_map(|folder| folder.project.config_errors());
+        let mut diagnostics: Vec<_> = errors
+            .filter(|error| path_of(error) == path)
+            .map(|error| view.config_error(&error))
+            .collect();
+        if (version.is_some() || self.client.options.diagnostic_mode == DiagnosticMode::Workspace)
+            && let Some(file) =
+                self.owner(path).and_then(|at| self.folders[at].project.file_diagnostics(path))
+        {
+            let positions = view.positions(file.text);
+            let (errors, warnings): (Vec<_>, Vec<_>) =
+                file.diagnostics.iter().partition(|(level, _)| *level == Level::Deny);
+            let first = errors.into_iter().chain(warnings).take(MAX_DIAGNOSTICS);
+            diagnostics.extend(
+                first.map(|(level, found)| view.diagnostic(path, &positions, *level, found)),
+            );
+        }
+        Shown { version, diagnostics }
+    }
+
+    /// Tells the user once about each reason why files are not checked.
+    fn warn_about_skipped_files(&mut self) {
+        let mut warnings = BTreeSet::new();
+        for Folder { project, .. } in &self.folders {
+            warnings.extend(project.config_errors().iter().map(|error| {
+                format!(
+                    "rf: `{}` is invalid, so its files are not checked or formatted",
+                    error.path.display()
+                )
+            }));
+            let panics = project.problems().iter().filter(|problem| problem.is_panic());
+            warnings.extend(panics.map(|problem| format!("rf: {problem}")));
+        }
+        for warning in &warnings - &self.warnings {
+            self.warn(warning);
+        }
+        self.warnings = warnings;
     }
 
     fn message(&self, path: &Path, shown: &Shown) -> Option<lsp_server::Message> {
@@ -137,6 +159,10 @@ impl View<'_> {
             ..gen_lsp_types::Diagnostic::default()
         }
     }
+}
+
+fn path_of(error: &ConfigError) -> PathBuf {
+    std::path::absolute(&error.path).unwrap_or_default()
 }
 
 const fn severity(level: Level) -> DiagnosticSeverity {

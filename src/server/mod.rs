@@ -29,6 +29,7 @@ use options::Client;
 use session::Session;
 use std::collections::VecDeque;
 use std::thread;
+use std::time::Duration;
 
 /// Serves the client on standard input and output. Returns whether it has asked for the end.
 pub fn serve_stdio() -> bool {
@@ -106,6 +107,9 @@ fn start(request: &Request) -> (Response, Option<(Client, InitializeParams)>) {
     (Response::new_ok(request.id.clone(), result), Some((client, params)))
 }
 
+/// Time without messages after which the disk is searched for changes.
+const IDLE: Duration = Duration::from_secs(1);
+
 /// The connection with the messages that were received and not handled yet.
 struct Server<'c> {
     connection: &'c Connection,
@@ -136,10 +140,14 @@ impl Server<'_> {
     fn next(&mut self, session: &mut Session) -> Option<Message> {
         self.queue.extend(self.connection.receiver.try_iter());
         self.send(session)?;
-        if self.queue.is_empty() {
+        while self.queue.is_empty() {
+            session.run_or_warn(sync::poll_if_due);
             session.run_or_warn(Session::publish_diagnostics);
             self.send(session)?;
-            self.queue.push_back(self.connection.receiver.recv().ok()?);
+            match self.connection.receiver.recv_timeout(IDLE) {
+                Err(error) if error.is_timeout() => {}
+                received => self.queue.push_back(received.ok()?),
+            }
             self.queue.extend(self.connection.receiver.try_iter());
         }
         self.queue.pop_front()

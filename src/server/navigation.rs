@@ -1,9 +1,10 @@
 //! Requests about the symbol at a position: definition, references, highlights and renaming.
 
 use super::dispatch::Failure;
-use super::links;
-use super::session::{Session, View};
-use crate::project::FileOccurrences;
+use super::session::{Opened, Session, View};
+use super::{links, sync};
+use crate::edit::Edit;
+use crate::project::{FileEdits, FileOccurrences};
 use crate::symbol::{Occurrence, Role};
 use gen_lsp_types::{
     Definition, DefinitionParams, DefinitionResponse, DocumentHighlight, DocumentHighlightKind,
@@ -116,27 +117,31 @@ pub(super) fn rename(
     params: &RenameParams,
 ) -> Result<Option<WorkspaceEdit>, Failure> {
     let at = &params.text_document_position_params;
-    let new = &params.new_name;
-    let Some(found) = find(session, at) else {
+    // Edits for an outdated text would damage the file.
+    sync::poll(session);
+    let Some(Opened { project, path, text, positions, view }) = session.checked(&at.text_document)
+    else {
+        return Ok(None);
+    };
+    let Some(Occurrence { symbol, .. }) =
+        project.symbol_at(&path, text, positions.offset(at.position))
+    else {
         return Err(Failure::new("there is no symbol at this position"));
     };
-    check_definition(&found)?;
-    let symbol = found.here.symbol.clone();
-    if *new == symbol.name {
+    if params.new_name == symbol.name {
         return Ok(None);
     }
     let mut changes = std::collections::HashMap::new();
-    for FileOccurrences { path, text, occurrences } in found.files.iter().flatten() {
-        let Some(uri) = found.view.uri(path) else { continue };
-        let positions = found.view.positions(text);
-        let edit = |found: &Occurrence| TextEdit {
-            range: positions.range(found.name),
-            new_text: new.clone(),
-        };
-        changes.insert(uri, occurrences.iter().map(edit).collect());
-    }
-    if let Some(opened) = session.opened(&at.text_document) {
-        opened.project.check_new_name(&opened.path, &symbol, new).map_err(Failure::new)?;
+    for FileEdits { path, text, edits } in
+        project.rename(&path, &symbol, &params.new_name).map_err(Failure::new)?
+    {
+        let uri = view
+            .uri(&path)
+            .ok_or_else(|| Failure::new(format!("cannot edit `{}`", path.display())))?;
+        let positions = view.positions(&text);
+        let convert =
+            |edit: Edit| TextEdit { range: positions.range(edit.span), new_text: edit.text };
+        changes.insert(uri, edits.into_iter().map(convert).collect());
     }
     Ok(Some(WorkspaceEdit { changes: Some(changes), ..WorkspaceEdit::default() }))
 }

@@ -1,6 +1,6 @@
 //! Recovery from panics: one message fails, and the server continues with the open documents.
 
-use super::session::Session;
+use super::session::{Folder, Session};
 use lsp_server::{ErrorCode, Request, Response};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -37,17 +37,13 @@ impl Session {
 
     /// Replaces the projects, which a panic may have left half updated.
     fn reopen_projects(&mut self) {
-        let close = |session: &mut Self| {
-            session.folders.iter_mut().for_each(|folder| folder.project = None);
-        };
-        close(self);
         let reopened = catch_unwind(AssertUnwindSafe(|| {
-            self.folders.iter_mut().for_each(|folder| folder.reload(&[]));
+            self.folders.iter_mut().for_each(Folder::reopen);
             self.open_documents();
         }));
         if reopened.is_err() {
             // A project without the unsaved texts would return edits for those on the disk.
-            close(self);
+            self.folders.clear();
         }
     }
 }

@@ -3,15 +3,16 @@
 use super::diagnostics::Shown;
 use super::options::Client;
 use super::positions::Positions;
-use crate::config::{ConfigChoice, ConfigError};
+use crate::config::ConfigChoice;
 use crate::project::{Overrides, Project};
 use gen_lsp_types::{
     InitializeParams, MessageType, Notification as _, ShowMessageNotification, ShowMessageParams,
     TextDocumentIdentifier, Uri, WorkspaceFolder, WorkspaceFolders,
 };
 use lsp_server::{Message, Notification};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+use std::time::Instant;
 
 /// State of the server.
 pub(super) struct Session {
@@ -23,6 +24,12 @@ pub(super) struct Session {
     pub(super) published: BTreeMap<PathBuf, Shown>,
     /// Whether something has changed since the diagnostics were published.
     pub(super) is_changed: bool,
+    /// Whether files may have been removed from the projects since then.
+    pub(super) is_reloaded: bool,
+    /// The earliest time at which the disk is searched for changes again.
+    pub(super) next_poll: Instant,
+    /// The problems that the user was told about.
+    pub(super) warnings: BTreeSet<String>,
     /// Messages to send.
     pub(super) outbox: Vec<Message>,
     /// The last internal error that was shown.
@@ -35,9 +42,7 @@ pub(super) struct Folder {
     /// Whether the client has opened it as a folder.
     pub(super) is_workspace: bool,
     config: ConfigChoice,
-    /// The project, unless a configuration had errors when it was opened.
-    pub(super) project: Option<Project>,
-    pub(super) config_errors: Vec<ConfigError>,
+    pub(super) project: Project,
 }
 
 /// An open document.
@@ -50,20 +55,15 @@ pub(super) struct Document {
 
 impl Folder {
     fn open(path: PathBuf, is_workspace: bool, config: ConfigChoice) -> Self {
-        let overrides = Overrides { config: config.clone(), ..Overrides::default() };
-        let (project, config_errors) = match Project::open(std::slice::from_ref(&path), overrides) {
-            Ok(project) => (Some(project), Vec::new()),
-            Err(errors) => (None, errors),
-        };
-        Self { path, is_workspace, config, project, config_errors }
+        let project = Project::open_folder(
+            &path,
+            Overrides { config: config.clone(), ..Overrides::default() },
+        );
+        Self { path, is_workspace, config, project }
     }
 
-    /// Finds the files again, after changes of those at `changed`.
-    pub(super) fn reload(&mut self, changed: &[PathBuf]) {
-        match &mut self.project {
-            Some(project) => self.config_errors = project.reload(changed).err().unwrap_or_default(),
-            None => *self = Self::open(self.path.clone(), self.is_workspace, self.config.clone()),
-        }
+    pub(super) fn reopen(&mut self) {
+        *self = Self::open(self.path.clone(), self.is_workspace, self.config.clone());
     }
 }
 
@@ -75,6 +75,9 @@ impl Session {
             documents: BTreeMap::new(),
             published: BTreeMap::new(),
             is_changed: true,
+            is_reloaded: false,
+            next_poll: Instant::now(),
+            warnings: BTreeSet::new(),
             outbox: Vec::new(),
             last_error: None,
         };
@@ -109,6 +112,7 @@ impl Session {
     /// Passes the texts of all open documents to the projects, after a project was opened or
     /// reloaded.
     pub(super) fn open_documents(&mut self) {
+        (self.is_changed, self.is_reloaded) = (true, true);
         for path in self.documents.keys().cloned().collect::<Vec<_>>() {
             self.open_document(&path);
         }
@@ -120,17 +124,15 @@ impl Session {
             self.folders.push(Folder::open(path.to_owned(), false, ConfigChoice::Nearest));
             self.folders.len() - 1
         });
-        if let Some(project) = &mut self.folders[owner].project {
-            project.open_file(path);
-        }
+        self.folders[owner].project.open_file(path);
         self.set_text(path);
     }
 
     /// Passes the text of a document, or that it was closed, to all projects.
     pub(super) fn set_text(&mut self, path: &Path) {
         let text = self.documents.get(path).map(|document| document.text.as_str());
-        for project in self.folders.iter_mut().filter_map(|folder| folder.project.as_mut()) {
-            project.set_text(path, text);
+        for folder in &mut self.folders {
+            folder.project.set_text(path, text);
         }
         self.is_changed = true;
     }
@@ -150,7 +152,7 @@ impl Session {
     pub(super) fn opened(&mut self, document: &TextDocumentIdentifier) -> Option<Opened<'_>> {
         let path = file_path(&document.uri)?;
         let owner = self.owner(&path)?;
-        let project = self.folders[owner].project.as_mut()?;
+        let project = &mut self.folders[owner].project;
         let view = View { client: &self.client, documents: &self.documents };
         let text = &self.documents.get(&path)?.text;
         Some(Opened { positions: view.positions(text), path, view, project, text })

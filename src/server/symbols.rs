@@ -86,10 +86,10 @@ pub(super) fn workspace(
         return None;
     }
     let mut symbols = Vec::new();
-    for project in session.folders.iter_mut().filter_map(|folder| folder.project.as_mut()) {
+    for project in session.folders.iter_mut().map(|folder| &mut folder.project) {
         project.check();
     }
-    for project in session.folders.iter().filter_map(|folder| folder.project.as_ref()) {
+    for project in session.folders.iter().map(|folder| &folder.project) {
         for FileOccurrences { path, text, occurrences } in project.definitions(&params.query) {
             let view = session.view();
             let Some(uri) = view.uri(&path) else { continue };

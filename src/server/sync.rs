@@ -12,9 +12,14 @@ use gen_lsp_types::{
 };
 use lsp_server::{Message, Request};
 use std::path::PathBuf;
+use std::time::{Duration, Instant};
+
+/// A search for changes that takes less time can be repeated at once.
+const FREE_POLL: Duration = Duration::from_micros(500);
 
 /// Files other than those of the languages whose changes affect diagnostics.
-const OTHERS: [&str; 4] = [config::FILE_NAME, ".gitignore", ".ignore", "presentation.json"];
+const OTHERS: [&str; 6] =
+    [config::FILE_NAME, ".gitignore", ".ignore", "presentation.json", "*.tftpl", "*.tpl"];
 
 /// Asks the client to report changed files.
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "all parameters are passed like this")]
@@ -75,7 +80,7 @@ pub(super) fn close(session: &mut Session, params: &DidCloseTextDocumentParams) 
     session.set_text(&path);
     // A file that was only checked because it was open is not part of the project any more.
     if let Some(owner) = session.owner(&path) {
-        session.folders[owner].reload(&[path]);
+        session.folders[owner].project.refresh(&[path]);
     }
     session.open_documents();
 }
@@ -93,10 +98,31 @@ pub(super) fn changed_on_disk(session: &mut Session, params: &DidChangeWatchedFi
         return;
     }
     for folder in &mut session.folders {
-        folder.reload(&changed);
+        folder.project.refresh(&changed);
     }
     session.open_documents();
-    session.is_changed = true;
+}
+
+/// Searches the disk for changes, unless the client reports them. This gets at most a fiftieth of
+/// the time.
+pub(super) fn poll_if_due(session: &mut Session) {
+    if !session.client.watches_files && Instant::now() >= session.next_poll {
+        poll(session);
+    }
+}
+
+/// Searches the disk for changes.
+pub(super) fn poll(session: &mut Session) {
+    let start = Instant::now();
+    let changed: Vec<_> =
+        session.folders.iter().map(|folder| folder.project.changed_on_disk()).collect();
+    session.next_poll = start + start.elapsed().saturating_sub(FREE_POLL) * 50;
+    if changed.iter().any(|paths| !paths.is_empty()) {
+        for (folder, paths) in session.folders.iter_mut().zip(changed) {
+            folder.project.refresh(&paths);
+        }
+        session.open_documents();
+    }
 }
 
 pub(super) fn change_folders(session: &mut Session, params: &DidChangeWorkspaceFoldersParams) {

@@ -3,6 +3,7 @@
 use super::{Derived, Entry, EntryKind, Files, Listing, Storage, parent};
 use crate::source::absolute;
 use foldhash::HashMap;
+use ignore::gitignore::GitignoreBuilder;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -117,6 +118,26 @@ impl Files<'_> {
     /// Checks whether `directory` contains a `.git`.
     pub(crate) fn is_git_root(self, directory: &Path) -> bool {
         self.get::<RepositoryRoot>(directory).0.as_deref() == Some(directory)
+    }
+
+    /// Checks whether the configuration or an ignore file of the repository skips `directory`.
+    pub(crate) fn is_skipped(self, directory: &Path) -> bool {
+        let root = self.repository(directory);
+        let mut above = directory.ancestors().skip(1).take_while(|above| above.starts_with(&root));
+        let verdict = above.find_map(|above| {
+            let mut rules = GitignoreBuilder::new(above);
+            for text in [".gitignore", ".ignore"]
+                .iter()
+                .filter_map(|name| self.text(&self.file(above, name)?))
+            {
+                // As in git, invalid lines have no effect.
+                text.lines().for_each(|line| drop(rules.add_line(None, line)));
+            }
+            let rules = rules.build().ok()?;
+            let found = rules.matched_path_or_any_parents(directory, true);
+            (!found.is_none()).then(|| found.is_ignore())
+        });
+        verdict == Some(true) || self.is_excluded(directory)
     }
 
     /// Searches the repository that contains `directory`. Only call it if a result depends on it.

@@ -154,7 +154,7 @@ fn invalid_files_are_reported_and_not_changed() {
     assert_eq!(dir.read("a.rf.hcl"), BROKEN);
     assert_eq!(dir.read("c.rf.json"), "{\"a\" 1}");
     dir.rf(&["fmt", "--check", "a.rf.hcl"]).status(1).out("").err_holds(&[" --> a.rf.hcl:1:8\n"]);
-    dir.pipe(&["fmt", "-"], BROKEN).status(1).out("").err_holds(&[" --> stdin.rf.hcl:1:8\n"]);
+    dir.pipe(&["fmt", "-"], BROKEN).status(1).out("").err_holds(&[" --> stdin.tfvars:1:8\n"]);
 }
 
 #[test]

@@ -149,7 +149,7 @@ fn standard_input_is_checked_under_its_name() {
     assert_eq!(run("x.rf.json", "{\"a\": 1 2}", 1), "x.rf.json:1:9: error[syntax-error]");
     assert_eq!(run("x.json", "\u{feff}{}", 0), "x.json:1:1: warning[byte-order-mark]");
     let args = ["lint", "--format", "concise", "-"];
-    assert!(dir.pipe(&args, BROKEN).status(1).out.starts_with("stdin.rf.hcl:1:8: error"));
+    assert!(dir.pipe(&args, BROKEN).status(1).out.starts_with("stdin.tfvars:1:8: error"));
 }
 
 #[test]

@@ -83,12 +83,14 @@ fn duplicate_definition_refers_to_both_files() {
 }
 
 #[test]
-fn policies_are_checked_against_the_dialects_of_the_run() {
+fn policies_are_checked_against_the_dialects_of_the_repository() {
     let dir = dir();
     dir.write("base/policies.rf.hcl", policy("acme.rule.nat"));
     let wrong = ["base/policies.rf.hcl:3:14: error[unlinked-reference]"];
     assert_eq!(found(&dir, &[]), wrong);
+    assert_eq!(found(&dir, &["base"]), wrong);
     // References to dialects that are not available are not checked.
+    dir.write(".gitignore", "acme/\n");
     assert_eq!(found(&dir, &["base"]), [""; 0]);
     dir.write("rf-lint.toml", "[link]\ndialects = [\"acme\"]\n");
     assert_eq!(found(&dir, &["base"]), wrong);

@@ -1,5 +1,6 @@
 //! Rootform: checks each source root, and the policies of a pack against the dialects.
 
+mod dialects;
 mod roots;
 mod symbols;
 
@@ -12,7 +13,8 @@ use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::root::{Linked, Root, RootKind};
 use crate::schema::{BodyId, Schema};
 use crate::unit::{Files, parent};
-use roots::{Dialects, RootOf, SourceRoot};
+use dialects::Dialects;
+use roots::{RootOf, SourceRoot};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -47,7 +49,11 @@ impl Analyzer for Rootform {
     fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
         let source = files.get::<SourceRoot>(unit);
         let pack = source.paths.first().filter(|_| source.root.kind == RootKind::Pack);
-        pack.into_iter().flat_map(|path| Dialects::of(path, files).roots.clone()).collect()
+        pack.into_iter()
+            .flat_map(|path| {
+                Dialects::find(path, source.root.used_dialects(), files).roots.into_keys()
+            })
+            .collect()
     }
 
     fn grammar(&self, _: &Path) -> Option<(&'static Schema, BodyId)> {
@@ -115,9 +121,9 @@ fn link(
     if pack.root.kind != RootKind::Pack {
         return Assumptions::NONE;
     }
-    let known = Dialects::of(&pack.paths[0], files);
+    let known = Dialects::find(&pack.paths[0], pack.root.used_dialects(), files);
     report.unread.extend_from_slice(&known.missing);
-    let dialects: Vec<Arc<SourceRoot>> = known.roots.iter().map(|root| files.get(root)).collect();
+    let dialects: Vec<Arc<SourceRoot>> = known.roots.keys().map(|root| files.get(root)).collect();
     let locate = |dialect: &Root| {
         let source =
             dialects.iter().find(|source| std::ptr::eq(Arc::as_ptr(&source.root), dialect))?;

@@ -2,10 +2,8 @@
 
 use crate::analyzers::Linted;
 use crate::languages::{FileType, Semantics};
-use crate::rootform::root::{FileIndex, Root, RootKind};
-use crate::source::absolute;
-use crate::unit::{Derived, Entry, EntryKind, Files, Listing, parent};
-use std::collections::BTreeSet;
+use crate::rootform::root::{FileIndex, Root};
+use crate::unit::{Derived, Entry, EntryKind, Files, Listing};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -13,7 +11,7 @@ fn is_source(entry: &Entry) -> bool {
     entry.file_type.map(FileType::semantics) == Some(Semantics::Rootform)
 }
 
-fn index(path: &Path, files: Files<'_>) -> Arc<FileIndex> {
+pub(super) fn index(path: &Path, files: Files<'_>) -> Arc<FileIndex> {
     files.get::<Linted>(path).found.index.clone().unwrap_or_else(|| Arc::new(FileIndex::unread()))
 }
 
@@ -116,75 +114,5 @@ impl Search<'_> {
                 _ => {}
             }
         }
-    }
-}
-
-/// The dialects that the policies in a directory can refer to: those in the repository, in the run
-/// and in the configuration.
-#[derive(Default, PartialEq, Eq)]
-pub(super) struct Dialects {
-    pub(super) roots: BTreeSet<PathBuf>,
-    /// Whether there are sources without a manifest that may be part of a dialect.
-    pub(super) is_partial: bool,
-    /// Directories in the configuration that contain nothing.
-    pub(super) missing: Vec<PathBuf>,
-}
-
-impl Dialects {
-    /// Returns the dialects for the file at `path`.
-    pub(super) fn of(path: &Path, files: Files<'_>) -> Arc<Self> {
-        let config = files.config(path);
-        let is_plain = config.settings.link.dialects.is_empty();
-        files.get(&if is_plain { files.repository(parent(path)) } else { parent(path).to_owned() })
-    }
-}
-
-impl Derived for Dialects {
-    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
-
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let mut dialects = Self::default();
-        let (requested, tree) = (files.requested(), files.tree(directory));
-        let config = files.config(&directory.join(crate::config::FILE_NAME));
-        let mut linked = Vec::new();
-        for listed in &config.settings.link.dialects {
-            let path = absolute(directory, &listed.value);
-            let tree = files.get::<crate::unit::Tree>(&path);
-            dialects.missing.extend(tree.directories.is_empty().then_some(path));
-            linked.push(tree);
-        }
-        let has_excludes = |path: &Path| files.config(path).path.is_some();
-        let found = tree.files().filter(|entry| {
-            is_source(entry) && !(has_excludes(&entry.path) && files.is_excluded(&entry.path))
-        });
-        let linked = linked.iter().flat_map(|tree| tree.files()).filter(|entry| is_source(entry));
-        let requested =
-            requested.0.iter().filter(|path| FileType::of(path).semantics() == Semantics::Rootform);
-        let mut last = None;
-        for path in found.chain(linked).map(|entry| &entry.path).chain(requested) {
-            let directory = parent(path).as_os_str();
-            if last == Some(directory) {
-                continue;
-            }
-            if let Some(root) = &files.get::<RootOf>(directory.as_ref()).0 {
-                last = Some(directory);
-                dialects.roots.extend(files.get::<IsDialect>(root).0.then(|| root.clone()));
-            } else {
-                let index = index(path, files);
-                dialects.is_partial |= index.incomplete || index.is_of_dialect();
-            }
-        }
-        dialects
-    }
-}
-
-#[derive(PartialEq, Eq)]
-struct IsDialect(bool);
-
-impl Derived for IsDialect {
-    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
-
-    fn derive(root: &Path, files: Files<'_>) -> Self {
-        Self(files.get::<SourceRoot>(root).root.kind == RootKind::Dialect)
     }
 }

@@ -1,7 +1,8 @@
 //! Symbols of Rootform sources.
 
 use super::Rootform;
-use super::roots::{Dialects, RootOf, SourceRoot};
+use super::dialects::Dialects;
+use super::roots::RootOf;
 use crate::analyzers::Analyzer;
 use crate::analyzers::symbols::{Symbols, occurrences};
 use crate::rootform::builtins;
@@ -16,11 +17,9 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Returns the dialects that the file at `path` can refer to: their names and directories.
-fn dialects(path: &Path, files: Files<'_>) -> Vec<(String, PathBuf)> {
-    let named = |root: &PathBuf| {
-        Some((files.get::<SourceRoot>(root).root.names.owner.as_deref()?.to_owned(), root.clone()))
-    };
-    Dialects::of(path, files).roots.iter().filter_map(named).collect()
+fn dialects(path: &Path, wanted: Option<&str>, files: Files<'_>) -> Vec<(String, PathBuf)> {
+    let roots = Dialects::find(path, wanted.into_iter(), files).roots.into_iter();
+    roots.filter_map(|(root, name)| Some((name?, root))).collect()
 }
 
 impl Symbols for Rootform {
@@ -39,7 +38,7 @@ impl Symbols for Rootform {
         }
         let own = files.get::<RootOf>(parent(path)).0.clone().unwrap_or(path.to_owned());
         let Some(owner) = &symbol.owner else { return Some(own) };
-        let mut roots = dialects(path, files);
+        let mut roots = dialects(path, Some(owner), files);
         roots.retain(|(name, _)| name == owner && name != builtins::OWNER);
         // The own dialect comes first if there are others with its name.
         roots
@@ -59,7 +58,7 @@ impl Symbols for Rootform {
         let members = |root: &Path| self.members(root, files);
         let sources = match &files.get::<RootOf>(parent(path)).0 {
             _ if kinds.is_empty() => Vec::new(),
-            _ if is_qualified => dialects(path, files)
+            _ if is_qualified => dialects(path, None, files)
                 .iter()
                 .map(|(name, root)| (format!("{name}."), members(root)))
                 .collect(),

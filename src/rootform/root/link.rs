@@ -147,6 +147,17 @@ impl<'a> Linked<'a> {
 }
 
 impl Root {
+    /// Returns the names of the dialects that the policies refer to.
+    pub(crate) fn used_dialects(&self) -> impl Iterator<Item = &str> {
+        let targets = self.files.iter().flat_map(|index| &index.targets);
+        let keys = targets
+            .flat_map(|target| target.concept.iter().chain(&target.rules).chain(&target.queries));
+        keys.filter_map(Key::owner)
+            .filter(|owner| *owner != builtins::OWNER)
+            .collect::<BTreeSet<_>>()
+            .into_iter()
+    }
+
     /// Returns the reason if a rule of this dialect does not have `concept`.
     fn has_other_concept(&self, rule: &Key, concept: &Key) -> Option<String> {
         let owner = rule.owner()?;

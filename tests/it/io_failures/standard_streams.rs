@@ -62,7 +62,7 @@ fn standard_input_can_be_a_pipe_but_not_a_directory() {
         (run.status, run.err.as_str()),
         (Some(4), "error: cannot read `-`: is a directory\n")
     );
-    let run = script(&dir, "printf 'a=1' | \"$RF\" fmt - ; \"$RF\" fmt - < /dev/null");
+    let run = script(&dir, "echo 'a=1' | \"$RF\" fmt - ; \"$RF\" fmt - < /dev/null");
     assert_eq!((run.status, run.out.as_str()), (Some(0), "a = 1\n"));
 }
 

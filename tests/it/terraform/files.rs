@@ -54,7 +54,10 @@ fn several_modules_can_share_a_file() {
     for name in ["a/shared.tf", "b/shared.tf"] {
         symlink("../shared.tf", dir.path(name)).unwrap();
     }
-    assert_eq!(errors(&dir, "."), "");
+    assert_eq!(
+        errors(&dir, "."),
+        "b/shared.tf:4:7: error[unknown-symbol] unknown variable `other`\n"
+    );
     // A module with an unreadable file may define anything.
     dir.write("b/main.tf", "output \"o\" {\n  value = [var.v, local.unknown]\n}\n");
     assert!(errors(&dir, ".").contains("unknown local value `unknown`"));

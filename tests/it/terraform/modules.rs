@@ -74,13 +74,15 @@ fn incomplete_modules_and_fragments_are_not_checked() {
 "#,
         ),
     ]);
-    assert_right(&[(
-        "main.tf",
-        r#"output "o" {
-  value = [var.v, local.y]
-}
-"#,
-    )]);
+    let fragment = "output \"o\" {\n  value = [var.v, local.y]\n}\n";
+    assert_messages(
+        fragment,
+        &["names are not checked: this directory uses variables but defines none"],
+    );
+    let unknown = ["unknown variable `v`", "unknown local value `y`"];
+    assert_messages(&format!("terraform {{}}\n{fragment}"), &unknown);
+    let caller = "module \"m\" {\n  source = \"./m\"\n}\n";
+    assert_eq!(messages(&[("main.tf", caller), ("m/main.tf", fragment)]), unknown);
 }
 
 #[test]
@@ -195,7 +197,7 @@ output "o" {
     assert_eq!(call("  b = 1\n"), [""; 0]);
     assert_eq!(
         call("  c = 1\n"),
-        ["module `./m` has no variable `c`", "missing required argument `b`"]
+        ["missing required argument `b`", "module `./m` has no variable `c`"]
     );
 }
 

@@ -174,6 +174,7 @@ fn symbols_have_several_addresses() {
         let main = format!(
             r#"module "m" {{
   source = "./m"
+  count  = 1
 }}
 
 output "o" {{

@@ -1,0 +1,115 @@
+//! The dialects that policies refer to.
+
+use super::roots::{RootOf, SourceRoot, index};
+use crate::config::FILE_NAME;
+use crate::languages::{FileType, Semantics};
+use crate::rootform::root::RootKind;
+use crate::source::absolute;
+use crate::unit::{Derived, Files, Tree, parent};
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+/// A set of dialects. As a derived value, those of the run and of the configuration of a directory.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(super) struct Dialects {
+    /// The names by the directories of the source roots.
+    pub(super) roots: BTreeMap<PathBuf, Option<String>>,
+    /// Whether there are sources without a manifest that may be part of a dialect.
+    pub(super) is_partial: bool,
+    /// Directories in the configuration that contain nothing.
+    pub(super) missing: Vec<PathBuf>,
+}
+
+impl Dialects {
+    /// Returns the dialects of the run and of the configuration of the file at `path`. The repository
+    /// is only searched for those of `names` that are not among them.
+    pub(super) fn find<'n>(
+        path: &Path,
+        names: impl Iterator<Item = &'n str>,
+        files: Files<'_>,
+    ) -> Self {
+        let config = files.config(path);
+        let root = files.repository(parent(path));
+        let mut dialects =
+            Self::clone(&files.get(if config.path.is_some() { &config.directory } else { &root }));
+        for name in names {
+            let is_named =
+                |(_, other): &(&PathBuf, &Option<String>)| other.as_deref() == Some(name);
+            if !dialects.roots.iter().any(|dialect| is_named(&dialect)) {
+                let all = files.get::<InRepository>(&root);
+                dialects.roots.extend(
+                    all.0
+                        .roots
+                        .iter()
+                        .filter(is_named)
+                        .map(|(root, name)| (root.clone(), name.clone())),
+                );
+            }
+        }
+        dialects
+    }
+
+    /// Adds the dialects of these files, of which those in one directory are consecutive.
+    fn add<'p>(&mut self, paths: impl Iterator<Item = &'p PathBuf>, files: Files<'_>) {
+        let mut last = None;
+        for path in paths {
+            let directory = parent(path).as_os_str();
+            if last == Some(directory) || FileType::of(path).semantics() != Semantics::Rootform {
+                continue;
+            }
+            if let Some(root) = &files.get::<RootOf>(directory.as_ref()).0 {
+                last = Some(directory);
+                if let Manifest(RootKind::Dialect, name) = &*files.get(root) {
+                    self.roots.insert(root.clone(), name.clone());
+                }
+            } else {
+                let index = index(path, files);
+                self.is_partial |= index.incomplete || index.is_of_dialect();
+            }
+        }
+    }
+}
+
+impl Derived for Dialects {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let mut dialects = Self::default();
+        dialects.add(files.requested().0.iter(), files);
+        for listed in &files.config(&directory.join(FILE_NAME)).settings.link.dialects {
+            let path = absolute(directory, &listed.value);
+            let tree = files.get::<Tree>(&path);
+            dialects.missing.extend(tree.directories.is_empty().then_some(path));
+            dialects.add(tree.files().map(|entry| &entry.path), files);
+        }
+        dialects
+    }
+}
+
+/// The dialects that a run on a whole repository finds.
+#[derive(PartialEq, Eq)]
+struct InRepository(Dialects);
+
+impl Derived for InRepository {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let mut dialects = Dialects::default();
+        dialects.add(files.tree(root).files().map(|entry| &entry.path), files);
+        dialects.roots.retain(|root, _| !files.is_skipped(root));
+        Self(dialects)
+    }
+}
+
+/// The kind and the name of a source root.
+#[derive(PartialEq, Eq)]
+struct Manifest(RootKind, Option<String>);
+
+impl Derived for Manifest {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let root = &files.get::<SourceRoot>(directory).root;
+        Self(root.kind, root.names.owner.as_deref().map(str::to_owned))
+    }
+}

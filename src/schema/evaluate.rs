@@ -31,12 +31,11 @@ pub fn value_of(text: &str, value: ValueRef<'_>) -> Option<Value> {
             if let Some(string) = quoted(text, tokens) {
                 return Some(Value::String(string.into_owned()));
             }
-            let is_name = |word| !matches!(word, "true" | "false" | "null");
             if let [one] = tokens
                 && one.kind == TokenKind::Identifier
-                && is_name(one.text(text))
+                && one.text(text) != "null"
             {
-                return None;
+                return one.text(text).parse().ok().map(Value::Bool);
             }
             constant(text.get(value.span().range())?)
         }

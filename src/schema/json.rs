@@ -203,7 +203,7 @@ impl<'t> Reader<'t, '_> {
                 return false;
             }
         }
-        any
+        any && !forms.iter().any(|form| form.open)
     }
 
     /// Returns the schema of the block body and all its variants, or nothing if the block is not

@@ -66,8 +66,12 @@ pub struct AttributeRules {
 impl AttributeRules {
     /// Checks whether any rule depends on the value, so that it must be evaluated.
     pub fn constrains(&self) -> bool {
-        self.of != Type::Any
-            || self.permitted.is_some()
+        self.of != Type::Any || self.has_limits()
+    }
+
+    /// Checks whether a value of the right type can be invalid.
+    pub(super) fn has_limits(&self) -> bool {
+        self.permitted.is_some()
             || self.pattern.is_some()
             || self.min.is_some()
             || self.max.is_some()

@@ -109,6 +109,20 @@ impl ValueRef<'_> {
         }
     }
 
+    /// Checks whether the value is a native string or heredoc without interpolations.
+    pub(crate) fn is_plain_text(self) -> bool {
+        use TokenKind::{
+            CloseHeredoc, CloseQuote, HeredocText, OpenHeredoc, OpenQuote, QuotedText,
+        };
+        let is_text = |token: &Token| {
+            matches!(
+                token.kind,
+                OpenQuote | QuotedText | CloseQuote | OpenHeredoc | HeredocText | CloseHeredoc
+            )
+        };
+        matches!(self, Self::Native(tokens) if trimmed(tokens).iter().all(is_text))
+    }
+
     /// Returns the elements of a list, or `None` if the value is not a list.
     pub fn elements(self, text: &str) -> Option<Vec<Self>> {
         Some(match self {

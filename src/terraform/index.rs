@@ -14,7 +14,6 @@ use crate::schema::source::{Block, BodyRef, Document, Item};
 use crate::span::{Name, Span};
 use crate::unit::{Derived, Files, ParsedFile};
 use std::path::Path;
-pub(super) use structure::labels_of;
 use structure::{STRUCTURE, Structure};
 use values::{Meaning, is_built_in, type_word};
 

@@ -10,6 +10,7 @@ use crate::messages::{
 use crate::schema::evaluate::{place, type_of, value_of};
 use crate::schema::rules::{AttributeRules, Located, Validation};
 use crate::schema::source::{Attribute, ValueRef};
+use crate::schema::types::Type;
 use crate::schema::types::fit::Misfit;
 use crate::schema::{Attribute as Declared, assignment};
 use crate::span::Span;
@@ -52,6 +53,10 @@ impl<'t> Walk<'t, '_> {
             return;
         };
         let value = attribute.value;
+        // Long descriptions are common, and take time to evaluate.
+        if rules.of == Type::String && !rules.has_limits() && value.is_plain_text() {
+            return;
+        }
         let span = if rules.sensitive { attribute.name.span } else { value.span() };
         let place = attribute.name.span;
         let subject = Subject { name: &declared.name, rules, place, span, value };

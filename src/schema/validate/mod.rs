@@ -12,6 +12,7 @@ mod secrets;
 mod siblings;
 mod variants;
 
+use super::built_in::{Rules, Visited, may_be_new};
 use super::match_body::{self, BodyContents, Fault, FaultContext};
 use super::source::{Block, BodyRef, Document};
 use super::{BodyId, Schema};
@@ -40,21 +41,45 @@ pub struct Checked {
 
 /// Checks `document` against the body `root` of `schema`.
 pub fn check_document(document: Document<'_>, schema: &Schema, root: BodyId) -> Checked {
-    let mut walk = Walk {
-        document,
-        schema,
-        noted: Noted::default(),
-        done: foldhash::HashMap::default(),
-        forms: 0,
-        renames: foldhash::HashMap::default(),
-    };
-    let first = Span::new(0, document.text().chars().next().map_or(0, char::len_utf8));
-    let spot = BodyPosition { block_type: None, header: first, depth: 0 };
-    let diagnostics = walk.body(document.root(), root, spot);
+    let mut walk = Walk::new(document, schema);
+    let diagnostics = walk.body(document.root(), root, BodyPosition::top_level(document));
     let mut sensitive = walk.noted.sensitive;
     sensitive.sort_unstable();
     sensitive.dedup();
     Checked { diagnostics: Rc::unwrap_or_clone(diagnostics), sensitive, has_schema: true }
+}
+
+/// Checks `block`, or else the whole document, against a body of a built-in schema.
+pub(super) fn check_built_in<'t>(
+    document: Document<'t>,
+    block: Option<&Block<'t>>,
+    (schema, id): (&Schema, BodyId),
+    rules: Rules<'_, 't>,
+) -> Vec<Diagnostic> {
+    let language = Language {
+        rules,
+        grammar: block.is_none().then_some(schema),
+        path: Vec::new(),
+        blocks: Vec::new(),
+    };
+    let mut walk = Walk { language: Some(language), ..Walk::new(document, schema) };
+    Rc::unwrap_or_clone(match block {
+        Some(block) => {
+            walk.body(block.body, id, BodyPosition::in_block(&block.block_type.text, block, 1))
+        }
+        None => walk.body(document.root(), id, BodyPosition::top_level(document)),
+    })
+}
+
+/// State of a check against a built-in schema.
+struct Language<'t, 's> {
+    rules: Rules<'s, 't>,
+    /// The schema, if it describes the whole file.
+    grammar: Option<&'s Schema>,
+    /// The types of the blocks around the current body.
+    path: Vec<&'s str>,
+    /// The blocks around the current body.
+    blocks: Vec<Block<'t>>,
 }
 
 /// Position of a body in the document.
@@ -67,6 +92,11 @@ struct BodyPosition<'a> {
 }
 
 impl<'a> BodyPosition<'a> {
+    fn top_level(document: Document<'_>) -> Self {
+        let header = Span::new(0, document.text().chars().next().map_or(0, char::len_utf8));
+        Self { block_type: None, header, depth: 0 }
+    }
+
     fn in_block(block_type: &'a str, block: &Block, depth: usize) -> Self {
         Self { block_type: Some(block_type), header: block.header, depth }
     }
@@ -78,6 +108,7 @@ type Key = (usize, BodyId);
 struct Walk<'t, 's> {
     document: Document<'t>,
     schema: &'s Schema,
+    language: Option<Language<'t, 's>>,
     noted: Noted,
     /// Results for bodies that have been checked, since several variants can check the same body.
     done: foldhash::HashMap<Key, (Rc<Vec<Diagnostic>>, Noted)>,
@@ -120,6 +151,11 @@ impl Noted {
 }
 
 impl<'t, 's> Walk<'t, 's> {
+    fn new(document: Document<'t>, schema: &'s Schema) -> Self {
+        let (noted, done, renames) = Default::default();
+        Self { document, schema, language: None, noted, done, forms: 0, renames }
+    }
+
     /// Checks a body and all nested blocks.
     fn body(
         &mut self,
@@ -146,7 +182,7 @@ impl<'t, 's> Walk<'t, 's> {
             self.variants(body, declared, spot)
         };
         let found = Rc::new(found);
-        if spot.depth > 0 {
+        if spot.depth > 0 && self.forms > 0 {
             self.done.insert(key, (Rc::clone(&found), self.noted.since(from)));
         }
         found
@@ -172,6 +208,9 @@ impl<'t, 's> Walk<'t, 's> {
         }
         self.siblings(&found, spot, &mut out);
         self.duplicates(&found, &mut out);
+        if let Some(Language { rules, path, blocks, .. }) = &self.language {
+            rules(&Visited { path, block: blocks.last(), contents: &found }, &mut out);
+        }
         // Several JSON blocks can share a label.
         let mut told: HashSet<Span> = HashSet::new();
         for (declared, block) in &found.blocks {
@@ -180,7 +219,15 @@ impl<'t, 's> Walk<'t, 's> {
             out.extend(labels.into_iter().filter(|diagnostic| told.insert(diagnostic.span)));
             self.deprecated_block(declared, block, &found, spot, &mut out);
             let inside = BodyPosition::in_block(&declared.block_type, block, spot.depth + 1);
+            if let Some(language) = &mut self.language {
+                language.path.push(&declared.block_type);
+                language.blocks.push(block.clone());
+            }
             out.extend(self.body(block.body, declared.body, inside).iter().cloned());
+            if let Some(language) = &mut self.language {
+                language.path.pop();
+                language.blocks.pop();
+            }
         }
         out
     }
@@ -243,6 +290,8 @@ impl<'t, 's> Walk<'t, 's> {
         };
         let mut diagnostic = self.schema.pointed(diagnostic, rule, label);
         diagnostic.code = None;
+        diagnostic.mild |=
+            self.language.as_ref().is_some_and(|it| may_be_new(fault, body_schema, it.grammar));
         Some(diagnostic)
     }
 }

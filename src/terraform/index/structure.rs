@@ -42,12 +42,6 @@ const NESTED: [(&str, usize); 10] = [
 /// Attributes whose value can be a list of objects, which otherwise looks like blocks.
 const ATTRIBUTES: [&str; 3] = ["depends_on", "type", "source"];
 
-/// Returns the number of labels of the blocks of a type.
-pub(in crate::terraform) fn labels_of(block_type: &str) -> usize {
-    let mut known = TOP_LEVEL.iter().chain(&NESTED);
-    known.find(|(name, _)| *name == block_type).map_or(0, |(_, labels)| *labels)
-}
-
 /// Schema with the labels of all blocks.
 pub(super) struct Structure {
     pub(super) schema: Schema,

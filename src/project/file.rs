@@ -80,10 +80,12 @@ impl File {
         if is_template(&self.entry.path) {
             return Some(OtherFormat::Template);
         }
-        if (self.entry.named && !force_exclude) || self.entry.file_type != FileType::HCL {
-            return None;
+        let mut errors = errors.map(|error| error.span).peekable();
+        let first = *errors.peek().filter(|_| force_exclude || !self.entry.named)?;
+        if OtherFormat::is_template_statement(text, first) {
+            return Some(OtherFormat::Template);
         }
-        OtherFormat::detect(text, errors.map(|error| error.span))
+        OtherFormat::detect(text, errors).filter(|_| self.entry.file_type == FileType::HCL)
     }
 
     pub(super) fn format_options(&self) -> canonical::Options {

@@ -79,6 +79,10 @@ impl Source {
 
     /// Decodes `bytes`, which must be UTF-8, except in comments if the file `allows` that.
     fn decode(path: PathBuf, bytes: Vec<u8>, allows: fn(&Path) -> bool) -> Result<Self, ReadError> {
+        if bytes.starts_with(b"\0GITCRYPT\0") {
+            let error = io::Error::other("it is encrypted with git-crypt; unlock or exclude it");
+            return Err(ReadError { path, kind: ReadErrorKind::Io(error) });
+        }
         let (refused, bytes) = match String::from_utf8(bytes) {
             // Without a byte order mark, UTF-16 can be valid UTF-8, and even a single comment.
             Ok(text) if is_utf16(text.as_bytes()) => (Some(0), text.into_bytes()),

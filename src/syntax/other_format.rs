@@ -21,16 +21,30 @@ impl OtherFormat {
         formats.all(|other| other == Some(first)).then_some(first)
     }
 
+    /// Checks whether the first syntax error, at `error`, is in a statement of Jinja or ERB. No
+    /// typing mistake in HCL looks like that.
+    pub(crate) fn is_template_statement(text: &str, error: Span) -> bool {
+        let start =
+            text.get(..error.start as usize).and_then(|before| before.rfind('\n')).unwrap_or(0);
+        let line = text[start..].trim_start().lines().next().unwrap_or_default();
+        [("{%", "%}"), ("<%", "%>")]
+            .iter()
+            .any(|(open, close)| line.starts_with(open) && line.contains(close))
+    }
+
     /// Returns the format in which the text at a syntax error is valid.
     fn at(text: &str, error: Span) -> Option<Self> {
         let (before, after) = text.split_at_checked(error.start as usize)?;
+        // Vault reads policies as HCL 1, where a block can open on the next line.
+        let is_policy = after.starts_with('{')
+            && before.rsplit('\n').nth(1).is_some_and(|line| line.starts_with("path \""));
         let before = before.rsplit('\n').next().unwrap_or_default();
         let after = after.lines().next().unwrap_or_default();
         let is_in_line = |opening| before.contains(opening) || after.contains(opening);
         let is_hcl_template = after.starts_with("${") || after.starts_with("%{");
         if is_hcl_template || ["{{", "{%", "<%"].into_iter().any(is_in_line) {
             Some(Self::Template)
-        } else if after.starts_with('"') && before.trim().is_empty() {
+        } else if (after.starts_with('"') || is_policy) && before.trim().is_empty() {
             Some(Self::Hcl1)
         } else {
             None

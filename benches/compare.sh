@@ -2,19 +2,19 @@
 # Compares `rf` with other programs that read the same generated trees, in one run, and prints the
 # tables of the README: one for plain HCL, one for Rootform sources, one for starting up.
 #
-# usage: compare.sh [FILES]
+# usage: compare.sh [FILES | DIRECTORY]
+# With a directory, its files are measured instead. Set RF to measure another build.
 # Needs python3, hyperfine and rg, which does nothing but read and search the files: what nobody can
 # beat. Of terraform, tofu, tflint and hclfmt, those that are not installed are left out.
 set -euo pipefail
+directory=$([ ! -d "${1:-}" ] || realpath "$1")
 cd "$(dirname "$0")/.."
 files=${1:-8000}
-cargo build --quiet --release --locked
-rf=$PWD/target/release/rf
+[ -n "${RF:-}" ] || cargo build --quiet --release --locked
+rf=${RF:-$PWD/target/release/rf}
 table=$PWD/benches/table.py
 tree=$(mktemp -d)
 trap 'rm -rf "$tree"' EXIT
-python3 benches/generate.py "$tree/plain" --files "$files"
-python3 benches/generate.py "$tree/rootform" --files "$files" --rootform
 
 # measure NAME RUNS COMMAND...: the times of the commands go to NAME.json. Some of them find what
 # they look for and end with another status than 0; the output of all is thrown away.
@@ -24,6 +24,14 @@ measure() {
   hyperfine -N --warmup 2 --runs "$runs" --ignore-failure --export-json "$tree/$name.json" "$@" >&2
 }
 search='rg --count not-in-any-of-them .'
+if [ -n "$directory" ]; then
+  cd "$directory"
+  measure given 20 "$search" "$rf fmt --check ." "$rf lint ."
+  python3 "$table" "$directory" "$tree/given.json"
+  exit
+fi
+python3 benches/generate.py "$tree/plain" --files "$files"
+python3 benches/generate.py "$tree/rootform" --files "$files" --rootform
 others=()
 other() { ! command -v "$1" > /dev/null || others+=("$2"); }
 other terraform 'terraform fmt -check -recursive .'

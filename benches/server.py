@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
 """Measure how soon the language server reports diagnostics while somebody types.
 
-usage: server.py [--rf PROGRAM] [--files N] [--per-root N | --terraform] [--keys N]
+usage: server.py [--rf PROGRAM] [--files N] [--per-root N | --terraform | --modules N] [--keys N]
 
 Writes a Rootform source root, opens one of its files and types into it. After each key it waits for
 the diagnostics of that version; after every tenth it also asks for completion, hover and code
 actions, as editors do. Prints the time between key and diagnostics. Fails if the median is more than
 100 ms or the 95th percentile more than 250 ms.
+
+With --modules, compares a key in a workspace of that many Terraform modules with one in 10 modules.
 """
 
 import argparse
@@ -59,7 +61,7 @@ class Client:
                     return
 
 
-def measure(program, directory, path, keys):
+def measure(program, directory, path, keys, typed=TYPED):
     """Return the milliseconds between each key and its diagnostics, and those until the first."""
     text, uri = path.read_text(), path.as_uri()
     client = Client(program)
@@ -74,7 +76,7 @@ def measure(program, directory, path, keys):
     opened = (time.perf_counter() - start) * 1000
     line, column, times = text.count("\n"), 0, []
     for version in range(1, keys + 1):
-        key = TYPED[(version - 1) % len(TYPED)]
+        key = typed[(version - 1) % len(typed)]
         place = {"line": line, "character": column}
         start = time.perf_counter()
         client.send("textDocument/didChange", {
@@ -98,6 +100,21 @@ def measure(program, directory, path, keys):
     return times, opened
 
 
+def median_in_modules(program: str, modules: int, keys: int) -> float:
+    """Return the median time of a key in a workspace whose modules all call one shared module."""
+    with tempfile.TemporaryDirectory() as directory:
+        variables = "".join(f'variable "v{n}" {{\n  default = {n}\n}}\n' for n in range(20))
+        calls = "".join(f'module "m{n}" {{\n  source = "../0"\n  v{n} = var.v{n}\n}}\n' for n in range(19))
+        for number in range(modules):
+            module = pathlib.Path(directory, str(number))
+            module.mkdir()
+            (module / "variables.tf").write_text(variables)
+            (module / "main.tf").write_text(calls if number else "")
+        typed = '\noutput "typed" {\n  value = var.v1\n}\n# A comment keeps the file valid.\n'
+        times, _ = measure(program, directory, pathlib.Path(directory, "1", "main.tf"), keys, typed)
+    return statistics.median(times)
+
+
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--rf", default=HERE.parent / "target" / "release" / "rf")
@@ -105,7 +122,12 @@ def main():
     parser.add_argument("--per-root", type=int, help="default: all files in one source root")
     parser.add_argument("--terraform", action="store_true", help="Terraform modules instead of a source root")
     parser.add_argument("--keys", type=int, default=200)
+    parser.add_argument("--modules", type=int, help="compare this many Terraform modules with 10")
     args = parser.parse_args()
+    if args.modules:
+        few, many = (median_in_modules(args.rf, count, args.keys) for count in (10, args.modules))
+        print(f"median: {few:.2f} ms in 10 modules, {many:.2f} ms in {args.modules}: {many / few:.1f} times")
+        return
     with tempfile.TemporaryDirectory() as directory:
         kind = [] if args.terraform else ["--rootform", "--per-root", str(args.per_root or args.files)]
         subprocess.run([sys.executable, HERE / "generate.py", directory, "--files", str(args.files), *kind],

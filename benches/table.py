@@ -14,8 +14,8 @@ def described(tree):
     if tree == "-":
         return "Starting up"
     files = [os.path.join(folder, name) for folder, _, names in os.walk(tree) for name in names]
-    files = [path for path in files if not path.endswith(".toml")]
-    kind = "Rootform sources" if any(path.endswith(".rf.hcl") for path in files) else "Plain HCL"
+    files = [path for path in files if os.path.isfile(path) and "/.git/" not in path and not path.endswith(".toml")]
+    kind = "Rootform sources" if any(path.endswith(".rf.hcl") for path in files) else "Other files"
     return f"{kind}, {len(files):,} files, {sum(map(os.path.getsize, files)) / 1e6:.1f} MB"
 
 

@@ -73,8 +73,8 @@ fn native(
         let value = trimmed(&tokens[item.inside(tokens)]);
         let span = span_of(value);
         let source = &text[span.range()];
-        let Some(expr) = parse::expression(source) else { continue };
-        for conditional in Conditionals::in_expression(&expr, source) {
+        let Some(expr) = outline.expression(index, text, tokens) else { continue };
+        for conditional in Conditionals::in_expression(expr, source) {
             let place = |part: Range<usize>| Span::from(part).shifted(span.start);
             let mut diagnostic = diagnostic(document, &conditional, &place, value);
             if fixed {
@@ -149,8 +149,9 @@ fn taken(
     let before = Span { start: whole.start, end: branch.start };
     let after = Span { start: branch.end, end: whole.end };
     // A heredoc must be followed by a line break.
-    let inside = |token: &&Token| branch.start <= token.span.start && token.span.end <= branch.end;
-    let heredoc = value.iter().filter(inside).any(|t| t.kind == TokenKind::OpenHeredoc);
+    let [first, end] =
+        [branch.start, branch.end].map(|at| value.partition_point(|token| token.span.start < at));
+    let heredoc = value[first..end].iter().any(|t| t.kind == TokenKind::OpenHeredoc);
     if heredoc && !document.text()[whole.end as usize..].starts_with(['\n', '\r']) {
         return None;
     }

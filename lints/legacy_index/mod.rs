@@ -6,11 +6,12 @@ use crate::languages::Language;
 use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
 use crate::schema::Value;
 use crate::schema::source::{Document, ValueRef};
-use crate::span::Span;
+use crate::span::{Areas, Span};
 use crate::syntax::json;
-use crate::syntax::literal::{group, is_trivia, span_of};
+use crate::syntax::literal::{is_trivia, span_of};
 use crate::syntax::template::JsonTemplate;
 use crate::syntax::token::{Token, TokenKind as T};
+use std::cell::LazyCell;
 
 /// The entry in the catalogue.
 pub static LINT: Lint = Lint {
@@ -51,9 +52,9 @@ fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnosti
             let from = out.len();
             in_tokens(text, tokens, &|span| span, out);
             // In a placeholder, `.0` is part of a name.
+            let placeholders = LazyCell::new(|| placeholders(text, tokens, language));
             let is_index = |span: Span| {
-                let content = interpolation_around(text, tokens, span);
-                !content.is_some_and(language.is_placeholder)
+                placeholders.around(span).is_none()
                     && !traversal_up_to(text, tokens, span).is_some_and(language.is_placeholder)
             };
             let found = out.split_off(from);
@@ -73,14 +74,21 @@ fn traversal_up_to<'t>(text: &'t str, tokens: &[Token], span: Span) -> Option<&'
     Some(&text[root.span.to(span).range()])
 }
 
-/// Returns the content of the innermost `${…}` that contains `span`.
-fn interpolation_around<'t>(text: &'t str, tokens: &[Token], span: Span) -> Option<&'t str> {
-    let before = tokens.partition_point(|token| token.span.start < span.start);
-    (0..before).rev().filter(|at| tokens[*at].kind == T::OpenInterpolation).find_map(|at| {
-        let inside = tokens.get(at + 1..at + group(&tokens[at..])?.checked_sub(1)?)?;
-        let content = span_of(inside);
-        (span.start < content.end).then(|| &text[content.range()])
-    })
+/// Returns the contents of the `${…}` that another program replaces.
+fn placeholders(text: &str, tokens: &[Token], language: &Language) -> Areas {
+    let (mut open, mut found) = (Vec::new(), Vec::new());
+    for (at, token) in tokens.iter().enumerate() {
+        match token.kind {
+            T::OpenInterpolation | T::OpenDirective => open.push(at),
+            T::CloseSequence => {
+                let start = open.pop().filter(|start| tokens[*start].kind == T::OpenInterpolation);
+                found.extend(start.map(|start| span_of(&tokens[start + 1..at])));
+            }
+            _ => {}
+        }
+    }
+    found.retain(|content| (language.is_placeholder)(&text[content.range()]));
+    Areas::of(found)
 }
 
 /// Checks the strings of a JSON file, which are templates.

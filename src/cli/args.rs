@@ -111,7 +111,7 @@ pub(super) struct FileArgs {
     #[arg(value_name = "PATH")]
     pub(super) paths: Vec<PathBuf>,
 
-    /// File name for standard input [default: stdin.rf.hcl]
+    /// File name for standard input [default: by the blocks in the text]
     ///
     /// The name determines the language and the configuration. `-` can be omitted.
     #[arg(long, value_name = "NAME")]

@@ -100,7 +100,11 @@ fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
         let allowed = if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe };
         report.project(project, allowed, output)
     });
-    status.max(report.end(output, args.max_warnings))
+    let status = status.max(report.end(output, args.max_warnings));
+    if let Some(project) = project {
+        project.close();
+    }
+    status
 }
 
 /// Returns the message for an invalid name on the command line, with a suggestion from `known`.

@@ -4,7 +4,9 @@
 
 use super::{Config, ConfigError, FILE_NAME};
 use crate::source::{Documents, ReadError, ReadErrorKind, absolute};
-use std::collections::{BTreeMap, HashMap};
+use foldhash::HashMap;
+use std::collections::BTreeMap;
+use std::ffi::OsString;
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -31,7 +33,7 @@ pub struct ConfigFinder {
     /// The configuration of all files; `None` if each directory can have its own.
     fixed: Option<Arc<Config>>,
     check: fn(&Config) -> Vec<ConfigError>,
-    found: RwLock<HashMap<PathBuf, Arc<Config>>>,
+    found: RwLock<HashMap<OsString, Arc<Config>>>,
     errors: Mutex<BTreeMap<PathBuf, Vec<ConfigError>>>,
 }
 
@@ -78,8 +80,10 @@ impl ConfigFinder {
         if let Some(config) = &self.fixed {
             return Arc::clone(config);
         }
+        // Without a slash at the end.
+        let directory = directory.components().as_path();
         if let Some(config) =
-            self.found.read().unwrap_or_else(PoisonError::into_inner).get(directory)
+            self.found.read().unwrap_or_else(PoisonError::into_inner).get(directory.as_os_str())
         {
             return Arc::clone(config);
         }
@@ -91,7 +95,7 @@ impl ConfigFinder {
             },
         };
         let mut found = self.found.write().unwrap_or_else(PoisonError::into_inner);
-        Arc::clone(found.entry(directory.to_owned()).or_insert(config))
+        Arc::clone(found.entry(directory.into()).or_insert(config))
     }
 
     /// Checks whether the configuration excludes the file or directory at the absolute `path`, or a

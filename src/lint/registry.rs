@@ -10,7 +10,9 @@ use crate::rootform::root::Root;
 use crate::schema::source::Document;
 use crate::span::Span;
 use crate::terraform::{LocalModules, Module};
+use foldhash::HashMap;
 use std::cell::OnceCell;
+use std::sync::LazyLock;
 
 /// Files that a lint checks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -165,8 +167,14 @@ pub struct Lint {
 
 /// Returns the lint with this name.
 pub fn find(name: &str) -> Option<&'static Lint> {
-    let name = lints::renamed::current(name);
-    lints::ALL.iter().copied().find(|lint| lint.name == name)
+    position(name).map(|at| lints::ALL[at])
+}
+
+/// Returns the index of the lint with this name in [`lints::ALL`].
+pub(super) fn position(name: &str) -> Option<usize> {
+    static BY_NAME: LazyLock<HashMap<&str, usize>> =
+        LazyLock::new(|| lints::ALL.iter().map(|lint| lint.name).zip(0..).collect());
+    BY_NAME.get(lints::renamed::current(name)).copied()
 }
 
 /// Returns the lints that report Rootform's diagnostic `code`, which is in upper case.
@@ -176,7 +184,15 @@ pub fn find_code(code: &str) -> impl Iterator<Item = &'static Lint> {
 
 /// Returns the checks of the `wanted` lints.
 fn checks(wanted: LintSet) -> impl Iterator<Item = &'static Check> {
-    wanted.lints().flat_map(|lint| lint.checks)
+    // In one array, since it is searched several times for each file.
+    static ALL: LazyLock<Vec<(usize, Check)>> = LazyLock::new(|| {
+        let all = lints::ALL
+            .iter()
+            .enumerate()
+            .flat_map(|(at, lint)| lint.checks.iter().map(move |check| (at, *check)));
+        all.filter(|(_, check)| !matches!(check, Check::Reading)).collect()
+    });
+    ALL.iter().filter(move |(at, _)| wanted.has(*at)).map(|(_, check)| check)
 }
 
 /// Runs the `wanted` lints that check the text. `protected` are the spans that are part of a value,

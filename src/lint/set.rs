@@ -45,12 +45,17 @@ impl LintSet {
     /// Returns the lints of the set, in the order of [`lints::ALL`].
     pub fn lints(self) -> impl Iterator<Item = &'static Lint> {
         let all = lints::ALL.iter().enumerate();
-        all.filter(move |(at, _)| self.0[at / 64] >> (at % 64) & 1 == 1).map(|(_, lint)| *lint)
+        all.filter(move |(at, _)| self.has(*at)).map(|(_, lint)| *lint)
     }
 
     /// Checks whether `lint` is in the set.
     pub fn contains(self, lint: &Lint) -> bool {
-        self.lints().any(|other| other.name == lint.name)
+        super::registry::position(lint.name).is_some_and(|at| self.has(at))
+    }
+
+    /// Checks whether the lint with this index is in the set.
+    pub(super) const fn has(self, at: usize) -> bool {
+        (self.0[at / 64] >> (at % 64)) & 1 == 1
     }
 }
 

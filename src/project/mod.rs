@@ -155,6 +155,13 @@ impl Project {
         Arc::clone(&self.progress)
     }
 
+    /// Frees the memory in the background, so that a program that is about to end does not wait.
+    pub(crate) fn close(mut self: Box<Self>) {
+        if let Some(pool) = self.threads.take().flatten() {
+            pool.spawn(|| drop(self));
+        }
+    }
+
     /// Applies `work` to all `items`, with the requested number of threads.
     fn map<I: Sync, T: Send>(&self, items: &[I], work: impl Fn(&I) -> T + Sync) -> Vec<T> {
         self.map_with(items, |(), item| work(item))

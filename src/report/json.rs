@@ -1,5 +1,6 @@
 //! The JSON format: one object, with one diagnostic per line.
 
+use super::related::RelatedLines;
 use super::{Counts, FileReport, unchecked};
 use crate::diagnostic::{Diagnostic, Related};
 use crate::edit::{Fix, Safety};
@@ -25,9 +26,10 @@ pub(super) fn end(counts: &Counts, any: bool) -> String {
 /// Appends the diagnostics of `report`. `first` is whether none were written before.
 pub(super) fn render(report: &FileReport<'_>, first: bool, out: &mut String) {
     let index = LineIndex::new(report.text);
+    let lines = RelatedLines::new(report);
     for (at, (level, diagnostic)) in report.diagnostics().iter().enumerate() {
         out.push_str(if first && at == 0 { "\n" } else { ",\n" });
-        let diagnostic = json_diagnostic(report.path, &index, *level, diagnostic);
+        let diagnostic = json_diagnostic(report.path, &index, &lines, *level, diagnostic);
         // This cannot fail for strings and numbers.
         out.push_str(&serde_json::to_string(&diagnostic).unwrap_or_default());
     }
@@ -85,6 +87,7 @@ struct Change<'a> {
 fn json_diagnostic<'a>(
     path: &'a str,
     index: &LineIndex,
+    lines: &RelatedLines<'_>,
     level: Level,
     diagnostic: &'a Diagnostic,
 ) -> JsonDiagnostic<'a> {
@@ -98,7 +101,11 @@ fn json_diagnostic<'a>(
         message: &diagnostic.message,
         path,
         span: place(index, diagnostic.span),
-        related: diagnostic.related.iter().map(|related| other(path, index, related)).collect(),
+        related: diagnostic
+            .related
+            .iter()
+            .map(|related| other(path, index, lines, related))
+            .collect(),
         help: diagnostic.help.as_deref(),
         fix: diagnostic.fix.as_ref().map(|fix| repair(path, index, fix)),
     }
@@ -112,11 +119,14 @@ fn place(index: &LineIndex, span: Span) -> Place {
     Place { start: point(span.start), end: point(span.end) }
 }
 
-fn other<'a>(path: &'a str, index: &LineIndex, related: &'a Related) -> Other<'a> {
+fn other<'a>(
+    path: &'a str,
+    index: &LineIndex,
+    lines: &RelatedLines<'_>,
+    related: &'a Related,
+) -> Other<'a> {
     let (path, span) = match &related.file {
-        Some(file) => {
-            (file.path.to_string_lossy(), place(&LineIndex::new(&file.text), related.span))
-        }
+        Some(file) => (file.path.to_string_lossy(), place(lines.of(file), related.span)),
         None => (Cow::Borrowed(path), place(index, related.span)),
     };
     Other { message: &related.message, path, span }

@@ -12,6 +12,7 @@ mod json;
 mod junit;
 mod plain;
 mod redact;
+mod related;
 mod root;
 mod sarif;
 mod snippet;

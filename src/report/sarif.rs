@@ -2,6 +2,7 @@
 //! result is on its own line.
 
 use super::fingerprint::Fingerprints;
+use super::related::RelatedLines;
 use super::{FileReport, Root, advice};
 use crate::diagnostic::{Diagnostic, Related};
 use crate::edit::{Edit, Fix, Safety};
@@ -34,8 +35,14 @@ pub(super) fn end(any: bool) -> String {
 /// Appends the results of `report`. `first` is whether none were written before.
 pub(super) fn render(report: &FileReport<'_>, root: &Root, first: bool, out: &mut String) {
     let index = LineIndex::new(report.text);
+    let lines = RelatedLines::new(report);
     let mut fingerprints = Fingerprints::new((report.text, report.hidden), &index);
-    let file = File { text: report.text, index: &index, artifact: artifact(root, report.path) };
+    let file = File {
+        text: report.text,
+        index: &index,
+        others: &lines,
+        artifact: artifact(root, report.path),
+    };
     for (at, (level, diagnostic)) in report.diagnostics().iter().enumerate() {
         out.push_str(if first && at == 0 { "\n" } else { ",\n" });
         let fingerprint = fingerprints.next("", diagnostic);
@@ -55,6 +62,7 @@ const BASE: &str = "%SRCROOT%";
 struct File<'a> {
     text: &'a str,
     index: &'a LineIndex<'a>,
+    others: &'a RelatedLines<'a>,
     artifact: ArtifactLocation,
 }
 
@@ -252,9 +260,9 @@ fn related_location<'a>(
     let Some(other) = &related.file else {
         return location(file, related.span, &related.message, Some(id));
     };
-    let index = LineIndex::new(&other.text);
     let artifact = artifact(root, &other.path.to_string_lossy());
-    let file = File { text: &other.text, index: &index, artifact };
+    let file =
+        File { text: &other.text, index: file.others.of(other), others: file.others, artifact };
     location(&file, related.span, &related.message, Some(id))
 }
 

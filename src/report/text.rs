@@ -1,6 +1,7 @@
 //! Diagnostics in the format of rustc: the message, the source with a label, the help, and after the
 //! first diagnostic of a lint, how to read more about it.
 
+use super::related::RelatedLines;
 use super::snippet::{Origins, Spot};
 use super::{FileReport, NotedLints, Style, escape, suggestion};
 use crate::diagnostic::{Diagnostic, Related, RelatedFile};
@@ -17,18 +18,19 @@ pub(super) fn render(
     out: &mut String,
 ) {
     let index = LineIndex::new(report.text);
+    let lines = RelatedLines::new(report);
     for (level, diagnostic) in report.diagnostics() {
         let note = seen
             .first(diagnostic.lint)
             .then(|| format!("run `rf explain {}` for details", diagnostic.lint));
-        one(report, &index, *level, diagnostic, note, style, out);
+        one(report, (&index, &lines), *level, diagnostic, note, style, out);
         out.push('\n');
     }
 }
 
 fn one(
     report: &FileReport<'_>,
-    index: &LineIndex,
+    (index, lines): (&LineIndex, &RelatedLines<'_>),
     level: Level,
     diagnostic: &Diagnostic,
     note: Option<String>,
@@ -39,8 +41,7 @@ fn one(
     let here = diagnostic.related.iter().filter(|related| related.file.is_none());
     spots.extend(here.map(|related| Spot { span: related.span, label: &related.message }));
     let elsewhere = by_file(&diagnostic.related);
-    let others: Vec<LineIndex> =
-        elsewhere.iter().map(|(file, _)| LineIndex::new(&file.text)).collect();
+    let others: Vec<&LineIndex> = elsewhere.iter().map(|(file, _)| lines.of(file)).collect();
 
     let ends = spots.iter().map(|spot| index.position(spot.span.end).line);
     let other_ends = elsewhere.iter().zip(&others).flat_map(|((_, spots), index)| {

@@ -1,6 +1,5 @@
 //! Absolute paths and URLs.
 
-use memchr::memmem;
 use std::path::{Component, Path, PathBuf};
 
 /// Returns `path`, which is relative to the directory `current`, as an absolute path without `.`
@@ -23,9 +22,7 @@ pub fn absolute(current: &Path, path: &Path) -> PathBuf {
 /// Fast check for paths without empty, `.` and `..` components. May return false for others too.
 fn is_plain(path: &Path) -> bool {
     let bytes = path.as_os_str().as_encoded_bytes();
-    let found = |needle: &[u8]| memmem::find(bytes, needle).is_some();
-    !(found(b"./")
-        || found(b"//")
+    !(memchr::memchr_iter(b'/', bytes).any(|at| matches!(bytes[..at], [.., b'.' | b'/']))
         || bytes.is_empty()
         || bytes.ends_with(b".")
         || bytes.ends_with(b"/"))

@@ -47,7 +47,7 @@ pub struct LineIndex<'t> {
 impl<'t> LineIndex<'t> {
     /// Creates the index of `text`, which must be shorter than 4 GiB.
     pub fn new(text: &'t str) -> Self {
-        let breaks = text.match_indices('\n').map(|(at, _)| at as u32 + 1);
+        let breaks = memchr::memchr_iter(b'\n', text.as_bytes()).map(|at| at as u32 + 1);
         let starts = std::iter::once(0).chain(breaks).collect();
         Self { text, starts, counted: OnceLock::new(), escapes: OnceLock::new() }
     }

@@ -72,7 +72,12 @@ pub struct Symbol {
 impl Symbol {
     /// Creates a symbol from its names: one, or the type and the name.
     pub(super) fn new(kind: SymbolKind, names: &[&str]) -> Self {
-        Self { kind, address: [kind.prefix(), &names.join(".")].concat().into() }
+        let address = match names {
+            [name] => [kind.prefix(), name].concat(),
+            [type_name, name] => [kind.prefix(), type_name, ".", name].concat(),
+            _ => [kind.prefix(), &names.join(".")].concat(),
+        };
+        Self { kind, address: address.into() }
     }
 
     /// Returns the address without the prefix of the kind, such as `aws_ami.linux`.

@@ -39,7 +39,8 @@ fn terraform_files(listing: &Listing) -> impl Iterator<Item = &Path> {
 /// Returns the directory of the module that the file at `path` belongs to.
 pub(crate) fn module_directory(path: &Path) -> &Path {
     let directory = parent(path);
-    let is_test = directory.ends_with("tests") && Role::of(path).0 == Role::Test;
+    let is_test =
+        directory.file_name().is_some_and(|name| name == "tests") && Role::of(path).0 == Role::Test;
     if is_test { parent(directory) } else { directory }
 }
 
@@ -69,7 +70,10 @@ impl ModuleFiles {
             own.entry(&directory.join("tests")).filter(|tests| tests.kind == EntryKind::Directory);
         let tests = tests.map(|tests| files.get::<Listing>(&tests.path));
         let paths = [&own].into_iter().chain(&tests).flat_map(|listing| terraform_files(listing));
-        paths.filter(|path| module_directory(path) == directory).map(Path::to_owned).collect()
+        paths
+            .filter(|path| module_directory(path).as_os_str() == directory.as_os_str())
+            .map(Path::to_owned)
+            .collect()
     }
 
     /// Returns the symbols of the module.

@@ -112,8 +112,11 @@ impl Derived for CheckedModule {
 fn check(unit: &ModuleFiles, files: Files<'_>) -> Vec<FileDiagnostic> {
     let Some(first) = unit.files.first() else { return Vec::new() };
     let settings = |path| Settings::of(path, &files.config(path), files);
+    // Without a configuration, all files have the same settings.
+    let count = if files.config(&first.path).path.is_some() { usize::MAX } else { 1 };
     let own = unit.files.iter().filter(|file| !file.is_generated);
-    let wanted = own.map(|file| settings(&file.path).reported).fold(LintSet::NONE, LintSet::or);
+    let wanted =
+        own.take(count).map(|file| settings(&file.path).reported).fold(LintSet::NONE, LintSet::or);
     let mut module = unit.module();
     let mut found = Vec::new();
     if module.is_complete

@@ -12,6 +12,8 @@ mod lint_sources;
 mod program;
 mod snapshot;
 mod to_json;
+#[cfg(unix)]
+mod units;
 
 // Files.
 #[cfg(unix)]
@@ -22,6 +24,7 @@ mod encodings;
 #[cfg(unix)]
 mod file_discovery;
 mod file_selection;
+mod file_types;
 #[cfg(unix)]
 mod io_failures;
 

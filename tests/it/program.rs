@@ -78,6 +78,14 @@ impl TestDir {
         fs::write(path, text).expect("a file can be written");
     }
 
+    /// Creates a symlink to the file `target` of the directory.
+    #[cfg(unix)]
+    pub(crate) fn link(&self, name: &str, target: &str) {
+        std::fs::create_dir_all(self.path(name).parent().unwrap()).unwrap();
+        let target = "../".repeat(name.matches('/').count()) + target;
+        std::os::unix::fs::symlink(target, self.path(name)).unwrap();
+    }
+
     pub(crate) fn read(&self, name: &str) -> String {
         fs::read_to_string(self.path(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
     }

@@ -16,5 +16,7 @@ mod fmt_schema;
 mod hcl_edit_spans;
 mod json;
 mod report;
+#[cfg(unix)]
+mod repositories;
 mod schema_bundle;
 mod schema_json;

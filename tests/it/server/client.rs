@@ -76,7 +76,7 @@ impl Client {
         format!("file://{}", self.dir.path(name).display()).trim_end_matches('/').to_owned()
     }
 
-    fn name(&self, uri: &str) -> String {
+    pub(crate) fn name(&self, uri: &str) -> String {
         uri.strip_prefix(&format!("{}/", self.uri(""))).unwrap_or(uri).to_owned()
     }
 

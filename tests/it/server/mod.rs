@@ -8,4 +8,6 @@ mod navigation;
 mod neovim;
 mod properties;
 mod protocol;
+pub(crate) mod rename;
 mod structure;
+mod workspace;

@@ -1,0 +1,105 @@
+//! A file gets the same diagnostics however `rf` is started, in generated repositories.
+
+use crate::cases::config;
+use crate::program::TestDir;
+use proptest::collection::{btree_map, vec};
+use proptest::prelude::*;
+use proptest::sample::select;
+use proptest::test_runner::RngSeed;
+use rf_lint::project::{Overrides, Project};
+
+const DIRECTORIES: &[&str] = &["a", "b", "c"];
+const NAMES: &[&str] =
+    &["main.tf", "more.tf", "override.tf", "main.tofu", "x.tfvars", "terragrunt.hcl", "d.rf.hcl"];
+
+/// Items with `@` for a name and `DIR` for a directory.
+const TERRAFORM: &[&str] = &[
+    "variable \"@\" {}",
+    "locals {\n  @ = var.x\n}",
+    "output \"@\" {\n  value = [local.@, var.y]\n}",
+    "output \"o\" {\n  value = module.x.@\n}",
+    "module \"x\" {\n  source = \"../DIR\"\n  @ = 1\n}",
+    "terraform {}",
+];
+const TERRAGRUNT: &[&str] = &[
+    "terraform {\n  source = \"../DIR\"\n}",
+    "generate \"g\" {\n  path = \"g.tf\"\n  contents = \"variable \\\"@\\\" {}\"\n}",
+    "generate \"f\" {\n  path = \"f.tf\"\n  contents = file(\"../DIR/more.tf\")\n}",
+];
+const ROOTFORM: &[&str] = &[
+    "dialect \"OWN\" {\n  version = \"0.1.0\"\n}\nconcept \"@\" {}",
+    "policy_pack \"p\" {\n  version = \"0.1.0\"\n}\npolicy \"q\" {\n  target {\n    concept = DIR.concept.@\n  }\n}",
+];
+
+type Items = Vec<(usize, &'static str, &'static str)>;
+
+fn items() -> impl Strategy<Value = Items> {
+    vec((0..6_usize, select(&["x", "y"]), select(DIRECTORIES)), 1..4)
+}
+
+fn text(path: &str, items: &Items) -> String {
+    let forms = match &path[2..] {
+        "terragrunt.hcl" => TERRAGRUNT,
+        "d.rf.hcl" => ROOTFORM,
+        "x.tfvars" => &["@ = 1"],
+        _ => TERRAFORM,
+    };
+    let item = |(at, name, directory): &(usize, &str, &str)| {
+        forms[at % forms.len()]
+            .replace('@', name)
+            .replace("DIR", directory)
+            .replace("OWN", &path[..1])
+            + "\n"
+    };
+    items.iter().map(item).collect()
+}
+
+fn open(dir: &TestDir, path: &str) -> Project {
+    let mut project = Project::open(&[dir.path(path)], Overrides::default()).unwrap();
+    project.check();
+    project
+}
+
+fn diagnostics(project: &Project, dir: &TestDir, path: &str) -> Vec<String> {
+    let found =
+        project.file_diagnostics(&dir.path(path)).into_iter().flat_map(|file| file.diagnostics);
+    let mut found: Vec<_> = found
+        .map(|(level, found)| format!("{level:?} {:?} {}", found.span, found.message))
+        .collect();
+    found.sort();
+    found
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..config() })]
+
+    #[test]
+    fn repository_directory_file_and_editor_agree(
+        files in btree_map((select(DIRECTORIES), select(NAMES)), (items(), items()), 4..12),
+        links in btree_map(select(DIRECTORIES), select(DIRECTORIES), 0..3),
+    ) {
+        let dir = TestDir::new(&[]);
+        let mut paths: Vec<String> = files.keys().map(|(at, name)| format!("{at}/{name}")).collect();
+        for (path, (first, _)) in paths.iter().zip(files.values()) {
+            dir.write(path, text(path, first));
+        }
+        for (from, to) in links.iter().filter(|(_, to)| files.contains_key(&(**to, "main.tf"))) {
+            paths.push(format!("{from}/link.tf"));
+            dir.link(paths.last().unwrap(), &format!("{to}/main.tf"));
+        }
+        // An editor changes one file after the other.
+        let mut editor = open(&dir, "");
+        for (path, (_, second)) in paths.iter().zip(files.values()) {
+            editor.set_text(&dir.path(path), Some(&text(path, second)));
+            editor.check();
+            dir.write(path, text(path, second));
+        }
+        let whole = open(&dir, "");
+        for path in &paths {
+            let expected = diagnostics(&whole, &dir, path);
+            for other in [&editor, &open(&dir, &path[..1]), &open(&dir, path)] {
+                prop_assert_eq!(&diagnostics(other, &dir, path), &expected, "{}", path);
+            }
+        }
+    }
+}

@@ -66,6 +66,14 @@ catalogue! {
     limit_exceeded
     unknown_argument
     missing_argument
+    unknown_function
+    invalid_call
+    invalid_index
+    invalid_type
+    invalid_template
+    invalid_repetition
+    reference_cycle
+    exposed_value
     unknown_directive
     // schema
     wrong_type
@@ -99,6 +107,7 @@ catalogue! {
     unused_definition
     duplicate_object_key
     unpinned_module
+    missing_file
     empty_collection_comparison
     // deprecated
     deprecated_block

@@ -27,6 +27,8 @@ pub(crate) mod duplicate_manifest;
 pub(crate) mod duplicate_object_key;
 #[path = "../lints/empty_collection_comparison/messages.rs"]
 pub(crate) mod empty_collection_comparison;
+#[path = "../lints/exposed_value/messages.rs"]
+pub(crate) mod exposed_value;
 #[path = "../lints/failed_validation/messages.rs"]
 pub(crate) mod failed_validation;
 #[path = "../lints/invalid_call/messages.rs"]
@@ -49,6 +51,8 @@ pub(crate) mod invalid_policy;
 pub(crate) mod invalid_provider;
 #[path = "../lints/invalid_reference/messages.rs"]
 pub(crate) mod invalid_reference;
+#[path = "../lints/invalid_repetition/messages.rs"]
+pub(crate) mod invalid_repetition;
 #[path = "../lints/invalid_rule/messages.rs"]
 pub(crate) mod invalid_rule;
 #[path = "../lints/invalid_schema/messages.rs"]
@@ -87,6 +91,8 @@ pub(crate) mod out_of_bounds;
 pub(crate) mod pattern_mismatch;
 #[path = "../lints/prefix_without_match/messages.rs"]
 pub(crate) mod prefix_without_match;
+#[path = "../lints/reference_cycle/messages.rs"]
+pub(crate) mod reference_cycle;
 #[path = "../lints/reserved_owner/messages.rs"]
 pub(crate) mod reserved_owner;
 #[path = "../lints/rule_without_architecture/messages.rs"]

@@ -1,14 +1,14 @@
 //! `empty-collection-comparison`: a comparison with `[]` or `{}` that is never true.
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::FileDiagnostic;
 use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::messages::empty_collection_comparison::{NAME, never_equal};
 use crate::terraform::{LocalModules, Module};
 use crate::text::with_article;
 
 /// The entry in the catalogue.
 pub static LINT: Lint = Lint {
-    name: "empty-collection-comparison",
+    name: NAME,
     group: Group::Suspicious,
     codes: &[],
     scope: Scope::Module,
@@ -20,6 +20,7 @@ pub static LINT: Lint = Lint {
     checks: &[Check::Module(check)],
 };
 
+/// Checks comparisons of whole variables, which needs only the index. Inference reports the others.
 fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
@@ -34,15 +35,7 @@ fn check(
             };
             let (operand, literal) = (comparison.operand, comparison.literal);
             let empty = if collection == "map" { "{}" } else { "[]" };
-            let message = format!("{} is never equal to `{empty}`", with_article(collection));
-            let edits = [
-                Edit::insert(operand.start as usize, "length("),
-                Edit::insert(operand.end as usize, ")"),
-                Edit::replace(literal, "0"),
-            ];
-            let diagnostic = Diagnostic::new(LINT.name, literal, message)
-                .about(comparison.span)
-                .fix(Fix::risky("compare the length with 0", edits));
+            let diagnostic = never_equal(operand, &with_article(collection), literal, empty);
             out.push(FileDiagnostic { file, diagnostic });
         }
     }

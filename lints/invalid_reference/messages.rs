@@ -1,5 +1,7 @@
 //! Messages of `invalid-reference`.
 
+pub(crate) mod terraform;
+
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::{Name, Span};

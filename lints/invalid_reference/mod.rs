@@ -8,7 +8,7 @@ pub static LINT: Lint = Lint {
     name: NAME,
     group: Group::Correctness,
     codes: &["INVALID_REFERENCE"],
-    scope: Scope::Rf,
+    scope: Scope::RfAndModule,
     summary: "reference or traversal that is not valid at its position",
     page: include_str!("page.md"),
     fix: FixKind::Either,

@@ -26,16 +26,27 @@ pub static LINT: Lint = Lint {
 
 fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     if language.semantics == Semantics::Terraform {
-        visit_expressions(document, "lookup", &mut |expr, text, place| {
-            Lookups { text, place, out, is_in_try: false, key_start: None }.visit_expr(expr);
-        });
+        check_with_maps(document, &|_| false, out);
     }
+}
+
+/// Reports the calls in a document. `is_map` returns whether the expression at a span is known to be
+/// a map, for which an index equals `lookup` with any key.
+pub(crate) fn check_with_maps(
+    document: Document<'_>,
+    is_map: &dyn Fn(Span) -> bool,
+    out: &mut Vec<Diagnostic>,
+) {
+    visit_expressions(document, "lookup", &mut |expr, text, place| {
+        Lookups { text, place, is_map, out, is_in_try: false, key_start: None }.visit_expr(expr);
+    });
 }
 
 /// Visitor that reports the calls.
 struct Lookups<'a> {
     text: &'a str,
     place: &'a dyn Fn(Range<usize>) -> Span,
+    is_map: &'a dyn Fn(Span) -> bool,
     out: &'a mut Vec<Diagnostic>,
     /// Whether this is in `try` or `can`, which turn errors into values.
     is_in_try: bool,
@@ -72,7 +83,9 @@ impl Lookups<'_> {
         map: &Expression,
         key: &Expression,
     ) -> Option<Diagnostic> {
-        let is_safe = !self.is_in_try && is_attribute_name(key) && !may_have_instances(map);
+        let is_map = (self.is_map)((self.place)(self.range(map)?));
+        let is_safe =
+            !self.is_in_try && (is_map || is_attribute_name(key)) && !may_have_instances(map);
         let safety = if is_safe { Safety::Safe } else { Safety::Unsafe };
         let [call, inner, key] = [self.range(call)?, self.range(map)?, self.range(key)?];
         let message = "`lookup` without a default value";

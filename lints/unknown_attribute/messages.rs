@@ -101,7 +101,6 @@ pub(crate) fn of_other_value(span: Span, name: &str, noun: &str, of_elements: bo
 
 /// Reports an attribute that a conversion drops, and that is similar to the optional one `meant`.
 /// `is_name` says whether `span` is its name.
-#[allow(dead_code, reason = "the Terraform analyzer does not use it yet")]
 pub(crate) fn dropped(span: Span, path: &str, meant: &str, is_name: bool) -> Diagnostic {
     let diagnostic =
         Diagnostic::new(NAME, span, format!("unknown attribute `{path}` is ignored")).mild();

@@ -29,3 +29,9 @@ pub(crate) fn branches(span: Span, yes: &dyn Display, no: &dyn Display) -> Diagn
     Diagnostic::new(NAME, span, "the results of this conditional have incompatible types")
         .label(format!("`{yes}` and `{no}`"))
 }
+
+/// Reports `null` as the value of a variable with `nullable = false`.
+pub(crate) fn not_nullable(span: Span, name: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("variable `{name}` cannot be `null`"))
+        .label("the variable has `nullable = false`")
+}

@@ -52,6 +52,11 @@ impl LintedFile {
 
     /// Adds diagnostics of the source root.
     pub fn add(&mut self, diagnostics: &[Diagnostic]) {
+        // The unit can know a better fix for the same problem.
+        let added: foldhash::HashSet<_> =
+            diagnostics.iter().map(|new| (new.span, &*new.message)).collect();
+        self.diagnostics
+            .retain(|old| old.fix.is_none() || !added.contains(&(old.span, &*old.message)));
         let from = self.diagnostics.len();
         self.diagnostics.extend_from_slice(diagnostics);
         hide(&mut self.diagnostics[from..], &self.sensitive);

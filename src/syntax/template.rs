@@ -72,7 +72,9 @@ impl JsonTemplate {
         });
         match close {
             // The text of a heredoc always ends with a line break.
-            Some(close) if template.get(close + 1).is_some_and(|rest| rest.span.len() == 1) => {
+            Some(close)
+                if template[close].span.end as usize == self.text.len() - self.start + 1 =>
+            {
                 Ok(&template[1..close])
             }
             Some(_) => Err(WrapperFault::After),

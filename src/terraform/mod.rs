@@ -13,6 +13,7 @@ mod role;
 mod symbols;
 #[cfg(test)]
 mod tests;
+pub(crate) mod typing;
 mod unit;
 
 pub(crate) use connections::{Index, Selector};

@@ -5,7 +5,6 @@
 //! unknown, so that the mistake is reported once.
 //!
 //! This module knows no language. Names, functions and files come from a [`Scope`].
-#![allow(dead_code, unused_imports, reason = "the Terraform analyzer does not use all of it yet")]
 
 mod constant;
 mod constraint;
@@ -25,6 +24,6 @@ mod value;
 pub(crate) use constraint::constraint;
 pub(crate) use convert::{Key, Mismatch, convert, misspelled_attributes};
 pub(crate) use functions::Functions;
-pub(crate) use scope::{Access, Certainty, File, NoScope, Problem, Reference, Scope, Step};
+pub(crate) use scope::{Access, Certainty, File, NoScope, Problem, Reference, Scope};
 pub(crate) use source::{Inferred, infer, infer_json, infer_tokens};
 pub(crate) use value::{Collection, Field, Marks, Shape, Type};

@@ -7,6 +7,7 @@ use super::scope::Certainty;
 use super::unify::unify;
 use super::value::{Collection, Marks, Type};
 use crate::messages::{empty_collection_comparison, invalid_call, wrong_type};
+use crate::syntax::parse::unwrapped;
 use hcl_edit::expr::{
     BinaryOp, BinaryOperator as Op, Conditional, Expression, UnaryOp, UnaryOperator,
 };
@@ -15,6 +16,14 @@ use hcl_edit::expr::{
 pub(super) fn derived(result: Type, marks: Marks) -> Type {
     let dropped = Marks::DEFERRED.when(!result.is_present());
     result.marked(marks.without(dropped))
+}
+
+/// Checks whether a branch fails on purpose to show a sentence, as `tobool("no such zone")` does.
+fn is_assertion(expr: &Expression) -> bool {
+    unwrapped(expr).as_func_call().is_some_and(|call| {
+        matches!(call.name.name.as_str(), "file" | "tobool" | "tonumber")
+            && call.args.get(0).and_then(Expression::as_str).is_some_and(|text| text.contains(' '))
+    })
 }
 
 impl<'a> Inference<'a> {
@@ -129,7 +138,11 @@ impl<'a> Inference<'a> {
     pub(super) fn conditional(&mut self, expr: &'a Conditional) -> Type {
         let condition = self.condition(&expr.cond_expr);
         let [yes, no] = [(&expr.true_expr, true), (&expr.false_expr, false)].map(|(expr, when)| {
-            self.within(Reach::under(&condition, when), |this| this.expression(expr))
+            let reach = match Reach::under(&condition, when) {
+                Reach::Sometimes if is_assertion(expr) => Reach::Guarded,
+                reach => reach,
+            };
+            self.within(reach, |this| this.expression(expr))
         });
         let deferred = (yes.all_marks() | no.all_marks()) & Marks::DEFERRED;
         let unified = match (&yes, &no) {

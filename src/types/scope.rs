@@ -29,6 +29,9 @@ pub(crate) trait Scope {
     /// Receives the type of each expression, and of each traversal up to one of its steps. In a
     /// loop, a span can have several types.
     fn observe(&mut self, _span: Span, _of: &Type) {}
+
+    /// Receives the arguments of each call of a known function, and the span of the first one.
+    fn observe_call(&mut self, _name: &str, _first: Span, _arguments: &[Type]) {}
 }
 
 /// Scope in which all names and functions are unknown.

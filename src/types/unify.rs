@@ -140,6 +140,6 @@ fn unify_collections(is_keyed: bool, types: &[&Type]) -> Option<Type> {
     }
     let mut bare: Vec<Type> = types.iter().map(|of| of.erased()).collect();
     bare.sort_by_key(|of| !matches!(of.kind(), Some(Collection::List | Collection::Map)));
-    let fits = |of, target| convert(of, target).err().is_none_or(|all| !all[0].is_certain);
+    let fits = |of, target| convert(of, target).is_ok();
     bare.iter().find(|target| bare.iter().all(|of| fits(of, target))).cloned()
 }

@@ -269,6 +269,20 @@ impl Type {
         Self { knowledge: Knowledge::None, marks: self.marks & Marks::DEFERRED, ..bare }
     }
 
+    /// Returns the type of the values that a type constraint accepts, after their conversion.
+    pub(crate) fn without_defaults(&self) -> Self {
+        match &self.shape {
+            Shape::Tuple(items) => Self::tuple(items.iter().map(Self::without_defaults)).or_null(),
+            Shape::Object(fields) => {
+                Self::object(fields.iter().map(|it| it.with(it.of.without_defaults()))).or_null()
+            }
+            Shape::Collection(kind, all) if self.depth > 1 => {
+                Self::collection(*kind, all.of.without_defaults())
+            }
+            _ => self.clone(),
+        }
+    }
+
     /// Returns the type, or an unknown one if it exceeds the limits of inference.
     pub(crate) fn bounded(self) -> Self {
         if self.weight <= MAX_WEIGHT && self.depth <= MAX_DEPTH { self } else { Self::UNKNOWN }

@@ -1,5 +1,5 @@
 variable "sizes" {
-  type = map(string)
+  type = any
 }
 
 output "size" {

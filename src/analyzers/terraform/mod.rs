@@ -8,6 +8,7 @@ mod moved;
 mod rename;
 mod shared;
 mod symbols;
+mod types;
 
 use super::{Analyzer, UnitReport};
 use crate::diagnostic::FileDiagnostic;
@@ -135,5 +136,6 @@ fn check(unit: &ModuleFiles, files: Files<'_>) -> Vec<FileDiagnostic> {
     let texts = |at: usize| generated::related(&unit.files[at], files);
     let context = Context { texts: &texts, options: &settings(&first.path).options };
     found.extend(check_module(&module, &|source| called.get(source), &context, wanted));
+    types::check(unit, files, &mut found);
     found
 }

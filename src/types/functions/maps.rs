@@ -71,6 +71,11 @@ fn lookup(map: &Type, key: &Type, default: Option<&Type>) -> Outcome {
 
 fn merge(arguments: &[Type]) -> Outcome {
     for (at, map) in arguments.iter().enumerate().filter(|(_, map)| !map.is_null()) {
+        // After a `null` without a type, sets and empty lists are accepted.
+        let is_tolerated = map.kind() == Some(Collection::Set) || map.length().unwrap_or(0) == 0;
+        if map.is_sequence() && is_tolerated && arguments[..at].iter().any(Type::is_unknown) {
+            return Ok(None);
+        }
         expect((at, map), Type::is_keyed, KEYED)?;
     }
     let Some(first) = arguments.first() else { return Ok(Some(Type::object([]))) };

@@ -23,7 +23,13 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
             return match convert(items, &numbers) {
                 Err(mismatches) => invalid(0, &mismatches[0].reason),
                 Ok(_) if items.length() == Some(0) => invalid(0, "the list is empty"),
-                Ok(_) => Ok(None),
+                Ok(_) if items.parts().any(Type::is_null) => invalid(0, "the list contains `null`"),
+                Ok(all) => {
+                    let sum = all
+                        .parts()
+                        .try_fold(Number::from(0), |sum, it| sum.add(it.as_number()?).ok());
+                    Ok(sum.filter(|_| all.is_constant()).map(Type::number))
+                }
             };
         }
         ("parseint", [text, base]) => {

@@ -67,7 +67,13 @@ fn evaluate(rule: &str, texts: &[&str]) -> Option<Type> {
 
 fn substring(text: &Type, offset: Option<i64>, length: Option<i64>) -> Option<&str> {
     let text = text.as_str().filter(|text| text.is_ascii() && !text.contains('\r'))?;
-    let rest = text.get(usize::try_from(offset?).ok()?..)?;
+    let distance = usize::try_from(offset?.unsigned_abs()).ok()?;
+    let start = match offset? {
+        0.. => distance.min(text.len()),
+        _ if length? == 0 => return None,
+        _ => text.len().checked_sub(distance)?,
+    };
+    let rest = &text[start..];
     Some(usize::try_from(length?).ok().and_then(|length| rest.get(..length)).unwrap_or(rest))
 }
 

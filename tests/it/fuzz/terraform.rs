@@ -5,6 +5,7 @@ use super::FILE_SEPARATOR;
 use super::sound::diagnostics_are_sound;
 use rf_lint::diagnostic::{FileDiagnostic, RelatedFile};
 use rf_lint::lint::{Context, LintSet, Options, check_module};
+use rf_lint::project::{Overrides, Project};
 use rf_lint::schema::source::Document;
 use rf_lint::syntax::json;
 use rf_lint::syntax::native::Reader;
@@ -21,12 +22,34 @@ pub fn holds(text: &str) {
             assert!(text.get(occurrence.name.range()).is_some(), "{occurrence:?}");
         }
     }
+    check_project(&files);
     let module = Module::new(&indexes);
     let texts = |file: usize| Arc::new(RelatedFile::new(format!("{file}.tf"), files[file]));
     let context = Context { texts: &texts, options: &Options::default() };
     let found = check_module(&module, &|_| Some(&module), &context, LintSet::ALL);
     for FileDiagnostic { file, diagnostic } in found {
         diagnostics_are_sound(files[file], &[diagnostic]);
+    }
+}
+
+/// Checks the files as a project, which also infers their types. The second file is the module `./m`.
+fn check_project(files: &[&str]) {
+    let path = |at: usize| {
+        let directory = if at == 1 { "/memory/m" } else { "/memory" };
+        let end = if files[at].trim_start().starts_with('{') { ".json" } else { "" };
+        Path::new(directory).join(format!("{at}.tf{end}"))
+    };
+    let texts = files.iter().enumerate().map(|(at, text)| (path(at), (*text).to_owned()));
+    let Ok(mut project) = Project::in_memory(texts, Overrides::default()) else {
+        panic!("there is no configuration")
+    };
+    project.check();
+    for file in project.diagnostics() {
+        let at = (0..files.len()).find(|at| path(*at) == file.path).expect("one of the files");
+        for (_, diagnostic) in file.diagnostics {
+            assert_ne!(diagnostic.lint, "unchecked-file", "{}", diagnostic.message);
+            diagnostics_are_sound(files[at], &[diagnostic]);
+        }
     }
 }
 

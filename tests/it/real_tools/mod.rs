@@ -3,6 +3,7 @@
 
 mod rename;
 mod safe_fixes;
+mod types;
 
 use crate::program::{Run, TestDir, clean_command, finish};
 use std::process::Stdio;

@@ -3,6 +3,7 @@
 mod files;
 mod modules;
 mod references;
+pub(crate) mod types;
 
 use crate::lint_sources::{Sources, lint};
 use std::path::PathBuf;

@@ -1,0 +1,29 @@
+//! Messages of `exposed-value`.
+
+use crate::diagnostic::Diagnostic;
+use crate::span::Span;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "exposed-value";
+
+/// Reports an ephemeral value in a `place` that Terraform stores.
+pub(crate) fn ephemeral(span: Span, place: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("an ephemeral value is not allowed in {place}"))
+}
+
+/// Reports an ephemeral output of a root module.
+pub(crate) fn ephemeral_output(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "a root module cannot have an ephemeral output")
+}
+
+/// Reports a sensitive value in an output of a root module.
+pub(crate) fn sensitive_output(span: Span, name: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("output `{name}` contains a sensitive value"))
+        .help("add `sensitive = true` to the output")
+}
+
+/// Reports a sensitive `for_each`.
+pub(crate) fn sensitive_keys(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "a sensitive value is not allowed in `for_each`")
+        .help("use `nonsensitive(…)` if the keys are not secret")
+}

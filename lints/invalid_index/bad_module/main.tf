@@ -1,0 +1,9 @@
+variable "zones" {
+  description = "The zones."
+  type        = set(string)
+}
+
+output "result" {
+  description = "The result."
+  value       = var.zones[0]
+}

@@ -1,0 +1,84 @@
+//! Messages about references in the expressions of Terraform modules.
+
+use super::NAME;
+use crate::diagnostic::Diagnostic;
+use crate::edit::Fix;
+use crate::span::Span;
+
+/// Reports a single name that is not defined.
+pub(crate) fn bare_name(
+    span: Span,
+    name: &str,
+    meant: Option<&str>,
+    is_interpolated: bool,
+) -> Diagnostic {
+    let diagnostic = Diagnostic::new(NAME, span, format!("unknown name `{name}`"));
+    match meant {
+        Some(meant) => diagnostic.fix(Fix::rename(span, meant)),
+        None if is_interpolated => diagnostic.help("write `$${` for a literal `${`"),
+        None => diagnostic.help(format!("write `\"{name}\"` for a string")),
+    }
+}
+
+/// Reports a word such as `var` without the names that must follow it.
+pub(crate) fn incomplete(span: Span, root: &str, has_type: bool) -> Diagnostic {
+    let names = if has_type { "TYPE.NAME" } else { "NAME" };
+    Diagnostic::new(NAME, span, format!("incomplete reference: expected `{root}.{names}`"))
+}
+
+/// Reports `each` or `count.index` without `argument`. `other` is available instead.
+pub(crate) fn not_repeated(
+    span: Span,
+    name: &str,
+    argument: &str,
+    other: Option<&str>,
+) -> Diagnostic {
+    let message = format!("`{name}` is only available in a resource or module with `{argument}`");
+    let diagnostic = Diagnostic::new(NAME, span, message);
+    match other {
+        Some(other) => diagnostic.help(format!("use `{other}`")),
+        None => diagnostic,
+    }
+}
+
+/// Reports `self` where there is no instance yet.
+pub(crate) fn misplaced_self(span: Span) -> Diagnostic {
+    let message = "`self` is only available in `provisioner`, `connection` and `postcondition`";
+    Diagnostic::new(NAME, span, message)
+}
+
+/// Reports a reference that a provisioner with `when = destroy` cannot use.
+pub(crate) fn in_destroy_provisioner(span: Span) -> Diagnostic {
+    let message = "a destroy provisioner can only refer to `self`, `count.index` and `each.key`";
+    Diagnostic::new(NAME, span, message).help("store the value in the resource, and use `self`")
+}
+
+/// Reports an attribute of a resource or module that has `argument`, and thus several instances.
+pub(crate) fn missing_key(span: Span, address: &str, argument: &str) -> Diagnostic {
+    let key = if argument == "count" { "0" } else { "\"key\"" };
+    Diagnostic::new(NAME, span, format!("missing instance key: `{address}` has `{argument}`"))
+        .help(format!("select an instance, as in `{address}[{key}]`"))
+}
+
+/// Reports an index on a resource or module with a single instance.
+pub(crate) fn unexpected_key(span: Span, address: &str) -> Diagnostic {
+    let message = format!("unexpected instance key: `{address}` has no `count` or `for_each`");
+    Diagnostic::new(NAME, span, message).help("remove the key")
+}
+
+/// Reports a splat after the `address` of a resource or module with `for_each`.
+pub(crate) fn splat_of_map(span: Span, address: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "a splat does not select the instances of `for_each`")
+        .label("the instances are a map")
+        .fix(Fix::call(address, "values"))
+}
+
+/// Reports a validation that does not use its variable.
+pub(crate) fn unrelated_validation(span: Span, variable: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("the condition must refer to `{variable}`"))
+}
+
+/// Reports a precondition, a postcondition or an assertion without references.
+pub(crate) fn constant_condition(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "the condition must refer to a value of the module")
+}

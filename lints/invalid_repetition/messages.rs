@@ -1,0 +1,31 @@
+//! Messages of `invalid-repetition`.
+
+use crate::diagnostic::Diagnostic;
+use crate::edit::{Edit, Fix};
+use crate::span::Span;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "invalid-repetition";
+
+/// Reports an invalid value of `count`.
+pub(crate) fn count(span: Span, reason: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("invalid `count`: {reason}"))
+}
+
+/// Reports a condition as the value of `count`.
+pub(crate) fn boolean_count(span: Span, has_fix: bool) -> Diagnostic {
+    let diagnostic = count(span, "expected a number, found a boolean");
+    let fix = Fix::risky("add `? 1 : 0`", [Edit::insert(span.end as usize, " ? 1 : 0")]);
+    if has_fix { diagnostic.fix(fix) } else { diagnostic }
+}
+
+/// Reports an invalid value of any `for_each`.
+pub(crate) fn iteration(span: Span, reason: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("invalid `for_each`: {reason}"))
+}
+
+/// Reports `found` as the `for_each` of a resource or a module.
+pub(crate) fn for_each(span: Span, found: &str, can_convert: bool) -> Diagnostic {
+    let diagnostic = iteration(span, &format!("expected a map or a set of strings, found {found}"));
+    if can_convert { diagnostic.fix(Fix::call(span, "toset")) } else { diagnostic }
+}

@@ -1,0 +1,21 @@
+//! Messages of `reference-cycle`.
+
+use crate::diagnostic::Diagnostic;
+use crate::span::Span;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "reference-cycle";
+
+/// Maximum number of addresses in a message.
+const MAX_SHOWN: usize = 12;
+
+/// Reports a cycle: each of `addresses` refers to the next one, and the last to the first.
+pub(crate) fn cycle(span: Span, addresses: &[String]) -> Diagnostic {
+    let mut path: Vec<String> =
+        addresses.iter().take(MAX_SHOWN).map(|it| format!("`{it}`")).collect();
+    if addresses.len() > MAX_SHOWN {
+        path.push(format!("{} more", addresses.len() - MAX_SHOWN));
+    }
+    path.extend(path.first().cloned());
+    Diagnostic::new(NAME, span, format!("reference cycle: {}", path.join(" -> ")))
+}

@@ -1,0 +1,4 @@
+output "result" {
+  description = "The result."
+  value       = length(["a"])
+}

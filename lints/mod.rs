@@ -74,6 +74,10 @@ catalogue! {
     invalid_repetition
     reference_cycle
     exposed_value
+    non_constant_value
+    invalid_source
+    invalid_version
+    invalid_address
     unknown_directive
     // schema
     wrong_type
@@ -115,6 +119,7 @@ catalogue! {
     legacy_index
     legacy_file_name
     legacy_lookup
+    quoted_reference
     // limits
     near_limit
     // style

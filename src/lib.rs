@@ -42,3 +42,4 @@ mod terragrunt;
 pub mod text;
 mod types;
 mod unit;
+mod version;

@@ -13,3 +13,10 @@ pub(crate) fn conflict(first: &Name<'_>, second: &Name<'_>) -> Diagnostic {
         .related(first.span, format!("`{}` is set here", first.text))
         .help("remove one of them")
 }
+
+/// Reports an argument that the call of a module with its own provider cannot have.
+pub(crate) fn module_with_provider(name: &Name<'_>) -> Diagnostic {
+    let message =
+        format!("a module that configures a provider cannot be called with `{}`", name.text);
+    Diagnostic::new(NAME, name.span, message).help("move its `provider` blocks to the root module")
+}

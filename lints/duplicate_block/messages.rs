@@ -1,6 +1,6 @@
 //! Messages of `duplicate-block`.
 
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Diagnostic, Location};
 use crate::span::Span;
 use crate::text::in_body;
 
@@ -18,5 +18,13 @@ pub(crate) fn duplicate(
     Diagnostic::new(NAME, span, message)
         .code("DUPLICATE_BLOCK")
         .related(first, "first block")
+        .help("merge the blocks or remove one of them")
+}
+
+/// Reports a second block of a kind that a Terraform module can have once.
+pub(crate) fn in_module(span: Span, noun: &str, first: Location) -> Diagnostic {
+    let message = format!("only one {noun} block is allowed in a module");
+    Diagnostic::new(NAME, span, message)
+        .related_at(first, "first block")
         .help("merge the blocks or remove one of them")
 }

@@ -8,7 +8,7 @@ pub static LINT: Lint = Lint {
     name: NAME,
     group: Group::Correctness,
     codes: &["DUPLICATE_BLOCK"],
-    scope: Scope::Rf,
+    scope: Scope::RfAndModule,
     summary: "second block of a type that may appear only once",
     page: include_str!("page.md"),
     fix: FixKind::None,

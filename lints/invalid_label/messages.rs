@@ -103,3 +103,18 @@ pub(crate) fn too_long(label: &Name<'_>, max: usize) -> Diagnostic {
     let message = format!("the label must have at most {max} bytes, found {}", label.text.len());
     Diagnostic::new(NAME, label.span, message).code(CODE)
 }
+
+/// Reports the name of a `noun`, such as a variable.
+pub(crate) fn invalid_name(name: &Name<'_>, noun: &str, reason: &str) -> Diagnostic {
+    Diagnostic::new(NAME, name.span, text::invalid(&format!("{noun} name"), &name.text, reason))
+}
+
+/// Reports a label that selects no known body. Without a similar one, it may be new.
+pub(crate) fn unknown_type(name: &Name<'_>, block_type: &str, meant: Option<&str>) -> Diagnostic {
+    let message = format!("unknown {block_type} `{}`", shorten(&name.text));
+    let diagnostic = Diagnostic::new(NAME, name.span, message);
+    match meant {
+        Some(meant) => diagnostic.fix(Fix::rename(name.span, &format!("\"{meant}\""))),
+        None => diagnostic.mild(),
+    }
+}

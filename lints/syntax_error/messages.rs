@@ -17,3 +17,9 @@ pub(crate) fn not_a_body(span: Span, found: &str) -> Diagnostic {
     error(span, format!("expected an object at the top level, found {found}"))
         .help("write `{ … }` with the attributes and blocks of the file")
 }
+
+/// Reports a byte-order mark in JSON for Terraform.
+pub(crate) fn byte_order_mark(span: Span) -> Diagnostic {
+    let message = "Terraform cannot read JSON with a byte-order mark";
+    Diagnostic::new(NAME, span, message)
+}

@@ -132,3 +132,9 @@ pub(crate) fn not_an_object(
 pub(crate) fn help_for_missing(missing: &str) -> String {
     format!("did you mean `{missing}`, which is missing?")
 }
+
+/// Reports an attribute that is reserved in `place`.
+pub(crate) fn not_allowed(name: &Name<'_>, place: &str) -> Diagnostic {
+    let message = format!("`{}` is not allowed in {place}", name.text);
+    Diagnostic::new(NAME, name.span, message)
+}

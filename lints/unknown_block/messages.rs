@@ -44,3 +44,18 @@ pub(crate) fn in_pack(span: Span, block_type: &str, pack: Location) -> Diagnosti
         .related_at(pack, "policy pack defined here")
         .help("move it to a dialect in another directory")
 }
+
+/// Reports a block that is reserved in `place`.
+pub(crate) fn not_allowed(name: &Name<'_>, place: &str) -> Diagnostic {
+    let message = format!("`{}` blocks are not allowed in {place}", name.text);
+    Diagnostic::new(NAME, name.span, message)
+}
+
+/// Reports an `import` block in a module with a caller.
+pub(crate) fn import_in_called_module(span: Span) -> Diagnostic {
+    let message = "`import` block in a called module";
+    Diagnostic::new(NAME, span, message)
+        .label("OpenTofu and older versions of Terraform reject this")
+        .help("move it to the root module")
+        .mild()
+}

@@ -16,3 +16,9 @@ pub(crate) fn unknown(span: Span, name: &str, meant: Option<&str>) -> Diagnostic
         None => diagnostic,
     }
 }
+
+/// Reports a function of a provider that the module does not require.
+pub(crate) fn undeclared_provider(span: Span, name: &str) -> Diagnostic {
+    let message = format!("unknown provider `{name}` in the name of a function");
+    Diagnostic::new(NAME, span, message).help("add it to `required_providers`")
+}

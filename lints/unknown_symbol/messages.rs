@@ -60,3 +60,25 @@ pub(crate) fn fragment(span: Span) -> Diagnostic {
     .help("if it is a whole module, define the variables or add a `terraform` block")
     .mild()
 }
+
+/// Reports a definition that is only in override files.
+pub(crate) fn nothing_to_override(span: Span, noun: &str, name: &str) -> Diagnostic {
+    let message = format!("there is no {noun} `{name}` to override");
+    Diagnostic::new(NAME, span, message).help("move it to a file that is not an override file")
+}
+
+/// Reports an undefined provider configuration. `meant` replaces its alias.
+pub(crate) fn provider_alias(span: Span, name: &str, meant: Option<(Span, &str)>) -> Diagnostic {
+    let diagnostic =
+        Diagnostic::new(NAME, span, format!("unknown provider configuration `{name}`"));
+    match meant {
+        Some((span, alias)) => diagnostic.fix(Fix::rename(span, alias)),
+        None => diagnostic.help("add a `provider` block, or add it to `configuration_aliases`"),
+    }
+}
+
+/// Reports a call that leaves a provider configuration of the called module undefined.
+pub(crate) fn provider_not_passed(span: Span, name: &str) -> Diagnostic {
+    let message = format!("the module needs the provider configuration `{name}`");
+    Diagnostic::new(NAME, span, message).help(format!("add `{name} = …` to `providers`"))
+}

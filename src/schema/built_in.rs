@@ -61,6 +61,12 @@ impl BuiltIn {
         Some((schema, schema.body(root).block(name)?.body))
     }
 
+    /// Returns the types of the top-level blocks.
+    pub(crate) fn names(&self) -> Vec<&str> {
+        let (schema, root) = self.root();
+        names(schema.body(root), true)
+    }
+
     /// Checks a whole file.
     pub(crate) fn check<'t>(
         &self,
@@ -89,7 +95,7 @@ pub(super) fn may_be_new(fault: &Fault<'_, '_>, body: &Body, grammar: Option<&Sc
     let (name, known) = (&*name.text, names(body, is_block));
     let is_misplaced = |schema: &Schema| {
         let is_top_level = body.origin.is_none();
-        !schema.parents(name, is_block, body).is_empty()
+        schema.blocks().any(|block| schema.body(block.body).find(is_block, name).is_some())
             || if is_block { schema.top_declares(name) } else { is_top_level && known.is_empty() }
     };
     known.iter().all(|known| similar_name(name, &[known]).is_none())

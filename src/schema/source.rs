@@ -6,9 +6,10 @@ pub use super::json::is_bodies;
 use super::{Body, json};
 use crate::span::{Name, Span};
 use crate::syntax::json as tree;
-use crate::syntax::literal::{elements, span_of, trimmed, unescape, wrapped};
+use crate::syntax::literal::{elements, quoted, span_of, trimmed, unescape, wrapped};
 use crate::syntax::outline::Outline;
 use crate::syntax::token::{Token, TokenKind};
+use hcl_edit::Span as _;
 use hcl_edit::expr::Expression;
 use memchr::memmem;
 use std::borrow::Cow;
@@ -123,6 +124,15 @@ impl ValueRef<'_> {
         matches!(self, Self::Native(tokens) if trimmed(tokens).iter().all(is_text))
     }
 
+    /// Returns a quoted string without interpolations, or any JSON string. The span includes the quotes.
+    pub(crate) fn string(self, text: &str) -> Option<Name<'_>> {
+        let text = match self {
+            Self::Native(tokens) => quoted(text, trimmed(tokens))?,
+            Self::Json(value) => value.as_string()?.value(text),
+        };
+        Some(Name { text, span: self.span() })
+    }
+
     /// Returns the elements of a list, or `None` if the value is not a list.
     pub fn elements(self, text: &str) -> Option<Vec<Self>> {
         Some(match self {
@@ -182,6 +192,64 @@ impl<'t> Document<'t> {
     /// Returns the items of a body without a schema. In JSON, all objects are blocks without labels.
     pub(crate) fn plain_items(self, body: BodyRef<'t>) -> Vec<Item<'t>> {
         self.items(body, &super::Schema::default(), &Body::default())
+    }
+
+    /// Returns the names and values of the attributes of a body. In JSON, these are all properties.
+    pub(crate) fn values(self, body: BodyRef<'t>) -> Vec<(Name<'t>, ValueRef<'t>)> {
+        let value = |item| match item {
+            Item::Attribute(Attribute { name, value, .. }) => Some((name, value)),
+            Item::Block(Block { block_type, body: BodyRef::Json(value), .. }) => {
+                Some((block_type, ValueRef::Json(value)))
+            }
+            Item::Block(_) => None,
+        };
+        self.plain_items(body).into_iter().filter_map(value).collect()
+    }
+
+    /// Returns the keys and values of the whole value of an attribute, if it is written as an object.
+    /// There are none if the parser does not support it.
+    pub(crate) fn entries(self, value: ValueRef<'t>) -> Option<Vec<(Name<'t>, ValueRef<'t>)>> {
+        let tokens = match value {
+            ValueRef::Json(value) => {
+                return value.as_object().map(|_| self.values(BodyRef::Json(value)));
+            }
+            ValueRef::Native(tokens) => tokens,
+        };
+        let Some(tree) = self.expression(value) else { return Some(Vec::new()) };
+        let part = |range| {
+            let span = Span::from(range).shifted(value.span().start);
+            let [from, to] =
+                [span.start, span.end].map(|at| tokens.partition_point(|it| it.span.start < at));
+            tokens.get(from..to).map(ValueRef::Native)
+        };
+        let entries = tree.as_object()?.iter().filter_map(|(key, value)| {
+            let (text, key) = (self.text(), part(key.span()?)?);
+            let written = Name { text: text[key.span().range()].into(), span: key.span() };
+            Some((key.string(text).unwrap_or(written), part(value.expr().span()?)?))
+        });
+        Some(entries.collect())
+    }
+
+    /// Returns the blocks of one type at the top level, whose schema is `root`.
+    pub(crate) fn top_level_blocks(
+        self,
+        block_type: &str,
+        schema: &super::Schema,
+        root: super::BodyId,
+    ) -> Vec<Block<'t>> {
+        let items = match self {
+            Self::Native { text, tokens, outline } => outline
+                .body(None)
+                .filter(|at| tokens[outline.item(*at).name].text(text) == block_type)
+                .map(|at| native(text, tokens, outline, at))
+                .collect(),
+            Self::Json { .. } => self.items(self.root(), schema, schema.body(root)),
+        };
+        let block = |item: Item<'t>| match item {
+            Item::Block(block) if block.block_type.text == block_type => Some(block),
+            _ => None,
+        };
+        items.into_iter().filter_map(block).collect()
     }
 
     /// Checks whether the document is JSON.

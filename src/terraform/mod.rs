@@ -3,13 +3,15 @@
 //! [`FileIndex::of`] records them for one file, native or JSON. [`Module::new`] combines the files
 //! of a directory, as [`crate::rootform::root`] does for source roots.
 
+mod address;
 mod connections;
 mod expression;
 mod file_index;
-mod grammar;
+pub(crate) mod grammar;
 mod index;
 mod module;
 mod role;
+pub(crate) mod structure;
 mod symbols;
 #[cfg(test)]
 mod tests;

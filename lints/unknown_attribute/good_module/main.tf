@@ -11,7 +11,6 @@ resource "terraform_data" "queue" {
   lifecycel = "an argument of the provider"
 }
 
-
 moved {
   from = terraform_data.old
   to   = terraform_data.queue

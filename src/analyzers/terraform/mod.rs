@@ -17,7 +17,7 @@ use crate::lint::settings::Settings;
 use crate::lint::{Context, LintSet, check_module};
 use crate::lints;
 use crate::messages::unknown_symbol;
-use crate::terraform::{Callers, Calls, Index, ModuleFiles, module_directory};
+use crate::terraform::{Callers, Calls, Index, ModuleFiles, module_directory, structure};
 use crate::terragrunt::Units;
 use crate::unit::{Derived, Files};
 use foldhash::HashMap;
@@ -137,5 +137,6 @@ fn check(unit: &ModuleFiles, files: Files<'_>) -> Vec<FileDiagnostic> {
     let context = Context { texts: &texts, options: &settings(&first.path).options };
     found.extend(check_module(&module, &|source| called.get(source), &context, wanted));
     types::check(unit, files, &mut found);
+    found.extend(structure::check(unit, &module, &texts, files));
     found
 }

@@ -3,6 +3,7 @@
 use super::{Terraform, rename};
 use crate::analyzers::symbols::{Rename, Symbols, check_identifier};
 use crate::symbol::{Occurrence, Symbol};
+use crate::terraform::grammar::RESERVED;
 use crate::terraform::{
     Index, ModuleFile, ModuleFiles, Role, SymbolKind, all_occurrences, module_directory,
 };
@@ -11,20 +12,6 @@ use crate::unit::{Files, ParsedFile};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-
-/// Names that a variable cannot have, because they have a meaning in a `module` block.
-const RESERVED: [&str; 10] = [
-    "_",
-    "count",
-    "depends_on",
-    "for_each",
-    "lifecycle",
-    "locals",
-    "provider",
-    "providers",
-    "source",
-    "version",
-];
 
 /// Returns the module whose names the file at `path` uses. For values and tests, this is the nearest
 /// one in their directory or above.

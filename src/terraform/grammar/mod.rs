@@ -1,27 +1,230 @@
-//! The grammar of Terraform files.
+//! The grammar of Terraform files: schema documents, and the rules that they cannot express.
+
+mod addresses;
+mod constants;
+mod names;
+mod requirements;
 
 use super::Role;
 use crate::diagnostic::Diagnostic;
-use crate::messages::missing_attribute;
-use crate::schema::built_in::BuiltIn;
-use crate::schema::source::Document;
+use crate::messages::{
+    conflicting_attributes, invalid_label, missing_attribute, syntax_error, unknown_attribute,
+    unknown_block,
+};
+use crate::schema::built_in::{BuiltIn, Visited};
+use crate::schema::source::{Attribute, Block, BodyRef, Document, Item};
+use crate::span::Span;
+use crate::suggest::similar_name;
+pub(super) use constants::non_constant;
+pub(crate) use names::RESERVED;
+pub(super) use names::is_provider_name;
+pub(super) use requirements::is_local_source;
 use std::path::Path;
 
-static MODULE: BuiltIn = BuiltIn::new(include_str!("module.schema.hcl"));
+pub(super) static MODULE: BuiltIn = BuiltIn::new(include_str!("module.schema.hcl"));
+pub(super) static TEST: BuiltIn = BuiltIn::new(include_str!("test.schema.hcl"));
 static BACKENDS: BuiltIn = BuiltIn::new(include_str!("backends.schema.hcl"));
+static PROVISIONERS: BuiltIn = BuiltIn::new(include_str!("provisioners.schema.hcl"));
 
-/// Checks the blocks of the configuration at `path`.
-pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
-    let role = Role::of(path).0;
-    if !role.is_configuration() {
-        return Vec::new();
+const REMOVED_PROVISIONERS: [&str; 4] = ["chef", "habitat", "puppet", "salt-masterless"];
+
+/// Returns the kind of a file, such as `tofu` or `tftest`.
+fn kind(path: &Path) -> &str {
+    let name = path.file_name().unwrap_or_default().to_str().unwrap_or_default();
+    name.rsplit('.').find(|part| !matches!(*part, "json" | "hcl")).unwrap_or_default()
+}
+
+/// Returns the grammar of the file at `path`.
+pub(crate) fn of_file(path: &Path) -> Option<&'static BuiltIn> {
+    match kind(path) {
+        "tf" | "tofu" => Some(&MODULE),
+        "tftest" | "tofutest" => Some(&TEST),
+        _ => None,
     }
-    let mut found = MODULE.check(document, &|body, out| {
-        for block in body.contents.blocks("backend") {
-            let name = block.labels.first().map_or("", |label| &label.text);
-            out.extend(BACKENDS.check_as(name, document, block).unwrap_or_default());
+}
+
+/// Returns the bodies that the label of a block of this type selects from.
+pub(crate) fn by_label(block_type: &str) -> Option<&'static BuiltIn> {
+    match block_type {
+        "backend" => Some(&BACKENDS),
+        "provisioner" => Some(&PROVISIONERS),
+        _ => None,
+    }
+}
+
+/// Checks the structure of the file at `path`, as far as it does not depend on other files.
+pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
+    let (role, is_tofu) = (Role::of(path).0, kind(path) == "tofu");
+    let mut out = Vec::new();
+    if let Some(grammar) = of_file(path) {
+        out =
+            grammar.check(document, &|body, out| Rules { document, role, is_tofu, out }.body(body));
+    } else if role == Role::Values {
+        Rules { document, role, is_tofu, out: &mut out }.only_attributes(document.root(), &[]);
+    }
+    if document.is_json() && document.text().starts_with('\u{feff}') {
+        out.push(syntax_error::byte_order_mark(Span::new(0, 3)));
+    }
+    // The block that is overridden can set the attribute.
+    out.retain(|found| role != Role::Override || found.lint != missing_attribute::NAME);
+    out
+}
+
+/// The checks of one body.
+struct Rules<'a, 't> {
+    document: Document<'t>,
+    role: Role,
+    /// Whether only OpenTofu reads the file.
+    is_tofu: bool,
+    out: &'a mut Vec<Diagnostic>,
+}
+
+impl<'t> Rules<'_, 't> {
+    fn body(&mut self, body: &Visited<'_, 't>) {
+        let (Some(block), Some(&block_type)) = (body.block, body.path.last()) else { return };
+        self.labels(block);
+        for (_, attribute) in &body.contents.attributes {
+            self.attribute(block_type, attribute);
         }
-    });
-    found.retain(|found| role != Role::Override || found.lint != missing_attribute::NAME);
-    found
+        match body.path {
+            ["locals"] | [.., "variables"] => self.only_attributes(block.body, &[]),
+            [.., "required_providers"] => self.required_providers(block),
+            [.., "provider_meta"] => self.constant_body(block.body),
+            ["provider"] => {
+                self.reserved(block, &["count", "depends_on", "source"], &["lifecycle", "locals"])
+            }
+            ["resource" | "data" | "ephemeral"] => {
+                self.reserved(block, &[], &["locals"]);
+                self.enabled(body);
+            }
+            [.., "module"] => {
+                self.only_attributes(block.body, &["_", "lifecycle", "providers"]);
+                self.module_source(body.contents);
+                self.enabled(body);
+            }
+            [_, "dynamic"] => self.dynamic(block),
+            ["terraform", "backend" | "cloud", ..] => {
+                self.selected_by_label(block);
+                self.early_body(block.body);
+            }
+            [outer, "provisioner"] => {
+                self.selected_by_label(block);
+                if *outer == "removed" && !body.contents.stands("when") {
+                    self.out.push(missing_attribute::missing(
+                        block.header,
+                        "when",
+                        Some(block_type),
+                        "when = destroy",
+                    ));
+                }
+            }
+            ["moved" | "removed" | "import" | "check"] if self.role == Role::Override => {
+                self.out.push(unknown_block::not_allowed(&block.block_type, "an override file"));
+            }
+            ["moved"] => self.moved(body.contents),
+            _ => {}
+        }
+    }
+
+    fn attribute(&mut self, block_type: &str, attribute: &Attribute<'t>) {
+        match (block_type, &*attribute.name.text) {
+            ("variable" | "output", "type" | "value") => {}
+            (_, "depends_on") => self.depends_on(attribute),
+            // OpenTofu 1.12 evaluates it.
+            (_, "prevent_destroy") if self.is_tofu => {}
+            ("variable" | "output", _)
+            | (_, "create_before_destroy" | "prevent_destroy" | "destroy") => {
+                self.constant(attribute);
+            }
+            (_, "alias") => self.alias(attribute),
+            ("module", "source" | "version") => self.early(attribute, true),
+            ("provider", "version") | (_, "required_version" | "opentofu") => {
+                self.constant(attribute);
+                self.version(attribute.value, block_type == "provider");
+            }
+            (_, "provider") => self.provider(attribute.value),
+            (_, "providers") => self.providers(attribute),
+            (_, "ignore_changes") => self.ignore_changes(attribute),
+            (_, "replace_triggered_by") => self.replace_triggered_by(attribute),
+            (_, "expect_failures") | ("plan_options", "target" | "replace") => {
+                self.references(attribute)
+            }
+            (_, "from" | "to" | "target") => self.target(block_type, attribute.value),
+            (_, "edition") => {
+                self.address(attribute.value, false, "a keyword", |it| it.0.len() == 1);
+            }
+            (_, "when") => self.keyword(attribute, &["create", "destroy"]),
+            (_, "on_failure") => self.keyword(attribute, &["continue", "fail"]),
+            (_, "command" | "override_during") => self.keyword(attribute, &["plan", "apply"]),
+            (_, "mode") => self.keyword(attribute, &["normal", "refresh-only"]),
+            _ => {}
+        }
+    }
+
+    /// Reports the blocks in a body whose attributes have arbitrary names.
+    fn only_attributes(&mut self, body: BodyRef<'t>, except: &[&str]) {
+        if self.document.is_json() {
+            return;
+        }
+        for item in self.document.plain_items(body) {
+            if matches!(item, Item::Block(_)) && !except.contains(&&*item.name().text) {
+                self.out.push(unknown_block::not_an_attribute(item.name()));
+            }
+        }
+    }
+
+    /// Reports names that no provider can define.
+    fn reserved(&mut self, block: &Block<'t>, attributes: &[&str], blocks: &[&str]) {
+        for item in self.document.plain_items(block.body) {
+            let (name, place) = (item.name(), || format!("`{}`", block.block_type.text));
+            self.out.push(match item {
+                Item::Attribute(_) if attributes.contains(&&*name.text) => {
+                    unknown_attribute::not_allowed(name, &place())
+                }
+                Item::Block(_) if blocks.contains(&&*name.text) => {
+                    unknown_block::not_allowed(name, &place())
+                }
+                _ => continue,
+            });
+        }
+    }
+
+    fn dynamic(&mut self, block: &Block<'t>) {
+        let fixed =
+            block.labels.iter().filter(|label| matches!(&*label.text, "lifecycle" | "provisioner"));
+        self.out.extend(fixed.map(|label| unknown_block::not_allowed(label, "`dynamic`")));
+    }
+
+    /// Reports `enabled` in the `lifecycle` of a block with several instances.
+    fn enabled(&mut self, Visited { contents, .. }: &Visited<'_, 't>) {
+        let Some(repeated) = contents.attribute("count").or(contents.attribute("for_each")) else {
+            return;
+        };
+        for item in
+            contents.blocks("lifecycle").flat_map(|block| self.document.plain_items(block.body))
+        {
+            if item.name().text == "enabled" {
+                self.out.push(conflicting_attributes::conflict(&repeated.name, item.name()));
+            }
+        }
+    }
+
+    /// Checks a backend or a provisioner. Newer versions and plugins can add others.
+    fn selected_by_label(&mut self, block: &Block<'t>) {
+        let block_type = &*block.block_type.text;
+        let (Some(bodies), [label]) = (by_label(block_type), &block.labels[..]) else { return };
+        if let Some(found) = bodies.check_as(&label.text, self.document, block) {
+            return self.out.extend(found);
+        }
+        let meant = similar_name(&label.text, &bodies.names());
+        if REMOVED_PROVISIONERS.contains(&&*label.text) {
+            self.out.push(invalid_label::invalid_name(
+                label,
+                block_type,
+                "it was removed in Terraform 0.15",
+            ));
+        } else if meant.is_some() || block_type == "backend" {
+            self.out.push(invalid_label::unknown_type(label, block_type, meant));
+        }
+    }
 }

@@ -1,6 +1,7 @@
 //! Modules that `terraform init` has downloaded to `.terraform/modules`.
 
 use crate::unit::{Derived, Files};
+use crate::version::{Constraint, Version};
 use serde::Deserialize;
 use std::path::{Path, PathBuf};
 
@@ -54,22 +55,5 @@ fn shortened(source: &str) -> String {
 }
 
 fn allows(constraint: &str, version: &str) -> Option<bool> {
-    let bound = constraint.trim_start_matches(['=', '!', '<', '>', '~', ' ']);
-    let numbers = |text: &str| {
-        let mut parts = text.trim_start_matches('v').split('.');
-        let mut next = || parts.next().map_or(Some(0), |part| part.parse::<u64>().ok());
-        Some([next()?, next()?, next()?])
-    };
-    let (found, wanted) = (numbers(version)?, numbers(bound)?);
-    let fixed = bound.matches('.').count().clamp(1, 2);
-    Some(match constraint[..constraint.len() - bound.len()].trim() {
-        "" | "=" => found == wanted,
-        "!=" => found != wanted,
-        ">" => found > wanted,
-        ">=" => found >= wanted,
-        "<" => found < wanted,
-        "<=" => found <= wanted,
-        "~>" => found >= wanted && found[..fixed] == wanted[..fixed],
-        _ => return None,
-    })
+    Some(Constraint::parse(constraint).ok()?.allows(&Version::parse(version)?))
 }

@@ -3,6 +3,7 @@
 
 mod rename;
 mod safe_fixes;
+mod structure;
 mod types;
 
 use crate::program::{Run, TestDir, clean_command, finish};

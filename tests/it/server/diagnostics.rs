@@ -13,16 +13,16 @@ const ROOT: [(&str, &str); 3] = [
 fn a_diagnostic_has_everything_that_editors_show() {
     let capabilities = json!({"workspace": {"textDocumentContent": {}}});
     let mut client = Client::with(&[], &capabilities, &Value::Null);
-    client.open("a.tf", "a = { b = 1, b = 2 }\n");
-    assert_eq!(client.lints("a.tf"), ["duplicate-object-key"]);
-    let found = client.diagnostics["a.tf"][0].clone();
-    assert_eq!(client.text_in("a.tf", &found["range"]), "b");
+    client.open("a.hcl", "a = { b = 1, b = 2 }\n");
+    assert_eq!(client.lints("a.hcl"), ["duplicate-object-key"]);
+    let found = client.diagnostics["a.hcl"][0].clone();
+    assert_eq!(client.text_in("a.hcl", &found["range"]), "b");
     assert_eq!((&found["severity"], &found["source"]), (&json!(2), &json!("rf")));
     let message = found["message"].as_str().unwrap();
     assert!(message.starts_with("object key `b` is already set\n"), "{message}");
     let related = &found["relatedInformation"][0];
     assert_eq!(related["message"], "first set here");
-    assert_eq!(related["location"]["uri"], client.uri("a.tf"));
+    assert_eq!(related["location"]["uri"], client.uri("a.hcl"));
     assert_eq!(related["location"]["range"]["start"], json!({"line": 0, "character": 6}));
     let page = found["codeDescription"]["href"].clone();
     let page = client.request("workspace/textDocumentContent", json!({"uri": page}));
@@ -118,14 +118,14 @@ fn all_files_are_shown_if_the_client_wants_it() {
 fn excluded_files_have_no_diagnostics_and_are_not_formatted() {
     let config = "[files]\nexclude = [\"vendor\"]\n";
     let mut client = Client::new(&[("rf-lint.toml", config)]);
-    client.open("vendor/a.tf", "a  = \"${b}\"\n");
-    client.open("a.tf", "a  = \"${b}\"\n");
-    assert_eq!(client.lints("vendor/a.tf"), [""; 0]);
-    assert_eq!(client.lints("a.tf"), ["interpolation-only"]);
+    client.open("vendor/a.hcl", "a  = \"${b.c}\"\n");
+    client.open("a.hcl", "a  = \"${b.c}\"\n");
+    assert_eq!(client.lints("vendor/a.hcl"), [""; 0]);
+    assert_eq!(client.lints("a.hcl"), ["interpolation-only"]);
     let mut format = |name| {
         let params = json!({"textDocument": client.document(name), "options": {"tabSize": 2, "insertSpaces": true}});
         client.request("textDocument/formatting", params)
     };
-    assert!(format("a.tf").is_array());
-    assert!(format("vendor/a.tf").is_null());
+    assert!(format("a.hcl").is_array());
+    assert!(format("vendor/a.hcl").is_null());
 }

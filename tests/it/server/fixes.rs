@@ -79,11 +79,11 @@ fn edits_are_resolved_later_if_the_client_can() {
 #[test]
 fn a_lint_can_be_allowed_where_it_is_reported() {
     let mut client = Client::new(&[]);
-    client.open("a.tf", "b {\n  a = \"${b}\"\n}\n");
-    client.act("a.tf", "Allow `interpolation-only` here");
-    let allowed = "b {\n  # rf-lint: allow(interpolation-only)\n  a = \"${b}\"\n}\n";
-    assert_eq!(client.texts["a.tf"], allowed);
-    assert_eq!(client.lints("a.tf"), [""; 0]);
+    client.open("a.hcl", "b {\n  a = \"${b.c}\"\n}\n");
+    client.act("a.hcl", "Allow `interpolation-only` here");
+    let allowed = "b {\n  # rf-lint: allow(interpolation-only)\n  a = \"${b.c}\"\n}\n";
+    assert_eq!(client.texts["a.hcl"], allowed);
+    assert_eq!(client.lints("a.hcl"), [""; 0]);
     client.open("a.hcl.json", "{\"b\": {\"a\": 1, \"a\": 2}}\n");
     let lint = client.lints("a.hcl.json")[0].clone();
     client.act("a.hcl.json", &format!("Allow `{lint}` here"));

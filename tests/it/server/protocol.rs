@@ -100,12 +100,12 @@ fn several_folders_have_their_own_configuration() {
     let event =
         |added: Value, removed: Value| json!({"event": {"added": added, "removed": removed}});
     client.notify("workspace/didChangeWorkspaceFolders", event(json!([folder]), json!([])));
-    for name in ["x/a.tf", "a.tf"] {
-        client.open(name, "a = \"${b}\"\n");
+    for name in ["x/a.hcl", "a.hcl"] {
+        client.open(name, "a = \"${b.c}\"\n");
     }
-    assert_eq!((client.lints("x/a.tf").len(), client.lints("a.tf").len()), (0, 1));
+    assert_eq!((client.lints("x/a.hcl").len(), client.lints("a.hcl").len()), (0, 1));
     client.notify("workspace/didChangeWorkspaceFolders", event(json!([]), json!([folder])));
-    assert_eq!((client.lints("x/a.tf").len(), client.lints("a.tf").len()), (0, 1));
+    assert_eq!((client.lints("x/a.hcl").len(), client.lints("a.hcl").len()), (0, 1));
 }
 
 #[test]

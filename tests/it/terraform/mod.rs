@@ -3,6 +3,7 @@
 mod files;
 mod modules;
 mod references;
+pub(crate) mod structure;
 pub(crate) mod types;
 
 use crate::lint_sources::{Sources, lint};

@@ -1,0 +1,74 @@
+//! Messages of `invalid-address`.
+
+use crate::diagnostic::{Diagnostic, Location};
+use crate::edit::{Edit, Fix};
+use crate::span::{Name, Span};
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "invalid-address";
+
+/// Reports a value that is not the `expected` kind of address.
+pub(crate) fn expected(span: Span, expected: &str) -> Diagnostic {
+    let message = format!("expected {expected}");
+    Diagnostic::new(NAME, span, message)
+}
+
+/// Reports a value that is not written as a list. `is_element` says whether a list can contain it.
+pub(crate) fn not_a_list(span: Span, name: &str, is_element: bool) -> Diagnostic {
+    let diagnostic = expected(span, &format!("a list in brackets for `{name}`"));
+    if !is_element {
+        return diagnostic.label("this list cannot be computed");
+    }
+    let edits = [Edit::insert(span.start as usize, "["), Edit::insert(span.end as usize, "]")];
+    diagnostic.fix(Fix::risky("add brackets", edits))
+}
+
+/// Reports quotes around an address or a keyword.
+pub(crate) fn quoted(name: &Name<'_>) -> Diagnostic {
+    let message = format!("`{}` must not be quoted here", name.text);
+    Diagnostic::new(NAME, name.span, message)
+        .fix(Fix::risky("remove the quotes", [Edit::replace(name.span, name.text.trim())]))
+}
+
+/// Reports `"*"` in `ignore_changes`.
+pub(crate) fn wildcard(span: Span) -> Diagnostic {
+    let message = "`ignore_changes` has no wildcard";
+    Diagnostic::new(NAME, span, message).help("write `ignore_changes = all`")
+}
+
+/// Reports an invalid element of `replace_triggered_by`.
+pub(crate) fn not_a_trigger(span: Span) -> Diagnostic {
+    expected(span, "a reference to a resource, with only `count.index` or `each.key` in keys")
+        .help("to use another value, store it in a `terraform_data` resource")
+}
+
+/// Reports an object that is "moved" or "removed", and has a definition.
+pub(crate) fn still_defined(
+    span: Span,
+    address: &str,
+    verb: &str,
+    definition: Location,
+) -> Diagnostic {
+    let message = format!("`{address}` is {verb} but still defined");
+    Diagnostic::new(NAME, span, message).related_at(definition, "defined here")
+}
+
+/// Reports a move that leads back to its start.
+pub(crate) fn cyclic_move(span: Span) -> Diagnostic {
+    let message = "the object is moved back to its own address";
+    Diagnostic::new(NAME, span, message)
+}
+
+/// Reports two blocks with the same address in the attribute `name`.
+pub(crate) fn repeated(span: Span, block_type: &str, name: &str, first: Location) -> Diagnostic {
+    let message = format!("another `{block_type}` block has the same `{name}`");
+    Diagnostic::new(NAME, span, message).related_at(first, "first used here")
+}
+
+/// Reports an import without a resource.
+pub(crate) fn undefined_import(span: Span, address: &str) -> Diagnostic {
+    let message = format!("the imported resource `{address}` is not defined");
+    Diagnostic::new(NAME, span, message)
+        .help("define it, or run `plan` with `-generate-config-out`")
+        .mild()
+}

@@ -1,0 +1,38 @@
+//! Messages of `invalid-source`.
+
+use crate::diagnostic::Diagnostic;
+use crate::span::Span;
+use crate::suggest::did_you_mean;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "invalid-source";
+
+/// Reports a source of a module that has no known form.
+pub(crate) fn module(span: Span) -> Diagnostic {
+    let message = "invalid module source: expected a path, a URL or `NAMESPACE/NAME/PROVIDER`";
+    Diagnostic::new(NAME, span, message).help("start a local path with `./` or `../`")
+}
+
+/// Reports a malformed source of a provider.
+pub(crate) fn provider(span: Span, reason: &str) -> Diagnostic {
+    let message = format!("invalid provider source: {reason}");
+    Diagnostic::new(NAME, span, message)
+}
+
+/// Reports a source that names a file.
+pub(crate) fn not_a_directory(span: Span, source: &str) -> Diagnostic {
+    let message = format!("expected a module directory, found the file `{source}`");
+    Diagnostic::new(NAME, span, message)
+}
+
+/// Reports a source that names the directory of the call.
+pub(crate) fn recursive(span: Span) -> Diagnostic {
+    let message = "the module calls itself";
+    Diagnostic::new(NAME, span, message)
+}
+
+/// Reports a missing directory. `meant` is similar to the first missing part of its path.
+pub(crate) fn missing(span: Span, source: &str, meant: Option<&str>) -> Diagnostic {
+    let message = format!("the module directory `{source}` does not exist");
+    Diagnostic { help: meant.map(did_you_mean), ..Diagnostic::new(NAME, span, message) }
+}

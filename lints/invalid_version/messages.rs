@@ -1,0 +1,28 @@
+//! Messages of `invalid-version`.
+
+use crate::diagnostic::Diagnostic;
+use crate::span::Span;
+use crate::text;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "invalid-version";
+
+/// Reports a malformed part of a constraint.
+pub(crate) fn invalid(span: Span, clause: &str) -> Diagnostic {
+    let reason = "expected a form such as `1.2.3`, `~> 1.2` or `>= 1.2, < 2.0`";
+    Diagnostic::new(NAME, span, text::invalid("version constraint", clause, reason))
+}
+
+/// Reports a constraint whose parts exclude each other.
+pub(crate) fn contradictory(span: Span) -> Diagnostic {
+    let message = "no version satisfies all parts of this constraint";
+    Diagnostic::new(NAME, span, message)
+}
+
+/// Reports the `version` of a local or remote module.
+pub(crate) fn without_registry(span: Span, source: Span) -> Diagnostic {
+    let message = "only modules from a registry can have a `version`";
+    Diagnostic::new(NAME, span, message)
+        .related(source, "not the address of a registry module")
+        .help("remove `version`; for Git, add `?ref=` to the source")
+}

@@ -1,0 +1,29 @@
+//! Messages of `non-constant-value`.
+
+use crate::diagnostic::Diagnostic;
+use crate::span::Span;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "non-constant-value";
+
+/// Reports a function or a reference in the value of `name`.
+pub(crate) fn not_constant(span: Span, name: &str, is_function: bool) -> Diagnostic {
+    let found = if is_function { "a function call" } else { "a reference" };
+    let message = format!("expected a constant for `{name}`, found {found}");
+    Diagnostic::new(NAME, span, message)
+}
+
+/// Reports a reference to a resource or a module in a value that `init` needs.
+pub(crate) fn not_known_yet(span: Span, name: &str) -> Diagnostic {
+    let message = format!("`{name}` must be known during `init`");
+    Diagnostic::new(NAME, span, message).label("only known in a plan")
+}
+
+/// Reports a computed setting of a backend.
+pub(crate) fn only_in_opentofu(span: Span, name: &str) -> Diagnostic {
+    let message = format!("Terraform needs a constant for `{name}`");
+    Diagnostic::new(NAME, span, message)
+        .label("only OpenTofu evaluates this")
+        .help("set it with `init -backend-config`, or move the block to a `*.tofu` file")
+        .mild()
+}

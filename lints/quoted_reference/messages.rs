@@ -1,0 +1,15 @@
+//! Messages of `quoted-reference`.
+
+use crate::diagnostic::Diagnostic;
+use crate::edit::{Edit, Fix};
+use crate::span::Name;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "quoted-reference";
+
+/// Reports quotes that are still accepted.
+pub(crate) fn quoted(name: &Name<'_>) -> Diagnostic {
+    let message = format!("quotes around `{}` are deprecated", name.text);
+    Diagnostic::new(NAME, name.span, message)
+        .fix(Fix::risky("remove the quotes", [Edit::replace(name.span, name.text.trim())]))
+}

@@ -1,0 +1,73 @@
+//! Names of definitions.
+
+use super::Rules;
+use crate::messages::invalid_label::invalid_name;
+use crate::schema::source::{Attribute, Block};
+use crate::span::Name;
+
+/// Names that a variable cannot have, because they have a meaning in a `module` block.
+pub(crate) const RESERVED: [&str; 10] = [
+    "_",
+    "count",
+    "depends_on",
+    "for_each",
+    "lifecycle",
+    "locals",
+    "provider",
+    "providers",
+    "source",
+    "version",
+];
+
+/// Checks whether `name` can be the namespace or the type of a provider.
+pub(in crate::terraform) fn is_provider_name(name: &str) -> bool {
+    let is_valid = |byte: u8| byte.is_ascii_alphanumeric() || !byte.is_ascii();
+    name.split('-').all(|word| !word.is_empty() && word.bytes().all(is_valid))
+}
+
+impl<'t> Rules<'_, 't> {
+    pub(super) fn labels(&mut self, block: &Block<'t>) {
+        for label in &block.labels {
+            match &*block.block_type.text {
+                "provider" | "provider_meta" | "mock_provider" => self.provider_name(label),
+                "variable" if RESERVED.contains(&&*label.text) => {
+                    self.out.push(invalid_name(
+                        label,
+                        "variable",
+                        "it is reserved in `module` blocks",
+                    ));
+                }
+                "backend" | "provisioner" | "dynamic" => {}
+                block_type => self.identifier(label, block_type),
+            }
+        }
+    }
+
+    pub(super) fn alias(&mut self, attribute: &Attribute<'t>) {
+        self.constant(attribute);
+        if let Some(alias) = attribute.value.string(self.document.text()) {
+            self.identifier(&alias, "alias");
+        }
+    }
+
+    fn identifier(&mut self, name: &Name<'_>, noun: &str) {
+        let is_valid =
+            |byte: u8| byte.is_ascii_alphanumeric() || !byte.is_ascii() || b"_-".contains(&byte);
+        let reason = match name.text.as_bytes() {
+            [] | [b'0'..=b'9' | b'-', ..] => "it must start with a letter or `_`",
+            bytes if bytes.iter().copied().all(is_valid) => return,
+            _ => "only letters, digits, `_` and `-` are allowed",
+        };
+        self.out.push(invalid_name(name, noun, reason));
+    }
+
+    pub(super) fn provider_name(&mut self, name: &Name<'_>) {
+        if !is_provider_name(&name.text) || name.text.contains(char::is_uppercase) {
+            self.out.push(invalid_name(
+                name,
+                "provider",
+                "expected lower-case words and digits, separated by `-`",
+            ));
+        }
+    }
+}

@@ -1,0 +1,38 @@
+# Built-in provisioners. `module.schema.hcl` checks what they have in common.
+
+body {
+  block_header "local-exec" {
+    body {
+      attribute "command" { required = true }
+      attribute "working_dir" {}
+      attribute "interpreter" {}
+      attribute "environment" {}
+      attribute "quiet" {}
+      attribute "when" {}
+      attribute "on_failure" {}
+      block_header "connection" {}
+    }
+  }
+
+  block_header "remote-exec" {
+    body {
+      attribute "inline" {}
+      attribute "script" {}
+      attribute "scripts" {}
+      attribute "when" {}
+      attribute "on_failure" {}
+      block_header "connection" {}
+    }
+  }
+
+  block_header "file" {
+    body {
+      attribute "destination" { required = true }
+      attribute "source" {}
+      attribute "content" {}
+      attribute "when" {}
+      attribute "on_failure" {}
+      block_header "connection" {}
+    }
+  }
+}

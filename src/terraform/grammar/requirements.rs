@@ -1,0 +1,167 @@
+//! Sources and versions of providers and modules.
+
+use super::{Rules, is_provider_name, non_constant};
+use crate::edit::Edit;
+use crate::eval::Value;
+use crate::messages::unknown_attribute::{self, Alternatives, Hint};
+use crate::messages::{invalid_source, invalid_version, wrong_type};
+use crate::schema::evaluate::value_of;
+use crate::schema::match_body::BodyContents;
+use crate::schema::source::{Block, ValueRef};
+use crate::span::Name;
+use crate::suggest::similar_name;
+use crate::version::Constraint;
+
+const REQUIREMENT: [&str; 3] = ["source", "version", "configuration_aliases"];
+
+pub(in crate::terraform) fn is_local_source(source: &str) -> bool {
+    ["./", "../", ".\\", "..\\"].iter().any(|start| source.starts_with(start))
+}
+
+/// Checks whether a source has the form `[HOST/]NAMESPACE/NAME/PROVIDER[//DIRECTORY]`.
+fn is_registry_source(source: &str) -> bool {
+    let is_word = |word: &&str| {
+        !word.is_empty() && word.chars().all(|c| c.is_alphanumeric() || "-_".contains(c))
+    };
+    let parts: Vec<&str> = source.split("//").next().unwrap_or_default().split('/').collect();
+    match &parts[..] {
+        [_, _, _] => parts.iter().all(is_word),
+        [host, names @ ..] if names.len() == 3 => {
+            host.contains('.')
+                && host.starts_with(char::is_alphanumeric)
+                && !matches!(*host, "github.com" | "bitbucket.org")
+                && names.iter().all(is_word)
+        }
+        _ => false,
+    }
+}
+
+/// Returns why the source of a provider is invalid.
+fn provider_source_error(source: &str) -> Option<&'static str> {
+    let parts: Vec<&str> = source.rsplit('/').collect();
+    let has_namespace = parts.get(1).is_none_or(|name| *name == "-" || is_provider_name(name));
+    if parts.len() > 3 || parts.contains(&"") || !has_namespace || !is_provider_name(parts[0]) {
+        return Some("expected `NAMESPACE/TYPE` or `HOST/NAMESPACE/TYPE`");
+    }
+    (parts.len() > 1 && parts[0].starts_with("terraform-"))
+        .then_some("the type must not start with `terraform-`")
+}
+
+impl<'t> Rules<'_, 't> {
+    /// Checks a version constraint. The syntax for providers is stricter.
+    pub(super) fn version(&mut self, value: ValueRef<'t>, of_provider: bool) {
+        let Some(Name { text, span }) = self.literal(value) else { return };
+        let constraint = match Constraint::parse(&text) {
+            Ok(constraint) => constraint,
+            Err(clause) => return self.out.push(invalid_version::invalid(span, clause)),
+        };
+        let mut clauses = text.split(',').map(str::trim).zip(&constraint.clauses);
+        let loose = clauses.find(|(text, clause)| {
+            clause.precision > 3
+                || text.contains("  ")
+                || text.chars().find(char::is_ascii_alphanumeric) == Some('v')
+        });
+        if let Some((clause, _)) = loose.filter(|_| of_provider) {
+            self.out.push(invalid_version::invalid(span, clause));
+        } else if constraint.is_contradictory() {
+            self.out.push(invalid_version::contradictory(span));
+        }
+    }
+
+    /// Returns a string that is not a template.
+    fn literal(&self, value: ValueRef<'t>) -> Option<Name<'t>> {
+        value
+            .string(self.document.text())
+            .filter(|it| !it.text.contains("${") && !it.text.contains("%{"))
+    }
+
+    pub(super) fn module_source(&mut self, call: &BodyContents<'t, '_>) {
+        let version = call.attribute("version").filter(|it| self.literal(it.value).is_some());
+        if let Some(version) = version {
+            self.version(version.value, false);
+        }
+        let Some(source) = call.attribute("source").and_then(|it| self.literal(it.value)) else {
+            return;
+        };
+        let text = &*source.text;
+        let host = text.split('/').next().unwrap_or_default().trim_start_matches('.');
+        let is_remote = host.contains([':', '.', '@']) || text.starts_with(['/', '\\']);
+        if is_registry_source(text) {
+            return;
+        }
+        if !is_remote && !is_local_source(text) {
+            self.out.push(invalid_source::module(source.span));
+        } else if let Some(version) = version {
+            self.out.push(invalid_version::without_registry(version.name.span, source.span));
+        }
+    }
+
+    pub(super) fn required_providers(&mut self, block: &Block<'t>) {
+        self.only_attributes(block.body, &[]);
+        for (name, value) in self.document.values(block.body) {
+            self.provider_name(&name);
+            if let Some(entries) = self.document.entries(value) {
+                for (key, value) in entries {
+                    self.requirement(&name.text, &key, value);
+                }
+            } else if matches!(
+                value_of(self.document.text(), value),
+                Some(Value::Tuple(_) | Value::Object(_))
+            ) {
+                self.out.push(wrong_type::mismatch(
+                    value.span(),
+                    &name.text,
+                    "expected `{ source = …, version = … }`",
+                    None,
+                ));
+            } else {
+                self.out.extend(non_constant(self.document, &name.text, value));
+                self.version(value, true);
+            }
+        }
+    }
+
+    fn requirement(&mut self, provider: &str, key: &Name<'t>, value: ValueRef<'t>) {
+        let name = &*key.text;
+        if name == "configuration_aliases" {
+            for alias in self.list(name, value) {
+                let expected = format!("`{provider}.ALIAS`");
+                self.address(alias, false, &expected, |it| {
+                    it.name(0) == Some(provider) && it.0.len() <= 2
+                });
+            }
+        } else if !REQUIREMENT.contains(&name) {
+            self.unknown_requirement(key);
+        } else if let Some(found) = non_constant(self.document, name, value) {
+            self.out.push(found);
+        } else if !matches!(value_of(self.document.text(), value), None | Some(Value::String(_))) {
+            self.out.push(wrong_type::mismatch(value.span(), name, "expected a string", None));
+        } else if name == "version" {
+            self.version(value, true);
+        } else if let Some(reason) =
+            self.literal(value).and_then(|it| provider_source_error(&it.text))
+        {
+            self.out.push(invalid_source::provider(value.span(), reason));
+        }
+    }
+
+    fn unknown_requirement(&mut self, key: &Name<'t>) {
+        let (meant, quote) = (
+            similar_name(&key.text, &REQUIREMENT),
+            if self.document.is_json() { "\"" } else { "" },
+        );
+        let hint = match meant {
+            Some(meant) => {
+                Hint::Rename(meant, Edit::replace(key.span, [quote, meant, quote].concat()))
+            }
+            None => Hint::Other(Alternatives {
+                parents: Vec::new(),
+                at_top: false,
+                names: REQUIREMENT.to_vec(),
+            }),
+        };
+        let mut found = unknown_attribute::unknown(key, Some("required_providers"), hint);
+        (found.code, found.mild) = (None, meant.is_none());
+        self.out.push(found);
+    }
+}

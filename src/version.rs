@@ -1,0 +1,159 @@
+//! Versions and version constraints, as in `required_version = ">= 1.5, < 2"`.
+
+use std::cmp::Ordering;
+use std::fmt;
+
+/// A version such as `1.5` or `v2.0.0-rc1`. Missing numbers count as 0.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct Version {
+    pub(crate) major: u64,
+    pub(crate) minor: u64,
+    pub(crate) patch: u64,
+    /// The text after `-`, which is empty for a release.
+    pub(crate) prerelease: String,
+}
+
+impl Version {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
+        Self::with_precision(text).map(|(version, _)| version)
+    }
+
+    /// Parses a version, and counts the numbers that are written.
+    fn with_precision(text: &str) -> Option<(Self, usize)> {
+        let is_tag = |tag: &str| {
+            let is_valid = |byte: u8| byte.is_ascii_alphanumeric() || b"-~".contains(&byte);
+            tag.split('.').all(|part| !part.is_empty() && part.bytes().all(is_valid))
+        };
+        let text = text.strip_prefix('v').unwrap_or(text);
+        let (text, build) = text.split_once('+').unwrap_or((text, "0"));
+        let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
+        let (numbers, tag) = text.split_at(end);
+        let numbers: Vec<u64> =
+            numbers.split('.').map(|n| n.parse().ok()).collect::<Option<_>>()?;
+        let [major, minor, patch] = [0, 1, 2].map(|at| numbers.get(at).copied().unwrap_or(0));
+        let prerelease = tag.strip_prefix('-').unwrap_or(tag).to_owned();
+        (is_tag(build) && (tag.is_empty() || is_tag(tag)))
+            .then_some((Self { major, minor, patch, prerelease }, numbers.len()))
+    }
+
+    fn numbers(&self) -> [u64; 3] {
+        [self.major, self.minor, self.patch]
+    }
+}
+
+impl Ord for Version {
+    fn cmp(&self, other: &Self) -> Ordering {
+        fn tags(version: &Version) -> impl Iterator<Item = (u64, &str)> {
+            version.prerelease.split('.').map(|tag| (tag.parse().unwrap_or(u64::MAX), tag))
+        }
+        let key = |version: &Self| (version.numbers(), version.prerelease.is_empty());
+        key(self).cmp(&key(other)).then_with(|| tags(self).cmp(tags(other)))
+    }
+}
+
+impl PartialOrd for Version {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl fmt::Display for Version {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let dash = if self.prerelease.is_empty() { "" } else { "-" };
+        write!(f, "{}.{}.{}{dash}{}", self.major, self.minor, self.patch, self.prerelease)
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Operator {
+    Equal,
+    NotEqual,
+    Greater,
+    GreaterOrEqual,
+    Less,
+    LessOrEqual,
+    /// `~>`: only the last number that is written may grow. `~> 5` is `~> 5.0`.
+    Pessimistic,
+}
+
+/// One comparison of a constraint, such as `>= 1.5`.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Clause {
+    pub(crate) operator: Operator,
+    pub(crate) version: Version,
+    /// How many numbers are written: 2 in `~> 1.5`.
+    pub(crate) precision: usize,
+}
+
+impl Clause {
+    fn parse(text: &str) -> Option<Self> {
+        let operators = [
+            ("~>", Operator::Pessimistic),
+            (">=", Operator::GreaterOrEqual),
+            ("<=", Operator::LessOrEqual),
+            ("!=", Operator::NotEqual),
+            (">", Operator::Greater),
+            ("<", Operator::Less),
+            ("=", Operator::Equal),
+            ("", Operator::Equal),
+        ];
+        let (sign, operator) = operators.into_iter().find(|(sign, _)| text.starts_with(sign))?;
+        let (version, precision) = Version::with_precision(text[sign.len()..].trim_start())?;
+        Some(Self { operator, version, precision })
+    }
+
+    pub(crate) fn allows(&self, version: &Version) -> bool {
+        let order = version.cmp(&self.version);
+        match self.operator {
+            Operator::Equal => order.is_eq(),
+            Operator::NotEqual => order.is_ne(),
+            Operator::Greater => order.is_gt(),
+            Operator::GreaterOrEqual => order.is_ge(),
+            Operator::Less => order.is_lt(),
+            Operator::LessOrEqual => order.is_le(),
+            Operator::Pessimistic => {
+                let fixed = self.precision.clamp(2, 4) - 1;
+                order.is_ge() && version.numbers()[..fixed] == self.version.numbers()[..fixed]
+            }
+        }
+    }
+}
+
+/// Clauses that must all hold.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct Constraint {
+    pub(crate) clauses: Vec<Clause>,
+}
+
+impl Constraint {
+    /// Parses clauses that are separated by commas. The error is the first invalid one.
+    pub(crate) fn parse(text: &str) -> Result<Self, &str> {
+        let clauses = text.split(',').map(str::trim).map(|text| Clause::parse(text).ok_or(text));
+        Ok(Self { clauses: clauses.collect::<Result<_, _>>()? })
+    }
+
+    pub(crate) fn allows(&self, version: &Version) -> bool {
+        self.clauses.iter().all(|clause| clause.allows(version))
+    }
+
+    /// Checks whether it is certain that no version is allowed.
+    pub(crate) fn is_contradictory(&self) -> bool {
+        // Tools disagree about these. Long constraints would take quadratic time.
+        let is_unclear = |it: &Clause| {
+            !it.version.prerelease.is_empty()
+                || it.precision > 3
+                || (it.operator == Operator::Pessimistic && it.precision == 1)
+        };
+        if self.clauses.len() > 16 || self.clauses.iter().any(is_unclear) {
+            return false;
+        }
+        // The lowest allowed version is 0, one that is written, or the one after that.
+        let candidates = self.clauses.iter().flat_map(|Clause { version, .. }| {
+            [0, 1].map(|step| Version {
+                patch: version.patch.saturating_add(step),
+                ..version.clone()
+            })
+        });
+        !candidates.chain([Version::default()]).any(|version| self.allows(&version))
+    }
+}

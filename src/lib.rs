@@ -28,6 +28,7 @@ pub mod lint;
 pub mod lints;
 mod messages;
 pub mod project;
+mod providers;
 pub mod report;
 pub mod rootform;
 pub mod schema;

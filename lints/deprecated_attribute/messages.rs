@@ -22,3 +22,29 @@ pub(super) fn deprecated(kind: &str, name: &str, text: &str) -> String {
     let colon = if text.is_empty() { "" } else { ": " };
     format!("{kind} `{name}` is deprecated{colon}{text}")
 }
+
+/// Returns the text for something that a provider deprecates.
+pub(super) fn advice(replacement: Option<&str>) -> String {
+    replacement.map(|name| format!("use `{name}` instead")).unwrap_or_default()
+}
+
+/// Reports an attribute that a provider deprecates. `new_name` is set if only its name has to change.
+pub(crate) fn of_provider(
+    span: Span,
+    name: &str,
+    other: Option<&str>,
+    new_name: Option<&str>,
+) -> Diagnostic {
+    let diagnostic = attribute(span, name, &advice(other));
+    match new_name {
+        Some(name) => diagnostic.fix(replacement(name, Edit::replace(span, name))),
+        None => diagnostic,
+    }
+}
+
+/// Reports an output with a whole resource, of which these attributes are deprecated.
+pub(crate) fn in_output(span: Span, names: &[&str]) -> Diagnostic {
+    let names = crate::text::listed(names, "and");
+    Diagnostic::new(NAME, span, format!("this output contains deprecated attributes: {names}"))
+        .help("export only the attributes that are needed")
+}

@@ -1,6 +1,6 @@
 //! Messages of `deprecated-block`.
 
-use super::deprecated_attribute::deprecated;
+use super::deprecated_attribute::{advice, deprecated};
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 
@@ -10,4 +10,10 @@ pub(crate) const NAME: &str = "deprecated-block";
 /// Reports a deprecated block. `text` is the deprecation message of the schema.
 pub(crate) fn block(span: Span, block_type: &str, text: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, deprecated("block", block_type, text))
+}
+
+/// Reports a `noun`, such as "resource type", that a provider deprecates. It has no fix, since a
+/// resource with another type is created anew.
+pub(crate) fn of_provider(span: Span, noun: &str, name: &str, other: Option<&str>) -> Diagnostic {
+    Diagnostic::new(NAME, span, deprecated(noun, name, &advice(other)))
 }

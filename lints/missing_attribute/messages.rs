@@ -16,6 +16,11 @@ pub(crate) fn missing(span: Span, name: &str, body: Option<&str>, example: &str)
         .help(format!("add `{example}`"))
 }
 
+/// Reports `null` as the value of an attribute that a provider requires.
+pub(crate) fn null(span: Span, name: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("required attribute `{name}` must not be `null`"))
+}
+
 /// Returns the fix that adds an attribute with only one possible value, as in `example`.
 pub(crate) fn addition(example: &str, edit: Edit) -> Fix {
     Fix::risky(format!("add `{example}`"), [edit])

@@ -89,6 +89,27 @@ pub(crate) fn of_object(span: Span, name: &str, known: &[&str]) -> Diagnostic {
     }
 }
 
+/// Like [`of_object`], for a resource type or a block with the name `owner`.
+pub(crate) fn of_named(span: Span, owner: &str, name: &str, known: &[&str]) -> Diagnostic {
+    let message = crate::text::on_one_line(format!("`{owner}` has no attribute `{name}`"));
+    Diagnostic { message, ..of_object(span, name, known) }
+}
+
+/// Reports a value for an attribute that only the provider sets.
+pub(crate) fn read_only(span: Span, name: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("attribute `{name}` is read-only"))
+        .help("remove it: the provider computes its value")
+}
+
+/// Adds to the diagnostic of an unknown name that version `major` of the provider has removed it.
+pub(crate) fn removed(unknown: Diagnostic, major: u64, replacement: Option<&str>) -> Diagnostic {
+    let message = format!("{}: removed in version {major}", unknown.message);
+    Diagnostic { message, fix: None, ..unknown }.help(match replacement {
+        Some(name) => format!("use `{name}` instead"),
+        None => "see the upgrade guide of the provider".to_owned(),
+    })
+}
+
 /// Reports an access to an attribute of `noun`, such as "a list". `of_elements` says whether its
 /// elements have attributes.
 pub(crate) fn of_other_value(span: Span, name: &str, noun: &str, of_elements: bool) -> Diagnostic {

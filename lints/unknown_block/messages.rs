@@ -29,6 +29,23 @@ pub(crate) fn not_an_attribute(name: &Name<'_>) -> Diagnostic {
     .help(format!("write `{name_text} = …`"))
 }
 
+/// Reports a `noun`, such as "resource type", that its provider does not define. `other` is the type
+/// of the blocks that can have this label. It has no fix, since the type is a part of the address.
+pub(crate) fn of_provider(
+    span: Span,
+    noun: &str,
+    name: &str,
+    meant: Option<&str>,
+    other: Option<&str>,
+) -> Diagnostic {
+    let diagnostic = Diagnostic::new(NAME, span, format!("unknown {noun} `{name}`"));
+    match (meant, other) {
+        (Some(meant), _) => diagnostic.help(crate::suggest::did_you_mean(meant)),
+        (None, Some(block)) => diagnostic.help(format!("did you mean `{block} \"{name}\"`?")),
+        (None, None) => diagnostic,
+    }
+}
+
 /// Reports a `policy_pack` block in a source root with a `dialect`.
 pub(crate) fn pack_in_dialect(span: Span, dialect: Location) -> Diagnostic {
     Diagnostic::new(NAME, span, "a source root cannot be both a dialect and a policy pack")

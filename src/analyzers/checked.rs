@@ -5,6 +5,7 @@ use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
 use crate::lint::settings::Settings;
 use crate::lint::{LintedFile, lint_parsed};
 use crate::schema::find::Subject;
+use crate::span::Span;
 use crate::unit::{Derived, Files, ParsedFile};
 use foldhash::HashMap;
 use std::ffi::OsString;
@@ -59,6 +60,8 @@ pub(crate) struct UnitReport {
     files: HashMap<OsString, (Vec<Diagnostic>, Assumptions)>,
     /// Files and directories that the check needs and that could not be read.
     pub(crate) unread: Vec<PathBuf>,
+    /// Sensitive values that only the check of the unit finds.
+    pub(super) sensitive: HashMap<OsString, Vec<Span>>,
     /// Members that a search for HCL files does not find.
     pub(crate) attachments: Vec<PathBuf>,
 }
@@ -84,6 +87,8 @@ pub(crate) struct CheckedFile {
     pub(crate) refuted: Assumptions,
     /// Whether it has suppressions that other units with this file may need.
     pub(crate) is_shared: bool,
+    /// The spans of sensitive values, in order.
+    pub(crate) sensitive: Vec<Span>,
 }
 
 impl Derived for CheckedFile {
@@ -98,6 +103,11 @@ impl Derived for CheckedFile {
         let (from_unit, refuted) = found.cloned().unwrap_or_default();
         let is_shared =
             unit.is_some() && !linted.found.directives.is_empty() && files.aliases(path).len() > 1;
-        Self { linted, unit, from_unit, refuted, is_shared }
+        let mut sensitive = linted.found.sensitive.clone();
+        sensitive.extend(
+            unit.iter().filter_map(|(_, report)| report.sensitive.get(path.as_os_str())).flatten(),
+        );
+        sensitive.sort_unstable();
+        Self { linted, unit, from_unit, refuted, is_shared, sensitive }
     }
 }

@@ -55,6 +55,11 @@ pub(crate) trait Analyzer: Symbols + Sync {
         None
     }
 
+    /// Returns the providers that a unit uses.
+    fn providers(&self, _unit: &Path, _files: Files<'_>) -> Vec<crate::providers::Use> {
+        Vec::new()
+    }
+
     /// Checks a unit as a whole.
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport;
 }

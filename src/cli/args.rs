@@ -1,7 +1,7 @@
 //! The arguments of every command, with their help.
 
 use super::reports::{self, Wanted};
-use super::{graph, migrate};
+use super::{graph, migrate, providers};
 use crate::lint::Level;
 use crate::report::Format;
 use clap::{ArgGroup, ArgMatches, Args, Parser, Subcommand, ValueEnum};
@@ -70,6 +70,8 @@ pub(super) enum Command {
     Explain(ExplainArgs),
     /// List all lints
     Lints(LintsArgs),
+    /// List the Terraform providers in use, and the schemas that check them
+    Providers(providers::ProvidersArgs),
     /// Update Rootform files from before language 0.1.0
     #[command(after_help = STATUSES, after_long_help = format!("{}\n\n{STATUSES}", migrate::EXAMPLES))]
     Migrate(migrate::MigrateArgs),
@@ -247,6 +249,9 @@ pub(super) struct LintArgs {
     /// Use the latest draft, 2026-09, for all schemas
     #[arg(long)]
     pub(super) strict_schemas: bool,
+
+    #[command(flatten)]
+    pub(super) providers: providers::SchemaOptions,
 
     /// Print the number of diagnostics for each lint instead of the diagnostics
     #[arg(long, conflicts_with = "format")]

@@ -60,7 +60,7 @@ fn open(
         strict_schemas: args.strict_schemas,
         ..files::overrides(&args.files)
     };
-    files::open(&args.files, overrides, output)
+    args.providers.apply(files::open(&args.files, overrides, output)?, output)
 }
 
 fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {

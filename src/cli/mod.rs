@@ -15,6 +15,7 @@ mod migrate;
 mod output;
 mod packaging;
 mod progress;
+mod providers;
 mod reports;
 mod schema;
 mod statistics;
@@ -53,6 +54,7 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
         }
         Command::Explain(args) => explain::run(args),
         Command::Lints(args) => lints::run(args),
+        Command::Providers(args) => providers::run(args),
         Command::Graph(args) => graph::run(args),
         Command::Migrate(args) => migrate::run(args),
         Command::Schema(args) => schema::run(args),

@@ -3,10 +3,12 @@
 
 use super::globs::BadGlobs;
 use super::lints::{LintOption, LintSetting, OptionValue};
-use super::{ConfigError, Globs, Located, Override, SchemaMapping, SchemaRule, Settings};
+use super::{
+    ConfigError, Globs, Located, Override, SchemaMapping, SchemaRule, Settings, TerraformSettings,
+};
 use crate::diagnostic::Level;
 use crate::languages;
-use crate::source::is_url;
+use crate::source::{absolute, is_url};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{listed, with_article};
@@ -46,6 +48,13 @@ pub(super) fn decode(
     Err(errors)
 }
 
+/// Decodes the table `[terraform]` of a valid configuration.
+pub(super) fn terraform(directory: &Path, text: &Arc<str>) -> TerraformSettings {
+    let document = DeTable::parse(text).ok();
+    let table = document.as_ref().and_then(|document| document.get_ref().get("terraform"));
+    Decoder { path: directory, directory, text, errors: Vec::new() }.terraform(table)
+}
+
 struct Decoder<'a> {
     path: &'a Path,
     directory: &'a Path,
@@ -55,8 +64,8 @@ struct Decoder<'a> {
 
 impl Decoder<'_> {
     fn settings(&mut self, document: &DeTable<'_>) -> Settings {
-        const KEYS: [&str; 7] =
-            ["files", "fmt", "lints", "link", "schema", "schema-map", "overrides"];
+        const KEYS: [&str; 8] =
+            ["files", "fmt", "lints", "link", "schema", "schema-map", "terraform", "overrides"];
         let mut settings = Settings::default();
         for (key, value) in in_order(document) {
             match key.get_ref().as_ref() {
@@ -66,6 +75,7 @@ impl Decoder<'_> {
                 "link" => self.link(value, &mut settings),
                 "schema" => self.schemas(value, &mut settings),
                 "schema-map" => self.schema_map(value, &mut settings),
+                "terraform" => drop(self.terraform(Some(value))),
                 "overrides" => self.overrides(value, &mut settings),
                 _ => self.unknown(key, "at the top level", &KEYS),
             }
@@ -128,6 +138,27 @@ impl Decoder<'_> {
                 _ => self.unknown(key, "in `[link]`", &["dialects", "complete"]),
             }
         }
+    }
+
+    fn terraform(&mut self, table: Option<&Value<'_>>) -> TerraformSettings {
+        let (mut paths, mut builtin_providers) = (Vec::new(), true);
+        for (key, value) in table.map(|it| self.table("terraform", it)).unwrap_or_default() {
+            let name = key.get_ref().as_ref();
+            match name {
+                "provider-schemas" if value.get_ref().is_str() => {
+                    paths.extend(self.string(name, value))
+                }
+                "provider-schemas" => paths = self.strings(name, value),
+                "builtin-providers" => self.bool(name, value, &mut builtin_providers),
+                _ => self.unknown(
+                    key,
+                    "in `[terraform]`",
+                    &["provider-schemas", "builtin-providers"],
+                ),
+            }
+        }
+        let paths = paths.iter().map(|path| absolute(self.directory, Path::new(&path.value)));
+        TerraformSettings { provider_schemas: paths.collect(), builtin_providers }
     }
 
     fn schemas(&mut self, value: &Value<'_>, settings: &mut Settings) {

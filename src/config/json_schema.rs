@@ -64,6 +64,13 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
                 "type": "object",
                 "additionalProperties": {"type": "string"},
             },
+            "terraform": table("Schemas of Terraform providers.", json!({
+                "provider-schemas": described(
+                    "Files with the output of `terraform providers schema -json`.",
+                    json!({"anyOf": [{"type": "string"}, strings()]}),
+                ),
+                "builtin-providers": switch("Use the built-in schemas of providers.", true),
+            })),
             "overrides": tables("Other levels for some files; later ones win.", json!({
                 "files": described("The files.", globs()),
                 "lints": described("Their levels and options.", lints()),

@@ -106,6 +106,14 @@ pub struct LinkSettings {
     pub complete: bool,
 }
 
+/// The table `[terraform]`.
+pub(crate) struct TerraformSettings {
+    /// Absolute paths of exports of provider schemas.
+    pub(crate) provider_schemas: Vec<PathBuf>,
+    /// Whether the built-in provider schemas are used.
+    pub(crate) builtin_providers: bool,
+}
+
 /// A schema and the files that it applies to.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SchemaRule {
@@ -149,6 +157,11 @@ impl Config {
         let text: Arc<str> = Arc::from(text);
         let settings = decode::decode(path, directory, &text)?;
         Ok(Self { path: Some(path.to_owned()), directory: directory.to_owned(), text, settings })
+    }
+
+    /// Decodes the table `[terraform]`, which is not a part of the public [`Settings`].
+    pub(crate) fn terraform(&self) -> TerraformSettings {
+        decode::terraform(&self.directory, &self.text)
     }
 
     /// Checks whether the file at `below`, a path returned by [`Config::below`], is found in

@@ -144,7 +144,7 @@ fn unknown_keys_are_reported_with_a_suggestion() {
         tuple(
             "format",
             "unknown key `format` at the top level",
-            "use `files`, `fmt`, `lints`, `link`, `schema`, `schema-map` or `overrides`"
+            "use `files`, `fmt`, `lints`, `link`, `schema`, `schema-map`, `terraform` or `overrides`"
         )
     );
     assert_eq!(fault("[[schema]]\nfiles = []\npath = \"a\"\nx = 1").0, "x");

@@ -110,7 +110,7 @@ impl File {
 
     /// Returns the spans of sensitive values, in order.
     pub(super) fn sensitive(&self) -> &[Span] {
-        self.checked().map_or(&[], |checked| &checked.linted.found.sensitive)
+        self.checked().map_or(&[], |checked| &checked.sensitive)
     }
 
     /// Returns the diagnostics to report, if there may be any.
@@ -141,7 +141,7 @@ impl File {
             path: &self.entry.path,
             text: &parsed.text,
             diagnostics,
-            sensitive: &own.sensitive,
+            sensitive: &checked.sensitive,
         })
     }
 

@@ -13,6 +13,7 @@ mod format;
 mod ignore_files;
 mod migrate;
 mod open;
+mod providers;
 pub mod schemas;
 mod symbols;
 mod walk;

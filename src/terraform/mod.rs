@@ -10,6 +10,7 @@ mod file_index;
 pub(crate) mod grammar;
 mod index;
 mod module;
+pub(crate) mod providers;
 mod role;
 pub(crate) mod structure;
 mod symbols;

@@ -4,7 +4,7 @@ use super::functions::Functions;
 use super::value::{Marks, Type};
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-use hcl_edit::expr::Expression;
+use hcl_edit::expr::{Expression, FuncCall};
 use std::sync::Arc;
 
 /// Names, functions and files that an expression can use.
@@ -17,6 +17,17 @@ pub(crate) trait Scope {
 
     /// Returns the functions, or `None` if calls are not checked.
     fn functions(&self) -> Option<&'static Functions> {
+        None
+    }
+
+    /// Checks a call of a function that is not in [`Self::functions`], and returns its type if it is
+    /// known. The span is that of the name.
+    fn call(
+        &mut self,
+        _call: (&FuncCall, Span),
+        _arguments: &[(Type, Span)],
+        _problems: &mut Vec<Problem>,
+    ) -> Option<Type> {
         None
     }
 

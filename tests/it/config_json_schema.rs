@@ -60,6 +60,8 @@ fn json_schema_agrees_with_the_configuration_parser() {
         ("[[overrides]]\nfiles = [\"a\"]\nlints = { style = \"allow\" }", true),
         ("[[overrides]]\nfiles = [\"a\"]", false),
         ("[[overrides]]\nfiles = [\"a\"]\nlints = { styl = \"allow\" }", false),
+        ("[terraform]\nprovider-schemas = []\nbuiltin-providers = false", true),
+        ("[terraform]\nprovider-schemas = 1", false),
         ("[linst]\nstyle = \"allow\"", false),
     ] {
         assert_eq!(takes(toml), valid, "the schema: {toml}");

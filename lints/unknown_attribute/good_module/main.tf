@@ -8,7 +8,7 @@ output "region" {
 }
 
 resource "terraform_data" "queue" {
-  lifecycel = "an argument of the provider"
+  input = "an argument of the provider"
 }
 
 moved {

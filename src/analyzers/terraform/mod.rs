@@ -54,6 +54,12 @@ impl Analyzer for Terraform {
         needed
     }
 
+    fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<crate::providers::Use> {
+        let module = files.get::<ModuleFiles>(unit);
+        let whole = generated::with_generated(&module, files);
+        crate::terraform::providers::usage(whole.as_ref().unwrap_or(&module), files)
+    }
+
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
         let checked = files.get::<CheckedModule>(unit);
         let mut report = UnitReport::default();
@@ -61,6 +67,13 @@ impl Analyzer for Terraform {
         let unread =
             own.filter(|file| file.index.names.incomplete && files.text(&file.path).is_none());
         report.unread.extend(unread.map(|file| file.path.clone()));
+        for (file, span) in &files.get::<crate::terraform::typing::Analysis>(unit).sensitive {
+            report
+                .sensitive
+                .entry(checked.module.files[*file].path.clone().into())
+                .or_default()
+                .push(*span);
+        }
         for found in checked.found.chunk_by(|a, b| a.file == b.file) {
             let file = &checked.module.files[found[0].file];
             let mut diagnostics = found.iter().map(|found| found.diagnostic.clone()).collect();

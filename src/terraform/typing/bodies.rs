@@ -17,6 +17,9 @@ impl Checker<'_> {
         if self.context.section == Section::Test && self.entries.name(entry) == "providers" {
             return;
         }
+        if self.provided_argument(entry) {
+            return;
+        }
         if !self.entries.is_block(entry) {
             return self.argument(entry);
         }
@@ -70,15 +73,18 @@ impl Checker<'_> {
 
     fn dynamic(&mut self, entry: Entry) {
         let entries = self.entries;
-        for (block, [_, label]) in entries.blocks(entry, 1) {
+        for (block, [_, span]) in entries.blocks(entry, 1) {
             let body = entries.body(block);
-            let label = &entries.text(block.file)[label.range()];
+            let label = &entries.text(block.file)[span.range()];
             let name = entries.find(&body, "iterator").map_or(label, |it| entries.word(it));
             self.nested(self.context.section, |this| {
                 let for_each = entries.find(&body, "for_each");
                 let iterator = for_each.map_or(Type::UNKNOWN, |entry| this.iteration(entry));
+
                 this.context.iterators.push((name, iterator));
+                let first = this.diagnostics.len();
                 this.entries_except(&body, &["for_each", "iterator"]);
+                this.provided_dynamic((block.file, span), first);
             });
         }
     }
@@ -164,7 +170,9 @@ impl Checker<'_> {
             let diagnostic = exposed_value::ephemeral_output(declaration.name);
             self.in_root.push(FileDiagnostic { file: declaration.file, diagnostic });
         } else if marks.has(Marks::SENSITIVE) && sensitive == Some(false) {
-            let diagnostic = exposed_value::sensitive_output(span, declaration.names(entries).1);
+            let mut diagnostic =
+                exposed_value::sensitive_output(span, declaration.names(entries).1);
+            diagnostic.mild = marks.has(Marks::DEFERRED) && self.bindings.guesses > 0;
             self.in_root.push(FileDiagnostic { file: entry.file, diagnostic });
         }
         if let Some(target) = target {

@@ -5,6 +5,7 @@ use super::entry::{Entries, Entry};
 use super::query::Query;
 use super::{Lookups, Symbol};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::terraform::providers::Bindings;
 use crate::terraform::{ModuleFiles, Role, SymbolKind as Kind};
 use crate::types::{Certainty, Inferred, Problem, Type};
 use crate::unit::Files;
@@ -14,6 +15,7 @@ pub(super) struct Checker<'m> {
     pub(super) entries: Entries<'m>,
     pub(super) declarations: &'m Declarations,
     pub(super) files: Files<'m>,
+    pub(super) bindings: Bindings<'m>,
     pub(super) symbols: Vec<Symbol>,
     pub(super) diagnostics: Vec<FileDiagnostic>,
     pub(super) in_root: Vec<FileDiagnostic>,
@@ -94,6 +96,7 @@ impl<'m> Checker<'m> {
             entries: Entries(module),
             declarations,
             files,
+            bindings: Bindings::new(module, files),
             symbols: declarations.all.iter().map(|_| Symbol::default()).collect(),
             diagnostics: Vec::new(),
             in_root: Vec::new(),

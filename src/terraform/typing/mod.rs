@@ -10,6 +10,7 @@ mod cycles;
 mod declarations;
 mod entry;
 mod installed;
+mod provided;
 mod query;
 mod references;
 mod repetition;
@@ -47,6 +48,8 @@ pub(crate) struct Analysis {
     diagnostics: Vec<FileDiagnostic>,
     /// Diagnostics that only apply if this is a root module.
     in_root: Vec<FileDiagnostic>,
+    /// The values of arguments that providers mark as sensitive, with their files.
+    pub(crate) sensitive: Vec<(usize, Span)>,
     lookups: Lookups,
 }
 
@@ -78,10 +81,20 @@ impl Analysis {
     fn new(module: &ModuleFiles, declarations: Arc<Declarations>, files: Files<'_>) -> Self {
         let mut checker = Checker::new(module, &declarations, files);
         checker.run();
-        let Checker { symbols, diagnostics, in_root, lookups, .. } = checker;
+        let Checker { symbols, mut diagnostics, in_root, lookups, bindings, .. } = checker;
+        diagnostics.extend(bindings.diagnostics);
+        let sensitive = bindings.sensitive;
         let (module, outputs) = (module.clone(), OnceLock::new());
-        let mut analysis =
-            Self { module, declarations, symbols, outputs, diagnostics, in_root, lookups };
+        let mut analysis = Self {
+            module,
+            declarations,
+            symbols,
+            outputs,
+            diagnostics,
+            in_root,
+            sensitive,
+            lookups,
+        };
         analysis.diagnostics.extend(analysis.cycles());
         analysis
     }

@@ -6,9 +6,10 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_reference::terraform as message, unknown_attribute};
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::terraform::{Callers, SymbolKind as Kind};
+use crate::terraform::{Callers, SymbolKind as Kind, providers};
 use crate::types::{Collection, File, Functions, Marks, Problem, Reference, Scope, Type};
 use crate::unit::EntryKind;
+use hcl_edit::expr::FuncCall;
 use std::path::Path;
 
 /// Stand-ins for `path.module` and `path.root` in a [`Type::path`].
@@ -33,7 +34,7 @@ impl Scope for Checker<'_> {
             "data" => (Kind::Data, 2),
             "ephemeral" => (Kind::Ephemeral, 2),
             "resource" => (Kind::Resource, 2),
-            "self" => return (self.own_instance(reference), 0),
+            "self" => return (self.own_instance(reference, problems), 0),
             "each" | "count" | "path" | "terraform" | "tofu" => {
                 return (self.built_in(reference), 1);
             }
@@ -74,6 +75,15 @@ impl Scope for Checker<'_> {
         Some(&FUNCTIONS)
     }
 
+    fn call(
+        &mut self,
+        call: (&FuncCall, Span),
+        arguments: &[(Type, Span)],
+        problems: &mut Vec<Problem>,
+    ) -> Option<Type> {
+        providers::call(&mut self.bindings.providers, call, arguments, problems)
+    }
+
     fn file(&mut self, path: &Type, read: bool) -> File {
         self.find_file(path, read).unwrap_or(File::Unknown)
     }
@@ -99,9 +109,11 @@ impl Checker<'_> {
         Type::UNKNOWN
     }
 
-    fn own_instance(&mut self, reference: &Reference<'_>) -> Type {
+    fn own_instance(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> Type {
         match (self.context.section, self.context.owner) {
-            (Section::AfterApply | Section::BeforeDestroy, Some(id)) => self.resource_type(id),
+            (Section::AfterApply | Section::BeforeDestroy, Some(id)) => {
+                self.resource_type(id, (reference, 0), problems)
+            }
             _ => self.invalid(message::misplaced_self(reference.span)),
         }
     }

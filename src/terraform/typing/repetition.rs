@@ -58,7 +58,7 @@ impl Checker<'_> {
             }
             Ok(count) => return count,
         };
-        self.fail(Certainty::Always, diagnostic);
+        self.fail(self.bindings.certainty(&value), diagnostic);
         Type::UNKNOWN
     }
 
@@ -86,7 +86,7 @@ impl Checker<'_> {
         } else {
             return value;
         };
-        self.fail(certainty, diagnostic);
+        self.fail(certainty.min(self.bindings.certainty(&value)), diagnostic);
         Type::UNKNOWN
     }
 
@@ -125,7 +125,11 @@ impl Checker<'_> {
         let (entries, declaration) = (self.entries, &self.declarations.all[id]);
         let is_call = declaration.kind == Kind::Module;
         let argument = self.repeated_by(id);
-        let instance = if is_call { self.call_type(id) } else { self.resource_type(id) };
+        let instance = if is_call {
+            self.call_type(id)
+        } else {
+            self.resource_type(id, (reference, used), problems)
+        };
         let span = reference.span_to(used + 1);
         let missing = |argument| {
             reference_message::missing_key(span, &declaration.address(entries), argument)

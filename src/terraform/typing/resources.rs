@@ -1,6 +1,4 @@
 //! Resources, data sources and ephemeral resources.
-//!
-//! Two functions depend on the provider: [`Checker::resource_type`] and [`Checker::argument`].
 
 use super::checker::{Checker, Evaluation, Section};
 use super::entry::Entry;
@@ -19,13 +17,7 @@ pub(super) fn open_object() -> Type {
 }
 
 impl Checker<'_> {
-    /// Returns the type of one instance of a resource.
-    pub(super) fn resource_type(&self, id: usize) -> Type {
-        open_object()
-            .marked(Marks::EPHEMERAL.when(self.declarations.all[id].kind == Kind::Ephemeral))
-    }
-
-    /// Checks an argument that a provider or a provisioner defines, at any depth of nested blocks.
+    /// Checks an argument of a provisioner or of a provider without a schema, at any depth.
     pub(super) fn argument(&mut self, entry: Entry) {
         let Some(value) = self.computed_value(entry) else { return };
         let Some(owner) = self.context.owner.map(|id| &self.declarations.all[id]) else { return };
@@ -77,6 +69,7 @@ impl Checker<'_> {
             match self.entries.name(entry) {
                 "precondition" => self.conditions(entry, Section::Condition),
                 "postcondition" => self.conditions(entry, Section::AfterApply),
+                "ignore_changes" => self.ignored_changes(entry),
                 "replace_triggered_by" => self.addresses(entry),
                 "enabled" => {
                     let value = self.value(entry);

@@ -18,10 +18,11 @@ impl<'a> Inference<'a> {
         let signature = self.scope.functions().and_then(|all| self.signature(all, call, span));
         let Some(signature) = signature else {
             // Any function can be one that catches failures.
-            for argument in &call.args {
-                self.within(Reach::Sometimes, |this| this.expression(argument));
-            }
-            return Type::UNKNOWN;
+            let infer =
+                |it| (self.within(Reach::Sometimes, |this| this.expression(it)), self.span(it));
+            let arguments: Vec<_> = call.args.iter().map(infer).collect();
+            let named = (call, self.span(&call.name.name));
+            return self.scope.call(named, &arguments, &mut self.problems).unwrap_or(Type::UNKNOWN);
         };
         match (signature.rule, call.args.get(0), call.args.get(1), call.args.get(2)) {
             _ if call.args.expand_final() => {}

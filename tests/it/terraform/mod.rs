@@ -2,6 +2,7 @@
 
 mod files;
 mod modules;
+mod providers;
 mod references;
 pub(crate) mod structure;
 pub(crate) mod types;

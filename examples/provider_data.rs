@@ -1,0 +1,21 @@
+//! Writes the data of the built-in provider schemas to standard output. The arguments are exports
+//! with names such as `aws-6.46.0.json`. `.ci/providers` runs it.
+
+#[path = "../src/providers/export.rs"]
+mod export;
+#[path = "../src/providers/format.rs"]
+mod format;
+
+use std::error::Error;
+use std::io::Write;
+
+fn main() -> Result<(), Box<dyn Error>> {
+    let mut paths: Vec<String> = std::env::args().skip(1).collect();
+    paths.sort();
+    let mut writer = export::Writer::new();
+    for path in &paths {
+        let version = path.trim_end_matches(".json").rsplit('-').next().unwrap_or_default();
+        writer.add(&std::fs::read_to_string(path)?, version)?;
+    }
+    Ok(std::io::stdout().write_all(&writer.finish()?)?)
+}

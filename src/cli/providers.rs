@@ -1,0 +1,150 @@
+//! `rf providers`: lists the providers in use, and the options that select their schemas.
+
+use super::args::FileArgs;
+use super::files::{self, Input};
+use super::output::Output;
+use super::status::Status;
+use crate::project::Project;
+use crate::providers::{CORE, Fit, Options, Upgrade, Use};
+use crate::text::on_one_line;
+use crate::version::{Clause, Constraint, Operator};
+use clap::{Args, ValueEnum};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
+#[derive(Args, Debug)]
+pub(super) struct SchemaOptions {
+    /// Check providers against the output of `terraform providers schema -json`; can be repeated
+    #[arg(long, value_name = "FILE")]
+    provider_schemas: Vec<PathBuf>,
+
+    /// Check against this version of a provider whatever is pinned, as in `aws=6`
+    #[arg(long, value_name = "NAME=VERSION", value_delimiter = ',', value_parser = Upgrade::parse)]
+    provider_version: Vec<Upgrade>,
+
+    /// Do not use the built-in schemas of providers
+    #[arg(long, conflicts_with = "provider_version")]
+    no_builtin_providers: bool,
+}
+
+impl SchemaOptions {
+    /// Applies the options to the input. On failure, returns the exit status.
+    pub(super) fn apply(&self, mut input: Input, output: &mut Output) -> Result<Input, Status> {
+        let (exports, upgrades) = (self.provider_schemas.clone(), self.provider_version.clone());
+        let options = Options { exports, upgrades, no_builtin: self.no_builtin_providers };
+        if let Input::Files(project) | Input::Stdin(project) = &mut input
+            && let Err(error) = project.load_providers(options)
+        {
+            output.error(&error);
+            return Err(Status::Usage);
+        }
+        Ok(input)
+    }
+}
+
+#[derive(Args, Debug)]
+pub(super) struct ProvidersArgs {
+    /// Output format; `json` also lists the directories
+    #[arg(long, value_name = "FORMAT", default_value = "text")]
+    format: Format,
+
+    #[command(flatten)]
+    options: SchemaOptions,
+
+    #[command(flatten)]
+    files: FileArgs,
+}
+
+#[derive(Clone, Copy, ValueEnum, Debug)]
+enum Format {
+    Text,
+    Json,
+}
+
+/// Runs the command.
+pub(super) fn run(args: &ProvidersArgs) -> Status {
+    let mut output = Output::new(args.files.color);
+    let input = files::open(&args.files, files::overrides(&args.files), &mut output);
+    let status = match input.and_then(|input| args.options.apply(input, &mut output)) {
+        Ok(Input::Files(project) | Input::Stdin(project)) => {
+            list(&project, args.format, &mut output);
+            if project.problems().is_empty() { Status::Success } else { Status::Io }
+        }
+        Ok(Input::Excluded(_)) => Status::Success,
+        Ok(Input::Unreadable(_)) => Status::Io,
+        Err(status) => status,
+    };
+    output.finish(status)
+}
+
+fn list(project: &Project, format: Format, output: &mut Output) {
+    let mut groups: BTreeMap<_, Vec<String>> = BTreeMap::new();
+    for (unit, Use { address, versions, schema }) in project.providers() {
+        let mut versions: Vec<String> = versions.iter().map(written).collect();
+        versions.sort();
+        versions.dedup();
+        let note = match &schema {
+            Ok(schema) if schema.fit == Fit::Uncertain && address != CORE => {
+                Some("warnings only, since the version in use can differ".to_owned())
+            }
+            Ok(_) => None,
+            Err(reason) => Some(reason.to_string()),
+        };
+        let schema = schema.ok().map(|it| it.label[address.len()..].trim_start().to_owned());
+        let unit =
+            if unit.as_os_str().is_empty() { ".".into() } else { unit.display().to_string() };
+        groups.entry((address, versions, schema, note)).or_default().push(unit);
+    }
+    if let Format::Json = format {
+        let rows = groups.into_iter().map(|((provider, versions, schema, note), units)| {
+            json!({"provider": provider, "versions": versions, "schema": schema, "note": note, "directories": units})
+        });
+        return output.print(format!("{:#}\n", rows.collect::<Value>()));
+    }
+    if groups.is_empty() {
+        return output.note("no providers found");
+    }
+    let mut rows = vec![["provider", "version", "modules", "schema"].map(str::to_owned)];
+    rows.extend(groups.into_iter().map(|((address, versions, schema, note), units)| {
+        let note = note.map(|note| format!(": {note}")).unwrap_or_default();
+        let schema = schema.unwrap_or_else(|| "none".to_owned()) + &note;
+        [address, versions.join(" or "), units.len().to_string(), schema].map(on_one_line)
+    }));
+    let [a, b] = [0, 1].map(|at| rows.iter().map(|row| row[at].len().min(40)).max().unwrap_or(0));
+    for [address, versions, count, schema] in rows {
+        output.print(format!("{address:a$}  {versions:b$}  {count:>7}  {schema}\n"));
+    }
+}
+
+/// Formats a constraint without the lower bounds that its other clauses imply.
+fn written(constraint: &Constraint) -> String {
+    let clause = |Clause { operator, version, precision }: &Clause| {
+        let sign = match operator {
+            Operator::Equal => return version.to_string(),
+            Operator::NotEqual => "!=",
+            Operator::Greater => ">",
+            Operator::GreaterOrEqual => ">=",
+            Operator::Less => "<",
+            Operator::LessOrEqual => "<=",
+            Operator::Pessimistic => "~>",
+        };
+        format!(
+            "{sign} {}",
+            version.to_string().splitn(3, '.').take(*precision).collect::<Vec<_>>().join(".")
+        )
+    };
+    let all = &constraint.clauses;
+    let is_lower = |it: &&Clause| {
+        !matches!(it.operator, Operator::NotEqual | Operator::Less | Operator::LessOrEqual)
+    };
+    let floor = all.iter().filter(is_lower).map(|it| &it.version).max();
+    let needed = all
+        .iter()
+        .filter(|it| it.operator != Operator::GreaterOrEqual || Some(&it.version) == floor);
+    if all.is_empty() {
+        "any".to_owned()
+    } else {
+        needed.map(clause).collect::<Vec<_>>().join(", ")
+    }
+}

@@ -1,0 +1,38 @@
+//! The schemas of providers for a run, and the providers that the requested files use.
+
+use super::Project;
+use crate::analyzers;
+use crate::providers::{Catalog, Options, Use};
+use foldhash::HashSet;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+impl Project {
+    /// Sets the options before anything is checked, and reads the exports that they and the
+    /// configurations name. Returns why one cannot be read.
+    pub(crate) fn load_providers(&mut self, mut options: Options) -> Result<(), String> {
+        options.exports.iter_mut().for_each(|path| *path = self.workspace.finder.absolute(path));
+        self.workspace.set_option(options);
+        let mut seen = HashSet::default();
+        let mut firsts =
+            self.files.iter().filter(|file| seen.insert(Arc::as_ptr(&file.entry.config)));
+        let error =
+            firsts.find_map(|file| Catalog::of(&file.key, self.workspace.files()).error.clone());
+        error.map_or(Ok(()), Err)
+    }
+
+    /// Returns the providers of the units of the requested files, each with the path of its unit.
+    pub(crate) fn providers(&self) -> Vec<(PathBuf, Use)> {
+        let (files, mut seen, mut found) = (self.workspace.files(), HashSet::default(), Vec::new());
+        for file in self.files.iter().filter(|file| file.is_requested()) {
+            if let Some(analyzer) = analyzers::of(&file.key, files)
+                && let Some(unit) = analyzer.unit_of(&file.key, files)
+                && seen.insert((std::ptr::from_ref(analyzer), unit.clone()))
+            {
+                let uses = analyzer.providers(&unit, files).into_iter();
+                found.extend(uses.map(|it| (files.shown(&unit).to_owned(), it)));
+            }
+        }
+        found
+    }
+}

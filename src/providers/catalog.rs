@@ -1,0 +1,139 @@
+//! The schemas that the command line and the configuration make available.
+
+use super::export::Writer;
+use super::store::Release;
+use super::{Fit, Provider, address, builtin};
+use crate::config::FILE_NAME;
+use crate::unit::{Derived, Files, Text};
+use crate::version::{Constraint, Version};
+use std::fmt;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// Options of the command line.
+#[derive(Default)]
+pub(crate) struct Options {
+    /// Absolute paths of exports.
+    pub(crate) exports: Vec<PathBuf>,
+    pub(crate) upgrades: Vec<Upgrade>,
+    pub(crate) no_builtin: bool,
+}
+
+/// A built-in version of a provider that applies whatever version is in use.
+#[derive(Clone, Debug)]
+pub(crate) struct Upgrade {
+    address: String,
+    version: Constraint,
+}
+
+impl Upgrade {
+    /// Parses `NAME=MAJOR` or `NAME=VERSION`.
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
+        let expected = "expected a provider and a version, such as `aws=6`";
+        let (name, written) = text.split_once('=').ok_or(expected)?;
+        let (address, version) = (address(name), Version::parse(written).ok_or(expected)?);
+        let mut newest = builtin::majors(&address).into_iter().map(|[_, last]| &last.version);
+        let newest = newest.find(|it| it.major == version.major && !written.contains('.'));
+        let version = newest.unwrap_or(&version).to_string();
+        let version = Constraint::parse(&version).map_err(|_| expected)?;
+        builtin::choose(&address, std::slice::from_ref(&version)).map_err(|it| it.to_string())?;
+        Ok(Self { address, version })
+    }
+}
+
+/// Reason why a provider is not checked.
+#[derive(Clone, Debug)]
+pub(crate) enum NoSchema {
+    Provider,
+    /// Only these versions are built in.
+    Version(Vec<String>),
+    Disabled,
+    BrokenExport,
+}
+
+impl fmt::Display for NoSchema {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Provider => f.write_str("no built-in schema for this provider"),
+            Self::Version(known) => {
+                write!(f, "no built-in schema for this version, only for {}", known.join(" and "))
+            }
+            Self::Disabled => f.write_str("the built-in schemas are turned off"),
+            Self::BrokenExport => f.write_str("an export cannot be read"),
+        }
+    }
+}
+
+/// The providers in an export, or why it cannot be read.
+struct Export(Result<Vec<Arc<Provider>>, String>);
+
+impl Derived for Export {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let (read, shown) = (files.get::<Text>(path), files.shown(path).display());
+        let Some(text) = &read.text else {
+            let reason = read.take_error().map(|error| error.to_string());
+            return Self(Err(reason.unwrap_or_else(|| format!("cannot read `{shown}`"))));
+        };
+        let mut writer = Writer::new();
+        let bytes = writer.add(text, "").and_then(|()| writer.finish()).map_err(|reason| {
+            format!("`{shown}` is not the output of `terraform providers schema -json`: {reason}")
+        });
+        let provider = |release: Release| {
+            let label = format!("{} in {shown}", release.address());
+            Arc::new(Provider::new(vec![release], Fit::Exact, label))
+        };
+        Self(bytes.map(|bytes| Release::all(bytes.into()).into_iter().map(provider).collect()))
+    }
+}
+
+/// The schemas for the files with one configuration.
+pub(crate) struct Catalog {
+    /// Providers that apply to all versions. The last one with an address takes precedence.
+    fixed: Vec<Arc<Provider>>,
+    has_builtin: bool,
+    /// Why an export cannot be read. Nothing is checked then.
+    pub(crate) error: Option<String>,
+}
+
+impl Derived for Catalog {
+    /// `directory` is that of the configuration, which is empty for the defaults.
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let config = directory.is_absolute().then(|| files.config(&directory.join(FILE_NAME)));
+        let (settings, default) = (config.unwrap_or_default().terraform(), Options::default());
+        let options = files.option().unwrap_or(&default);
+        let (mut fixed, mut error) = (Vec::new(), None);
+        for path in settings.provider_schemas.iter().chain(&options.exports) {
+            match &files.get::<Export>(path).0 {
+                Ok(providers) => fixed.extend_from_slice(providers),
+                Err(reason) => error = Some(reason.clone()),
+            }
+        }
+        for Upgrade { address, version } in &options.upgrades {
+            fixed.extend(builtin::choose(address, std::slice::from_ref(version)));
+        }
+        Self { fixed, has_builtin: settings.builtin_providers && !options.no_builtin, error }
+    }
+}
+
+impl Catalog {
+    /// Returns the schemas for the file at `path`.
+    pub(crate) fn of(path: &Path, files: Files<'_>) -> Arc<Self> {
+        files.get(&files.config(path).directory)
+    }
+
+    /// Returns the schema for an [`address`]. `uses` returns one constraint for each way in which the
+    /// code is run, and is only called if the result depends on it.
+    pub(crate) fn choose(
+        &self,
+        address: &str,
+        uses: impl FnOnce() -> Vec<Constraint>,
+    ) -> Result<Arc<Provider>, NoSchema> {
+        match self.fixed.iter().rfind(|provider| provider.address() == address) {
+            _ if self.error.is_some() => Err(NoSchema::BrokenExport),
+            Some(provider) => Ok(Arc::clone(provider)),
+            None if builtin::majors(address).is_empty() => Err(NoSchema::Provider),
+            None if self.has_builtin => builtin::choose(address, &uses()),
+            None => Err(NoSchema::Disabled),
+        }
+    }
+}

@@ -1,0 +1,54 @@
+//! The format in which the facts of providers are stored. It is read in place.
+//!
+//! The data consists of texts and records, each after its length. A record is a list of numbers of
+//! three bytes, most of which are offsets of earlier entries. Equal entries are stored once, and
+//! zeros at the end of a record are left out. The last number is the offset of the list of providers.
+//!
+//! | Record | Numbers |
+//! | --- | --- |
+//! | provider | address, version, and a body for each kind of definition |
+//! | body | members, sorted by name; the parameters of a function keep their order |
+//! | member | name, flags, leaf, layers, maximum and minimum number of blocks, replacement |
+
+/// Size of a number in bytes.
+pub(super) const WORD: usize = 3;
+
+/// Leaves that are not the offset of a body, which is never less than [`WORD`] + 1.
+pub(super) const LEAVES: [&str; 4] = ["dynamic", "string", "number", "bool"];
+
+/// Collections around a leaf. Each is stored as its position plus 1 in two bits, the outermost in
+/// the lowest.
+pub(super) const LAYERS: [&str; 3] = ["list", "set", "map"];
+
+/// Properties of a member.
+pub(crate) mod flag {
+    /// It can be written as an attribute.
+    pub(crate) const ATTRIBUTE: u32 = 1;
+    /// It can be written as blocks.
+    pub(crate) const BLOCK: u32 = 1 << 1;
+    pub(crate) const REQUIRED: u32 = 1 << 2;
+    /// Only the provider sets it.
+    pub(crate) const READ_ONLY: u32 = 1 << 3;
+    /// The provider sets it unless the configuration does.
+    pub(crate) const COMPUTED: u32 = 1 << 4;
+    pub(crate) const SENSITIVE: u32 = 1 << 5;
+    pub(crate) const WRITE_ONLY: u32 = 1 << 6;
+    pub(crate) const DEPRECATED: u32 = 1 << 7;
+    /// Its replacement is an attribute of the same body that takes the same values.
+    pub(crate) const RENAMED: u32 = 1 << 8;
+    /// It is required in an object, but not in a block that stands for the object.
+    pub(crate) const FIELD: u32 = 1 << 9;
+    /// It is a parameter that can be repeated or left out.
+    pub(crate) const VARIADIC: u32 = 1 << 10;
+}
+
+/// Returns the form of the source of a provider that identifies it, such as `hashicorp/aws`. The two
+/// public registries have the same providers.
+pub(crate) fn address(source: &str) -> String {
+    let source = source.to_lowercase();
+    let mut hosts = ["registry.terraform.io/", "registry.opentofu.org/"].iter();
+    match hosts.find_map(|host| source.strip_prefix(host)).unwrap_or(&source) {
+        path if path.contains('/') => path.to_owned(),
+        name => format!("hashicorp/{name}"),
+    }
+}

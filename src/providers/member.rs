@@ -1,0 +1,151 @@
+//! Attributes and blocks of providers, as types and as schema bodies.
+
+use super::flag;
+use crate::schema::{self, BodyId, Item, Labels, Schema};
+use crate::types::{Collection, Field, Type};
+use std::sync::{Arc, OnceLock};
+
+/// An attribute, a type of nested blocks, or a whole definition such as a resource type.
+#[derive(Clone)]
+pub(crate) struct Member {
+    pub(crate) name: Arc<str>,
+    pub(super) flags: u32,
+    /// The collections around the leaf, starting with the outermost. A single block has none.
+    pub(crate) layers: Box<[Collection]>,
+    pub(crate) leaf: Leaf,
+    /// Minimum number of blocks.
+    pub(crate) min: usize,
+    /// Maximum number of blocks.
+    pub(crate) max: Option<usize>,
+    /// What to use if it is deprecated: a sibling or a resource type.
+    pub(crate) replacement: Option<Arc<str>>,
+}
+
+/// The type of a member without the collections around it.
+#[derive(Clone)]
+pub(crate) enum Leaf {
+    /// A primitive or unknown type.
+    Value(Type),
+    Object(Arc<Body>),
+}
+
+/// The members of a block or an object.
+#[derive(Default)]
+pub(crate) struct Body {
+    /// The members, sorted by name. For a function, the result and then the parameters.
+    pub(crate) members: Vec<Arc<Member>>,
+    /// The flags of all members at any depth.
+    flags: u32,
+    value: OnceLock<Type>,
+    constraint: OnceLock<Type>,
+    schema: OnceLock<(Schema, BodyId)>,
+}
+
+impl Member {
+    /// Checks whether it has any of these [flags](flag).
+    pub(crate) fn is(&self, flags: u32) -> bool {
+        self.flags & flags != 0
+    }
+
+    /// Checks whether it or one of its parts has any of these flags.
+    pub(crate) fn contains(&self, flags: u32) -> bool {
+        self.is(flags) || self.body().is_some_and(|body| body.flags & flags != 0)
+    }
+
+    pub(crate) fn clear(&mut self, flags: u32) {
+        self.flags &= !flags;
+    }
+
+    /// Returns the replacement of a deprecated attribute, if only the name has to change.
+    pub(crate) fn new_name(&self) -> Option<&str> {
+        self.replacement.as_deref().filter(|_| self.is(flag::RENAMED))
+    }
+
+    pub(crate) fn body(&self) -> Option<&Body> {
+        if let Leaf::Object(body) = &self.leaf { Some(body) } else { None }
+    }
+
+    pub(crate) fn members(&self) -> &[Arc<Self>] {
+        self.body().map_or(&[], |body| &body.members)
+    }
+
+    /// Returns a member of its leaf.
+    pub(crate) fn get(&self, name: &str) -> Option<&Arc<Self>> {
+        self.body()?.get(name)
+    }
+
+    /// Returns the type that a reference to it has.
+    pub(crate) fn value(&self) -> Type {
+        self.wrap(|body| {
+            let fields = body.members.iter().map(|it| Field::new(Arc::clone(&it.name), it.value()));
+            body.value.get_or_init(|| Type::object(fields).or_null())
+        })
+    }
+
+    /// Returns the type that an assigned value is converted to.
+    pub(crate) fn constraint(&self) -> Type {
+        let of = self.wrap(|body| {
+            let fields = body.members.iter().map(|member| {
+                let of = member.constraint();
+                let default = (!member.is(flag::REQUIRED | flag::FIELD)).then(|| of.null().into());
+                Field { name: Arc::clone(&member.name), of, default }
+            });
+            body.constraint.get_or_init(|| Type::object(fields).or_null())
+        });
+        // The elements of a collection of `any` would have to be of one type.
+        if of.is_open() && !self.layers.is_empty() { Type::UNKNOWN } else { of }
+    }
+
+    fn wrap(&self, object: fn(&Body) -> &Type) -> Type {
+        let leaf = match &self.leaf {
+            Leaf::Value(of) => of,
+            Leaf::Object(body) => object(body),
+        };
+        self.layers.iter().rfold(leaf.clone().bounded(), |of, kind| Type::collection(*kind, of))
+    }
+}
+
+impl Body {
+    pub(super) fn new(members: Vec<Arc<Member>>) -> Self {
+        let flags = members
+            .iter()
+            .fold(0, |all, it| all | it.flags | it.body().map_or(0, |body| body.flags));
+        Self { members, flags, ..Self::default() }
+    }
+
+    pub(crate) fn get(&self, name: &str) -> Option<&Arc<Member>> {
+        let at = self.members.binary_search_by(|member| (*member.name).cmp(name)).ok()?;
+        Some(&self.members[at])
+    }
+
+    /// Returns the schema of this level. The bodies of its blocks are open.
+    pub(crate) fn schema(&self) -> &(Schema, BodyId) {
+        self.schema.get_or_init(|| {
+            let (mut schema, mut body) = (Schema::default(), schema::Body::default());
+            let open = schema.add(schema::Body { open: true, ..schema::Body::default() });
+            for member in &self.members {
+                if member.is(flag::ATTRIBUTE) {
+                    body.items.push(Item::Attribute(schema::Attribute {
+                        name: member.name.to_string().into(),
+                        required: member.is(flag::REQUIRED),
+                        value: schema::Value::Any,
+                        rules: None,
+                    }));
+                }
+                if member.is(flag::BLOCK) {
+                    body.items.push(Item::Block(schema::Block {
+                        block_type: member.name.to_string().into(),
+                        labels: Labels::Exactly(usize::from(*member.layers == [Collection::Map])),
+                        min: member.min,
+                        max: member.max,
+                        mixed_with_previous: false,
+                        body: open,
+                        rules: None,
+                    }));
+                }
+            }
+            let id = schema.add(body);
+            (schema, id)
+        })
+    }
+}

@@ -1,0 +1,166 @@
+//! Schemas of Terraform providers: built-in ones, and those that the user has exported.
+//!
+//! [`Catalog::choose`] returns the [`Provider`] for an [`address`] and the versions that can be in
+//! use. Its definitions are trees of [`Member`]s. This module knows no language.
+
+mod builtin;
+mod catalog;
+mod export;
+mod format;
+mod member;
+mod merge;
+mod store;
+
+pub(crate) use catalog::{Catalog, NoSchema, Options, Upgrade};
+pub(crate) use format::{address, flag};
+pub(crate) use member::{Leaf, Member};
+
+use crate::suggest::similar_name;
+use crate::version::{Constraint, Version};
+use foldhash::HashMap;
+use std::sync::{Arc, PoisonError, RwLock};
+use store::Release;
+
+/// Address of the provider that is a part of Terraform.
+pub(crate) const CORE: &str = "terraform.io/builtin/terraform";
+
+/// Kind of a definition of a provider.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(crate) enum Kind {
+    Resource,
+    Data,
+    Ephemeral,
+    /// The `provider` block. Its name is empty.
+    Configuration,
+    Function,
+}
+
+impl Kind {
+    /// Returns the kind that the first label of a block of this type names.
+    pub(crate) fn of_block(block_type: &str) -> Option<Self> {
+        Some(match block_type {
+            "resource" => Self::Resource,
+            "data" => Self::Data,
+            "ephemeral" => Self::Ephemeral,
+            "provider" => Self::Configuration,
+            _ => return None,
+        })
+    }
+
+    pub(crate) const fn noun(self) -> &'static str {
+        match self {
+            Self::Resource => "resource type",
+            Self::Data => "data source",
+            Self::Ephemeral => "ephemeral resource type",
+            Self::Configuration => "provider",
+            Self::Function => "function",
+        }
+    }
+}
+
+/// How well a schema describes the version in use.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub(crate) enum Fit {
+    /// It is an export, or the schema of that version.
+    Exact,
+    /// The version is an older one of the same major.
+    Older,
+    /// The version can be newer, or one of several majors. Mistakes are warnings, and an unknown
+    /// name is only one if it [is misspelled](is_misspelled).
+    Uncertain,
+}
+
+/// A provider that a unit uses.
+pub(crate) struct Use {
+    pub(crate) address: String,
+    /// A constraint for each way in which the unit is run.
+    pub(crate) versions: Vec<Constraint>,
+    pub(crate) schema: Result<Arc<Provider>, NoSchema>,
+}
+
+/// The schema of a provider. If several versions can be in use, it accepts what any of them does.
+pub(crate) struct Provider {
+    pub(crate) fit: Fit,
+    /// Name and version of the schema for messages, such as `hashicorp/aws 6.46.0`.
+    pub(crate) label: String,
+    /// At least one version, starting with the oldest.
+    releases: Vec<Release>,
+    /// The major version before them.
+    previous: Option<Release>,
+    definitions: [RwLock<HashMap<Arc<str>, Arc<Member>>>; 5],
+}
+
+impl Provider {
+    fn new(releases: Vec<Release>, fit: Fit, label: String) -> Self {
+        Self { fit, label, releases, previous: None, definitions: Default::default() }
+    }
+
+    pub(crate) fn address(&self) -> &str {
+        self.releases[0].address()
+    }
+
+    /// Returns a definition, such as the resource type `aws_vpc`.
+    pub(crate) fn get(&self, kind: Kind, name: &str) -> Option<Arc<Member>> {
+        let known = &self.definitions[kind as usize];
+        if let Some(found) = known.read().unwrap_or_else(PoisonError::into_inner).get(name) {
+            return Some(Arc::clone(found));
+        }
+        let all =
+            self.releases.iter().filter_map(|it| Some((it.version.major, it.get(kind, name)?)));
+        let (_, found) = all.rev().reduce(|new, old| match kind {
+            Kind::Function => new,
+            _ => (old.0, merge::merge(&old.1, &new.1, old.0 == new.0)),
+        })?;
+        let mut known = known.write().unwrap_or_else(PoisonError::into_inner);
+        Some(Arc::clone(known.entry(Arc::clone(&found.name)).or_insert(found)))
+    }
+
+    /// Returns the sorted names of the definitions of a kind.
+    pub(crate) fn names(&self, kind: Kind) -> Vec<&str> {
+        let mut names: Vec<&str> = self.releases.iter().flat_map(|it| it.names(kind)).collect();
+        names.sort();
+        names.dedup();
+        names
+    }
+
+    /// Returns the names of the definitions that `name` can be a misspelling of.
+    pub(crate) fn similar(&self, kind: Kind, name: &str) -> Vec<&str> {
+        let mut names = self.names(kind);
+        names.retain(|known| is_misspelled(name, known));
+        names
+    }
+
+    /// Returns the major version that has removed a name, and what it was before. `path` is the name
+    /// of a definition, followed by those of members.
+    pub(crate) fn removed(&self, kind: Kind, path: &[&str]) -> Option<(u64, Arc<Member>)> {
+        let (first, rest) = path.split_first()?;
+        let definition = self.previous.as_ref()?.get(kind, first)?;
+        let member = rest.iter().try_fold(&definition, |member, name| member.get(name))?;
+        Some((self.releases[0].version.major, Arc::clone(member)))
+    }
+
+    /// Returns the URL of the documentation of a definition, if the provider is a public one.
+    pub(crate) fn documentation(&self, kind: Kind, name: &str) -> Option<String> {
+        let (address, version) = (self.address(), &self.releases.last()?.version);
+        let is_plain = |c: char| c.is_ascii_alphanumeric() || "/-_".contains(c);
+        let page = name.split_once('_').map_or(name, |(_, page)| page);
+        let page = match kind {
+            Kind::Resource => format!("/resources/{page}"),
+            Kind::Data => format!("/data-sources/{page}"),
+            Kind::Ephemeral => format!("/ephemeral-resources/{page}"),
+            Kind::Function => format!("/functions/{name}"),
+            Kind::Configuration => String::new(),
+        };
+        let is_known = *version != Version::default();
+        let version = if is_known { version.to_string() } else { "latest".to_owned() };
+        (address.matches('/').count() == 1 && address.chars().chain(name.chars()).all(is_plain))
+            .then(|| {
+                format!("https://registry.terraform.io/providers/{address}/{version}/docs{page}")
+            })
+    }
+}
+
+/// Checks whether `name` is within two typos of `known`.
+pub(crate) fn is_misspelled(name: &str, known: &str) -> bool {
+    name.len().abs_diff(known.len()) <= 2 && similar_name(name, &[known]).is_some()
+}

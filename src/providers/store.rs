@@ -1,0 +1,124 @@
+//! Reading of [stored facts](super::format). A definition is decoded when it is first used.
+
+use super::Kind;
+use super::format::WORD;
+use super::member::{Body, Leaf, Member};
+use crate::types::{Collection, Type};
+use crate::version::Version;
+use foldhash::HashMap;
+use std::borrow::Cow;
+use std::sync::{Arc, Mutex, PoisonError};
+
+/// Decoded members and bodies, by their offsets.
+#[derive(Default)]
+struct Decoded(HashMap<usize, Arc<Member>>, HashMap<usize, Arc<Body>>);
+
+struct Store {
+    bytes: Cow<'static, [u8]>,
+    decoded: Mutex<Decoded>,
+}
+
+fn number([low, middle, high]: [u8; WORD]) -> usize {
+    u32::from_le_bytes([low, middle, high, 0]) as usize
+}
+
+impl Store {
+    fn entry(&self, offset: usize) -> &[u8] {
+        let parts = self.bytes[offset..].split_first_chunk();
+        parts.map_or(&[], |(length, rest)| &rest[..number(*length)])
+    }
+
+    fn text(&self, offset: usize) -> &str {
+        str::from_utf8(self.entry(offset)).unwrap_or_default()
+    }
+
+    fn record(&self, offset: usize) -> &[[u8; WORD]] {
+        self.entry(offset).as_chunks().0
+    }
+
+    fn field(&self, offset: usize, at: usize) -> usize {
+        self.record(offset).get(at).copied().map_or(0, number)
+    }
+
+    fn member(&self, offset: usize, decoded: &mut Decoded) -> Arc<Member> {
+        if let Some(member) = decoded.0.get(&offset) {
+            return Arc::clone(member);
+        }
+        let [name, flags, leaf, layers, max, min, replacement] =
+            std::array::from_fn(|at| self.field(offset, at));
+        let layers = (0..4 * WORD).map_while(|at| ((layers >> (2 * at)) & 3).checked_sub(1));
+        let primitives = [Type::UNKNOWN, Type::STRING, Type::NUMBER, Type::BOOL];
+        let member = Arc::new(Member {
+            name: self.text(name).into(),
+            flags: flags as u32,
+            layers: layers
+                .map(|at| [Collection::List, Collection::Set, Collection::Map][at])
+                .collect(),
+            leaf: match primitives.get(leaf) {
+                Some(of) => Leaf::Value(of.clone()),
+                None => Leaf::Object(self.body(leaf, decoded)),
+            },
+            min,
+            max: (max > 0).then_some(max),
+            replacement: (replacement > 0).then(|| self.text(replacement).into()),
+        });
+        decoded.0.insert(offset, Arc::clone(&member));
+        member
+    }
+
+    fn body(&self, offset: usize, decoded: &mut Decoded) -> Arc<Body> {
+        if let Some(body) = decoded.1.get(&offset) {
+            return Arc::clone(body);
+        }
+        let members = self.record(offset).iter().map(|it| self.member(number(*it), decoded));
+        let body = Arc::new(Body::new(members.collect()));
+        decoded.1.insert(offset, Arc::clone(&body));
+        body
+    }
+}
+
+/// The stored facts of one version of a provider.
+#[derive(Clone)]
+pub(super) struct Release {
+    store: Arc<Store>,
+    offset: usize,
+    /// The version, which an export does not contain.
+    pub(super) version: Version,
+}
+
+impl Release {
+    /// Returns the providers in data that [`super::export::Writer`] has written.
+    pub(super) fn all(bytes: Cow<'static, [u8]>) -> Vec<Self> {
+        let store = Arc::new(Store { bytes, decoded: Mutex::default() });
+        let root = store.bytes.last_chunk().copied().map_or(0, number);
+        let release = |offset| Self {
+            version: Version::parse(store.text(store.field(offset, 1))).unwrap_or_default(),
+            store: Arc::clone(&store),
+            offset,
+        };
+        store.record(root).iter().copied().map(number).map(release).collect()
+    }
+
+    pub(super) fn address(&self) -> &str {
+        self.store.text(self.store.field(self.offset, 0))
+    }
+
+    fn definitions(&self, kind: Kind) -> &[[u8; WORD]] {
+        self.store.record(self.store.field(self.offset, 2 + kind as usize))
+    }
+
+    fn name(&self, definition: [u8; WORD]) -> &str {
+        self.store.text(self.store.field(number(definition), 0))
+    }
+
+    pub(super) fn names(&self, kind: Kind) -> impl Iterator<Item = &str> {
+        self.definitions(kind).iter().map(|definition| self.name(*definition))
+    }
+
+    pub(super) fn get(&self, kind: Kind, name: &str) -> Option<Arc<Member>> {
+        let all = self.definitions(kind);
+        let at = all.binary_search_by(|definition| self.name(*definition).cmp(name)).ok()?;
+        let mut decoded = self.store.decoded.lock().unwrap_or_else(PoisonError::into_inner);
+        Some(self.store.member(number(all[at]), &mut decoded))
+    }
+}

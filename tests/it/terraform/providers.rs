@@ -1,0 +1,287 @@
+//! Checks against the schemas of providers, the choice of their versions, and exports.
+
+use crate::program::TestDir;
+use serde_json::{Value, json};
+
+/// A misspelled name, a name that no version has, and one that version 6 has removed.
+const PROBE: &str = "resource \"aws_eip\" \"a\" {\n  domian = 1\n  novelty = 1\n  vpc = null\n}\n";
+
+fn requiring(source: &str, version: &str) -> String {
+    let name = source.rsplit('/').next().unwrap().to_lowercase();
+    format!(
+        "terraform {{\n  required_providers {{\n    {name} = {{ source = \"{source}\", version = \"{version}\" }}\n  }}\n}}\n"
+    )
+}
+
+fn pinned(version: &str, main: &str) -> TestDir {
+    TestDir::new(&[("main.tf", main), ("versions.tf", &requiring("hashicorp/aws", version))])
+}
+
+fn lock(version: &str) -> String {
+    format!("provider \"registry.opentofu.org/hashicorp/aws\" {{\n  version = \"{version}\"\n}}\n")
+}
+
+fn lint(dir: &TestDir, args: &[&str]) -> String {
+    let lints = "correctness,schema,deprecated-attribute,deprecated-block";
+    let run = dir.rf(&[&["lint", "--format", "concise", "--select", lints], args].concat());
+    assert!(matches!(run.status, Some(0 | 1)), "{}", run.err);
+    run.out
+}
+
+/// Returns the line and the level with the lint of each diagnostic.
+fn found(dir: &TestDir, args: &[&str]) -> Vec<(usize, String)> {
+    let pattern = regex::Regex::new(r"(?m)^\S+:(\d+):\d+: (\w+\[[\w-]+\])").unwrap();
+    pattern
+        .captures_iter(&lint(dir, args))
+        .map(|it| (it[1].parse().unwrap(), it[2].to_owned()))
+        .collect()
+}
+
+/// Returns the lines with the first letter of the level, as in `2e 4w`.
+fn levels(dir: &TestDir, args: &[&str]) -> String {
+    let all: Vec<_> =
+        found(dir, args).iter().map(|(line, it)| format!("{line}{}", &it[..1])).collect();
+    all.join(" ")
+}
+
+const SAMPLE: &str = include_str!("../../providers/main.tf.txt");
+
+#[test]
+fn each_mistake_is_reported_once() {
+    let expected = SAMPLE
+        .lines()
+        .zip(1..)
+        .filter_map(|(line, at)| Some((at, line.split_once(" # ")?.1.to_owned())));
+    let dir = TestDir::new(&[("main.tf", SAMPLE)]);
+    assert_eq!(found(&dir, &[]), expected.collect::<Vec<_>>(), "{}", lint(&dir, &[]));
+}
+
+#[test]
+fn a_schema_that_may_be_outdated_causes_no_error() {
+    let more = "terraform {\n  backend \"local\" {}\n}\n\
+        data \"aws_subnets\" \"a\" {}\ndata \"aws_ssm_parameter\" \"a\" { name = \"a\" }\n\
+        resource \"aws_vpc\" \"ids\" { for_each = data.aws_subnets.a.ids }\n\
+        output \"secret\" { value = data.aws_ssm_parameter.a.value }\n";
+    assert_eq!(levels(&pinned("6.46.0", more), &[]), "6e 7e");
+    let text = SAMPLE.replace("version = \"", "version = \">= ") + more;
+    let out = lint(&TestDir::new(&[("main.tf", &text)]), &[]);
+    assert!(out.lines().count() > 30 && !out.contains("error["), "{out}");
+}
+
+#[test]
+fn the_constraint_selects_the_schema() {
+    for (versions, expected) in [
+        (&["6.46.0", "6.3.0", "~> 6.10.0", ">= 6, < 6.46.1"][..], "2e 3e 4e"),
+        (&["5.100.0", "5.0.0", "< 5.50"], "2e 3e"),
+        (&["~> 6.0", "~> 6.46.0", "6.47.0", ">= 6.50", "> 6.0, != 6.46.1"], "2w 4w"),
+        (&["~> 5.0", ">= 3", ">= 5, <= 6.46.0"], "2w"),
+        (&["~> 4.0", "< 5", ">= 7", "7.0.0-beta1"], ""),
+    ] {
+        for version in versions {
+            assert_eq!(levels(&pinned(version, PROBE), &[]), expected, "{version}");
+        }
+    }
+}
+
+#[test]
+fn changes_within_a_major_version_are_accepted() {
+    let text =
+        "resource \"aws_cloud9_environment_ec2\" \"a\" {\n  name = 1\n  instance_type = 1\n}\n";
+    assert_eq!(levels(&pinned("5.100.0", text), &[]), "1e");
+    assert_eq!(levels(&pinned("5.20.0", text), &[]), "");
+}
+
+#[test]
+fn the_source_identifies_a_provider() {
+    for (source, expected) in [
+        ("registry.terraform.io/HashiCorp/aws", "2e 3e 4e"),
+        ("acme/aws", ""),
+        ("example.com/hashicorp/aws", ""),
+    ] {
+        let dir = TestDir::new(&[("main.tf", PROBE), ("v.tf", &requiring(source, "6.46.0"))]);
+        assert_eq!(levels(&dir, &[]), expected, "{source}");
+    }
+    let dir = pinned("6.46.0", PROBE);
+    dir.write("override.tf", "resource \"aws_eip\" \"a\" { provider = other }\n");
+    assert_eq!(levels(&dir, &[]), "");
+}
+
+#[test]
+fn lock_files_callers_and_siblings_decide() {
+    let calls = "module \"a\" { source = \"../a\" }\nmodule \"b\" { source = \"../b\" }\n";
+    let dir = TestDir::new(&[
+        (".git/HEAD", ""),
+        ("a/main.tf", PROBE),
+        ("b/main.tf", ""),
+        ("root/main.tf", calls),
+    ]);
+    for (path, text, expected) in [
+        ("b/main.tf", requiring("aws", "~> 4.0"), ""),
+        ("b/main.tf", requiring("aws", ">= 4.0"), "2w"),
+        ("root/.terraform.lock.hcl", lock("6.50.0"), "2w 4w"),
+        ("a/.terraform.lock.hcl", lock("6.1.0"), "2w 4w"),
+        ("root/.terraform.lock.hcl", lock("6.46.0"), "2e 3e 4e"),
+        ("other/main.tf", requiring("aws", "5.100.0") + calls, "2w"),
+    ] {
+        dir.write(path, text);
+        assert_eq!(levels(&dir, &["a/main.tf"]), expected, "{path}");
+    }
+}
+
+#[test]
+fn terragrunt_units_decide() {
+    let unit = format!(
+        "terraform {{ source = \"../..//root\" }}\ngenerate \"v\" {{\n  path = \"v.tf\"\n  if_exists = \"overwrite\"\n  contents = <<EOT\n{}EOT\n}}\n",
+        requiring("aws", "~> 6.0")
+    );
+    let dir = TestDir::new(&[
+        ("a/main.tf", PROBE),
+        ("root/main.tf", "module \"a\" { source = \"../a\" }\n"),
+        ("live/x/terragrunt.hcl", &unit),
+    ]);
+    assert_eq!(levels(&dir, &[]), "2w 4w");
+    dir.write("live/x/.terraform.lock.hcl", lock("6.46.0"));
+    assert_eq!(levels(&dir, &[]), "2e 3e 4e");
+}
+
+#[test]
+fn an_upgrade_names_what_was_removed() {
+    let dir = pinned(
+        "~> 4.0",
+        "resource \"aws_eip\" \"a\" { vpc = true }\nresource \"aws_opsworks_stack\" \"a\" {}\nlocals { a = aws_eip.a.vpc }\n",
+    );
+    let out = lint(&dir, &["--provider-version", "aws=6"]);
+    assert_eq!(out.matches(": removed in version 6 (hashicorp/aws 6.46.0)").count(), 3, "{out}");
+    for (value, message) in
+        [("aws=9", "5.100.0 and 6.46.0"), ("asw=6", "this provider"), ("aws", "`aws=6`")]
+    {
+        dir.rf(&["lint", "--provider-version", value]).status(2).err_holds(&[message]);
+    }
+}
+
+#[test]
+fn json_has_the_same_checks() {
+    let dir = pinned("6.46.0", "");
+    let write = |rule: &str, flag: Value| {
+        let resources = json!({"resource": {
+            "aws_security_group": {"a": {"//": 1, "count": 1, "tags": {"dynamic": "a"}, "ingress": [{"to_port": 1}], "timeouts": null, "revoke_rules_on_delete": flag}},
+            "aws_s3_bucket_ownership_controls": {"a": [{"bucket": "a", "dynamic": {"rule": {"for_each": [1], "content": {rule: "a"}}}}]},
+        }});
+        dir.write("a.tf.json", resources.to_string());
+    };
+    write("object_ownership", json!("${1 > 0}"));
+    assert_eq!(lint(&dir, &[]), "");
+    write("object_ownershp", json!({}));
+    assert_eq!(levels(&dir, &[]), "1e 1e");
+}
+
+/// Returns a module with an export of the provider `acme/shop`.
+fn exported(main: &str) -> TestDir {
+    let old = |message| json!({"type": "string", "optional": true, "deprecated": true, "deprecation_message": message});
+    let port = json!({"port": {"type": "number", "required": true}, "host": {"type": "string", "optional": true}});
+    let export = json!({"format_version": "1.0", "provider_schemas": {
+        "registry.terraform.io/hashicorp/aws": {"resource_schemas": {"aws_eip": {"block": {"attributes": {"novelty": {"type": "number", "optional": true}}}}}},
+        "registry.terraform.io/acme/shop": {"resource_schemas": {
+            "shop_old": {"block": old("Use shop_item instead.")},
+            "shop_item": {"block": {
+                "attributes": {
+                    "title": {"type": "string", "optional": true},
+                    "name": old("Use `title` instead."),
+                    "note": old("Do not use title instead."),
+                    "pin": {"type": "number", "optional": true, "sensitive": true},
+                    "ports": {"optional": true, "nested_type": {"nesting_mode": "list", "attributes": port}},
+                },
+                "block_types": {"site": {"nesting_mode": "map", "block": {"attributes": port}}},
+            }},
+        }},
+    }});
+    let config = "[terraform]\nprovider-schemas = \"export.json\"\n";
+    TestDir::new(&[
+        ("m/main.tf", main),
+        ("m/v.tf", &requiring("acme/shop", ">= 1")),
+        ("export.json", &export.to_string()),
+        ("rf-lint.toml", config),
+    ])
+}
+
+#[test]
+fn exports_take_precedence() {
+    let dir = exported(PROBE);
+    assert_eq!(levels(&dir, &[]), "2e 4e");
+    assert_eq!(levels(&dir, &["--no-config"]), "2w");
+    assert_eq!(levels(&dir, &["--no-config", "--no-builtin-providers"]), "");
+    dir.write("rf-lint.toml", "terraform.builtin-providers = false\n");
+    assert_eq!(levels(&dir, &[]), "");
+    assert_eq!(levels(&dir, &["--provider-schemas", "export.json"]), "2e 4e");
+}
+
+#[test]
+fn nested_attributes_and_labeled_blocks() {
+    for (item, expected) in [
+        ("ports = [{ port = 1 }]", ""),
+        ("ports = [{ host = 1 }]", "2e"),
+        ("ports { port = 1 }", "2e"),
+        ("site \"a\" { port = 1 }", ""),
+        ("site { port = 1 }", "2e"),
+    ] {
+        let dir = exported(&format!("resource \"shop_item\" \"a\" {{\n  {item}\n}}\n"));
+        assert_eq!(levels(&dir, &[]), expected, "{item}");
+    }
+}
+
+#[test]
+fn only_plain_renames_of_attributes_are_fixed() {
+    let kept = "resource \"shop_old\" \"a\" {}\nresource \"shop_item\" \"b\" { note = 1 }\nresource \"shop_item\" \"c\" {\n  name  = 1\n  title = 1\n}\n";
+    let renamed = "resource \"shop_item\" \"a\" { name = shop_item.b.name }\n";
+    let dir = exported(&[kept, renamed].concat());
+    assert!(lint(&dir, &["--fix"]).contains("`shop_old` is deprecated: use `shop_item` instead"));
+    assert_eq!(dir.read("m/main.tf"), [kept, renamed].concat());
+    lint(&dir, &["--fix", "--unsafe-fixes"]);
+    assert_eq!(dir.read("m/main.tf"), [kept, &renamed.replace("name", "title")].concat());
+}
+
+#[test]
+fn sensitive_arguments_are_hidden() {
+    let dir = exported(
+        "resource \"shop_item\" \"a\" {\n  pin = \"hunter2\"\n  titel = 1\n}\nresource \"shop_item\" \"b\" { pinn = \"hunter2\" }\n",
+    );
+    for format in ["text", "json", "sarif"] {
+        let out = dir.rf(&["lint", "--format", format]).status(1).out;
+        assert!(out.contains("titel") && !out.contains("hunter2"), "{out}");
+    }
+}
+
+#[test]
+fn a_broken_export_is_one_error() {
+    let dir = exported("");
+    let whole = dir.read("export.json");
+    let others =
+        ["[]", "{}", r#"{"format_version": "2.0"}"#, r#"{"format_version": "1.0", "valid": true}"#];
+    for text in (0..whole.len()).step_by(150).map(|end| &whole[..end]).chain(others) {
+        dir.write("export.json", text);
+        let run =
+            dir.rf(&["lint"]).status(2).out("").err_holds(&["`export.json` is not the output"]);
+        assert_eq!(run.err.lines().count(), 1);
+    }
+    dir.rf(&["fmt"]).status(0);
+    dir.rf(&["lint", "--no-config", "--provider-schemas", "none.json"])
+        .status(2)
+        .err_holds(&["none.json"]);
+}
+
+#[test]
+fn the_providers_in_use_are_listed() {
+    let dir = exported(
+        "provider \"google\" { version = \"~> 4.0\" }\nprovider \"vault\" {}\nresource \"null_resource\" \"a\" {}\n",
+    );
+    dir.rf(&["providers"]).status(0).out("\
+provider          version  modules  schema
+acme/shop         >= 1           1  in export.json
+hashicorp/google  ~> 4.0         1  none: no built-in schema for this version, only for 6.49.2 and 7.33.0
+hashicorp/null    any            1  3.3.0: warnings only, since the version in use can differ
+hashicorp/vault   any            1  none: no built-in schema for this provider
+");
+    let rows: Value =
+        serde_json::from_str(&dir.rf(&["providers", "--format", "json"]).out).unwrap();
+    assert_eq!(rows[0]["directories"], json!(["m"]));
+}

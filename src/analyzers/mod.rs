@@ -3,6 +3,7 @@
 
 mod affected;
 mod checked;
+pub(crate) mod editor;
 mod rootform;
 pub(crate) mod symbols;
 mod terraform;
@@ -58,6 +59,11 @@ pub(crate) trait Analyzer: Symbols + Sync {
     /// Returns the providers that a unit uses.
     fn providers(&self, _unit: &Path, _files: Files<'_>) -> Vec<crate::providers::Use> {
         Vec::new()
+    }
+
+    /// Returns what else editors can ask about a position.
+    fn editor(&self) -> &'static dyn editor::Editor {
+        &editor::Basic
     }
 
     /// Checks a unit as a whole.

@@ -46,7 +46,7 @@ Initialization options:
   diagnosticMode  \"openFilesOnly\" (default) or \"workspace\"
   config          configuration of all files, instead of the nearest rf-lint.toml
   diagnostics, formatting, codeActions, hover, completion, definition, references, rename,
-  highlight, symbols, folding, selectionRanges, semanticTokens, links
+  highlight, symbols, folding, selectionRanges, semanticTokens, links, signatureHelp
                   `false` switches the feature off";
 
 /// A formatter and linter for HCL.

@@ -7,6 +7,7 @@ use super::fix::{Selected, formatted};
 use super::open::directory_of;
 use super::{Overrides, Project};
 use crate::analyzers;
+use crate::analyzers::editor::{Basic, Cursor, Editor, Header, main_file};
 use crate::config::{ConfigChoice, ConfigError, ConfigFinder, FILE_NAME, FmtSettings};
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Safety};
@@ -214,6 +215,23 @@ impl Project {
                 analyzers::of(&file.key, self.workspace.files())?.grammar(&file.key)?;
             Some(read?(schema, body))
         })
+    }
+
+    /// Returns the language of the file at `path`, and a position to ask it about.
+    pub(crate) fn cursor(
+        &self,
+        path: &Path,
+        offset: usize,
+        blocks: Vec<Header>,
+    ) -> (&'static dyn Editor, Cursor<'_>) {
+        let (path, files) = (self.key(path), self.workspace.files());
+        let editor = analyzers::of(&path, files).map(|analyzer| analyzer.editor());
+        (editor.unwrap_or(&Basic), Cursor { path, offset, blocks, files })
+    }
+
+    /// Returns the file that readers of the unit in `directory` start with.
+    pub(crate) fn main_file(&self, directory: &Path) -> Option<PathBuf> {
+        main_file(&self.key(directory), self.workspace.files())
     }
 
     /// Returns the path of the schema that the file at `path` refers to, and the span of the

@@ -311,7 +311,7 @@ impl Block {
 
 impl Item {
     /// Returns whether the item is a block, and its name.
-    fn key(&self) -> (bool, &Name) {
+    pub(crate) fn key(&self) -> (bool, &Name) {
         match self {
             Self::Attribute(attribute) => (false, &attribute.name),
             Self::Block(block) => (true, &block.block_type),

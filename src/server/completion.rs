@@ -1,11 +1,13 @@
-//! Completion: attributes and blocks that a schema allows, values, references, and lint names.
+//! Completion: attributes and blocks that a schema allows, labels, values, and lint names.
+
+mod values;
 
 use super::hover;
-use super::session::{Opened, Session};
+use super::place::{Place, header};
+use super::session::Session;
 use super::syntax::Syntax;
 use crate::languages::FileType;
 use crate::lint::known_names;
-use crate::schema::bundle::literal;
 use crate::schema::{Attribute, Block, Item, Labels, Value};
 use crate::span::Span;
 use crate::syntax::token::TokenKind;
@@ -26,17 +28,12 @@ pub(super) fn complete(
     }
     let offset = opened.positions.offset(params.position);
     let syntax = Syntax::new(opened.text);
-    let place = Place::new(&syntax, offset);
-    let choices = match place.kind {
-        Kind::Suppression => lint_names(),
-        Kind::Item => items(&opened, &syntax, &place, has_snippets),
-        Kind::Value { .. } => values(&opened, &syntax, &place),
-        Kind::Other => Vec::new(),
-    };
-    let range = opened.positions.range(Span::new(place.start, offset));
+    let (start, choices) = choices(&Place::new(&opened, &syntax, offset), has_snippets);
+    let range = opened.positions.range(Span::new(start, offset));
     let item = |(at, choice): (usize, Choice)| CompletionItem {
         label: choice.label.clone(),
         kind: Some(choice.kind),
+        detail: choice.detail,
         // Clients sort by this text.
         sort_text: Some(format!("{at:05}")),
         filter_text: Some(choice.label),
@@ -61,125 +58,78 @@ struct Choice {
     is_snippet: bool,
     kind: CompletionItemKind,
     docs: Option<String>,
+    /// The type or the signature.
+    detail: Option<String>,
 }
 
 impl Choice {
     fn plain(text: impl Into<String>, kind: CompletionItemKind) -> Self {
         let text = text.into();
-        Self { label: text.clone(), text, is_snippet: false, kind, docs: None }
+        Self { label: text.clone(), text, is_snippet: false, kind, docs: None, detail: None }
     }
 }
 
-/// What is written at a position.
-enum Kind<'t> {
-    /// The names in an `allow` comment.
-    Suppression,
-    /// The name of an attribute or the type of a block.
-    Item,
-    /// The value of an attribute.
-    Value { attribute: &'t str, is_quoted: bool },
-    /// Anything else.
-    Other,
+fn is_word(c: char) -> bool {
+    c.is_alphanumeric() || matches!(c, '-' | '_')
 }
 
-/// The position of the cursor.
-struct Place<'t> {
-    kind: Kind<'t>,
-    /// The offset of the word that is replaced.
-    start: usize,
-    /// The blocks around the position, as indexes of the outline.
-    blocks: Vec<usize>,
-}
-
-impl<'t> Place<'t> {
-    fn new(syntax: &Syntax<'t>, offset: usize) -> Self {
-        let text = syntax.text;
-        let line_start = text[..offset].rfind('\n').map_or(0, |at| at + 1);
-        let line = &text[line_start..offset];
-        let is_word = |c: char| c.is_alphanumeric() || matches!(c, '-' | '_');
-        let word = line.len() - line.trim_end_matches(is_word).len();
-        let blocks = syntax.blocks_around(offset);
-        let place = |kind, length| Self { kind, start: offset - length, blocks: blocks.clone() };
-        let token = syntax.token_at(offset);
-        if token.is_some_and(|token| token.kind.is_comment()) {
-            let is_allow = line.rfind("rf-lint:").is_some_and(|at| {
-                let rest = &line[at..];
-                rest.contains("allow") && rest.contains('(') && !rest.contains(')')
-            });
-            return place(if is_allow { Kind::Suppression } else { Kind::Other }, word);
-        }
-        let before = line[..line.len() - word].trim_start();
-        if before.is_empty() || before.trim_end().ends_with('{') && !before.contains('=') {
-            return place(Kind::Item, word);
-        }
-        // The value may have begun on a line before.
-        let around = syntax.items_at(offset).into_iter().next_back();
-        let known = around.map(|index| syntax.item(index)).filter(|item| !item.is_block());
-        let attribute = known.map(|item| syntax.name(item)).or_else(|| {
-            let (name, _) = before.split_once('=')?;
-            Some(name.trim()).filter(|name| !name.is_empty() && name.chars().all(is_word))
+/// Returns the offset from which the text is replaced, and what can replace it.
+fn choices(place: &Place<'_>, has_snippets: bool) -> (usize, Vec<Choice>) {
+    let (syntax, offset) = (place.syntax, place.cursor.offset);
+    let start = syntax.text[..offset].trim_end_matches(is_word).len();
+    let line = syntax.text[..start].rsplit('\n').next().unwrap_or_default();
+    let constant = |name: String| Choice::plain(name, CompletionItemKind::Constant);
+    let choices = if !line.is_empty()
+        && syntax.token_at(offset).is_some_and(|token| token.kind.is_comment())
+    {
+        let is_allow = line.rsplit_once("rf-lint:").is_some_and(|(_, rest)| {
+            rest.contains("allow") && rest.contains('(') && !rest.contains(')')
         });
-        let Some(attribute) = attribute else { return place(Kind::Other, word) };
-        let is_quoted = token.is_some_and(|token| {
-            matches!(token.kind, TokenKind::OpenQuote | TokenKind::QuotedText)
-        });
-        // References are replaced as a whole: `concept.sub`.
-        let path = line.len() - line.trim_end_matches(|c| is_word(c) || c == '.').len();
-        place(Kind::Value { attribute, is_quoted }, if is_quoted { word } else { path })
-    }
-
-    fn types<'s>(&'s self, syntax: &'s Syntax<'t>) -> impl Iterator<Item = &'s str> + 's {
-        self.blocks.iter().map(|index| syntax.name(syntax.item(*index)))
-    }
+        known_names().filter(|_| is_allow).map(|name| constant(name.to_owned())).collect()
+    } else if let Some(attribute) = place.attribute() {
+        return values::choices(place, attribute, start, has_snippets);
+    } else if line.trim().is_empty() || line.trim_end().ends_with('{') {
+        items(place, start, has_snippets)
+    } else if let Some(quote) =
+        place.levels.last().filter(|level| level.kind == TokenKind::OpenQuote)
+    {
+        let tokens = syntax.tokens().get(syntax.before(start - line.len()).len()..quote.start);
+        let header = header(syntax.text, tokens.unwrap_or_default());
+        place.editor.labels(&place.cursor, &header).into_iter().map(constant).collect()
+    } else {
+        Vec::new()
+    };
+    (start, choices)
 }
 
-fn lint_names() -> Vec<Choice> {
-    known_names().map(|name| Choice::plain(name, CompletionItemKind::Constant)).collect()
-}
-
-/// Returns the attributes and blocks that can be added, required ones first.
-fn items(
-    opened: &Opened<'_>,
-    syntax: &Syntax<'_>,
-    place: &Place<'_>,
-    has_snippets: bool,
-) -> Vec<Choice> {
+/// Returns the attributes and blocks that can be added at `start`, required ones first.
+fn items(place: &Place<'_>, start: usize, has_snippets: bool) -> Vec<Choice> {
+    let syntax = place.syntax;
     let here = |name: &str, is_block: bool| {
-        let items = syntax.items(place.blocks.last().copied()).map(|index| syntax.item(index));
-        let same = items.filter(|item| {
+        let same = syntax.items(place.block).map(|index| syntax.item(index)).filter(|item| {
             // The word that is being written is not an item yet.
-            let is_this = syntax.tokens()[item.name].span.start as usize == place.start;
+            let is_this = syntax.tokens()[item.name].span.start as usize == start;
             !is_this && item.is_block() == is_block && syntax.name(item) == name
         });
         same.count()
     };
-    let choices = opened.project.with_schema(&opened.path, syntax.document(), |schema, root| {
-        let body = if place.blocks.is_empty() {
-            root
-        } else {
-            schema.nested_block(root, place.types(syntax))?.body
+    let (mut required, mut optional) = (Vec::new(), Vec::new());
+    for item in &place.declared() {
+        let (is_block, name) = item.key();
+        let count = here(name, is_block);
+        let (choice, is_required) = match item {
+            Item::Attribute(declared) if count == 0 => {
+                (attribute(declared, has_snippets), declared.required)
+            }
+            Item::Block(declared) if declared.max.is_none_or(|max| count < max) => {
+                (block(declared, has_snippets), count < declared.min)
+            }
+            _ => continue,
         };
-        let (mut required, mut optional) = (Vec::new(), Vec::new());
-        for item in schema.all_items(body) {
-            let (choice, is_required) = match item {
-                Item::Attribute(declared) if here(&declared.name, false) == 0 => {
-                    (attribute(declared, has_snippets), declared.required)
-                }
-                Item::Block(declared) => {
-                    let count = here(&declared.block_type, true);
-                    if declared.max.is_some_and(|max| count >= max) {
-                        continue;
-                    }
-                    (block(declared, has_snippets), count < declared.min)
-                }
-                Item::Attribute(_) => continue,
-            };
-            if is_required { required.push(choice) } else { optional.push(choice) }
-        }
-        required.append(&mut optional);
-        Some(required)
-    });
-    choices.flatten().unwrap_or_default()
+        if is_required { required.push(choice) } else { optional.push(choice) }
+    }
+    required.append(&mut optional);
+    required
 }
 
 fn attribute(declared: &Attribute, has_snippets: bool) -> Choice {
@@ -199,6 +149,7 @@ fn attribute(declared: &Attribute, has_snippets: bool) -> Choice {
         is_snippet: has_snippets,
         kind: CompletionItemKind::Property,
         docs: Some(hover::attribute(declared)),
+        detail: None,
     }
 }
 
@@ -220,41 +171,6 @@ fn block(declared: &Block, has_snippets: bool) -> Choice {
         is_snippet: has_snippets,
         kind: CompletionItemKind::Class,
         docs: Some(hover::block(declared)),
+        detail: None,
     }
-}
-
-/// Returns the values that the schema allows for an attribute, and the symbols that it can refer
-/// to.
-fn values(opened: &Opened<'_>, syntax: &Syntax<'_>, place: &Place<'_>) -> Vec<Choice> {
-    let Kind::Value { attribute, is_quoted } = place.kind else { return Vec::new() };
-    let types: Vec<&str> = place.types(syntax).collect();
-    let choices = opened.project.with_schema(&opened.path, syntax.document(), |schema, root| {
-        let body = schema.nested_block(root, types.iter().copied()).map_or(root, |b| b.body);
-        let declared = schema.all_items(body).into_iter().find_map(|item| match item {
-            Item::Attribute(declared) if declared.name == attribute => Some(declared),
-            _ => None,
-        });
-        let mut values: Vec<String> = match declared.map(|declared| &declared.value) {
-            Some(Value::Enum(values)) => values.iter().map(|v| format!("\"{v}\"")).collect(),
-            _ => Vec::new(),
-        };
-        let rules = declared.and_then(|declared| declared.rules.as_ref());
-        let permitted = rules.and_then(|rules| rules.permitted.as_ref());
-        values.extend(permitted.iter().flat_map(|said| &said.value).map(literal));
-        values
-    });
-    let value = |value: String| {
-        let inner = value.strip_prefix('"').and_then(|value| value.strip_suffix('"'));
-        let text = if is_quoted { inner?.to_owned() } else { value };
-        Some(Choice::plain(text, CompletionItemKind::EnumMember))
-    };
-    let mut choices: Vec<Choice> =
-        choices.unwrap_or_default().into_iter().filter_map(value).collect();
-    if !is_quoted {
-        let block = types.last().copied().unwrap_or_default();
-        let references = opened.project.references_for(&opened.path, block, attribute);
-        let references = references.into_iter();
-        choices.extend(references.map(|name| Choice::plain(name, CompletionItemKind::Reference)));
-    }
-    choices
 }

@@ -3,7 +3,7 @@
 use super::session::Session;
 use super::{
     code_actions, completion, formatting, hover, links, navigation, pages, semantic_tokens,
-    structure, symbols, sync,
+    signatures, structure, symbols, sync,
 };
 use gen_lsp_types::{
     CodeActionRequest, CodeActionResolveRequest, CompletionRequest, DefinitionRequest,
@@ -13,7 +13,8 @@ use gen_lsp_types::{
     DocumentLinkRequest, DocumentOnTypeFormattingRequest, DocumentRangeFormattingRequest,
     DocumentSymbolRequest, FoldingRangeRequest, HoverRequest, InitializedNotification,
     PrepareRenameRequest, ReferencesRequest, RenameRequest, SelectionRangeRequest,
-    SemanticTokensRequest, TextDocumentContentRequest, WorkspaceSymbolRequest,
+    SemanticTokensRequest, SignatureHelpRequest, TextDocumentContentRequest,
+    WorkspaceSymbolRequest,
 };
 use lsp_server::{ErrorCode, Notification, Request, Response};
 use serde::de::DeserializeOwned;
@@ -38,6 +39,7 @@ pub(super) fn answer(session: &mut Session, request: Request) -> Response {
         .on_fallible::<TextDocumentContentRequest>(pages::content)
         .on::<HoverRequest>(hover::hover)
         .on::<CompletionRequest>(completion::complete)
+        .on::<SignatureHelpRequest>(signatures::help)
         .on::<DefinitionRequest>(navigation::definition)
         .on::<ReferencesRequest>(navigation::references)
         .on::<DocumentHighlightRequest>(navigation::highlights)

@@ -1,33 +1,62 @@
-//! Hover: what a schema says about an attribute or a block, definitions of symbols, and pages of
-//! lints.
+//! Hover: types, definitions of symbols, what a schema says about an item, and pages of lints.
 
+use super::place::Place;
 use super::session::{Opened, Session};
 use super::syntax::Syntax;
+use crate::diagnostic::HIDDEN;
+use crate::eval;
 use crate::languages::FileType;
 use crate::lint::{Group, find};
 use crate::schema::docs::{description, sentences};
+use crate::schema::evaluate::value_of;
+use crate::schema::source::ValueRef;
 use crate::schema::{Attribute, Block, Item, Value};
 use crate::span::Span;
+use crate::syntax::literal::span_of;
 use gen_lsp_types::{Contents, Hover, HoverParams, MarkupContent, MarkupKind};
 
 pub(super) fn hover(session: &mut Session, params: &HoverParams) -> Option<Hover> {
     let params = &params.text_document_position_params;
     let opened = session.checked(&params.text_document)?;
     let offset = opened.positions.offset(params.position);
-    let (text, span) = symbol(&opened, offset).or_else(|| {
-        if FileType::of(&opened.path).is_json {
-            return None;
-        }
-        let syntax = Syntax::new(opened.text);
-        lint_page(&syntax, offset).or_else(|| declared(&opened, &syntax, offset))
-    })?;
+    let syntax = Syntax::new(if FileType::of(&opened.path).is_json { "" } else { opened.text });
+    let place = Place::new(&opened, &syntax, offset);
+    let typed = place.editor.type_at(&place.cursor).filter(|(_, of)| !of.is_unknown());
+    let typed = typed.map(|(span, of)| (abridged(&of.to_string()), span));
+    let found = symbol(&opened, offset, typed.as_ref().map(|(of, _)| &**of))
+        .or_else(|| lint_page(&syntax, offset))
+        .or_else(|| declared(&place))
+        .or_else(|| function(&place))
+        .or_else(|| typed.map(|(of, span)| (code(&of), span)));
+    let parts = found.into_iter().chain(place.editor.hover(&place.cursor));
+    let (text, span) =
+        parts.reduce(|(text, span), (more, _)| (format!("{text}\n\n{more}"), span))?;
     let contents =
         Contents::MarkupContent(MarkupContent { kind: MarkupKind::Markdown, value: text });
     Some(Hover { contents, range: Some(opened.positions.range(span)) })
 }
 
-/// Returns the definition of the symbol at `offset`, with its description.
-fn symbol(opened: &Opened<'_>, offset: usize) -> Option<(String, Span)> {
+/// Maximum number of characters of a type or a default that are shown.
+const MAX_LENGTH: usize = 1000;
+
+pub(super) fn abridged(text: &str) -> String {
+    text.char_indices()
+        .nth(MAX_LENGTH)
+        .map_or(text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+}
+
+fn code(text: &str) -> String {
+    format!("```hcl\n{text}\n```")
+}
+
+/// Returns the signature of the function whose name is at a position.
+fn function(place: &Place<'_>) -> Option<(String, Span)> {
+    let name = place.syntax.token_at(place.cursor.offset)?.span;
+    Some((code(place.function(place.syntax.before(name.end as usize).len())?.label), name))
+}
+
+/// Returns the definition of the symbol at `offset`, with its type, default and description.
+fn symbol(opened: &Opened<'_>, offset: usize, inferred: Option<&str>) -> Option<(String, Span)> {
     let here = opened.project.symbol_at(&opened.path, opened.text, offset)?;
     let files = opened.project.occurrences(&opened.path, &here.symbol)?;
     let definitions = files.iter().flat_map(|file| {
@@ -42,10 +71,25 @@ fn symbol(opened: &Opened<'_>, offset: usize) -> Option<(String, Span)> {
     let item = definition.item(first);
     // An attribute is shown with its value.
     let shown = if item.is_block() { definition.header(item) } else { definition.span(item) };
-    let header = &definition.text[shown.range()];
-    let description = definition.string(Some(first), "description");
-    let description = description.map(|(text, _)| format!("\n\n{text}")).unwrap_or_default();
-    Some((format!("```hcl\n{header}\n```{description}"), here.name))
+    let value = |name| item.is_block().then(|| definition.value(Some(first), name)).flatten();
+    let written = |name| value(name).map(|value| &definition.text[span_of(value).range()]);
+    // In a block with a type label or a source, these names are ordinary arguments.
+    let property = |name| {
+        written(name).filter(|_| here.symbol.type_name.is_none() && written("source").is_none())
+    };
+    let is_sensitive = written("sensitive").is_some_and(|value| value != "false");
+    let default = property("default").map(|default| if is_sensitive { HIDDEN } else { default });
+    let mut lines = vec![definition.text[shown.range()].to_owned()];
+    for (name, text) in [("type", inferred.or(property("type"))), ("default", default)] {
+        lines.extend(text.map(|text| format!("{name}: {}", abridged(text))));
+    }
+    let mut text = code(&lines.join("\n"));
+    if let Some(eval::Value::String(description)) =
+        value("description").and_then(|it| value_of(definition.text, ValueRef::Native(it)))
+    {
+        text.extend(["\n\n", &description]);
+    }
+    Some((text, here.name))
 }
 
 /// Returns the page of the lint or group whose name is at `offset` in a suppression.
@@ -66,29 +110,17 @@ fn lint_page(syntax: &Syntax<'_>, offset: usize) -> Option<(String, Span)> {
     Some((page, Span::new(from + start, from + end)))
 }
 
-/// Returns what the schema says about the attribute or block whose name is at `offset`.
-fn declared(opened: &Opened<'_>, syntax: &Syntax<'_>, offset: usize) -> Option<(String, Span)> {
-    let path = syntax.items_at(offset);
-    let (last, around) = path.split_last()?;
-    let item = syntax.item(*last);
-    let name = syntax.tokens()[item.name].span;
-    if !(name.start as usize <= offset && offset <= name.end as usize) {
-        return None;
-    }
-    let types = around.iter().map(|index| syntax.name(syntax.item(*index)));
-    let text = opened.project.with_schema(&opened.path, syntax.document(), |schema, root| {
-        let body = if around.is_empty() { root } else { schema.nested_block(root, types)?.body };
-        schema.all_items(body).into_iter().find_map(|declared| match declared {
-            Item::Attribute(declared) if !item.is_block() => {
-                (declared.name == syntax.name(item)).then(|| attribute(declared))
-            }
-            Item::Block(declared) if item.is_block() => {
-                (declared.block_type == syntax.name(item)).then(|| block(declared))
-            }
-            _ => None,
-        })
-    });
-    Some((text??, name))
+/// Returns what the schema says about the attribute or block whose name is at a position.
+fn declared(place: &Place<'_>) -> Option<(String, Span)> {
+    let (syntax, offset) = (place.syntax, place.cursor.offset);
+    let item = syntax.item(*syntax.items_at(offset).last()?);
+    let name = Some(syntax.tokens()[item.name].span).filter(|name| offset <= name.end as usize)?;
+    let is_this = |it: &Item| it.key().0 == item.is_block() && it.key().1 == syntax.name(item);
+    let text = match place.declared().into_iter().find(is_this)? {
+        Item::Attribute(declared) => attribute(&declared),
+        Item::Block(declared) => block(&declared),
+    };
+    Some((text, name))
 }
 
 /// Returns the documentation of an attribute in Markdown.

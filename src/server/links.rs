@@ -46,23 +46,13 @@ fn find(opened: &Opened<'_>) -> Vec<(Span, PathBuf)> {
     let schema = opened.project.schema_link(&opened.path, syntax.document());
     let mut links: Vec<_> = schema.into_iter().filter(|(_, path)| path.is_file()).collect();
     let directory = opened.path.parent().unwrap_or(&opened.path);
-    let modules = syntax.items(None).filter(|index| {
-        let item = syntax.item(*index);
-        item.is_block() && matches!(syntax.name(item), "module" | "terraform")
-    });
+    let modules = syntax.items(None).filter(|index| syntax.item(*index).is_block());
     for module in modules {
         let Some((source, span)) = syntax.string(Some(module), "source") else { continue };
         if source.starts_with('.') {
             let module = absolute(directory, Path::new(&*source));
-            links.extend(first_file(&module).map(|path| (span, path)));
+            links.extend(opened.project.main_file(&module).map(|path| (span, path)));
         }
     }
     links
-}
-
-/// Returns the file of a module that readers start with.
-fn first_file(module: &Path) -> Option<PathBuf> {
-    let entries = std::fs::read_dir(module).ok()?.flatten().map(|entry| entry.path());
-    let files = entries.filter(|path| FileType::of(path) == FileType::TERRAFORM && path.is_file());
-    files.min_by_key(|path| (path.file_stem() != Some("main".as_ref()), path.clone()))
 }

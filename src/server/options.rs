@@ -9,9 +9,10 @@ use gen_lsp_types::{
     DocumentLinkOptions, DocumentOnTypeFormattingOptions, DocumentRangeFormattingProvider,
     DocumentSymbolProvider, FoldingRangeProvider, Full, HoverProvider, InitializeParams,
     ReferencesProvider, RenameOptions, RenameProvider, SelectionRangeProvider,
-    SemanticTokensOptions, SemanticTokensProvider, ServerCapabilities, TextDocumentContent,
-    TextDocumentContentOptions, TextDocumentSync, TextDocumentSyncKind, TextDocumentSyncOptions,
-    WorkspaceFoldersServerCapabilities, WorkspaceOptions, WorkspaceSymbolProvider,
+    SemanticTokensOptions, SemanticTokensProvider, ServerCapabilities, SignatureHelpOptions,
+    TextDocumentContent, TextDocumentContentOptions, TextDocumentSync, TextDocumentSyncKind,
+    TextDocumentSyncOptions, WorkspaceFoldersServerCapabilities, WorkspaceOptions,
+    WorkspaceSymbolProvider,
 };
 use serde::Deserialize;
 use std::borrow::Cow;
@@ -27,6 +28,7 @@ pub(super) enum Feature {
     CodeActions,
     Hover,
     Completion,
+    SignatureHelp,
     Definition,
     References,
     Rename,
@@ -62,7 +64,9 @@ pub(super) struct Options {
 
 impl Options {
     pub(super) fn has(&self, feature: Feature) -> bool {
-        self.features.get(&feature).copied().unwrap_or(true)
+        // Whoever leaves completion to another server gets signatures from it too.
+        let default = feature != Feature::SignatureHelp || self.has(Feature::Completion);
+        self.features.get(&feature).copied().unwrap_or(default)
     }
 }
 
@@ -162,6 +166,10 @@ impl Client {
             completion_provider: has(Feature::Completion).then(|| CompletionOptions {
                 trigger_characters: Some([".", "\"", "("].map(str::to_owned).to_vec()),
                 ..CompletionOptions::default()
+            }),
+            signature_help_provider: has(Feature::SignatureHelp).then(|| SignatureHelpOptions {
+                trigger_characters: Some(["(", ","].map(str::to_owned).to_vec()),
+                ..SignatureHelpOptions::default()
             }),
             definition_provider: has(Feature::Definition).then_some(DefinitionProvider::Bool(true)),
             references_provider: has(Feature::References).then_some(ReferencesProvider::Bool(true)),

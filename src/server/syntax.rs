@@ -30,6 +30,11 @@ impl<'t> Syntax<'t> {
         &self.reader.tokens
     }
 
+    /// Returns the tokens that end at `offset` or before it.
+    pub(super) fn before(&self, offset: usize) -> &[Token] {
+        &self.tokens()[..self.tokens().partition_point(|token| token.span.end as usize <= offset)]
+    }
+
     /// Returns the attributes and blocks of a block, or of the file.
     pub(super) fn items(&self, block: Option<usize>) -> impl Iterator<Item = usize> {
         self.reader.outline.body(block)
@@ -105,13 +110,16 @@ impl<'t> Syntax<'t> {
         (offset <= token.span.end as usize).then_some(token)
     }
 
+    /// Returns the value of an attribute of a block.
+    pub(super) fn value(&self, block: Option<usize>, name: &str) -> Option<&[Token]> {
+        let mut items = self.items(block).map(|index| self.item(index));
+        let item = items.find(|item| !item.is_block() && self.name(item) == name)?;
+        Some(&self.tokens()[item.inside(self.tokens())])
+    }
+
     /// Returns the value of an attribute of a block if it is a plain string.
     pub(super) fn string(&self, block: Option<usize>, name: &str) -> Option<(Cow<'t, str>, Span)> {
-        let item = self
-            .items(block)
-            .map(|index| self.item(index))
-            .find(|item| !item.is_block() && self.name(item) == name)?;
-        let value = &self.tokens()[item.inside(self.tokens())];
+        let value = self.value(block, name)?;
         let span = value.first()?.span.to(value.last()?.span);
         Some((quoted(self.text, value)?, span))
     }

@@ -24,6 +24,7 @@ mod value;
 pub(crate) use constraint::constraint;
 pub(crate) use convert::{Key, Mismatch, convert, misspelled_attributes};
 pub(crate) use functions::Functions;
+pub(crate) use functions::Signature;
 pub(crate) use scope::{Access, Certainty, File, NoScope, Problem, Reference, Scope};
 pub(crate) use source::{Inferred, infer, infer_json, infer_tokens};
 pub(crate) use value::{Collection, Field, Marks, Shape, Type};

@@ -3,6 +3,7 @@
 //! A module is first checked with its own files. Only if that finds something is the repository
 //! searched for what can refute it: Terragrunt units, and modules that share its files.
 
+mod editor;
 mod generated;
 mod moved;
 mod rename;
@@ -10,6 +11,7 @@ mod shared;
 mod symbols;
 mod types;
 
+use super::editor::Editor;
 use super::{Analyzer, UnitReport};
 use crate::diagnostic::FileDiagnostic;
 use crate::languages::{FileType, Semantics};
@@ -17,7 +19,8 @@ use crate::lint::settings::Settings;
 use crate::lint::{Context, LintSet, check_module};
 use crate::lints;
 use crate::messages::unknown_symbol;
-use crate::terraform::{Callers, Calls, Index, ModuleFiles, module_directory, structure};
+use crate::schema::{BodyId, Schema};
+use crate::terraform::{Callers, Calls, Index, ModuleFiles, grammar, module_directory, structure};
 use crate::terragrunt::Units;
 use crate::unit::{Derived, Files};
 use foldhash::HashMap;
@@ -58,6 +61,14 @@ impl Analyzer for Terraform {
         let module = files.get::<ModuleFiles>(unit);
         let whole = generated::with_generated(&module, files);
         crate::terraform::providers::usage(whole.as_ref().unwrap_or(&module), files)
+    }
+
+    fn grammar(&self, path: &Path) -> Option<(&'static Schema, BodyId)> {
+        Some(grammar::of_file(path)?.root())
+    }
+
+    fn editor(&self) -> &'static dyn Editor {
+        &Self
     }
 
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {

@@ -21,7 +21,7 @@ pub(super) use names::is_provider_name;
 pub(super) use requirements::is_local_source;
 use std::path::Path;
 
-pub(super) static MODULE: BuiltIn = BuiltIn::new(include_str!("module.schema.hcl"));
+pub(crate) static MODULE: BuiltIn = BuiltIn::new(include_str!("module.schema.hcl"));
 pub(super) static TEST: BuiltIn = BuiltIn::new(include_str!("test.schema.hcl"));
 static BACKENDS: BuiltIn = BuiltIn::new(include_str!("backends.schema.hcl"));
 static PROVISIONERS: BuiltIn = BuiltIn::new(include_str!("provisioners.schema.hcl"));
@@ -50,6 +50,17 @@ pub(crate) fn by_label(block_type: &str) -> Option<&'static BuiltIn> {
         "provisioner" => Some(&PROVISIONERS),
         _ => None,
     }
+}
+
+/// Returns the keywords of which an attribute must be one.
+pub(crate) fn keywords(block_type: &str, attribute: &str) -> Option<&'static [&'static str]> {
+    Some(match (block_type, attribute) {
+        ("provisioner", "when") => &["create", "destroy"],
+        ("provisioner", "on_failure") => &["continue", "fail"],
+        ("run", "command") | (_, "override_during") => &["plan", "apply"],
+        ("plan_options", "mode") => &["normal", "refresh-only"],
+        _ => return None,
+    })
 }
 
 /// Checks the structure of the file at `path`, as far as it does not depend on other files.
@@ -91,7 +102,7 @@ impl<'t> Rules<'_, 't> {
             [.., "required_providers"] => self.required_providers(block),
             [.., "provider_meta"] => self.constant_body(block.body),
             ["provider"] => {
-                self.reserved(block, &["count", "depends_on", "source"], &["lifecycle", "locals"])
+                self.reserved(block, &["count", "depends_on", "source"], &["lifecycle", "locals"]);
             }
             ["resource" | "data" | "ephemeral"] => {
                 self.reserved(block, &[], &["locals"]);
@@ -147,17 +158,17 @@ impl<'t> Rules<'_, 't> {
             (_, "ignore_changes") => self.ignore_changes(attribute),
             (_, "replace_triggered_by") => self.replace_triggered_by(attribute),
             (_, "expect_failures") | ("plan_options", "target" | "replace") => {
-                self.references(attribute)
+                self.references(attribute);
             }
             (_, "from" | "to" | "target") => self.target(block_type, attribute.value),
             (_, "edition") => {
                 self.address(attribute.value, false, "a keyword", |it| it.0.len() == 1);
             }
-            (_, "when") => self.keyword(attribute, &["create", "destroy"]),
-            (_, "on_failure") => self.keyword(attribute, &["continue", "fail"]),
-            (_, "command" | "override_during") => self.keyword(attribute, &["plan", "apply"]),
-            (_, "mode") => self.keyword(attribute, &["normal", "refresh-only"]),
-            _ => {}
+            (_, name) => {
+                if let Some(words) = keywords(block_type, name) {
+                    self.keyword(attribute, words);
+                }
+            }
         }
     }
 

@@ -7,7 +7,7 @@ use crate::schema::source::Item;
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::terraform::grammar::{TEST, is_local_source};
-use crate::terraform::{Details, ModuleFiles};
+use crate::terraform::{Defined, Details, ModuleFiles};
 use crate::unit::{Derived, EntryKind, Files, Listing};
 use std::path::Path;
 
@@ -117,7 +117,7 @@ impl Checker<'_> {
         for call in blocks(self.unit, "module") {
             let Some(label) = call.block.labels.first() else { continue };
             let symbol = self.module.symbol(&format!("module.{}", label.text));
-            let source = symbol.filter(|it| it.calls().count() == 1).and_then(|it| it.path());
+            let source = symbol.filter(|it| it.calls().count() == 1).and_then(Defined::path);
             if let Some(directory) =
                 source.and_then(|it| self.files.directory(&self.unit.directory, it))
             {

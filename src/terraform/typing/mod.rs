@@ -26,7 +26,6 @@ use checker::Checker;
 use cycles::Edge;
 use declarations::Declarations;
 use foldhash::HashSet;
-#[allow(unused_imports, reason = "the language server does not use them yet")]
 pub(crate) use query::{type_at, type_of};
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -1,5 +1,4 @@
 //! Types at a position in a module, for editors. They also work in files with syntax errors.
-#![allow(dead_code, reason = "the language server does not use them yet")]
 
 use super::checker::{Checker, Context};
 use super::declarations::Declarations;

@@ -10,4 +10,5 @@ mod properties;
 mod protocol;
 pub(crate) mod rename;
 mod structure;
+mod types;
 mod workspace;

@@ -66,7 +66,8 @@ const FRAGMENTS: [&str; 18] = [
     "var.",
 ];
 
-const REQUESTS: [&str; 12] = [
+const REQUESTS: [&str; 13] = [
+    "signatureHelp",
     "completion",
     "hover",
     "definition",

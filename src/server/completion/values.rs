@@ -1,0 +1,135 @@
+//! Completion in values: constants, keys and attributes of objects, references, and functions.
+
+use super::{Choice, is_word};
+use crate::schema::bundle::literal;
+use crate::schema::types::Type;
+use crate::schema::{Attribute, Item, Value};
+use crate::server::hover::abridged;
+use crate::server::place::Place;
+use crate::syntax::token::TokenKind as T;
+use crate::types::Signature;
+use gen_lsp_types::CompletionItemKind as Kind;
+
+/// Returns the offset from which the text is replaced, and what can replace it in the value of
+/// `attribute`. `word` is the offset of the word before the cursor.
+pub(super) fn choices(
+    place: &Place<'_>,
+    attribute: &str,
+    word: usize,
+    has_snippets: bool,
+) -> (usize, Vec<Choice>) {
+    let Place { opened, editor, cursor, .. } = place;
+    let declared = place.declared().into_iter().find_map(|item| match item {
+        Item::Attribute(declared) if declared.name == attribute => Some(declared),
+        _ => None,
+    });
+    let constants = declared.iter().flat_map(constants);
+    if place.levels.last().is_some_and(|level| matches!(level.kind, T::OpenQuote | T::OpenHeredoc))
+    {
+        let inner = |value: String| {
+            Some(Choice::plain(value.strip_prefix('"')?.strip_suffix('"')?, Kind::EnumMember))
+        };
+        return (word, constants.filter_map(inner).collect());
+    }
+    if let Some(keys) = declared.as_ref().and_then(|declared| keys(place, declared)) {
+        return (word, keys);
+    }
+    // References are replaced as a whole.
+    let start = opened.text[..word].trim_end_matches(|c| is_word(c) || c == '.').len();
+    let mut choices: Vec<Choice> =
+        constants.map(|value| Choice::plain(value, Kind::EnumMember)).collect();
+    let reference = |name| Choice::plain(name, Kind::Reference);
+    if let Some(values) = editor.values(cursor, attribute) {
+        choices.extend(values.into_iter().map(reference));
+        return (start, choices);
+    }
+    if let Some(fields) = fields(place, word) {
+        return (word, fields);
+    }
+    let block = cursor.blocks.last().map_or("", |block| &block.block_type);
+    choices.extend(
+        opened.project.references_for(&opened.path, block, attribute).into_iter().map(reference),
+    );
+    if let Some(functions) = editor.functions(cursor).filter(|_| start == word) {
+        let mut all: Vec<&Signature> = functions.all().collect();
+        all.sort_by_key(|signature| signature.name);
+        let is_called = opened.text[cursor.offset..].starts_with('(');
+        choices.extend(
+            all.into_iter().map(|signature| function(signature, has_snippets && !is_called)),
+        );
+    }
+    (start, choices)
+}
+
+/// Returns the values that a schema allows, if there are few.
+fn constants(declared: &Attribute) -> Vec<String> {
+    match (&declared.value, declared.rules.as_ref().map(|rules| (&rules.permitted, &rules.of))) {
+        (Value::Enum(values), _) => values.iter().map(|value| format!("\"{value}\"")).collect(),
+        (_, Some((Some(permitted), _))) => permitted.value.iter().map(literal).collect(),
+        (_, Some((_, Type::Bool))) => vec!["true".to_owned(), "false".to_owned()],
+        _ => Vec::new(),
+    }
+}
+
+/// Returns the keys that the type of an attribute allows, if one is being written.
+fn keys(place: &Place<'_>, declared: &Attribute) -> Option<Vec<Choice>> {
+    let (object, outer) = place.levels[1..]
+        .split_last()
+        .filter(|(it, _)| it.kind == T::OpenBrace && it.key.is_none())?;
+    let of =
+        outer.iter().try_fold(&declared.rules.as_ref()?.of, |of, level| match (level.kind, of) {
+            (T::OpenBracket, Type::List(of) | Type::Set(of)) | (T::OpenBrace, Type::Map(of)) => {
+                Some(&**of)
+            }
+            (T::OpenBracket, Type::Tuple(items)) => items.get(level.commas),
+            (T::OpenBrace, Type::Object(fields)) => {
+                Some(&fields.iter().find(|it| level.key == Some(&it.name))?.of)
+            }
+            _ => None,
+        });
+    let Type::Object(fields) = of? else { return None };
+    let mut fields: Vec<_> =
+        fields.iter().filter(|field| !object.earlier.contains(&&*field.name)).collect();
+    fields.sort_by_key(|field| field.optional);
+    let choices = fields.into_iter().map(|field| Choice {
+        text: format!("{} = ", field.name),
+        detail: Some(abridged(&field.of.to_string())),
+        ..Choice::plain(&field.name, Kind::Field)
+    });
+    Some(choices.collect())
+}
+
+/// Returns the attributes of the value before the dot that ends at `word`.
+fn fields(place: &Place<'_>, word: usize) -> Option<Vec<Choice>> {
+    let (dot, before) =
+        place.syntax.before(word).split_last().filter(|(it, _)| it.kind == T::Dot)?;
+    let (mut start, mut depth) = (dot.span.start, 0);
+    for token in before.iter().rev() {
+        let is_part = matches!(
+            token.kind,
+            T::Identifier | T::Dot | T::Number | T::CloseBracket | T::CloseParen
+        );
+        if depth == 0 && !(is_part && token.span.end == start) {
+            break;
+        }
+        (start, depth) = (token.span.start, depth + token.kind.nesting());
+    }
+    // After a splat, attributes are those of an element.
+    let source = place.syntax.text[start as usize..dot.span.start as usize].replace("[*]", "[0]");
+    let of = place.editor.type_of(&place.cursor, &source)?;
+    let fields = of.fields()?.iter().filter(|field| hcl_edit::Ident::try_new(&*field.name).is_ok());
+    let choices = fields.map(|field| Choice {
+        detail: Some(abridged(&field.of.to_string())),
+        ..Choice::plain(&*field.name, Kind::Field)
+    });
+    Some(choices.collect())
+}
+
+fn function(signature: &Signature, is_snippet: bool) -> Choice {
+    Choice {
+        text: [signature.name, if is_snippet { "($0)" } else { "" }].concat(),
+        is_snippet,
+        detail: Some(signature.label.to_owned()),
+        ..Choice::plain(signature.name, Kind::Function)
+    }
+}

@@ -1,0 +1,42 @@
+//! Signature help: the parameters of the function whose arguments are being written.
+
+use super::place::Place;
+use super::session::Session;
+use super::syntax::Syntax;
+use crate::syntax::token::TokenKind;
+use gen_lsp_types::{
+    ActiveParameter, ParameterInformation, ParameterInformationLabel, SignatureHelp,
+    SignatureHelpParams, SignatureInformation,
+};
+
+pub(super) fn help(session: &mut Session, params: &SignatureHelpParams) -> Option<SignatureHelp> {
+    let params = &params.text_document_position_params;
+    let opened = session.checked(&params.text_document)?;
+    let syntax = Syntax::new(opened.text);
+    let place = Place::new(&opened, &syntax, opened.positions.offset(params.position));
+    let call = place.levels.iter().rfind(|level| {
+        let name =
+            syntax.tokens()[..level.start].last().filter(|it| it.kind == TokenKind::Identifier);
+        level.kind == TokenKind::OpenParen
+            && name.is_some_and(|it| !matches!(it.text(opened.text), "in" | "if"))
+    })?;
+    let signature = place.function(call.start)?;
+    let (list, _) = signature.label.split_once('(')?.1.split_once(") -> ")?;
+    let parameter = |label: &str| ParameterInformation {
+        label: ParameterInformationLabel::String(label.to_owned()),
+        documentation: None,
+    };
+    let active = signature
+        .parameter(call.commas)
+        .map_or(call.commas, |_| call.commas.min(signature.parameters.len() - 1));
+    Some(SignatureHelp {
+        signatures: vec![SignatureInformation {
+            label: signature.label.to_owned(),
+            documentation: None,
+            parameters: Some(list.split_terminator(", ").map(parameter).collect()),
+            active_parameter: None,
+        }],
+        active_signature: Some(0),
+        active_parameter: Some(ActiveParameter::Int(active as u32)),
+    })
+}

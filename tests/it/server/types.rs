@@ -1,0 +1,133 @@
+//! Types on hover, signature help, and completion in Terraform files.
+
+use super::client::Client;
+use serde_json::{Value, json};
+
+const VARIABLES: &str = r#"variable "zone" {
+  description = <<-TEXT
+    Where it runs.
+  TEXT
+  type    = string
+  default = "north"
+}
+variable "dbs" {
+  type = list(object({ port = optional(number, 80), tls = object({ on = bool }) }))
+}
+variable "token" {
+  default   = "hunter2"
+  sensitive = true
+}
+output "url" {
+  value = "https://${var.zone}"
+}
+"#;
+
+fn client() -> Client {
+    let main = "module \"m\" {\n  source = \"./m\"\n}\nresource \"a\" \"b\" {}\n";
+    Client::new(&[("main.tf", main), ("variables.tf", VARIABLES), ("m/main.tf", VARIABLES)])
+}
+
+/// Sends a request for the position of `|` in a text, in which `;` is a line break.
+fn ask(client: &mut Client, request: &str, name: &str, text: &str) -> Value {
+    let at = text.find('|').expect("a cursor");
+    let text = text.replace('|', "").replace(';', "\n") + "\n";
+    client.open(name, &text);
+    let params =
+        json!({"textDocument": client.document(name), "position": client.position(&text, at)});
+    client.request(&format!("textDocument/{request}"), params)
+}
+
+#[test]
+fn hover_shows_types_defaults_and_signatures() {
+    let mut client = client();
+    for (text, expected) in [
+        ("locals {;a = var.z|one;}", "type: string\ndefault: \"north\"\n```\n\nWhere it runs."),
+        ("locals {;a = var.t|oken;}", "default: (sensitive value)"),
+        ("locals {;a = var.dbs[0].t|ls.on;}", "\nobject({ on = bool })\n"),
+        ("locals {;|a = length(var.dbs);}", "type: number"),
+        ("locals {;a = module.m.u|rl;}", "type: string"),
+        ("locals {;a = lo|wer(1);}", "lower(string: string) -> string"),
+        ("module \"n\" {;source = \"./m\";z|one = 1;}", "type: string"),
+        ("variable \"v\" {;nul|lable = true;}", "nullable: bool"),
+    ] {
+        let found = ask(&mut client, "hover", "a.tf", text);
+        assert!(
+            found["contents"]["value"].as_str().is_some_and(|it| it.contains(expected)),
+            "{text}: {found}"
+        );
+    }
+}
+
+#[test]
+fn signature_help_follows_the_arguments() {
+    let mut client = client();
+    for (value, expected) in [
+        ("replace(|)", Some(("replace", 0))),
+        ("replace(\"a,b\", |", Some(("replace", 1))),
+        ("replace(;lower(1),;[1, 2],;(|);)", Some(("replace", 2))),
+        ("\"${upper(core::lower(|))}\"", Some(("lower", 0))),
+        ("format(\"\", 1, 2, |)", Some(("format", 1))),
+        ("lower(1)|", None),
+        ("upper(provider::a::lower(|))", None),
+    ] {
+        let found = ask(&mut client, "signatureHelp", "a.tf", &format!("locals {{;a = {value};}}"));
+        let name =
+            found["signatures"][0]["label"].as_str().and_then(|label| label.split('(').next());
+        assert_eq!(name.zip(found["activeParameter"].as_u64()), expected, "{value}");
+    }
+}
+
+#[test]
+fn completion_depends_on_the_place() {
+    let (mut client, mut wrong) = (client(), Vec::new());
+    // `^` and `$` are the ends of the list.
+    for (name, text, expected) in [
+        ("a.tf", "vari|", "variable locals output module resource"),
+        ("a.tf", "variable \"v\" {;type = string;|;}", "^ default description"),
+        ("a.tf", "variable \"v\" {;type = list(|);}", "^ string number"),
+        ("a.tf", "variable \"v\" {;sensitive = |;}", "^ true false $"),
+        ("a.tf", "resource \"a\" \"c\" {;lifecycle {;p|;};}", "^ create_before_destroy"),
+        ("a.tf", "resource \"a\" \"c\" {;depends_on = [;|;];}", "^ a.b module.m $"),
+        ("a.tf", "resource \"a\" \"c\" {;depends_on = [module.|];}", "^ a.b module.m $"),
+        ("a.tf", "module \"n\" {;source = \"./m\";z|;}", "^ dbs version"),
+        ("a.tf", "module \"n\" {;source = \"./m\";dbs = [{;|;}];}", "^ tls port $"),
+        ("a.tf", "locals {;a = low|;}", "lookup lower"),
+        ("a.tf", "locals {;a = {;for k in [] :;|;};}", "lookup lower"),
+        ("a.tf", "locals {;a = var.dbs[0].|;}", "^ port tls $"),
+        ("a.tf", "locals {;a = upper(var.dbs[*].tls.o|);}", "^ on $"),
+        ("a.tf", "locals {;a = \"${module.m.|}\";}", "^ url $"),
+        ("a.tf", "locals {;a = path.|;}", "^ cwd module root $"),
+        ("a.tf", "locals {;a = <<A;lo|;A;}", "^ $"),
+        (
+            "a.tf",
+            "data \"a\" \"c\" {;for_each = { a = var.dbs[0] };x = each.value.|;}",
+            "^ port tls $",
+        ),
+        ("a.tf", "terraform {;backend \"|\" {};}", "s3 gcs"),
+        ("a.tf", "terraform {;backend \"local\" {;|;};}", "^ path workspace_dir $"),
+        ("a.tfvars", "zone = \"a\";|", "^ dbs token $"),
+        ("a.tfvars", "dbs = [{ port = 1, | }]", "^ tls $"),
+        ("a.tfvars", "dbs = [{;tls = {;o|;};}]", "^ on $"),
+        ("a.tfvars", "zone = |", "^ $"),
+        ("a.tftest.hcl", "run \"a\" {;command = |;}", "^ plan apply $"),
+    ] {
+        let found = ask(&mut client, "completion", name, text);
+        let labels = found.as_array().unwrap().iter().map(|it| it["label"].as_str().unwrap());
+        let labels = ["^"].into_iter().chain(labels).chain(["$"]).collect::<Vec<_>>().join(" ");
+        if !labels.contains(expected) {
+            wrong.push(format!("{text}: {labels}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn every_prefix_of_a_text_gets_an_answer() {
+    let mut client = client();
+    let text = "module \"é\" { # é;a = f({ for k in var.dbs[0].x : k => \"é${k}\" }, <<A;é;A;);}";
+    for (at, _) in text.char_indices() {
+        let typed = format!("{}|", &text[..at]);
+        assert!(ask(&mut client, "completion", "a.tf", &typed).is_array(), "{typed}");
+        assert_eq!(ask(&mut client, "signatureHelp", "a.tf", &typed), Value::Null, "{typed}");
+    }
+}

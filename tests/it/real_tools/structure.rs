@@ -16,11 +16,12 @@ fn accepts(tool: Tool, case: &str) -> bool {
     let needs_plan = ["moved", "import", "tfvars"].iter().any(|word| case.contains(word));
     let commands = [
         case.contains("\"./").then_some("get"),
-        (case.contains("backend") && !case.contains("cloud")).then_some("init"),
+        (case.contains("backend") && !case.contains("cloud")).then_some("init -plugin-dir=kid"),
         Some(if needs_plan { "plan" } else { "validate" }),
     ];
     commands.into_iter().flatten().all(|command| {
-        let run = tool.run(&dir, &[command, "-no-color"], "");
+        let args: Vec<&str> = command.split(' ').chain(["-no-color"]).collect();
+        let run = tool.run(&dir, &args, "");
         run.err
             .lines()
             .filter_map(|line| line.strip_prefix("Error: "))
@@ -29,7 +30,7 @@ fn accepts(tool: Tool, case: &str) -> bool {
 }
 
 #[test]
-#[ignore = "needs terraform and tofu"]
+#[ignore = "needs terraform 1.15 and tofu 1.11"]
 fn the_tools_confirm_the_verdicts() {
     let mut wrong = cases();
     wrong.retain(|(verdict, case)| {

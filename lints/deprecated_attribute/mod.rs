@@ -9,7 +9,7 @@ pub static LINT: Lint = Lint {
     name: NAME,
     group: Group::Deprecated,
     codes: &[],
-    scope: Scope::Schema,
+    scope: Scope::Structure,
     summary: "attribute that is marked as deprecated in the schema",
     page: include_str!("page.md"),
     fix: FixKind::Unsafe,

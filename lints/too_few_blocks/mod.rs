@@ -8,7 +8,7 @@ pub static LINT: Lint = Lint {
     name: NAME,
     group: Group::Schema,
     codes: &[],
-    scope: Scope::Schema,
+    scope: Scope::Structure,
     summary: "body with fewer blocks of a type than the schema requires",
     page: include_str!("page.md"),
     fix: FixKind::None,

@@ -146,7 +146,7 @@ impl Decoder<'_> {
             let name = key.get_ref().as_ref();
             match name {
                 "provider-schemas" if value.get_ref().is_str() => {
-                    paths.extend(self.string(name, value))
+                    paths.extend(self.string(name, value));
                 }
                 "provider-schemas" => paths = self.strings(name, value),
                 "builtin-providers" => self.bool(name, value, &mut builtin_providers),

@@ -18,7 +18,7 @@ struct Export {
     provider_schemas: Named<Schemas>,
     /// Other commands also print a `format_version`.
     #[serde(flatten)]
-    others: Named<serde::de::IgnoredAny>,
+    others: Named<Value>,
 }
 
 #[derive(Deserialize, Default)]

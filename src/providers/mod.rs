@@ -5,6 +5,7 @@
 
 mod builtin;
 mod catalog;
+mod describe;
 mod export;
 mod format;
 mod member;
@@ -118,7 +119,7 @@ impl Provider {
     /// Returns the sorted names of the definitions of a kind.
     pub(crate) fn names(&self, kind: Kind) -> Vec<&str> {
         let mut names: Vec<&str> = self.releases.iter().flat_map(|it| it.names(kind)).collect();
-        names.sort();
+        names.sort_unstable();
         names.dedup();
         names
     }

@@ -2,6 +2,7 @@
 
 use super::dispatch::Failure;
 use super::options::FIX_ALL;
+use super::required;
 use super::session::{Opened, Session};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::edit::{Safety, apply};
@@ -29,6 +30,8 @@ struct Target {
 enum Change {
     /// Applies the fix of one diagnostic.
     Fix(Found),
+    /// Adds what is missing in the block of a diagnostic.
+    AddRequired(Found),
     /// Suppresses one diagnostic.
     Allow(Found),
     /// Applies all fixes of a lint in the file.
@@ -110,6 +113,7 @@ fn quick_fixes(
 ) -> Vec<(CodeAction, Change)> {
     let (mut fixes, mut of_lints, mut allows) = (Vec::new(), BTreeMap::new(), Vec::new());
     let mut numbers: HashMap<(&str, Span), usize> = HashMap::new();
+    let mut completed = None;
     let mut counts: HashMap<(&str, Safety), usize> = HashMap::new();
     for (_, diagnostic) in found {
         if let Some(fix) = &diagnostic.fix {
@@ -148,6 +152,15 @@ fn quick_fixes(
                 of_lints.entry(key).or_insert_with(|| (action(title, false), change));
             }
         }
+        if completed != Some(diagnostic.span)
+            && let Some(fix) = required::fix(opened, diagnostic)
+        {
+            completed = Some(diagnostic.span);
+            fixes.push((
+                action(capitalized(&fix.message), false),
+                Change::AddRequired(this.clone()),
+            ));
+        }
         if find(diagnostic.lint).is_some_and(|lint| !lint.fixed_level) {
             let title = format!("Allow `{}` here", diagnostic.lint);
             allows.push((action(title, false), Change::Allow(this)));
@@ -158,25 +171,33 @@ fn quick_fixes(
 
 /// Returns the edits of an action, or `None` if there is nothing to change any more.
 fn edit(session: &mut Session, target: &Target) -> Option<WorkspaceEdit> {
-    let Opened { path, project, positions, text, .. } = session.checked(&target.document)?;
+    let opened = session.checked(&target.document)?;
+    let project = &*opened.project;
     let found = |wanted: &Found| {
         let is_same = |found: &Diagnostic| {
             found.lint == wanted.lint
                 && (found.span.start, found.span.end) == (wanted.start, wanted.end)
         };
-        let found = project.file_diagnostics(&path)?.diagnostics.into_iter();
+        let found = project.file_diagnostics(&opened.path)?.diagnostics.into_iter();
         found.map(|(_, found)| found).filter(is_same).nth(wanted.number)
     };
     let new = match &target.change {
-        Change::Fix(wanted) => project.with_fix(&path, &found(wanted)?),
-        Change::Allow(wanted) => apply(text, &[project.suppression(&path, &found(wanted)?)?]),
+        Change::Fix(wanted) => project.with_fix(&opened.path, &found(wanted)?),
+        Change::AddRequired(wanted) => {
+            let found = found(wanted)?;
+            let fix = required::fix(&opened, &found)?;
+            project.with_fix(&opened.path, &found.fix(fix))
+        }
+        Change::Allow(wanted) => {
+            apply(opened.text, &[project.suppression(&opened.path, &found(wanted)?)?])
+        }
         Change::FixLint { lint, is_unsafe } => {
             let allowed = if *is_unsafe { Safety::Unsafe } else { Safety::Safe };
-            project.with_all_fixes(&path, Some(lint), allowed)
+            opened.project.with_all_fixes(&opened.path, Some(lint), allowed)
         }
-        Change::FixAll => project.with_all_fixes(&path, None, Safety::Safe),
+        Change::FixAll => opened.project.with_all_fixes(&opened.path, None, Safety::Safe),
     };
-    let edits = positions.edits_to(&new?);
+    let edits = opened.positions.edits_to(&new?);
     let changes = HashMap::from([(target.document.uri.clone(), edits)]);
     Some(WorkspaceEdit { changes: Some(changes), ..WorkspaceEdit::default() })
 }

@@ -17,6 +17,7 @@ mod pages;
 mod place;
 mod positions;
 mod recovery;
+mod required;
 mod semantic_tokens;
 mod session;
 mod signatures;

@@ -1,7 +1,7 @@
 //! Types and completion in Terraform files.
 
-use super::Terraform;
 use super::symbols::{follow, owning_module};
+use super::{Terraform, providers};
 use crate::analyzers::editor::{Cursor, Editor, Header};
 use crate::eval;
 use crate::schema::evaluate::value_of;
@@ -22,6 +22,9 @@ const TYPES: [&str; 10] =
 
 impl Editor for Terraform {
     fn items(&self, cursor: &Cursor<'_>) -> Vec<Item> {
+        if let Some(items) = providers::items(cursor) {
+            return items;
+        }
         let Cursor { path, files, .. } = cursor;
         let label = cursor.blocks.last().and_then(|block| block.labels.first());
         let directory = match (Role::of(path).0, &cursor.block_types()[..], label) {
@@ -40,7 +43,10 @@ impl Editor for Terraform {
         directory.map(|directory| inputs(&directory, *files)).unwrap_or_default()
     }
 
-    fn labels(&self, _: &Cursor<'_>, header: &Header) -> Vec<String> {
+    fn labels(&self, cursor: &Cursor<'_>, header: &Header) -> Vec<String> {
+        if let Some(labels) = providers::labels(cursor, header) {
+            return labels;
+        }
         let bodies = grammar::by_label(&header.block_type).filter(|_| header.labels.is_empty());
         bodies.iter().flat_map(|bodies| bodies.names()).map(str::to_owned).collect()
     }
@@ -55,7 +61,7 @@ impl Editor for Terraform {
             ([_], "provider" | "providers") => return addresses(cursor, &[Provider]),
             (["moved" | "import"], "to") => return addresses(cursor, &[Resource, Module]),
             ([_, "lifecycle"], "replace_triggered_by") => return addresses(cursor, &[Resource]),
-            ([_, "lifecycle"], "ignore_changes") => &["all"],
+            ([_, "lifecycle"], "ignore_changes") => return Some(providers::ignorable(cursor)),
             (["variable"], _) | ([_, "lifecycle"], "create_before_destroy" | "prevent_destroy") => {
                 &[]
             }
@@ -86,6 +92,10 @@ impl Editor for Terraform {
         };
         let field = |name: &&str| Some(Field::new(*name, type_of(&format!("{source}.{name}"))?));
         Some(Type::object(names.iter().filter_map(field)))
+    }
+
+    fn hover(&self, cursor: &Cursor<'_>) -> Option<(String, Span)> {
+        providers::hover(cursor)
     }
 
     fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {

@@ -6,6 +6,7 @@
 mod editor;
 mod generated;
 mod moved;
+mod providers;
 mod rename;
 mod shared;
 mod symbols;

@@ -4,8 +4,8 @@ use super::structure::Walk;
 use super::versions::local_name;
 use super::{Origin, Providers, attribute, blocks, unquoted};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::messages::{deprecated_block, unknown_block, unresolved_schema};
-use crate::providers::{Kind, Member, flag};
+use crate::messages::{unknown_block, unresolved_schema};
+use crate::providers::{Kind, Member};
 use crate::schema::source::{Block, Document};
 use crate::span::Span;
 use crate::suggest::{Budget, similar_name};
@@ -153,14 +153,8 @@ impl<'m> Bindings<'m> {
             self.report(file, diagnostic);
             return None;
         };
-        if member.is(flag::DEPRECATED) {
-            let diagnostic = deprecated_block::of_provider(
-                span,
-                kind.noun(),
-                name,
-                member.replacement.as_deref(),
-            );
-            self.report(file, origin.named(diagnostic));
+        if let Some(diagnostic) = origin.deprecated_type(span, &member) {
+            self.report(file, diagnostic);
         }
         let (index, first) = (self.origins.len(), self.diagnostics.len());
         self.origins.push(origin.clone());

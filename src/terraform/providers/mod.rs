@@ -4,6 +4,7 @@
 //! argument. Their values and the references to them are checked when types are inferred.
 
 mod bindings;
+mod deprecations;
 mod functions;
 mod paths;
 mod requirements;
@@ -12,7 +13,7 @@ mod versions;
 
 pub(super) use bindings::Bindings;
 pub(super) use functions::call;
-pub(crate) use versions::{Providers, usage};
+pub(crate) use versions::{Providers, local_name, usage};
 
 use crate::diagnostic::Diagnostic;
 use crate::messages::unknown_attribute;

@@ -33,6 +33,7 @@ impl Origin {
         let (mut member, mut layers) = (definition, instances.as_slice());
         let (mut path, mut result) = (vec![&*definition.name], Followed::default());
         let (mut marks, mut in_legacy_splat, mut is_selected) = (Marks::NONE, false, false);
+        result.deprecation = start.and_then(|span| self.deprecated_type(span, definition));
         for (access, span) in steps {
             let mut mistake = None;
             match (access, layers.first(), &member.leaf) {
@@ -85,10 +86,10 @@ impl Origin {
                     result.is_computed |= matches!(access, Access::Index(key) if !matches!(key, Expression::Number(_) | Expression::String(_)));
                     match (layer, leaf) {
                         (Some(Collection::Set), _) => {
-                            mistake = Some(invalid_index::of_set(span, start))
+                            mistake = Some(invalid_index::of_set(span, start));
                         }
                         (None, Leaf::Value(of)) => {
-                            mistake = Some(invalid_index::not_indexable(span, of.noun()))
+                            mistake = Some(invalid_index::not_indexable(span, of.noun()));
                         }
                         _ => layers = &layers[1..],
                     }

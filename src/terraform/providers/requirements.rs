@@ -106,7 +106,7 @@ impl Requirements {
                     self.others.extend(version("version").map(|it| (name.text.to_string(), it)));
                 }
                 ("module", _) => {
-                    self.replaced.extend(replaced(document, block.body).into_iter().flatten())
+                    self.replaced.extend(replaced(document, block.body).into_iter().flatten());
                 }
                 _ => {}
             }

@@ -3,14 +3,11 @@
 use super::bindings::{Binding, Bindings};
 use super::{Origin, blocks, unquoted};
 use crate::diagnostic::Diagnostic;
-use crate::messages::{
-    deprecated_attribute, deprecated_block, too_few_blocks, too_many_blocks, unknown_attribute,
-};
+use crate::messages::{deprecated_block, too_few_blocks, too_many_blocks, unknown_attribute};
 use crate::providers::{Kind, Member, flag, is_misspelled};
 use crate::schema::Schema;
 use crate::schema::match_body::{self, BodyContents, Fault, FaultContext};
 use crate::schema::source::{Attribute, Block, Document, ValueRef};
-use crate::span::Span;
 use crate::syntax::token::TokenKind;
 use foldhash::HashSet;
 use std::sync::Arc;
@@ -155,7 +152,7 @@ impl<'a, 'm> Walk<'a, 'm> {
             }
             match (found.declared.block(name), found.declared.attribute(name)) {
                 (None, Some(declared)) => {
-                    found.faults.push(Fault::NotABlock(block.clone(), declared))
+                    found.faults.push(Fault::NotABlock(block.clone(), declared));
                 }
                 (None, None) => found.faults.push(Fault::UnknownBlock(block.clone())),
                 (Some(_), _) => {}
@@ -278,7 +275,7 @@ impl<'a, 'm> Walk<'a, 'm> {
         }
     }
 
-    fn dynamic(&mut self, block: &Block<'m>, member: &'a Arc<Member>, is_first: bool) {
+    fn dynamic(&mut self, block: &Block<'m>, member: &'a Member, is_first: bool) {
         self.header(block, member, true);
         let first = self.bindings.diagnostics.len();
         for content in
@@ -288,36 +285,12 @@ impl<'a, 'm> Walk<'a, 'm> {
         }
         let found = first..self.bindings.diagnostics.len();
         let label = (self.file, unquoted(self.document.text(), &block.block_type).start);
-        if member.is(flag::ATTRIBUTE) {
-            self.bindings
-                .names
-                .insert(label, Binding { member: Arc::clone(member), origin: self.origin.1 });
-        }
         // `validate` stops at the first block of a type whose `for_each` it does not know.
         if !is_first {
             self.bindings.soften(found);
         } else if !found.is_empty() {
             self.bindings.in_dynamic.insert(label, found);
         }
-    }
-}
-
-impl Origin {
-    /// Reports an output with a whole resource that has deprecated attributes.
-    pub(in crate::terraform) fn exported(
-        &self,
-        span: Span,
-        definition: &Member,
-    ) -> Option<Diagnostic> {
-        let deprecated = definition.members().iter().filter(|it| it.is(flag::DEPRECATED));
-        let names: Vec<&str> = deprecated.map(|it| &*it.name).collect();
-        (!names.is_empty()).then(|| self.named(deprecated_attribute::in_output(span, &names)))
-    }
-
-    /// Reports the use of a deprecated attribute.
-    pub(in crate::terraform) fn deprecated(&self, span: Span, member: &Member) -> Diagnostic {
-        let other = member.replacement.as_deref();
-        self.named(deprecated_attribute::of_provider(span, &member.name, other, member.new_name()))
     }
 }
 

@@ -154,7 +154,7 @@ impl<'m> Providers<'m> {
 }
 
 /// Returns the local name of the provider of a resource or a `provider` block.
-pub(super) fn local_name(definition: &Definition) -> Option<&str> {
+pub(crate) fn local_name(definition: &Definition) -> Option<&str> {
     match &definition.details {
         Details::Resource { provider: Some(name), .. } => Some(name),
         Details::Resource { .. } => definition.symbol.type_name()?.split('_').next(),

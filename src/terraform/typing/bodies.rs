@@ -80,11 +80,11 @@ impl Checker<'_> {
             self.nested(self.context.section, |this| {
                 let for_each = entries.find(&body, "for_each");
                 let iterator = for_each.map_or(Type::UNKNOWN, |entry| this.iteration(entry));
-
+                if this.context.evaluation == Evaluation::Guarded {
+                    this.bindings.excuse(block.file, span);
+                }
                 this.context.iterators.push((name, iterator));
-                let first = this.diagnostics.len();
                 this.entries_except(&body, &["for_each", "iterator"]);
-                this.provided_dynamic((block.file, span), first);
             });
         }
     }

@@ -1,6 +1,6 @@
 //! Values that a provider defines the types of: arguments, references and `ignore_changes`.
 
-use super::checker::{Checker, Evaluation};
+use super::checker::Checker;
 use super::entry::Entry;
 use super::resources::open_object;
 use crate::diagnostic::Diagnostic;
@@ -120,7 +120,7 @@ impl Checker<'_> {
         let address = reference.span_to(used);
         let mut found = origin.follow(definition, instances, Some(address), steps);
         if instances.is_none() && reference.steps.len() == used && self.is_exported(address) {
-            found.deprecation = origin.exported(address, definition);
+            found.deprecation = found.deprecation.or_else(|| origin.exported(address, definition));
         }
         // Editors also offer the attributes of a version that may not be the one in use.
         let instance = found.instance.or_else(|| self.query.as_ref().map(|_| definition.value()));
@@ -140,20 +140,6 @@ impl Checker<'_> {
             None => {}
         }
         instance.unwrap_or_else(open_object).marked(marks)
-    }
-
-    /// Turns the errors in a `dynamic` block that `validate` does not find into warnings. `first` is
-    /// the index of the first diagnostic in its values.
-    pub(super) fn provided_dynamic(&mut self, (file, label): (usize, Span), first: usize) {
-        if self.context.evaluation == Evaluation::Guarded {
-            self.bindings.excuse(file, label);
-        }
-        // It does not even resolve the references in blocks that stand for an attribute.
-        if self.context.evaluation >= Evaluation::Sometimes
-            && self.bindings.get(file, label).is_some()
-        {
-            self.diagnostics[first..].iter_mut().for_each(|found| found.diagnostic.mild = true);
-        }
     }
 
     /// Checks whether `span` is the whole value of an output.

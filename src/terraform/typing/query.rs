@@ -49,7 +49,7 @@ fn run<T>(
     let mut checker = Checker::new(module, &declarations, files);
     checker.query = Some(Query { position, ..Query::default() });
     checker.run();
-    let query = checker.query.take()?;
+    let query = checker.query.replace(Query::default())?;
     finish(checker, query)
 }
 

@@ -8,6 +8,7 @@ mod navigation;
 mod neovim;
 mod properties;
 mod protocol;
+mod providers;
 pub(crate) mod rename;
 mod structure;
 mod types;

@@ -28,7 +28,7 @@ fn client() -> Client {
 }
 
 /// Sends a request for the position of `|` in a text, in which `;` is a line break.
-fn ask(client: &mut Client, request: &str, name: &str, text: &str) -> Value {
+pub(super) fn ask(client: &mut Client, request: &str, name: &str, text: &str) -> Value {
     let at = text.find('|').expect("a cursor");
     let text = text.replace('|', "").replace(';', "\n") + "\n";
     client.open(name, &text);

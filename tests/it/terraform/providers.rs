@@ -84,6 +84,23 @@ fn the_constraint_selects_the_schema() {
 }
 
 #[test]
+fn a_range_has_errors_exactly_if_it_ends_within_one_built_in_major() {
+    let versions = [(4, 9), (5, 0), (5, 100), (5, 101), (6, 0), (6, 46), (6, 47), (7, 0)];
+    let ranges = versions.iter().flat_map(|low| versions.iter().map(move |high| (*low, *high)));
+    let dir = TestDir::new(&[]);
+    for (at, (low, high)) in ranges.clone().enumerate() {
+        let range = format!(">= {}.{}, <= {}.{}", low.0, low.1, high.0, high.1);
+        dir.write(&format!("m{at}/main.tf"), PROBE.to_owned() + &requiring("aws", &range));
+    }
+    let out = lint(&dir, &[]).replace('\\', "/");
+    for (at, (low, high)) in ranges.enumerate() {
+        let is_known = (high.0 == 5 && high.1 <= 100) || (low.0 == 6 && high <= (6, 46));
+        let has_error = out.contains(&format!("m{at}/main.tf:2:3: error"));
+        assert_eq!(has_error, low <= high && is_known, "{low:?} to {high:?}");
+    }
+}
+
+#[test]
 fn changes_within_a_major_version_are_accepted() {
     let text =
         "resource \"aws_cloud9_environment_ec2\" \"a\" {\n  name = 1\n  instance_type = 1\n}\n";

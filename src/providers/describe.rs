@@ -1,0 +1,58 @@
+//! Members as they are shown to users.
+
+use super::{Member, flag};
+use crate::schema::Item;
+use crate::schema::rules::{AttributeRules, BlockRules};
+use crate::schema::types::Type;
+use crate::syntax::parse::expression;
+
+impl Member {
+    /// Returns its flags as sentences.
+    pub(crate) fn notes(&self) -> String {
+        let is_optional =
+            self.is(flag::ATTRIBUTE) && !self.is(flag::REQUIRED | flag::READ_ONLY | flag::FIELD);
+        let advice = self.replacement.as_ref().map(|name| format!(": use `{name}` instead"));
+        let notes = [
+            (self.is(flag::DEPRECATED), &*format!("Deprecated{}.", advice.unwrap_or_default())),
+            (self.min > 0, "Required."),
+            (is_optional, "Optional."),
+            (is_optional && self.is(flag::COMPUTED), "Computed if it is not set."),
+            (self.is(flag::READ_ONLY), "Read-only."),
+            (self.is(flag::WRITE_ONLY), "Write-only."),
+            (self.is(flag::SENSITIVE), "Sensitive."),
+        ];
+        notes
+            .iter()
+            .filter_map(|(applies, note)| applies.then_some(*note))
+            .collect::<Vec<_>>()
+            .join(" ")
+    }
+
+    /// Returns the members that can be set in its body, with their types and notes.
+    pub(crate) fn described_items(&self) -> Vec<Item> {
+        let Some((schema, id)) = self.body().map(super::member::Body::schema) else {
+            return Vec::new();
+        };
+        let describe = |mut item: Item| {
+            let member = self.get(item.key().1).filter(|member| !member.is(flag::READ_ONLY))?;
+            let description = Some(member.notes()).filter(|notes| !notes.is_empty());
+            match &mut item {
+                Item::Attribute(attribute) => {
+                    let written = expression(&member.constraint().to_string());
+                    let of = written.and_then(|it| Type::read(&it).ok()).unwrap_or_default();
+                    attribute.rules = Some(Box::new(AttributeRules {
+                        of,
+                        description,
+                        ..AttributeRules::default()
+                    }));
+                }
+                Item::Block(block) => {
+                    block.rules =
+                        Some(Box::new(BlockRules { description, ..BlockRules::default() }));
+                }
+            }
+            Some(item)
+        };
+        schema.body(*id).items.iter().cloned().filter_map(describe).collect()
+    }
+}

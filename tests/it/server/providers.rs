@@ -1,0 +1,67 @@
+//! Completion, hover and quick fixes from the schemas of providers.
+
+use super::client::Client;
+use super::types::ask;
+
+fn client() -> Client {
+    let main = "terraform {\n  required_providers {\n    aws = \"6.46.0\"\n  }\n}\n\
+        resource \"aws_vpc\" \"all\" { count = 1 }\nresource \"random_id\" \"a\" { byte_length = 1 }\n";
+    Client::new(&[("main.tf", main)])
+}
+
+#[test]
+fn types_arguments_blocks_and_attributes_are_completed() {
+    let mut client = client();
+    for (text, offered, hidden) in [
+        ("resource \"|\" \"a\" {}", "aws_vpc", "aws_region"),
+        ("data \"google_|", "google_project", "aws_eip_association"),
+        ("resource \"aws_vpc\" \"a\" {;|;}", "cidr_block", "arn"),
+        ("resource \"aws_vpc\" \"a\" {;tags = {};ci|;}", "cidr_block", "tags"),
+        ("resource \"aws_vpc\" \"a\" {;provider = other;|;}", "count", "tags"),
+        ("provider \"aws\" {;assume_role {;|;};}", "role_arn", "region"),
+        ("data \"aws_vpc\" \"a\" {;dynamic \"|\" {};}", "filter", "tags"),
+        ("data \"aws_vpc\" \"a\" {;dynamic \"filter\" {;content {;|;};};}", "values", "tags"),
+        ("resource \"aws_vpc\" \"a\" {;lifecycle {;ignore_changes = [|];};}", "tags", "arn"),
+        ("locals {;a = aws_vpc.all[0].|;}", "arn", "count"),
+        ("locals {;a = random_id.a.|;}", "hex", "arn"),
+    ] {
+        let found = ask(&mut client, "completion", "a.tf", text);
+        let has = |label| found.as_array().unwrap().iter().any(|item| item["label"] == label);
+        assert!(has(offered) && !has(hidden), "{text}");
+    }
+}
+
+#[test]
+fn hover_shows_types_flags_and_links() {
+    let mut client = client();
+    for (text, expected) in [
+        ("data \"aws_v|pc\" \"a\" {}", &["hashicorp/aws/6.46.0/docs/data-sources/vpc)"][..]),
+        (
+            "resource \"aws_s3_bucket\" \"a\" {;a|cl = 1;}",
+            &["acl: string", "Deprecated: use `aws_s3_bucket_acl`", "/resources/s3_bucket)"],
+        ),
+        ("resource \"aws_iam_user\" \"a\" {;na|me = 1;}", &["name: string (required)"]),
+        ("locals {;a = aws_vpc.all[0].a|rn;}", &["string", "Read-only", "/resources/vpc)"]),
+    ] {
+        let found = ask(&mut client, "hover", "a.tf", text).to_string();
+        assert!(expected.iter().all(|part| found.contains(part)), "{text}: {found}");
+    }
+}
+
+#[test]
+fn a_quick_fix_adds_the_required_arguments() {
+    let mut client = client();
+    let header = "resource \"aws_s3_bucket_ownership_controls\" \"a\" ";
+    for (body, fixed) in [
+        ("{}\n", "{\n  bucket = \"\"\n  rule {}\n}\n"),
+        ("{ bucket = 1 }\n", "{\n  bucket = 1\n  rule {}\n}\n"),
+        (
+            "{\r\n  count = 1 # one\r\n}\r\n",
+            "{\r\n  count  = 1 # one\r\n  bucket = \"\"\r\n  rule {}\r\n}\r\n",
+        ),
+    ] {
+        client.open("a.tf", &[header, body].concat());
+        client.act("a.tf", "Add the required arguments");
+        assert_eq!(client.texts["a.tf"], [header, fixed].concat());
+    }
+}

@@ -9,10 +9,10 @@ use crate::rootform::condition_syntax::{
 use crate::rootform::expression::{Expr, Kind, parse_json, parse_native};
 use crate::rootform::typing::{Report, static_native};
 use crate::schema::Value;
-use crate::schema::source::ValueRef;
+use crate::schema::source::{Document, ValueRef};
 use crate::span::Span;
 use crate::syntax::literal::layers;
-use crate::syntax::token::Token;
+use crate::syntax::token::{Token, TokenKind};
 
 /// The entry in the catalogue.
 pub static LINT: Lint = Lint {
@@ -38,11 +38,24 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
             out.extend(in_expression(text, condition.parsed.json, expr, parent));
         });
     }
+    if !may_have_other_parentheses(source.document) {
+        return;
+    }
     for body in source.bodies() {
         for (attribute, takes) in body.attributes() {
             in_value(text, takes, attribute.value, out);
         }
     }
+}
+
+/// Checks quickly whether a value that is not a condition can contain parentheses.
+fn may_have_other_parentheses(document: Document<'_>) -> bool {
+    let Document::Native { text, tokens, outline } = document else { return true };
+    (0..outline.len()).map(|at| outline.item(at)).any(|item| {
+        !item.is_block()
+            && tokens[item.tokens()].iter().any(|token| token.kind == TokenKind::OpenParen)
+            && !matches!(tokens[item.name].text(text), "where" | "assert")
+    })
 }
 
 /// Returns the diagnostic for `expr` if it is the outermost pair of nested parentheses and at least

@@ -18,6 +18,9 @@ use crate::text::{counted, quoted};
 use std::collections::HashSet;
 use std::path::Path;
 
+/// Number of files whose diagnostics are rendered in parallel before they are printed.
+const BATCH: usize = 512;
+
 /// What to do with fixes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Mode {
@@ -199,7 +202,10 @@ impl Report {
         }
         self.checked = project.paths().filter(|path| !unchecked.contains(path)).count();
         self.all_read = self.checked > 0 && status != Status::Io;
-        project.diagnostics().map(|file| self.file(file, output)).fold(status, Status::max)
+        for files in project.diagnostics().collect::<Vec<_>>().chunks_mut(BATCH) {
+            self.batch(files, project, output);
+        }
+        if self.counts.errors > 0 { status.max(Status::Diagnostics) } else { status }
     }
 
     /// Checks whether diagnostics are printed, and not only statistics or a diff.
@@ -233,13 +239,23 @@ impl Report {
         Status::Diagnostics
     }
 
-    fn file(&mut self, file: FileDiagnostics<'_>, output: &mut Output) -> Status {
-        let path = file.path.display().to_string();
-        let report = FileReport::new(&path, file.text, file.diagnostics).hiding(file.sensitive);
-        let counts = report.counts();
-        self.counts += counts;
-        self.show(&report, output);
-        if counts.errors > 0 { Status::Diagnostics } else { Status::Success }
+    fn batch(&mut self, files: &mut [FileDiagnostics<'_>], project: &Project, output: &mut Output) {
+        let paths: Vec<_> = files.iter().map(|file| file.path.to_string_lossy()).collect();
+        let mut printed = Vec::new();
+        for (file, path) in files.iter_mut().zip(&paths) {
+            let report = FileReport::new(path, file.text, std::mem::take(&mut file.diagnostics))
+                .hiding(file.sensitive);
+            self.counts += report.counts();
+            if self.shows_diagnostics() {
+                self.files.file(&report, output);
+                printed.push((self.reporter.fork(&report), report));
+            } else {
+                self.show(&report, output);
+            }
+        }
+        for text in project.map(&printed, |(reporter, report)| reporter.clone().file(report)) {
+            self.write(output, &text);
+        }
     }
 
     /// Adds a file that was not checked to all reports.

@@ -18,9 +18,13 @@ impl Project {
     pub fn diagnostics(&self) -> impl Iterator<Item = FileDiagnostics<'_>> {
         // A file with several paths has each diagnostic once, except for errors of its units.
         let mut shown = HashSet::default();
-        let mut found: Vec<_> = (self.files.iter())
-            .filter_map(|file| {
-                let mut found = file.diagnostics(self.is_on_disk())?;
+        let all: Vec<&File> = self.files.iter().collect();
+        let found = self.map(&all, |file| file.diagnostics(self.is_on_disk()));
+        let mut found: Vec<_> = all
+            .into_iter()
+            .zip(found)
+            .filter_map(|(file, found)| {
+                let mut found = found?;
                 if file.entry.is_shared || !file.is_requested() {
                     let real = self.workspace.files().real_path(&file.key);
                     let errors: HashSet<_> = file.unit_errors().map(|error| error.span).collect();

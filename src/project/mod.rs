@@ -164,7 +164,11 @@ impl Project {
     }
 
     /// Applies `work` to all `items`, with the requested number of threads.
-    fn map<I: Sync, T: Send>(&self, items: &[I], work: impl Fn(&I) -> T + Sync) -> Vec<T> {
+    pub(crate) fn map<I: Sync, T: Send>(
+        &self,
+        items: &[I],
+        work: impl Fn(&I) -> T + Sync,
+    ) -> Vec<T> {
         self.map_with(items, |(), item| work(item))
     }
 

@@ -129,6 +129,7 @@ impl Project {
         let (Discovered { files, problems, .. }, links) = self.discover(&self.paths);
         self.take_files();
         self.positions.reserve(files.len());
+        self.files.reserve(files.len());
         let invalid = self.config_errors();
         for entry in files {
             let leaves = |target: &PathBuf| !writable.iter().any(|root| target.starts_with(root));

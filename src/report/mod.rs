@@ -217,6 +217,14 @@ impl Reporter {
         Escapes::of(report.text).display(out)
     }
 
+    /// Returns a reporter that can write `report` in another thread, and continues after it.
+    pub(crate) fn fork(&mut self, report: &FileReport<'_>) -> Self {
+        let fork = self.clone();
+        self.any |= !report.diagnostics.is_empty();
+        self.seen.0.extend(report.diagnostics.iter().map(|(_, found)| found.lint));
+        fork
+    }
+
     /// Returns the end of the report, with the total `counts` of all files.
     pub fn end(&self, counts: &Counts) -> String {
         match self.format {

@@ -6,7 +6,11 @@ use std::path::{Component, Path, PathBuf};
 /// and `..`. Symlinks are not resolved.
 pub fn absolute(current: &Path, path: &Path) -> PathBuf {
     if is_plain(path) {
-        return current.join(path);
+        // `join` allocates twice.
+        let mut joined =
+            PathBuf::with_capacity(current.as_os_str().len() + path.as_os_str().len() + 1);
+        joined.extend([current, path]);
+        return joined;
     }
     let mut absolute = PathBuf::with_capacity(current.as_os_str().len() + 64);
     for component in current.join(path).components() {

@@ -55,7 +55,8 @@ pub fn spelling(expr: &Expr) -> Option<String> {
         Kind::Bool(value) => value.to_string(),
         Kind::Integer(number) => number.to_string(),
         Kind::Traversal(path) => {
-            let mut out = path.root.text.to_string();
+            let mut out = String::with_capacity(expr.span.len());
+            out.push_str(&path.root.text);
             for step in &path.steps {
                 // Writing to a string cannot fail.
                 let _ = match &step.kind {
@@ -73,7 +74,7 @@ pub fn spelling(expr: &Expr) -> Option<String> {
             let mut parts = parts?;
             parts.sort_unstable();
             parts.dedup();
-            format!("({})", parts.join(binary.operator.as_str()))
+            ["(", &parts.join(binary.operator.as_str()), ")"].concat()
         }
         Kind::Binary(binary) => {
             let sides = [&binary.left, &binary.right]
@@ -84,7 +85,7 @@ pub fn spelling(expr: &Expr) -> Option<String> {
             if left > right {
                 (left, right, operator) = (right, left, operator.mirrored());
             }
-            format!("({}{}{})", left.1, operator.as_str(), right.1)
+            ["(", &left.1, operator.as_str(), &right.1, ")"].concat()
         }
         Kind::Call(call) => {
             let arguments: Option<Vec<String>> = call.arguments.iter().map(spelling).collect();

@@ -18,13 +18,16 @@ pub(crate) fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf>
         let Some(unit) = analyzer.unit_of(path, files) else { continue };
         if seen.insert((ptr::from_ref(analyzer), unit.clone())) {
             let members = analyzer.members(&unit, files);
-            for needed in members.iter().cloned().chain(analyzer.dependencies(&unit, files)) {
+            for needed in
+                members.iter().chain([&unit]).cloned().chain(analyzer.dependencies(&unit, files))
+            {
                 dependents.entry(needed).or_default().push(units.len());
             }
             units.push(Some((unit, members)));
         }
     }
     let mut left: Vec<PathBuf> = changed.iter().flat_map(|path| files.aliases(path)).collect();
+    left.extend(changed.iter().filter_map(|path| super::of(path, files)?.unit_of(path, files)));
     let mut affected = BTreeSet::new();
     while let Some(path) = left.pop() {
         let reached = dependents.remove(&path).into_iter().flatten();

@@ -146,7 +146,10 @@ impl Project {
     /// their units, and those of the units that depend on them.
     pub(crate) fn add_affected(&mut self) {
         let files = self.workspace.files();
-        let changed: Vec<&Path> = self.files.iter().map(|file| &*file.key).collect();
+        // A file that was removed can break others too.
+        let gone: Vec<_> = self.problems.iter().map(|problem| self.key(&problem.path)).collect();
+        let changed: Vec<&Path> =
+            self.files.iter().map(|file| &file.key).chain(&gone).map(PathBuf::as_path).collect();
         let affected = analyzers::affected(&changed, files);
         // A search applies the ignore files and the configuration.
         let mut roots: Vec<_> =

@@ -136,7 +136,7 @@ impl Project {
             match &entry.target {
                 _ if self.has_invalid_config(&entry, &invalid) => {}
                 Some(target) if !entry.named && leaves(target) => {
-                    self.add(entry, Purpose::ReadOnly)
+                    self.add(entry, Purpose::ReadOnly);
                 }
                 None if is_direct && !entry.named => self.add_as(
                     self.workspace.finder.absolute(&entry.path),

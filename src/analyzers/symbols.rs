@@ -257,7 +257,9 @@ impl<'a> Rename<'a> {
             }
         }
         all.retain(|_, edits| !edits.is_empty());
-        all.values_mut().for_each(|edits| edits.sort_by_key(|edit| edit.span));
+        for edits in all.values_mut() {
+            edits.sort_by_key(|edit| edit.span);
+        }
         Ok(all)
     }
 }

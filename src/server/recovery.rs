@@ -70,7 +70,8 @@ mod tests {
 
         let request = Request::new(1.into(), "any".into(), ());
         let response = session.answer_or_fail(request, |session, request| {
-            session.folders[0].project = None;
+            let folder = &mut session.folders[0];
+            folder.project.set_text(&folder.path, None);
             panic!("in {}", request.method)
         });
         let error = response.response_result.unwrap_err();

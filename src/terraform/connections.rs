@@ -25,6 +25,8 @@ pub(crate) struct Connections {
     pub(crate) removed: Vec<Span>,
     /// The `run` blocks with a module of their own: the label and the source.
     pub(crate) runs: Vec<(Box<str>, Box<str>)>,
+    /// The spans of the values whose references are unknown, because hcl-edit rejects them.
+    pub(crate) unread: Vec<Span>,
     /// Whether there is a `terraform` block.
     pub(crate) has_settings: bool,
 }

@@ -137,7 +137,7 @@ impl<'t> Indexer<'t> {
             "action" | "list" => self.body(block.body, 1),
             "run" if self.index.role == Role::Test => self.run(block),
             "variables" | "override_module" if self.index.role == Role::Test => {
-                self.test_block(block)
+                self.test_block(block);
             }
             block_type => match resource_kind(block_type) {
                 Some(kind) => self.resource(kind, block, None),

@@ -109,7 +109,7 @@ impl Search<'_> {
                 (EntryKind::File, Some(target))
                     if FileType::of(target).semantics() != Semantics::Rootform =>
                 {
-                    self.paths.push(path.clone())
+                    self.paths.push(path.clone());
                 }
                 _ => {}
             }

@@ -24,6 +24,9 @@ pub(super) fn check_uses(rename: &Rename<'_>, files: Files<'_>) -> Verdict {
             continue;
         }
         search.check_callers()?;
+        if search.is(SymbolKind::Variable) || search.is(SymbolKind::Output) {
+            search.check_other_callers(&units)?;
+        }
         let paths = rename
             .searched
             .iter()
@@ -103,12 +106,11 @@ impl Search<'_> {
 
     fn check_readable(&self, path: &Path) -> Verdict {
         self.rename.check_syntax(path, self.files)?;
-        if self.files.get::<Index>(path).names.has_unread_values {
-            self.refuse_word(
-                "an expression that cannot be analyzed may use it",
-                path,
-                self.name(),
-            )?;
+        let text = self.files.text(path).unwrap_or_default();
+        for value in &self.files.get::<Index>(path).connections.unread {
+            let found =
+                find_word(&text[value.range()], self.name()).map(|span| span.shifted(value.start));
+            self.refuse("an expression that cannot be analyzed may use it", path, found)?;
         }
         Ok(())
     }
@@ -126,6 +128,54 @@ impl Search<'_> {
                 {
                     let reason = format!("any output of `module.{}` may be used", used.call.name);
                     self.refuse(&reason, &unit.files[file].path, Some(used.call.span))?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Checks the uses of the module in files whose references are not analyzed.
+    fn check_other_callers(&self, units: &Units) -> Verdict {
+        let (files, name) = (self.files, self.name());
+        let mentions = |text: &str, directory: &Path| {
+            directory
+                .file_name()
+                .is_some_and(|own| find_word(text, &own.to_string_lossy()).is_some())
+        };
+        for generated in units.all.iter().flat_map(|unit| &unit.generated) {
+            if [name, "module"].iter().all(|word| find_word(&generated.text, word).is_some())
+                && mentions(&generated.text, self.home)
+            {
+                self.refuse_word(
+                    "a call that Terragrunt generates may use it",
+                    &generated.origin,
+                    "generate",
+                )?;
+            }
+        }
+        for path in self.rename.searched.iter().filter(|path| files.may_contain(path, name)) {
+            let (text, file_type) = (files.text(path).unwrap_or_default(), FileType::of(path));
+            if file_type.semantics() == Semantics::Terraform {
+                continue;
+            }
+            if file_type.language.name == FileType::TERRAFORM.language.name {
+                self.refuse_word("a stack may use it", path, name)?;
+            }
+            for unit in units.running(self.home).filter(|unit| mentions(&text, &unit.directory)) {
+                if self.is(SymbolKind::Variable) {
+                    self.refuse_word(
+                        "another configuration reads its input",
+                        path,
+                        &format!("inputs.{name}"),
+                    )?;
+                } else if unit.modules.iter().all(|module| module != self.home)
+                    && !self.rename.uses.found.contains_key(path)
+                {
+                    self.refuse_word(
+                        "it is used from a Terragrunt unit that may run this module",
+                        path,
+                        name,
+                    )?;
                 }
             }
         }

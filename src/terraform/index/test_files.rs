@@ -16,7 +16,7 @@ impl<'t> Indexer<'t> {
         for item in self.items(block.body, false) {
             match (name_of(&item), &item) {
                 ("module", Item::Block(module)) => {
-                    source = Some(self.source(module).unwrap_or_default())
+                    source = Some(self.source(module).unwrap_or_default());
                 }
                 ("variables" | "override_module", Item::Block(block)) => self.test_block(block),
                 _ => self.item(&item, 1),

@@ -179,8 +179,13 @@ impl<'t> Indexer<'t> {
             Some(expr) => {
                 self.visit(expr, &|range| Span::from(range).shifted(span.start), meaning);
             }
-            None => self.index.has_unread_values = true,
+            None => self.unread(span),
         }
+    }
+
+    fn unread(&mut self, value: Span) {
+        self.index.has_unread_values = true;
+        self.connections.unread.push(value);
     }
 
     fn visit(&mut self, expr: &Expression, convert: Convert<'_>, meaning: Meaning) {
@@ -240,7 +245,7 @@ impl<'t> Indexer<'t> {
                     let convert = |range: Range<usize>| decoded.span(template.range(range.into()));
                     self.visit(&expr, &convert, meaning);
                 }
-                None => self.index.has_unread_values = true,
+                None => self.unread(string.span),
             }
         } else if meaning != Meaning::Expression
             && let Some(expr) = expression(&decoded.value)

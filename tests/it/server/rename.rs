@@ -226,7 +226,29 @@ fn modules_that_share_a_file_change_together() {
 fn unsafe_renames_are_refused_with_the_place() {
     let call = "module \"m\" {\n  source = \"./m\"\n}\n";
     let child = format!("include {{\n  path = \"../root.hcl\"\n}}\n{SOURCE}");
-    let cases: [(Files<'_>, &str); 9] = [
+    let generated = "generate \"a\" {\npath = \"a.tf\"\ncontents = <<E\nmodule a {\nsource = \"../m\"\nold = 1\n}\nE\n}\n";
+    let reader = "locals { a = read_terragrunt_config(\"../a/terragrunt.hcl\").inputs.old }";
+    let remote = "terraform { source = \"git::https://example.com/a//m\" }";
+    let dependent =
+        "dependency a { config_path = \"../a\" }\ninputs = { b = dependency.a.outputs.old }";
+    let cases: [(Files<'_>, &str); 14] = [
+        (
+            &[VARIABLE, ("m/b.tf", "locals {\n  a = { b = var.old, b = 2 }\n}\n")],
+            "may use it at `m/b.tf:2`",
+        ),
+        (
+            &[VARIABLE, ("a.tfcomponent.hcl", "component \"a\" { inputs = { old = 1 } }")],
+            "a stack may use it",
+        ),
+        (&[VARIABLE, ("a/terragrunt.hcl", generated)], "a call that Terragrunt generates"),
+        (
+            &[VARIABLE, ("live/a/terragrunt.hcl", SOURCE), ("live/b/terragrunt.hcl", reader)],
+            "reads its input",
+        ),
+        (
+            &[OUTPUT, ("a/terragrunt.hcl", remote), ("b/terragrunt.hcl", dependent)],
+            "may run this module at `b/terragrunt.hcl:2`",
+        ),
         (&[VARIABLE, ("m/b.tf", "\nlocals {")], "syntax error at `m/b.tf:2`"),
         (&[VARIABLE, ("m/env/a.tfvars", "a = [\nold = 1\n")], "syntax error at `m/env/a.tfvars:"),
         (&[VARIABLE, ("envs/a.tfvars", "old = 1\n")], "may set it at `envs/a.tfvars:1`"),

@@ -8,7 +8,7 @@ terraform fmt rewrites beyond layout. Together with them an rf-lint.toml is writ
 take them.
 
 With --rootform, source roots of N files each: most of them dialects, one in ten a policy pack whose
-policies name concepts of the dialects. Nothing is to be formatted and nothing is found in them.
+policies name rules of the dialects. Nothing is to be formatted and nothing is found in them.
 """
 
 import argparse
@@ -132,6 +132,14 @@ def rule_of(noun, owner):
   endpoint {{
     attributes = ["arn"]
   }}
+
+  relation {{
+    as       = relation.feeds
+    to       = concept.{noun}
+    via      = source.peer
+    on_null  = "absent"
+    on_empty = "absent"
+  }}
 }}
 """
 
@@ -140,7 +148,7 @@ def policy(rng, index, owners):
     owner, noun = rng.choice(owners), rng.choice(NOUNS)
     return f"""policy "{noun}-{index}" {{
   target {{
-    concept = {owner}.concept.{noun}
+    rules = [{owner}.rule.{noun}]
   }}
 
   assert  = length(relations({owner}.relation.feeds)) >= {rng.randrange(1, 4)}

@@ -107,6 +107,9 @@ catalogue! {
     unestablished_target
     unreachable_emission
     undeclared_endpoint
+    undecidable_query
+    nested_root
+    unmatched_identity
     redundant_rule
     unused_definition
     duplicate_object_key

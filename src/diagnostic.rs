@@ -47,7 +47,8 @@ impl Level {
 
 /// A problem at one place in a file.
 ///
-/// Its texts are on one line each, even if they contain names with line breaks.
+/// Its texts are on one line each, even if they contain names with line breaks. Only the message
+/// of a deprecation keeps the lines that it has in the schema.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Diagnostic {
     /// Name of the lint, as in `allow(NAME)`.

@@ -87,6 +87,8 @@ pub(crate) mod missing_manifest;
 pub(crate) mod missing_null_policy;
 #[path = "../lints/missing_provider/messages.rs"]
 pub(crate) mod missing_provider;
+#[path = "../lints/nested_root/messages.rs"]
+pub(crate) mod nested_root;
 #[path = "../lints/nesting_too_deep/messages.rs"]
 pub(crate) mod nesting_too_deep;
 #[path = "../lints/no_matching_variant/messages.rs"]
@@ -113,6 +115,8 @@ pub(crate) mod syntax_error;
 pub(crate) mod too_few_blocks;
 #[path = "../lints/too_many_blocks/messages.rs"]
 pub(crate) mod too_many_blocks;
+#[path = "../lints/undecidable_query/messages.rs"]
+pub(crate) mod undecidable_query;
 #[path = "../lints/undeclared_identity/messages.rs"]
 pub(crate) mod undeclared_identity;
 #[path = "../lints/unknown_attribute/messages.rs"]
@@ -129,6 +133,8 @@ pub(crate) mod unknown_match_kind;
 pub(crate) mod unknown_symbol;
 #[path = "../lints/unlinked_reference/messages.rs"]
 pub(crate) mod unlinked_reference;
+#[path = "../lints/unmatched_identity/messages.rs"]
+pub(crate) mod unmatched_identity;
 #[path = "../lints/unqualified_reference/messages.rs"]
 pub(crate) mod unqualified_reference;
 #[path = "../lints/unresolved_predicate/messages.rs"]

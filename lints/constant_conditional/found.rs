@@ -1,8 +1,9 @@
 //! Finds conditionals with constant conditions in an expression.
 
 use crate::eval::{Constant, Type, Value, evaluate};
-use hcl_edit::expr::{Conditional as Node, Expression, ObjectKey};
-use hcl_edit::visit::{Visit, visit_conditional, visit_expr, visit_object_key};
+use hcl_edit::expr::{BinaryOperator, Conditional as Node, Expression, ObjectKey, UnaryOperator};
+use hcl_edit::template::IfDirective;
+use hcl_edit::visit::{Visit, visit_conditional, visit_expr, visit_if_directive, visit_object_key};
 use std::ops::Range;
 
 /// Conditional with a constant condition. Its ranges are relative to the parsed text.
@@ -12,8 +13,8 @@ pub(super) struct Conditional {
     pub(super) whole: Range<usize>,
     /// Range of the condition.
     pub(super) condition: Range<usize>,
-    /// Range of the branch that is always taken.
-    pub(super) branch: Range<usize>,
+    /// Range of the branch that is always taken. `None` for an `if` in a template.
+    pub(super) branch: Option<Range<usize>>,
     /// Value of the condition.
     pub(super) value: bool,
     /// Whether the branch alone has the same value, type, sensitivity and errors.
@@ -45,10 +46,31 @@ impl Conditionals<'_> {
         Some(start..(range.start + text.trim_end().len()).max(start))
     }
 
+    /// Returns the value of a condition if it is the same for all inputs.
+    fn truth(&self, expr: &Expression) -> Option<bool> {
+        use BinaryOperator::{And, Or};
+        match bare(expr) {
+            Expression::UnaryOp(not)
+                if *not.operator.value() == UnaryOperator::Not && has_names(expr) =>
+            {
+                self.truth(&not.expr).map(|value| !value)
+            }
+            Expression::BinaryOp(both)
+                if matches!(both.operator.value(), And | Or) && has_names(expr) =>
+            {
+                let decisive = Some(*both.operator.value() == Or);
+                let sides = [self.truth(&both.lhs_expr), self.truth(&both.rhs_expr)];
+                if sides.contains(&decisive) { decisive } else { sides[0].and(sides[1]) }
+            }
+            _ => match evaluate(expr, self.text) {
+                Constant::Known(Value::Bool(value)) => Some(value),
+                _ => None,
+            },
+        }
+    }
+
     fn known(&self, node: &Node) -> Option<(Conditional, bool)> {
-        let Constant::Known(Value::Bool(value)) = evaluate(&node.cond_expr, self.text) else {
-            return None;
-        };
+        let value = self.truth(&node.cond_expr)?;
         let (branch, other) = if value {
             (&node.true_expr, &node.false_expr)
         } else {
@@ -57,7 +79,7 @@ impl Conditionals<'_> {
         let conditional = Conditional {
             whole: self.range(node)?,
             condition: self.range(&node.cond_expr)?,
-            branch: self.range(branch)?,
+            branch: Some(self.range(branch)?),
             value,
             is_equivalent: !self.is_in_key && self.is_equivalent(node, branch, other),
         };
@@ -128,6 +150,21 @@ impl Visit for Conditionals<'_> {
         let outer = std::mem::replace(&mut self.is_in_key, is_bare);
         visit_object_key(self, key);
         self.is_in_key = outer;
+    }
+
+    fn visit_if_directive(&mut self, node: &IfDirective) {
+        let expr = &node.if_expr.cond_expr;
+        if let Some((value, condition)) = self.truth(expr).zip(self.range(expr)) {
+            let whole = condition.clone();
+            self.found.push(Conditional {
+                whole,
+                condition,
+                branch: None,
+                value,
+                is_equivalent: false,
+            });
+        }
+        visit_if_directive(self, node);
     }
 
     fn visit_conditional(&mut self, node: &Node) {

@@ -59,7 +59,10 @@ fn native(
     out: &mut Vec<Diagnostic>,
 ) {
     let Document::Native { text, tokens, outline } = document else { return };
-    let mut question = tokens.iter().enumerate().filter(|(_, t)| t.kind == TokenKind::Question);
+    let mut question = tokens
+        .iter()
+        .enumerate()
+        .filter(|(_, t)| matches!(t.kind, TokenKind::Question | TokenKind::OpenDirective));
     let mut next = question.next();
     for index in 0..outline.len() {
         let item = outline.item(index);
@@ -77,10 +80,10 @@ fn native(
         for conditional in Conditionals::in_expression(expr, source) {
             let place = |part: Range<usize>| Span::from(part).shifted(span.start);
             let mut diagnostic = diagnostic(document, &conditional, &place, value);
-            if fixed {
+            if fixed && let Some(branch) = conditional.branch {
                 match literal(document, value, place(conditional.whole.clone())) {
                     Some(fix) => diagnostic.fix = Some(fix),
-                    None if !stands_alone(text, place(conditional.branch.clone())) => {
+                    None if !stands_alone(text, place(branch)) => {
                         diagnostic.fix_in_words();
                     }
                     None => {}
@@ -102,7 +105,7 @@ fn json(document: Document<'_>, text: &str, value: &Value, out: &mut Vec<Diagnos
                 left.extend(kept.map(|property| &property.value).rev());
             }
             Kind::Array(elements) => left.extend(elements.iter().rev()),
-            Kind::String(string) if string.raw(text).contains('?') => {
+            Kind::String(string) if string.raw(text).contains(['?', '%']) => {
                 let decoded = string.decode(text);
                 let template = JsonTemplate::of(&decoded.value);
                 let Some(expr) = parse::expression(&template.text) else { continue };
@@ -124,9 +127,12 @@ fn diagnostic(
 ) -> Diagnostic {
     let source = |span: Span| quote(document, span);
     let condition = place(conditional.condition.clone());
-    let (whole, branch) = (place(conditional.whole.clone()), place(conditional.branch.clone()));
     let message = format!("this condition is always {}", conditional.value);
     let diagnostic = Diagnostic::new(LINT.name, condition, message);
+    let Some(branch) = conditional.branch.clone() else {
+        return diagnostic.help("replace the directive with the text that it produces");
+    };
+    let (whole, branch) = (place(conditional.whole.clone()), place(branch));
     let order = replacement(&source(branch));
     match taken(document, whole, branch, value) {
         Some((edits, comments)) => {

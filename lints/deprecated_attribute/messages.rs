@@ -3,13 +3,14 @@
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
+use crate::text::on_one_line;
 
 /// The name of the lint.
 pub(crate) const NAME: &str = "deprecated-attribute";
 
 /// Reports a deprecated attribute. `text` is the deprecation message of the schema.
 pub(crate) fn attribute(span: Span, name: &str, text: &str) -> Diagnostic {
-    Diagnostic::new(NAME, span, deprecated("attribute", name, text))
+    Diagnostic { message: deprecated("attribute", name, text), ..Diagnostic::new(NAME, span, "") }
 }
 
 /// Returns the fix that renames an attribute or block to `name`.
@@ -17,10 +18,13 @@ pub(crate) fn replacement(name: &str, edit: Edit) -> Fix {
     Fix::risky(format!("rename it to `{name}`"), [edit])
 }
 
+/// Returns the message, which keeps the line breaks of `text`.
 pub(super) fn deprecated(kind: &str, name: &str, text: &str) -> String {
-    let text = text.trim().trim_end_matches('.');
+    let text = text.trim(); let text = if text.contains('\n') { text } else { text.trim_end_matches('.') };
     let colon = if text.is_empty() { "" } else { ": " };
-    format!("{kind} `{name}` is deprecated{colon}{text}")
+    let lines = text.lines().map(str::trim_end).filter(|line| !line.is_empty());
+let lines: Vec<_> = lines.map(|line| on_one_line(line.to_owned())).collect();
+on_one_line(format!("{kind} `{name}` is deprecated{colon}")) + &lines.join("\n")
 }
 
 /// Returns the text for something that a provider deprecates.

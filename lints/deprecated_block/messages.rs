@@ -9,7 +9,7 @@ pub(crate) const NAME: &str = "deprecated-block";
 
 /// Reports a deprecated block. `text` is the deprecation message of the schema.
 pub(crate) fn block(span: Span, block_type: &str, text: &str) -> Diagnostic {
-    Diagnostic::new(NAME, span, deprecated("block", block_type, text))
+    Diagnostic { message: deprecated("block", block_type, text), ..Diagnostic::new(NAME, span, "") }
 }
 
 /// Reports a `noun`, such as "resource type", that a provider deprecates. It has no fix, since a

@@ -30,14 +30,49 @@ pub(crate) fn concept_kind(span: Span, removal: Option<Edit>) -> Diagnostic {
     }
 }
 
-/// Reports a `match` attribute. `block` replaces it with a block, if that is possible.
-pub(crate) fn match_attribute(span: Span, block: Option<Edit>) -> Diagnostic {
+/// Reports an attribute that is now a block with the attribute `inner`. `block` converts it.
+pub(crate) fn attribute(
+    Name { text, span }: &Name<'_>,
+    inner: &str,
+    block: Option<Edit>,
+) -> Diagnostic {
     let diagnostic =
-        Diagnostic::new(NAME, span, "`match` must be a block").code("UNKNOWN_ATTRIBUTE");
+        Diagnostic::new(NAME, *span, format!("`{text}` must be a block")).code("UNKNOWN_ATTRIBUTE");
     match block {
         Some(edit) => diagnostic.fix(Fix::safe("convert it to a block", [edit])),
-        None => diagnostic.help("write `match { type = … }`"),
+        None => diagnostic.help(format!("write `{text} {{ {inner} = … }}`")),
     }
+}
+
+/// Reports the first policy inside `policy_pack`. `edits` move all of them.
+pub(crate) fn nested_policies(span: Span, edits: Option<Vec<Edit>>) -> Diagnostic {
+    let diagnostic =
+        Diagnostic::new(NAME, span, "`policy` blocks are no longer supported in `policy_pack`")
+            .code("UNKNOWN_BLOCK");
+    let help = "move them to the top level";
+    match edits {
+        // Errors in the policies are only found after the move.
+        Some(edits) => diagnostic.fix(Fix::risky(help, edits)),
+        None => diagnostic.help(help),
+    }
+}
+
+/// Reports a symbol of the former built-in dialect that `rf` does not have. `definitions` adds the
+/// definitions that the dialect lacks.
+pub(crate) fn formerly_shared(
+    span: Span,
+    kind: &str,
+    name: &str,
+    definitions: Option<Edit>,
+) -> Diagnostic {
+    let message =
+        format!("the dialect `{FORMER_OWNER}` no longer exists, and `rf` has no {kind} `{name}`");
+    let edits = definitions.into_iter().chain([Edit::replace(span, format!("{kind}.{name}"))]);
+    let mut edits: Vec<_> = edits.collect();
+    edits.sort_by_key(|edit| edit.span);
+    Diagnostic::new(NAME, span, message)
+        .code("INVALID_REFERENCE")
+        .fix(Fix::risky(format!("make it a {kind} of this dialect"), edits))
 }
 
 /// Reports a reference that starts with the kind, such as `concept.aws.queue`. `dialect` is the

@@ -4,7 +4,8 @@ use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::lint::{
     Check, Context, FixKind, Group, Lint, OptionDefault, OptionEntry, Options, Scope, Source,
 };
-use crate::rootform::expression::{ParsedExpr, Size};
+use crate::rootform::condition_syntax::{Parent, walk};
+use crate::rootform::expression::{Expr, Kind, ParsedExpr, Size};
 use crate::rootform::model::{Policy, Rule};
 use crate::rootform::root::{self, Root};
 use crate::rootform::typing::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
@@ -84,7 +85,11 @@ impl Limits<'_> {
         let span = parsed.expr.unwrapped().span;
         self.bytes(span, "this expression", parsed.bytes, MAX_BYTES);
         if let Some(Size { depth, nodes }) = size {
-            self.count(span, "this expression", depth, MAX_DEPTH, "levels of nesting");
+            if is_near(depth, MAX_DEPTH, self.percent) {
+                let message = message("this expression", depth, MAX_DEPTH, "levels of nesting");
+                let help = regrouping(&parsed.expr);
+                self.out.push(Diagnostic { help, ..Diagnostic::new(LINT.name, span, message) });
+            }
             self.count(span, "this expression", nodes, MAX_NODES, "operators and operands");
         }
     }
@@ -123,6 +128,29 @@ impl Limits<'_> {
             self.count(field.name, "this list", field.value.len(), MAX_ITEMS, "dialects");
         }
     }
+}
+
+/// Returns how to reduce the depth of the longest chain of `||` or `&&`, if it can be reduced.
+fn regrouping(expr: &Expr) -> Option<String> {
+    let mut longest = (0, "");
+    walk(expr, Parent::None, &mut |mut part, _| {
+        let Kind::Binary(first) = &part.kind else { return };
+        let mut length = 0;
+        while let Kind::Binary(next) = &part.bare().kind
+            && next.operator == first.operator
+            && next.operator.is_logical()
+        {
+            (part, length) = (&next.left, length + 1);
+        }
+        longest = longest.max((length, first.operator.as_str()));
+    });
+    let (length, op) = longest;
+    (length > 2).then(|| {
+        format!(
+            "each of the {length} `{op}` in a row adds a level, since `a {op} b {op} c` means \
+             `(a {op} b) {op} c`; group them with parentheses: `(a {op} b) {op} (c {op} d)`"
+        )
+    })
 }
 
 fn check_root(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {

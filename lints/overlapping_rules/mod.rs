@@ -2,7 +2,7 @@
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
 use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
-use crate::rootform::condition::implies;
+use crate::rootform::condition::{Cases, implies};
 use crate::rootform::root::{Root, RuleRef};
 use crate::text::counted;
 use std::collections::BTreeMap;
@@ -35,6 +35,9 @@ fn check(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
     }
     for rules in groups.values().filter(|rules| rules.len() > 1) {
         let conditions: Vec<_> = rules.iter().map(|rule| rule.matching.condition()).collect();
+        let conditions =
+            conditions.iter().map(|it| it.as_ref().map(|it| (&it.expr, Cases::of(&it.expr))));
+        let conditions: Vec<_> = conditions.collect();
         let mut by_test: BTreeMap<Option<&str>, RuleRef> = BTreeMap::new();
         for (at, rule) in rules.iter().enumerate() {
             let first = *by_test.entry(rule.matching.test.as_deref()).or_insert(*rule);
@@ -46,21 +49,29 @@ fn check(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
             if rules.len() > MAX_COMPARED && rule.matching.test.is_some() {
                 continue;
             }
-            let is_included = |other: usize| match (&conditions[other], &conditions[at]) {
-                (Some(_), None) => true,
-                (Some(a), Some(b)) => {
-                    let (a, b) = (&a.expr, &b.expr);
-                    // Of two equivalent conditions, the second is reported.
-                    implies(a, b) && (other < at || !implies(b, a))
+            let (mut included, mut partial) = (Vec::new(), Vec::new());
+            for (n, other) in rules.iter().enumerate() {
+                if other.name.name == rule.name.name || other.matching.test == rule.matching.test {
+                    continue;
                 }
-                _ => false,
-            };
-            let others = rules.iter().enumerate().filter(|(n, other)| {
-                other.name.name != rule.name.name
-                    && other.matching.test != rule.matching.test
-                    && is_included(*n)
-            });
-            out.extend(including(rule, &others.map(|(_, other)| other).collect::<Vec<_>>(), texts));
+                match (&conditions[n], &conditions[at]) {
+                    (Some(_), None) => included.push(other),
+                    // Of two equivalent conditions, the second is reported.
+                    (Some((a, _)), Some((b, _))) if implies(a, b) && (n < at || !implies(b, a)) => {
+                        included.push(other)
+                    }
+                    (Some((a, theirs)), Some((b, ours)))
+                        if n < at && ours.overlaps(theirs) && !implies(b, a) =>
+                    {
+                        partial.push(other)
+                    }
+                    _ => {}
+                }
+            }
+            out.extend(
+                including(rule, "the", &included, texts)
+                    .or_else(|| including(rule, "some", &partial, texts)),
+            );
         }
     }
 }
@@ -72,15 +83,20 @@ fn same(first: &RuleRef, rule: &RuleRef, texts: Texts) -> FileDiagnostic {
     diagnostic(rule, message, &[first], texts)
 }
 
-/// Returns the diagnostic for a rule that matches all resources of the `others`, if there are any.
-fn including(rule: &RuleRef, others: &[&RuleRef], texts: Texts) -> Option<FileDiagnostic> {
+/// Returns the diagnostic for a rule that matches resources of the `others`, if there are any.
+fn including(
+    rule: &RuleRef,
+    which: &str,
+    others: &[&RuleRef],
+    texts: Texts,
+) -> Option<FileDiagnostic> {
     let first = others.first()?;
     let more = match others.len() - 1 {
         0 => String::new(),
         more => format!(" and {}", counted(more, "other rule")),
     };
     let (name, other) = (&rule.name.name, &first.name.name);
-    let message = format!("rule `{name}` also matches the resources of `{other}`{more}");
+    let message = format!("rule `{name}` also matches {which} resources of `{other}`{more}");
     Some(diagnostic(rule, message, others, texts))
 }
 

@@ -7,6 +7,7 @@ use crate::lint::{self, Lint};
 use crate::lints::{self, tflint};
 use crate::project::discovery_error::CODE_PAGES;
 use crate::report::unchecked;
+use crate::rootform::run_time_codes;
 use crate::suggest::{did_you_mean, similar_name};
 
 /// Runs the command.
@@ -22,8 +23,8 @@ pub(super) fn run(args: &ExplainArgs) -> Status {
         },
     };
     if found.is_empty() {
-        let page = CODE_PAGES.iter().find(|(known, _)| *known == code).map(|(_, page)| *page);
-        let Some(page) = page.or_else(|| unchecked::page(name)) else {
+        let page = code_pages().find(|(known, _)| *known == code).map(|(_, page)| page);
+        let Some(page) = page.as_deref().or_else(|| unchecked::page(name)) else {
             output.error(&unknown(name));
             return output.finish(Status::Usage);
         };
@@ -44,9 +45,17 @@ pub(super) fn run(args: &ExplainArgs) -> Status {
     output.finish(Status::Success)
 }
 
+/// Returns the codes that belong to no lint, with their pages.
+fn code_pages() -> impl Iterator<Item = (&'static str, String)> {
+    CODE_PAGES
+        .into_iter()
+        .map(|(code, page)| (code, page.to_owned()))
+        .chain(run_time_codes::pages())
+}
+
 fn unknown(name: &str) -> String {
     let names = lints::ALL.iter().flat_map(|lint| std::iter::once(&lint.name).chain(lint.codes));
-    let mut names: Vec<&str> = names.copied().chain(CODE_PAGES.map(|(code, _)| code)).collect();
+    let mut names: Vec<&str> = names.copied().chain(code_pages().map(|(code, _)| code)).collect();
     names.sort_unstable();
     names.dedup();
     let upper = name.to_ascii_uppercase();

@@ -16,7 +16,7 @@ pub(super) fn render(report: &FileReport<'_>, style: Style, out: &mut String) {
             Level::Deny => ("\u{1b}[1m\u{1b}[91m", "\u{1b}[0m"),
             Level::Allow | Level::Warn => ("\u{1b}[1m\u{1b}[33m", "\u{1b}[0m"),
         };
-        let message = escape::line(&diagnostic.message);
+        let message = escape::line(&diagnostic.message.replace('\n', " "));
         let code = diagnostic.code.map(|code| format!(" ({code})")).unwrap_or_default();
         // Writing to a string cannot fail.
         let _ = writeln!(

@@ -25,7 +25,7 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
             start.line,
             start.column,
             diagnostic.lint,
-            escape::line(&diagnostic.message),
+            escape::line(&diagnostic.message.replace('\n', " ")),
         );
         if let Some(code) = diagnostic.code {
             let _ = write!(message, " ({code})");

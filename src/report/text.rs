@@ -60,6 +60,9 @@ fn one(
     let mut group =
         Group::with_title(severity.primary_title(title(diagnostic)).id(diagnostic.lint))
             .elements(snippets);
+    for line in diagnostic.message.lines().skip(1) {
+        group = group.element(Severity::NOTE.no_name().message(escape::line(line)));
+    }
     if let Some(help) = &diagnostic.help {
         let words = escape::wrapped(help, origins.prose_width());
         group = group.element(Severity::HELP.message(words));
@@ -84,9 +87,9 @@ fn one(
     origins.render(&groups, out);
 }
 
-/// Returns the message with its code, on one line.
+/// Returns the first line of the message, with its code.
 fn title(diagnostic: &Diagnostic) -> String {
-    let message = escape::line(&diagnostic.message);
+    let message = escape::line(diagnostic.message.lines().next().unwrap_or_default());
     match diagnostic.code {
         Some(code) => format!("{message} ({code})"),
         None => message,

@@ -189,6 +189,12 @@ pub fn line_endings(text: &str) -> LineEndings {
     LineEndings { first: Some(first), different }
 }
 
+/// Returns the line break of the first line.
+pub(crate) fn line_break(text: &str) -> &'static str {
+    let first = text.find('\n').and_then(|at| line_endings(&text[..=at]).first);
+    first.unwrap_or(LineEnding::Lf).as_str()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

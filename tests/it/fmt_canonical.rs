@@ -255,7 +255,7 @@ fn moved_item_keeps_the_blank_line_above_its_comment() {
 }
 
 #[test]
-fn consecutive_blank_lines_are_always_merged() {
+fn blank_lines_stay_if_their_step_is_off() {
     let text = r#"concept "a" {
 
   description = "a"
@@ -278,11 +278,14 @@ rule "b" {
 }
 "#;
     let options = Options { blank_lines: false, ..Options::default() };
-    let ordered = text.replace("}\n\n\nrule", "}\n\nrule").replace(
+    let ordered = text.replace(
         "  as = concept.a\n  match {\n    type = \"b\"\n  }\n",
         "  match {\n    type = \"b\"\n  }\n  as = concept.a\n",
     );
     assert_eq!(formatted(text, options), ordered);
+    let (text, layout) =
+        (format!("\n{text}\n"), Options { order: false, literals: false, ..options });
+    assert_eq!(formatted(&text.replace(" = ", "="), layout), text);
 }
 
 #[test]

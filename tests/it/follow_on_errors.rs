@@ -6,7 +6,7 @@ use crate::program::TestDir;
 const DIALECT: &str = "dialect \"acme\" {\n  version = \"0.1.0\"\n  provider \"hashicorp/acme\" {\n    \
                        version = \">= 1.0.0\"\n  }\n}\n";
 const PACK: &str = "policy_pack \"p\" {\n  version = \"0.1.0\"\n}\n";
-const POLICY: &str = "policy \"q\" {\n  target {\n    rules = [acme.rule.r]\n  }\n  assert  = \
+const POLICY: &str = "policy \"q\" {\n  target {\n    rules = [acme.rule.j]\n  }\n  assert  = \
                       exists(contexts(acme.context.x))\n  message = \"Why.\"\n}\n";
 const CONCEPT: &str = "concept \"c\" {\n  description = \"C.\"\n}\n";
 const RULE: &str = "rule \"r\" {\n  match { type = \"t\" }\n  endpoint { attributes = [\"arn\"] }\n\n  identity {\n    \
@@ -228,7 +228,7 @@ fn dialect_with_the_reserved_name_has_unknown_definitions() {
     let rule = RULE.replace("as = concept.c\n}\n", &format!("as = rf.concept.c\n{relation}"));
     dir.write("acme/r.rf.hcl", &rule);
     let policy = POLICY.replace("acme.", "rf.");
-    let policy = policy.replace("rules = [rf.rule.r]", "concept = rf.concept.c");
+    let policy = policy.replace("rules = [rf.rule.j]", "concept = rf.concept.c");
     dir.write("pack/q.rf.hcl", policy);
     assert_eq!(found(&dir), ["dialect.rf.hcl:1:9 reserved-owner"]);
     // The same if only a part of the files is checked, or with fixes.

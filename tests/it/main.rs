@@ -54,6 +54,7 @@ mod graph;
 mod migrate;
 mod rootform_command;
 mod rootform_limits;
+mod rootform_links;
 mod source_roots;
 
 // Schemas.
@@ -62,6 +63,7 @@ mod schema_blocks;
 mod schema_command;
 mod schema_diagnostics;
 mod schema_documents;
+mod schema_manual;
 mod schemas;
 
 // Output.

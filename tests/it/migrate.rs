@@ -197,3 +197,78 @@ fn json_comments_are_not_removed() {
     dir.rf(&["migrate"]).status(1);
     assert!(dir.read("a.rf.json").contains("Rules need subnets."));
 }
+
+#[test]
+fn policies_move_out_of_the_pack_with_their_comments() {
+    let old = r#"policy_pack "p" {
+  requires {
+    core = "0.1.0"
+  }
+
+  # Networks
+
+  # first
+  policy "a" {
+    target  = concept.core.subnet
+    assert  = exists(contexts(context.core.network))
+    message = <<E
+  Indented.
+E
+  } # end
+  version = "1.0.0"
+} # pack"#;
+    let new = r#"policy_pack "p" {
+  version = "1.0.0"
+} # pack
+
+# Networks
+
+# first
+policy "a" {
+  target {
+    concept = rf.concept.subnet
+  }
+
+  assert  = exists(contexts(rf.context.network))
+  message = <<E
+  Indented.
+E
+} # end
+"#;
+    for ending in ["\n", "\r\n"] {
+        let dir = TestDir::new(&[("p.rf", &old.replace('\n', ending))]);
+        dir.rf(&["migrate", "."]).status(0);
+        assert_eq!(dir.read("p.rf.hcl"), new.replace('\n', ending));
+    }
+}
+
+#[test]
+fn packs_in_json_are_migrated() {
+    let old = r#"{"policy_pack": {"p": {"version": "1.0.0", "requires": {"core": "0.1.0"}, "policy": {
+      "a": {"target": "${concept.core.subnet}", "assert": true, "message": "m"}}}}}"#;
+    let dir = TestDir::new(&[("p.rf.json", old)]);
+    dir.rf(&["migrate", "."]).status(0);
+    let new: serde_json::Value = serde_json::from_str(&dir.read("p.rf.json")).unwrap();
+    assert_eq!(new["policy"]["a"]["target"]["concept"], "${rf.concept.subnet}");
+}
+
+#[test]
+fn contexts_that_are_no_longer_built_in_are_defined_once() {
+    let native = RULES.replace("relation \"reads\" {", "context {\nas = context.core.ownership");
+    let json = r#"{"rule": {"j": {"match": {"type": "acme_j"}, "context": {"as": "${context.core.ownership}",
+      "to": "${concept.queue}", "via": "${source.a}", "on_null": "absent", "on_empty": "absent"}}}}"#;
+    for name in ["a.rf.json", "z.rf.json"] {
+        let dir = TestDir::new(&[
+            ("d.rf", DIALECT),
+            ("v.rf", VOCABULARY),
+            ("r.rf", &native),
+            (name, json),
+        ]);
+        dir.rf(&["migrate", "."]).status(0);
+        let all = dir.read("r.rf.hcl") + &dir.read(name);
+        assert_eq!(
+            ["context.ownership", "\"ownership\""].map(|it| all.matches(it).count()),
+            [3, 1]
+        );
+    }
+}

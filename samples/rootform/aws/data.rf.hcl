@@ -360,7 +360,7 @@ rule "ebs-volume" {
   }
 }
 
-# An unencrypted volume has the same concept but no encryption key.
+# An unencrypted volume has no key. The link lets policies prove that.
 rule "unencrypted-ebs-volume" {
   match {
     type  = "aws_ebs_volume"
@@ -376,6 +376,19 @@ rule "unencrypted-ebs-volume" {
 
   endpoint {
     attributes = ["id"]
+  }
+
+  context {
+    as       = context.protection
+    to       = concept.encryption-key
+    via      = source.kms_key_id
+    on_null  = "absent"
+    on_empty = "absent"
+
+    match {
+      by       = target.arn
+      strategy = "exact"
+    }
   }
 }
 

@@ -5,7 +5,6 @@ policy "queues-have-a-way-out" {
 
   # A dead letter queue needs no other dead letter queue.
   assert = (
-    exists(relations(aws.relation.receives-dead-letters-of)) ||
     exists(contributions(aws.rule.queue-subscription)) ||
     exists(contributions(aws.rule.queue-redrive))
   )
@@ -15,11 +14,10 @@ policy "queues-have-a-way-out" {
 
 policy "event-routes-keep-failures" {
   target {
-    concept  = aws.concept.event-route
-    dialects = ["aws"]
+    rules = [aws.rule.event-target]
   }
 
-  assert  = exists(relations(aws.relation.dead-letters-to, aws.concept.queue)) == exists(contributions(aws.rule.event-target))
+  assert  = exists(relations(aws.relation.dead-letters-to, aws.concept.queue))
   message = "Add a dead letter queue to each target. Otherwise, events that cannot be delivered are deleted after a day."
 }
 
@@ -53,13 +51,13 @@ policy "tenants-run-somewhere" {
 
 policy "certificates-renew-themselves" {
   target {
-    concept = kubernetes.concept.certificate
+    rules = [kubernetes.rule.managed-certificate]
   }
 
   assert = exists(contexts(kubernetes.context.issuance, kubernetes.concept.certificate-issuer))
 
   message = <<-EOT
-    Replace the hand-written TLS secret with a Certificate resource.
+    Set issuerRef to an issuer in this configuration.
 
     cert-manager renews the certificate a month before it expires and sends a warning if
     that fails.

@@ -3,17 +3,19 @@
 use super::roots::{RootOf, SourceRoot, index};
 use crate::config::FILE_NAME;
 use crate::languages::{FileType, Semantics};
-use crate::rootform::root::RootKind;
+use crate::rootform::root::{Root, RootKind};
 use crate::source::absolute;
 use crate::unit::{Derived, Files, Tree, parent};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// A set of dialects. As a derived value, those of the run and of the configuration of a directory.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(super) struct Dialects {
     /// The names by the directories of the source roots.
     pub(super) roots: BTreeMap<PathBuf, Option<String>>,
+    names: BTreeSet<String>,
     /// Whether there are sources without a manifest that may be part of a dialect.
     pub(super) is_partial: bool,
     /// Directories in the configuration that contain nothing.
@@ -27,26 +29,40 @@ impl Dialects {
         path: &Path,
         names: impl Iterator<Item = &'n str>,
         files: Files<'_>,
-    ) -> Self {
+    ) -> Arc<Self> {
         let config = files.config(path);
         let root = files.repository(parent(path));
         let mut dialects =
-            Self::clone(&files.get(if config.path.is_some() { &config.directory } else { &root }));
-        for name in names {
-            let is_named =
-                |(_, other): &(&PathBuf, &Option<String>)| other.as_deref() == Some(name);
-            if !dialects.roots.iter().any(|dialect| is_named(&dialect)) {
-                let all = files.get::<InRepository>(&root);
-                dialects.roots.extend(
-                    all.0
-                        .roots
-                        .iter()
-                        .filter(is_named)
-                        .map(|(root, name)| (root.clone(), name.clone())),
-                );
+            files.get::<Self>(if config.path.is_some() { &config.directory } else { &root });
+        let missing: BTreeSet<_> = names.filter(|name| !dialects.names.contains(*name)).collect();
+        if !missing.is_empty() {
+            for (root, name) in &files.get::<InRepository>(&root).0.roots {
+                if name.as_deref().is_some_and(|name| missing.contains(name)) {
+                    Arc::make_mut(&mut dialects).insert(root, name.as_ref());
+                }
             }
         }
         dialects
+    }
+
+    /// Calls [`Self::find`] with the names of all dialects in the repository.
+    pub(super) fn all(path: &Path, files: Files<'_>) -> Arc<Self> {
+        let all = files.get::<InRepository>(&files.repository(parent(path)));
+        Self::find(path, all.0.names.iter().map(String::as_str), files)
+    }
+
+    /// Returns the dialects that a policy pack with the file at `path` is linked with.
+    pub(super) fn of_pack(path: &Path, pack: &Root, files: Files<'_>) -> Arc<Self> {
+        if pack.targets_any_dialect() {
+            Self::all(path, files)
+        } else {
+            Self::find(path, pack.used_dialects(), files)
+        }
+    }
+
+    fn insert(&mut self, root: &Path, name: Option<&String>) {
+        self.roots.insert(root.to_owned(), name.cloned());
+        self.names.extend(name.cloned());
     }
 
     /// Adds the dialects of these files, of which those in one directory are consecutive.
@@ -60,7 +76,7 @@ impl Dialects {
             if let Some(root) = &files.get::<RootOf>(directory.as_ref()).0 {
                 last = Some(directory);
                 if let Manifest(RootKind::Dialect, name) = &*files.get(root) {
-                    self.roots.insert(root.clone(), name.clone());
+                    self.insert(root, name.as_ref());
                 }
             } else {
                 let index = index(path, files);

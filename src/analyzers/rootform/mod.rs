@@ -8,7 +8,7 @@ use super::{Analyzer, Linted, UnitReport};
 use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
 use crate::languages::{FileType, Semantics};
 use crate::lint::{Context, LintSet, check_presentation, check_root};
-use crate::messages::missing_manifest;
+use crate::messages::{missing_manifest, nested_root};
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::root::{Linked, Root, RootKind};
 use crate::schema::{BodyId, Schema};
@@ -50,9 +50,7 @@ impl Analyzer for Rootform {
         let source = files.get::<SourceRoot>(unit);
         let pack = source.paths.first().filter(|_| source.root.kind == RootKind::Pack);
         pack.into_iter()
-            .flat_map(|path| {
-                Dialects::find(path, source.root.used_dialects(), files).roots.into_keys()
-            })
+            .flat_map(|path| Dialects::of_pack(path, &source.root, files).roots.clone().into_keys())
             .collect()
     }
 
@@ -83,6 +81,12 @@ impl Analyzer for Rootform {
                     diagnostic: missing_manifest::unread(header, root.kind.block_type()),
                 });
             }
+            found.extend(nesting(unit, root, files));
+            if root.kind == RootKind::Dialect {
+                let read = |unit: &PathBuf| Arc::clone(&files.get::<SourceRoot>(unit).root);
+                let others = || Dialects::all(&paths[0], files).roots.keys().map(read).collect();
+                root.check_built_in_identities(others, &mut found);
+            }
             let by_dialects = link(&source, files, &mut found, &mut report);
             for (path, refuted) in paths.iter().zip(root.refuted()) {
                 report.refute(path, refuted.and(by_dialects));
@@ -105,6 +109,24 @@ impl Analyzer for Rootform {
     }
 }
 
+fn manifest(source: &SourceRoot, files: Files<'_>) -> Option<Location> {
+    let (file, span) = source.root.manifest()?;
+    Some(Location { file: Some(files.get(&source.paths[file])), span })
+}
+
+/// Reports a root that Rootform also reads as a part of another one.
+fn nesting(unit: &Path, root: &Root, files: Files<'_>) -> Option<FileDiagnostic> {
+    let outer =
+        files.get::<RootOf>(unit.parent().filter(|_| !files.is_git_root(unit))?).0.clone()?;
+    let mut between = unit.strip_prefix(&outer).ok()?.iter();
+    if between.any(|name| name.as_encoded_bytes().starts_with(b".")) {
+        return None;
+    }
+    let (file, span) = root.manifest()?;
+    let outer = manifest(&files.get(&outer), files)?;
+    Some(FileDiagnostic { file, diagnostic: nested_root::nested(span, outer) })
+}
+
 fn presentation(unit: &Path, source: &SourceRoot, files: Files<'_>) -> Option<PathBuf> {
     let is_dialect = source.has_manifest && source.root.kind == RootKind::Dialect;
     let target = is_dialect.then(|| files.file(unit, PRESENTATION))??;
@@ -121,14 +143,13 @@ fn link(
     if pack.root.kind != RootKind::Pack {
         return Assumptions::NONE;
     }
-    let known = Dialects::find(&pack.paths[0], pack.root.used_dialects(), files);
+    let known = Dialects::of_pack(&pack.paths[0], &pack.root, files);
     report.unread.extend_from_slice(&known.missing);
     let dialects: Vec<Arc<SourceRoot>> = known.roots.keys().map(|root| files.get(root)).collect();
     let locate = |dialect: &Root| {
         let source =
             dialects.iter().find(|source| std::ptr::eq(Arc::as_ptr(&source.root), dialect))?;
-        let (file, span) = dialect.manifest()?;
-        Some(Location { file: Some(files.get(&source.paths[file])), span })
+        manifest(source, files)
     };
     let is_complete = files.config(&pack.paths[0]).settings.link.complete && !known.is_partial;
     let linked = Linked::new(dialects.iter().map(|source| &*source.root), is_complete, &locate);

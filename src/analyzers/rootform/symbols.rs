@@ -18,7 +18,7 @@ use std::sync::Arc;
 
 /// Returns the dialects that the file at `path` can refer to: their names and directories.
 fn dialects(path: &Path, wanted: Option<&str>, files: Files<'_>) -> Vec<(String, PathBuf)> {
-    let roots = Dialects::find(path, wanted.into_iter(), files).roots.into_iter();
+    let roots = Dialects::find(path, wanted.into_iter(), files).roots.clone().into_iter();
     roots.filter_map(|(root, name)| Some((name?, root))).collect()
 }
 

@@ -1,8 +1,5 @@
 //! Blank lines: one before and after each block that spans lines, none at the start and end of a
 //! body, never two in a row.
-//!
-//! `[fmt] blank-lines = false` turns this off, except that there are never two in a row, and none
-//! at the start and end of the file.
 
 use super::Document;
 use super::gap::{Gaps, begins_blank, blank_lines};
@@ -10,21 +7,20 @@ use crate::edit::Edit;
 use crate::span::Span;
 use std::ops::Range;
 
-/// Adds the edits of all bodies to `out`. `all` is the value of `blank-lines`.
-pub(super) fn edits(doc: &Document, all: bool, out: &mut Vec<Edit>) {
-    body(doc, None, all, out);
+/// Adds the edits of all bodies to `out`.
+pub(super) fn edits(doc: &Document, out: &mut Vec<Edit>) {
+    body(doc, None, out);
     let blocks = doc.unskipped(0..doc.outline.len()).filter(|&n| doc.outline.item(n).is_block());
-    blocks.for_each(|block| body(doc, Some(block), all, out));
+    blocks.for_each(|block| body(doc, Some(block), out));
 }
 
-fn body(doc: &Document, block: Option<usize>, all: bool, out: &mut Vec<Edit>) {
+fn body(doc: &Document, block: Option<usize>, out: &mut Vec<Edit>) {
     let Some(mut gaps) = Gaps::new(doc, block) else { return };
-    let has_edges = all || block.is_none();
-    let mut first = has_edges;
+    let mut first = true;
     let mut after_block = false;
     for index in doc.outline.body(block) {
         let gap = gaps.before(index);
-        let is_block = all && doc.spans_lines(index);
+        let is_block = doc.spans_lines(index);
         let wanted = !first && (after_block || is_block);
         // A blank line before comments that are not directly above the block is enough.
         let found = if after_block {
@@ -44,7 +40,7 @@ fn body(doc: &Document, block: Option<usize>, all: bool, out: &mut Vec<Edit>) {
     if after_block && comments && !begins_blank(doc.tokens, &tail) {
         out.push(Edit::insert(line_start(doc, tail.start), doc.line_break));
     }
-    surplus(doc, tail, first, has_edges, out);
+    surplus(doc, tail, first, true, out);
 }
 
 /// Removes blank lines of `gap` that follow another one. `head` and `foot` tell whether those at

@@ -31,7 +31,7 @@ pub use crate::config::FmtSettings as Options;
 use super::{layout, skip};
 use crate::edit::apply;
 use crate::rootform::grammar::{STRUCTURE, Structure};
-use crate::source::text::{LineEnding, line_endings, strip_bom};
+use crate::source::text::{line_break, strip_bom};
 use crate::syntax::literal::trimmed;
 use crate::syntax::native::Reader;
 use crate::syntax::outline::Outline;
@@ -106,9 +106,7 @@ struct Document<'a> {
 
 impl<'a> Document<'a> {
     fn new(text: &'a str, tokens: &'a [Token], outline: &'a Outline) -> Self {
-        let first = text.find('\n').map(|at| line_endings(&text[..=at]).first);
-        let line_break = first.flatten().unwrap_or(LineEnding::Lf).as_str();
-        Self { text, tokens, outline, line_break }
+        Self { text, tokens, outline, line_break: line_break(text) }
     }
 
     /// Returns the start of the text, after a byte order mark.
@@ -215,7 +213,9 @@ fn step(doc: &Document, options: Options, scratch: &mut layout::Scratch) -> Opti
     {
         return Some(text);
     }
-    blank::edits(doc, options.blank_lines, &mut edits);
+    if options.blank_lines {
+        blank::edits(doc, &mut edits);
+    }
     if !edits.is_empty() {
         return apply(doc.text, &edits);
     }

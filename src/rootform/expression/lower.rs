@@ -145,7 +145,9 @@ impl<'t> ExprSource<'t, '_> {
     fn slice(&self, span: Span) -> Cow<'t, str> {
         let text = &self.text[span.range()];
         match self.file.get((self.place)(span).range()) {
-            Some(spelled) if spelled == text => Cow::Borrowed(spelled),
+            Some(spelled) if std::ptr::eq(spelled, text) || spelled == text => {
+                Cow::Borrowed(spelled)
+            }
             _ => Cow::Owned(text.to_owned()),
         }
     }

@@ -17,7 +17,7 @@ pub fn dot(graph: &Graph) -> String {
         let fill = match node.kind {
             NodeKind::Concept => "#e8f1fb",
             NodeKind::BuiltIn => "#eeeeee",
-            NodeKind::Rule => "#ffffff",
+            NodeKind::Rule | NodeKind::Member => "#ffffff",
         };
         let mark = if node.is_unreachable { format!(", color = \"{RED}\"") } else { String::new() };
         // Writing to a string does not fail.
@@ -32,9 +32,10 @@ pub fn dot(graph: &Graph) -> String {
     for edge in &graph.edges {
         let [from, to] = [edge.from, edge.to].map(|at| &graph.nodes[at].id);
         let (style, color) = match edge.kind {
-            EmissionKind::Context => ("dashed", "#888888"),
-            EmissionKind::Relation => ("solid", "#333333"),
-            EmissionKind::Contribution => ("bold", "#333333"),
+            None => ("dotted, arrowhead = none", "#333333"),
+            Some(EmissionKind::Context) => ("dashed", "#888888"),
+            Some(EmissionKind::Relation) => ("solid", "#333333"),
+            Some(EmissionKind::Contribution) => ("bold", "#333333"),
         };
         let color = if edge.is_unreachable { RED } else { color };
         let _ = writeln!(

@@ -11,7 +11,7 @@ pub fn mermaid(graph: &Graph) -> String {
         let class = match node.kind {
             _ if node.is_unreachable => ":::unreachable",
             NodeKind::BuiltIn => ":::builtin",
-            NodeKind::Rule => ":::rule",
+            NodeKind::Rule | NodeKind::Member => ":::rule",
             NodeKind::Concept => "",
         };
         // Writing to a string does not fail.
@@ -21,9 +21,10 @@ pub fn mermaid(graph: &Graph) -> String {
     for (at, edge) in graph.edges.iter().enumerate() {
         let [from, to] = [edge.from, edge.to].map(|at| &graph.nodes[at].id);
         let arrow = match edge.kind {
-            EmissionKind::Context => "-.->",
-            EmissionKind::Relation => "-->",
-            EmissionKind::Contribution => "==>",
+            None => "-.-",
+            Some(EmissionKind::Context) => "-.->",
+            Some(EmissionKind::Relation) => "-->",
+            Some(EmissionKind::Contribution) => "==>",
         };
         let label = if edge.label.is_empty() {
             String::new()

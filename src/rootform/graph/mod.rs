@@ -19,7 +19,7 @@ pub struct Graph {
     edges: Vec<Edge>,
 }
 
-/// Concept or rule.
+/// Concept, rule or member of a composition.
 #[derive(Debug)]
 struct Node {
     /// Identifier of letters, digits and underscores.
@@ -37,6 +37,7 @@ enum NodeKind {
     Concept,
     BuiltIn,
     Rule,
+    Member,
 }
 
 /// Emissions of the same kind between two nodes.
@@ -45,7 +46,8 @@ struct Edge {
     /// Indexes into the nodes.
     from: usize,
     to: usize,
-    kind: EmissionKind,
+    /// `None` for the line from a rule to a member of its composition.
+    kind: Option<EmissionKind>,
     /// Names of the contexts or relations.
     label: String,
     /// Whether the emissions never find their target.
@@ -58,6 +60,8 @@ enum Place<'a> {
     Concept(&'a str),
     BuiltIn(&'a str),
     Rule(&'a str),
+    /// Rule, name and type of a member.
+    Member(&'a [Box<str>; 3]),
 }
 
 impl Graph {
@@ -89,7 +93,7 @@ struct Builder<'a> {
     /// Names of the rules in each node.
     nodes: BTreeMap<Place<'a>, BTreeSet<&'a str>>,
     /// Names of the emissions between two nodes, by their kind and whether they are unreachable.
-    edges: BTreeMap<(Place<'a>, Place<'a>, EmissionKind, bool), BTreeSet<&'a str>>,
+    edges: BTreeMap<(Place<'a>, Place<'a>, Option<EmissionKind>, bool), BTreeSet<&'a str>>,
 }
 
 impl<'a> Builder<'a> {
@@ -101,9 +105,17 @@ impl<'a> Builder<'a> {
                 self.nodes.entry(Place::Concept(&definition.name.name)).or_default();
             }
         }
-        for (_, rule) in root.all_rules() {
-            if self.center.is_none() || name_of(rule) == self.center {
-                self.add_rule(rule);
+        for (file, rule) in root.all_rules() {
+            if (self.center.is_none() || name_of(rule) == self.center)
+                && let Some(from) = self.add_rule(rule)
+                && rule.has_composition
+            {
+                let members = root.files[file].evidence.members.iter();
+                for member in members.filter(|[of, ..]| name_of(rule) == Some(of)) {
+                    let to = Place::Member(member);
+                    self.nodes.entry(to).or_default().insert(&member[2]);
+                    self.edges.entry((from, to, None, false)).or_default().insert(&member[0]);
+                }
             }
         }
     }
@@ -156,7 +168,7 @@ impl<'a> Builder<'a> {
         for Emitted { rule, link, .. } in links {
             let Some(from) = self.add_rule(rule) else { continue };
             let is_unreachable = target.is_unreachable(link) || (target.is_own && rules.is_empty());
-            let edge = (from, place, link.kind, is_unreachable);
+            let edge = (from, place, Some(link.kind), is_unreachable);
             self.edges.entry(edge).or_default().extend(label_of(link));
         }
     }
@@ -181,14 +193,17 @@ impl<'a> Builder<'a> {
             Place::Concept(name) => (NodeKind::Concept, name, ""),
             Place::BuiltIn(name) => (NodeKind::BuiltIn, name, builtins::OWNER),
             Place::Rule(name) => (NodeKind::Rule, name, "rule"),
+            Place::Member([_, name, _]) => (NodeKind::Member, &**name, "member"),
         };
+        let scope =
+            if let Place::Member([rule, ..]) = place { format!("{rule}__") } else { String::new() };
         let dot = if prefix.is_empty() { "" } else { "." };
         let lines = match place {
             Place::Rule(name) => self.details(name),
             _ => rules.iter().map(|rule| (*rule).to_owned()).collect(),
         };
         Node {
-            id: format!("{kind:?}_{name}").to_lowercase().replace('-', "_"),
+            id: format!("{kind:?}_{scope}{name}").to_lowercase().replace('-', "_"),
             title: format!("{prefix}{dot}{name}"),
             lines,
             kind,

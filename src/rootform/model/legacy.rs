@@ -5,14 +5,15 @@ use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
 use crate::messages::legacy_syntax;
 use crate::schema::removal::removal;
-use crate::schema::source::{Attribute, Block, Document, ValueRef};
-use crate::source::text::{LineEnding, line_endings};
+use crate::schema::source::{Attribute, Block, BodyRef, Document, ValueRef};
+use crate::source::text::line_break;
 use crate::span::Span;
-use crate::syntax::literal::{quoted, trimmed};
+use crate::syntax::comments::with_comments;
+use crate::syntax::literal::{is_trivia, quoted, trimmed};
 use crate::syntax::token::TokenKind;
 
 impl<'t> Decoder<'_, 't> {
-    /// Returns the diagnostic for a `requires` block in a `dialect`.
+    /// Returns the diagnostic for a `requires` block in a manifest.
     pub(super) fn legacy_requires(&self, block: &Block<'t>) -> Diagnostic {
         // In JSON, comments are properties.
         let has_comment =
@@ -29,24 +30,71 @@ impl<'t> Decoder<'_, 't> {
     /// Returns the diagnostic for `match = "type"` in a rule or a member. It has a fix only if this
     /// is the only `match`.
     pub(super) fn legacy_match(&self, attribute: &Attribute<'t>, alone: bool) -> Diagnostic {
-        let block = self.as_block(attribute).filter(|_| alone);
-        legacy_syntax::match_attribute(attribute.name.span, block)
+        let string = match attribute.value {
+            ValueRef::Json(json) => json.as_string().map(|string| string.value(self.text())),
+            ValueRef::Native(tokens) => quoted(self.text(), trimmed(tokens)),
+        };
+        // An empty type is invalid in a block too.
+        let has_fix = alone && string.is_some_and(|string| !string.is_empty());
+        self.legacy_attribute(attribute, "type", has_fix)
     }
 
-    /// Returns the edit that converts `match = "type"` to a block. In native syntax, the attribute
-    /// must start a line and have no comment before its value.
-    fn as_block(&self, attribute: &Attribute<'t>) -> Option<Edit> {
+    /// Returns the diagnostic for an attribute that is now a block with the attribute `inner`.
+    pub(super) fn legacy_attribute(
+        &self,
+        attribute: &Attribute<'t>,
+        inner: &str,
+        has_fix: bool,
+    ) -> Diagnostic {
+        let block = self.as_block(attribute, inner).filter(|_| has_fix);
+        legacy_syntax::attribute(&attribute.name, inner, block)
+    }
+
+    /// Returns the edits that move the `policies` out of `pack`, with the comments above them.
+    pub(super) fn move_policies(
+        &self,
+        pack: &Block<'t>,
+        policies: &[Block<'t>],
+    ) -> Option<Vec<Edit>> {
+        let text = self.text();
+        let Document::Native { tokens, .. } = self.document else {
+            let BodyRef::Json(body) = pack.body else { return None };
+            let span = body.as_object()?.iter().find(|it| it.name.value(text) == "policy")?.span();
+            let moved = format!("{}, ", &text[span.range()]);
+            let moved = Edit::insert(pack.block_type.span.start as usize, moved);
+            return Some(vec![moved, removal(self.document, span)?]);
+        };
+        let line_end = |from: usize| {
+            let last = tokens[from..].iter().find(|token| token.kind.ends_line());
+            last.map_or(text.len(), |token| token.span.end as usize)
+        };
+        let end_of = |block: &Block<'_>| line_end(with_comments(tokens, block.span).end - 1);
+        let (mut edits, mut moved) = (Vec::new(), line_break(text).to_owned());
+        for policy in policies {
+            let first = tokens.partition_point(|token| token.span.start < policy.span.start);
+            let previous = tokens[..first].iter().rposition(|token| !is_trivia(token.kind))?;
+            let lines = line_end(previous)..end_of(policy);
+            if lines.start > policy.span.start as usize || lines.end >= pack.span.end as usize {
+                return None;
+            }
+            moved += &text[lines.clone()];
+            edits.push(Edit::delete(lines.into()));
+        }
+        edits.push(Edit::insert(end_of(pack), moved));
+        Some(edits)
+    }
+
+    /// Returns the edit that converts `name = value` to `name { inner = value }`. In native syntax,
+    /// the attribute must start a line and have no comment before its value.
+    fn as_block(&self, attribute: &Attribute<'t>, inner: &str) -> Option<Edit> {
         let text = self.text();
         let value = attribute.value.span();
         let source = text.get(value.range())?;
-        // An empty type is invalid in a block too.
-        match (self.document, attribute.value) {
-            (Document::Json { .. }, ValueRef::Json(json)) => {
-                json.as_string().filter(|string| !string.value(text).is_empty())?;
-                Some(Edit::replace(value, format!("{{ \"type\": {source} }}")))
+        match self.document {
+            Document::Json { .. } => {
+                Some(Edit::replace(value, format!("{{ \"{inner}\": {source} }}")))
             }
-            (Document::Native { tokens, .. }, ValueRef::Native(own)) => {
-                quoted(text, trimmed(own)).filter(|string| !string.is_empty())?;
+            Document::Native { tokens, .. } => {
                 let name = tokens.partition_point(|t| t.span.start < attribute.name.span.start);
                 let begins_line = name > 0 && tokens[name - 1].kind.ends_line();
                 let assigned = tokens.get(name + 1)?.kind == TokenKind::Equal;
@@ -54,13 +102,11 @@ impl<'t> Decoder<'_, 't> {
                 if !(begins_line && assigned && plain) {
                     return None;
                 }
-                let first = text.find('\n').map(|at| line_endings(&text[..=at]).first);
-                let line = first.flatten().unwrap_or(LineEnding::Lf).as_str();
+                let (name, line) = (&attribute.name.text, line_break(text));
                 let indent = self.indent(attribute.span);
-                let block = format!("match {{{line}{indent}  type = {source}{line}{indent}}}");
+                let block = format!("{name} {{{line}{indent}  {inner} = {source}{line}{indent}}}");
                 Some(Edit::replace(attribute.span, block))
             }
-            _ => None,
         }
     }
 

@@ -3,7 +3,9 @@
 use super::decoder::{Decoder, as_is};
 use super::{Field, Manifest};
 use crate::messages::limit_exceeded::{self, Limit};
-use crate::messages::{duplicate_definition, invalid_provider, invalid_value, reserved_owner};
+use crate::messages::{
+    duplicate_definition, invalid_provider, invalid_value, legacy_syntax, reserved_owner,
+};
 use crate::rootform::builtins;
 use crate::rootform::typing::{Static, Written};
 use crate::rootform::value::{MAX_STRING, constraint_fault, provider_fault, version_fault};
@@ -59,7 +61,26 @@ impl<'t> Decoder<'_, 't> {
         block: &Block<'t>,
     ) -> Manifest<'t> {
         let name = self.label(block);
-        let found = self.block(declared, block, as_is);
+        let (mut requires, mut policies) = (Vec::new(), Vec::new());
+        let found = self.block(declared, block, |fault, diagnostic| {
+            match fault {
+                Fault::UnknownBlock(old) if old.block_type.text == "requires" => {
+                    requires.push(old.clone())
+                }
+                Fault::UnknownBlock(old) if old.block_type.text == "policy" => {
+                    policies.push(old.clone())
+                }
+                _ => return Some(diagnostic),
+            }
+            None
+        });
+        for block in &requires {
+            self.push(self.legacy_requires(block));
+        }
+        if let Some(first) = policies.first() {
+            let edits = self.move_policies(block, &policies);
+            self.push(legacy_syntax::nested_policies(first.block_type.span, edits));
+        }
         let version = self.version(&found).filter(|field| self.is_short(&field.value));
         let (header, span) = (block.header, block.span);
         Manifest { header, span, name, is_reserved: false, version, names_provider: false }

@@ -272,7 +272,7 @@ pub struct Target<'t> {
     pub rules: Option<Field<Vec<Reference<'t>>>>,
     /// `dialects`, without invalid items.
     pub dialects: Option<Field<Vec<Static<'t>>>>,
-    /// Whether `dialects` contains errors.
+    /// Whether a filter could not be read completely.
     pub unread: bool,
 }
 

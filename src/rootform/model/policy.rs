@@ -23,12 +23,27 @@ impl<'t> Decoder<'_, 't> {
         block: &Block<'t>,
     ) -> Policy<'t> {
         let name = self.label(block);
+        let mut attributes = Vec::new();
         let found = self.block(declared, block, |fault, diagnostic| match fault {
+            Fault::NotAnAttribute(attribute, _) => {
+                attributes.push((attribute.clone(), diagnostic));
+                None
+            }
             Fault::TooFewBlocks(_) if is_count_of(fault, "target") => {
                 Some(diagnostic.under(invalid_policy::NAME, invalid_policy::CODE))
             }
             _ => Some(diagnostic),
         });
+        let is_alone = attributes.len() == 1 && found.blocks.is_empty();
+        for (attribute, diagnostic) in attributes {
+            let is_concept = self.takes(&schema::Value::Reference, attribute.value)
+                && self.text()[attribute.value.span().range()].contains("concept.");
+            self.push(if is_concept {
+                self.legacy_attribute(&attribute, "concept", is_alone)
+            } else {
+                diagnostic
+            });
+        }
         let mut target = None;
         for (declared, block) in &found.blocks {
             let decoded = self.target(declared, block);
@@ -57,7 +72,9 @@ impl<'t> Decoder<'_, 't> {
         let rules = self.rules(&found);
         let start = self.diagnostics.len();
         let dialects = self.dialects(&found);
-        let unread = self.diagnostics.len() > start || found.is_misread("dialects");
+        let unread = self.diagnostics.len() > start
+            || !found.faults.is_empty()
+            || (rules.is_none() && found.stands("rules"));
         let stands = |name: &str| self.may_stand(&found, name, false);
         if !stands("concept") && !stands("rules") {
             self.push(invalid_policy::empty_target(block.header));

@@ -1,13 +1,16 @@
 //! Checks of the references in a dialect.
 
-use super::Check;
 use super::file_index::Key;
+use super::{Check, Root};
 use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
 use crate::messages::unknown_symbol::Unknown;
 use crate::messages::{invalid_reference, legacy_syntax};
 use crate::rootform::builtins;
+use crate::rootform::typing::SymbolKind;
+use crate::source::text::{line_break, strip_bom};
 use crate::span::Span;
+use crate::suggest::similar_name;
 use crate::syntax::duplicates::for_each_twice;
 use foldhash::{HashSet, HashSetExt};
 
@@ -15,7 +18,13 @@ impl Check<'_> {
     pub(super) fn references(&mut self) {
         let root = self.root;
         let incomplete = root.incomplete;
+        let mut added = HashSet::new();
         for (file, index) in root.files.iter().enumerate() {
+            let mut missing = index.references().filter(|key| {
+                root.can_adopt(key)
+                    && !root.names.may_define(key.kind, &key.name.name)
+                    && added.insert((key.kind, &key.name.name))
+            });
             for key in index.references() {
                 let diagnostic = match (&key.owner, &root.names.owner) {
                     (Some(owner), _) if &*owner.name == builtins::OWNER => None,
@@ -28,6 +37,17 @@ impl Check<'_> {
                         if owner.name != *own && key.is_formerly_built_in() =>
                     {
                         Some(legacy_syntax::former_owner(owner.span, invalid_reference::CODE))
+                    }
+                    (Some(_), Some(_)) if root.can_adopt(key) => {
+                        // The first fix of a file adds all definitions, so that no edits overlap.
+                        let definitions =
+                            self.definitions(file, &missing.by_ref().collect::<Vec<_>>());
+                        Some(legacy_syntax::formerly_shared(
+                            key.span,
+                            key.kind.word(),
+                            &key.name.name,
+                            definitions,
+                        ))
                     }
                     (Some(owner), Some(own)) if owner.name != *own => {
                         let kind = key.kind.word();
@@ -63,6 +83,20 @@ impl Check<'_> {
         }
     }
 
+    /// Returns the edit that defines these symbols in a file.
+    fn definitions(&self, file: usize, keys: &[&Key]) -> Option<Edit> {
+        keys.first()?;
+        let text = &(self.texts)(file).text;
+        let (is_json, line) =
+            (strip_bom(text).trim_start().starts_with(['{', '[']), line_break(text));
+        let definition = |key: &&Key| match (key.kind.word(), &key.name.name) {
+            (kind, name) if is_json => format!("\"{kind}\": {{ \"{name}\": {{}} }},"),
+            (kind, name) => format!("{line}{kind} \"{name}\" {{}}{line}"),
+        };
+        let at = if is_json { text.find('"')? } else { text.len() };
+        Some(Edit::insert(at, keys.iter().map(definition).collect::<String>()))
+    }
+
     fn unknown(&self, key: &Key) -> Diagnostic {
         let (kind, name) = (key.kind.word(), &key.name);
         let owner = builtins::OWNER;
@@ -74,5 +108,39 @@ impl Check<'_> {
         let code = key.kind.unknown_code();
         let unknown = Unknown { span: key.span, kind, name: &name.as_name(), code };
         unknown.in_dialect(&self.root.names.of_kind(key.kind), built_in)
+    }
+}
+
+impl Root {
+    /// Checks whether `key` is a symbol of the former built-in dialect that can become one of this
+    /// dialect. A concept only can if the dialect defines or assigns it.
+    fn can_adopt(&self, key: &Key) -> bool {
+        let name = &*key.name.name;
+        key.owner() == Some(legacy_syntax::FORMER_OWNER)
+            && !self.incomplete
+            && !self.names.is_own(key.owner())
+            && similar_name(name, key.kind.built_in()).is_none()
+            && match key.kind {
+                SymbolKind::Context | SymbolKind::Relation => true,
+                SymbolKind::Concept => {
+                    self.names.may_define(key.kind, name)
+                        || !self.names.establishing(name).is_empty()
+                }
+                SymbolKind::Rule => false,
+            }
+    }
+
+    /// Checks whether all rules and links of the dialect were read, and all references resolve.
+    pub(super) fn is_resolved(&self) -> bool {
+        let resolves = |key: &Key| {
+            key.owner() == Some(builtins::OWNER)
+                || self.names.is_own(key.owner()) && self.names.may_define(key.kind, &key.name.name)
+        };
+        *self.is_resolved.get_or_init(|| {
+            self.names_are_known()
+                && self.files.iter().all(|file| file.unnamed.is_empty())
+                && self.all_rules().flat_map(|(_, rule)| &rule.links).all(|link| link.to.is_some())
+                && self.references().all(resolves)
+        })
     }
 }

@@ -4,10 +4,12 @@ use super::super::model::{EmissionKind, Field, File, Manifest, Reference, Rule};
 use super::counts::Counts;
 use super::rule_index::{Link, RuleIndex};
 use crate::messages::legacy_syntax;
+use crate::rootform::evidence::Evidence;
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::typing::{Symbol, SymbolKind};
 use crate::span::{Name, Span};
 use std::borrow::Cow;
+use std::ops::Range;
 
 /// Name with its span.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -56,6 +58,8 @@ pub struct FileIndex {
     pub(super) unread_reference: bool,
     /// References in each policy.
     pub(super) targets: Vec<TargetNames>,
+    /// Types that the rules match, and paths that they read.
+    pub(crate) evidence: Evidence,
     /// Counts for the size limits of a policy pack.
     pub(super) counts: Counts,
     /// Whether the file may contain blocks that were not found because of a syntax error.
@@ -80,6 +84,8 @@ pub(super) struct TargetNames {
     pub(super) rules_span: Option<Span>,
     pub(super) dialects: Option<Vec<Box<str>>>,
     pub(super) queries: Vec<Key>,
+    /// Spans of the queries, with their arguments as ranges of `queries`. Empty if the policy has errors.
+    pub(super) calls: Vec<(Span, Range<usize>)>,
 }
 
 impl SpannedName {
@@ -175,6 +181,7 @@ impl FileIndex {
             targets: Vec::with_capacity(file.policies.len()),
             incomplete: file.incomplete,
             counts: Counts::of(file),
+            evidence: Evidence::of(file),
             unread_reference: file.unread_reference,
             ..Self::default()
         };
@@ -234,7 +241,9 @@ impl FileIndex {
                 rules_span: None,
                 dialects: None,
                 queries: Vec::new(),
+                calls: Vec::new(),
             };
+            let mut is_valid = false;
             if let Some(target) = &policy.target {
                 names.concept = target.concept.as_ref().and_then(|field| key(&field.value));
                 if let Some(rules) = &target.rules {
@@ -242,13 +251,22 @@ impl FileIndex {
                     let understood = names.rules.len() == rules.value.len() && !target.unread;
                     names.rules_span = understood.then_some(rules.name);
                 }
+                is_valid = !target.unread
+                    && target.concept.is_some() == names.concept.is_some()
+                    && target.rules.is_some() == names.rules_span.is_some();
                 names.dialects = target.dialects.as_ref().map(|field| {
                     field.value.iter().map(|value| value.value.as_ref().into()).collect()
                 });
             }
             if let Some(field) = &policy.assertion {
-                let symbols = field.value.1.queries.iter().flat_map(|query| &query.symbols);
-                names.queries = symbols.map(Key::of).collect();
+                let assertion = &field.value.1;
+                for query in &assertion.queries {
+                    let start = names.queries.len();
+                    names.queries.extend(query.symbols.iter().map(Key::of));
+                    if is_valid && assertion.fits {
+                        names.calls.push((query.span, start..names.queries.len()));
+                    }
+                }
             }
             self.targets.push(names);
         }

@@ -1,11 +1,14 @@
 //! Checks that the `by` paths of an emission are identity attributes of the rules it refers to.
 
 use super::file_index::{Key, SpannedName};
-use super::{Check, RuleIndex};
-use crate::diagnostic::Diagnostic;
-use crate::messages::undeclared_identity;
+use super::{Check, Emitted, Root, RuleIndex};
+use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::messages::{undeclared_identity, unmatched_identity};
+use crate::rootform::builtins;
 use crate::rootform::typing::SymbolKind;
 use foldhash::{HashMap, HashMapExt, HashSet, HashSetExt};
+use std::cell::LazyCell;
+use std::sync::Arc;
 
 /// Maximum number of rules that a diagnostic refers to.
 const MAX_SHOWN: usize = 3;
@@ -80,5 +83,53 @@ impl<'a> Check<'a> {
             diagnostic = undeclared_identity::with_rule(diagnostic, place, identity.is_some());
         }
         diagnostic
+    }
+}
+
+impl Root {
+    /// Returns the sorted identity attributes of the rules for `to`, unless some could not be read.
+    fn identities(&self, to: &Key) -> Option<Vec<&str>> {
+        let mut paths = Vec::new();
+        for (_, attributes) in
+            self.rules_of(to).iter().filter_map(|(_, rule)| rule.identity.as_ref())
+        {
+            paths.extend(attributes.as_ref()?.iter().map(|path| &**path));
+        }
+        paths.sort_unstable();
+        paths.dedup();
+        Some(paths)
+    }
+
+    /// Reports links to built-in concepts that compare no identity, in this dialect or the `others`.
+    pub(crate) fn check_built_in_identities(
+        &self,
+        others: impl FnOnce() -> Vec<Arc<Self>>,
+        out: &mut Vec<FileDiagnostic>,
+    ) {
+        let (others, mut by_concept) = (LazyCell::new(others), HashMap::new());
+        for Emitted { file, link, to, .. } in self.emitted() {
+            let (Some(builtins::OWNER), Some(by @ [first, ..])) = (to.owner(), link.by.as_deref())
+            else {
+                continue;
+            };
+            let lacks =
+                |known: &[&str]| by.iter().all(|path| known.binary_search(&&*path.name).is_err());
+            let is_lacking =
+                |other: &Arc<Self>| other.identities(to).is_some_and(|known| lacks(&known));
+            if let Some(known) =
+                by_concept.entry(&to.name.name).or_insert_with(|| self.identities(to))
+                && !known.is_empty()
+                && lacks(known)
+                && self.is_resolved()
+                && others
+                    .iter()
+                    .filter(|other| other.names.owner != self.names.owner)
+                    .all(is_lacking)
+            {
+                let diagnostic =
+                    unmatched_identity::unmatched(first.span, &first.name, &to.name.name, known);
+                out.push(FileDiagnostic { file, diagnostic });
+            }
+        }
     }
 }

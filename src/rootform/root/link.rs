@@ -22,16 +22,16 @@ pub type Locate<'a> = &'a dyn Fn(&Root) -> Option<Location>;
 pub struct Linked<'a> {
     /// Several dialects can have the same owner, such as a copy. Only what is wrong for all of them
     /// is reported.
-    dialects: HashMap<&'a str, Vec<Dialect<'a>>>,
+    pub(super) dialects: HashMap<&'a str, Vec<Dialect<'a>>>,
     /// Whether all dialects are available, so that an unknown owner is an error.
-    complete: bool,
+    pub(super) complete: bool,
     /// Assumptions made when checking packs that do not hold.
     pub refuted: Assumptions,
     locate: Locate<'a>,
 }
 
-struct Dialect<'a> {
-    root: &'a Root,
+pub(super) struct Dialect<'a> {
+    pub(super) root: &'a Root,
     /// Cached location of its manifest.
     manifest: OnceCell<Option<Location>>,
 }
@@ -62,8 +62,8 @@ impl<'a> Linked<'a> {
         linked
     }
 
-    /// Reports references in `pack` to symbols that the dialects do not define, and targets that
-    /// cannot match any rule.
+    /// Reports references in `pack` to symbols that the dialects do not define, targets that
+    /// cannot match any rule, and queries that are always unknown.
     pub fn check(&self, pack: &Root) -> Vec<FileDiagnostic> {
         let mut out = Vec::new();
         if pack.kind != RootKind::Pack {
@@ -76,7 +76,8 @@ impl<'a> Linked<'a> {
                 let unlinked = named.filter_map(|key| self.unlinked(key));
                 out.extend(unlinked.map(|diagnostic| FileDiagnostic { file, diagnostic }));
                 if out.len() == before {
-                    let diagnostic = self.contradiction(target);
+                    let diagnostic =
+                        self.contradiction(target).into_iter().chain(self.undecidable(target));
                     out.extend(diagnostic.map(|diagnostic| FileDiagnostic { file, diagnostic }));
                 }
             }
@@ -150,9 +151,11 @@ impl Root {
     /// Returns the names of the dialects that the policies refer to.
     pub(crate) fn used_dialects(&self) -> impl Iterator<Item = &str> {
         let targets = self.files.iter().flat_map(|index| &index.targets);
+        let listed = targets.clone().flat_map(|target| target.dialects.iter().flatten());
         let keys = targets
             .flat_map(|target| target.concept.iter().chain(&target.rules).chain(&target.queries));
         keys.filter_map(Key::owner)
+            .chain(listed.map(|name| &**name))
             .filter(|owner| *owner != builtins::OWNER)
             .collect::<BTreeSet<_>>()
             .into_iter()

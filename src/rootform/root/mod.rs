@@ -14,6 +14,7 @@ mod link;
 mod look;
 mod manifests;
 mod pack;
+mod queries;
 mod rule_index;
 mod symbol_table;
 #[cfg(test)]
@@ -30,7 +31,7 @@ pub use symbol_table::Names;
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, RelatedFile, Texts};
 use crate::span::Span;
 use std::cell::OnceCell;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// Kind of a source root.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -64,6 +65,7 @@ pub struct Root {
     pub incomplete: bool,
     /// Whether the root contains rules that could not be read.
     broken_rules: bool,
+    is_resolved: OnceLock<bool>,
 }
 
 impl Root {
@@ -80,7 +82,7 @@ impl Root {
             file.broken.iter().any(|(block_type, _)| &**block_type == "rule")
         };
         let broken_rules = files.iter().any(broken_rule);
-        Self { files, kind, names, incomplete, broken_rules }
+        Self { files, kind, names, incomplete, broken_rules, is_resolved: OnceLock::new() }
     }
 
     /// Returns the diagnostics that require all files of the root.

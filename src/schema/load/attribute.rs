@@ -33,7 +33,7 @@ impl Loader<'_> {
             origin: Some(reading.origin(block.header)),
             description: reading.text(&found, "description").map(|said| said.value),
             sensitive: reading.flag(&found, "sensitive").is_some(),
-            deprecated: reading.text(&found, "deprecated"),
+            deprecated: reading.deprecation(&found),
             ..AttributeRules::default()
         };
         if rules.sensitive {

@@ -38,7 +38,7 @@ impl Loader<'_> {
             origin: Some(reading.origin(block.header)),
             id: id.map(|said| said.value),
             unique_labels,
-            deprecated: reading.text(&found, "deprecated"),
+            deprecated: reading.deprecation(&found),
             description: reading.text(&found, "description").map(|said| said.value),
             min_origin: counts.0,
             max_origin: counts.1,

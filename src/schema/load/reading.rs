@@ -42,6 +42,16 @@ impl<'t> Reading<'t> {
         }
     }
 
+    /// Returns the text of `deprecated`, which is empty for `true`.
+    pub(super) fn deprecation(&self, found: &BodyContents<'t, '_>) -> Option<Located<String>> {
+        let text = self.text(found, "deprecated")?;
+        match text.value.as_str() {
+            "false" => None,
+            "true" => Some(Located { value: String::new(), ..text }),
+            _ => Some(text),
+        }
+    }
+
     /// Returns the span of the value if the attribute is `true`.
     pub(super) fn flag(&self, found: &BodyContents<'t, '_>, name: &str) -> Option<Span> {
         let (value, span) = self.value(found, name)?;

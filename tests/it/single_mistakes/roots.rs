@@ -147,7 +147,7 @@ policy "placed" {
     dialects = ["acme"]
   }
 
-  assert  = exists(contexts(acme.context.placement)) && length(relations(acme.relation.reads, acme.concept.bucket)) >= 1
+  assert  = exists(contexts(acme.context.placement)) && length(relations(acme.relation.reads, acme.rule.bucket)) >= 1
   message = "Place it."
 }
 
@@ -156,7 +156,7 @@ policy "versioned" {
     concept = acme.concept.bucket
   }
 
-  assert  = !(length(contributions(acme.rule.versioning)) == 0) || exists(contexts(rf.context.network, rf.concept.subnet))
+  assert  = !(length(contributions(acme.rule.versioning)) == 0) || exists(contexts(acme.context.region, rf.concept.virtual-network))
   message = "Version it."
 }
 "#;

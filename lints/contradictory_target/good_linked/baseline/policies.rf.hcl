@@ -4,7 +4,7 @@ policy "concept" {
     rules   = [aws.rule.function]
   }
 
-  assert  = exists(contexts(rf.context.network))
+  assert  = exists(contexts(aws.context.seen))
   message = "Put it in a network."
 }
 
@@ -14,7 +14,7 @@ policy "one-of-several" {
     rules   = [aws.rule.function, aws.rule.role]
   }
 
-  assert  = exists(contexts(rf.context.network))
+  assert  = exists(contributions(aws.rule.attachment))
   message = "Put it in a network."
 }
 
@@ -24,7 +24,7 @@ policy "dialects" {
     dialects = ["aws"]
   }
 
-  assert  = exists(contexts(rf.context.network))
+  assert  = exists(contexts(aws.context.seen))
   message = "Put it in a network."
 }
 

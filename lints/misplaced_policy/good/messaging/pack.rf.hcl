@@ -4,7 +4,8 @@ policy_pack "messaging" {
 
 policy "queues-are-read" {
   target {
-    concept = rf.concept.service-identity
+    concept  = rf.concept.service-identity
+    dialects = ["aws"]
   }
 
   assert  = exists(contexts(rf.context.network))

@@ -25,6 +25,14 @@ rule "function" {
     on_null  = "indeterminate"
     on_empty = "indeterminate"
   }
+
+  relation {
+    as       = relation.assumes
+    to       = rule.role
+    via      = source.role
+    on_null  = "indeterminate"
+    on_empty = "indeterminate"
+  }
 }
 
 rule "role" {

@@ -12,7 +12,7 @@ policy "introduced" {
     rules = [aws.rule.function]
   }
 
-  assert  = exists(contexts(aws.context.seen)) && exists(contexts(aws.context.residency))
+  assert  = exists(contexts(aws.context.seen))
   message = "Put it in a network."
 }
 
@@ -27,7 +27,8 @@ policy "elsewhere" {
 
 policy "built-in" {
   target {
-    concept = rf.concept.subnet
+    concept  = rf.concept.subnet
+    dialects = ["aws"]
   }
 
   assert  = exists(contexts(rf.context.network))

@@ -1,0 +1,6 @@
+a = "%{if true}on%{else}off%{endif}"
+b = <<-EOT
+  %{if false && var.x}
+  debug
+  %{endif}
+EOT

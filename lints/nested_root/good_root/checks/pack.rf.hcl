@@ -1,0 +1,3 @@
+policy_pack "checks" {
+  version = "1.0.0"
+}

@@ -1,0 +1,14 @@
+//! Messages of `nested-root`.
+
+use crate::diagnostic::{Diagnostic, Location};
+use crate::span::Span;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "nested-root";
+
+/// Reports a manifest below the directory of the `outer` one.
+pub(crate) fn nested(span: Span, outer: Location) -> Diagnostic {
+    Diagnostic::new(NAME, span, "this source root is inside another one")
+        .related_at(outer, "Rootform reads both as one root, and rejects it")
+        .help("move the two into separate directories")
+}

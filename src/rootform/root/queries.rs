@@ -1,0 +1,185 @@
+//! Queries of policies that are always unknown, because no rule declares the link that they ask for.
+
+use super::file_index::{Key, TargetNames};
+use super::{Link, Linked, Root, RuleIndex};
+use crate::diagnostic::Diagnostic;
+use crate::messages::undecidable_query;
+use crate::rootform::builtins;
+use crate::rootform::model::EmissionKind;
+use crate::rootform::typing::SymbolKind;
+
+/// Owner, kind and name of a symbol.
+type Qualified<'a> = (&'a str, SymbolKind, &'a str);
+
+/// Returns the symbol that `key` refers to in the dialect `owner`.
+fn qualified<'a>(key: &'a Key, owner: &'a str) -> Qualified<'a> {
+    (key.owner().unwrap_or(owner), key.kind, &key.name.name)
+}
+
+fn written((owner, kind, name): Qualified<'_>) -> String {
+    format!("{owner}.{}.{name}", kind.word())
+}
+
+/// Rule that a policy applies to.
+#[derive(Clone, Copy)]
+struct Targeted<'a> {
+    root: &'a Root,
+    owner: &'a str,
+    name: &'a str,
+    rule: &'a RuleIndex,
+}
+
+impl<'a> Targeted<'a> {
+    fn symbol(self) -> Qualified<'a> {
+        (self.owner, SymbolKind::Rule, self.name)
+    }
+
+    fn concept(self) -> Option<Qualified<'a>> {
+        Some(qualified(self.rule.concept.as_ref()?, self.owner))
+    }
+
+    /// Returns `to` of its links that have this context or relation.
+    fn destinations(self, wanted: Qualified<'_>) -> impl Iterator<Item = Qualified<'a>> {
+        let name = move |link: &'a Link| match &link.symbol {
+            Some(key) => Some(qualified(key, self.owner)),
+            None => Some((self.owner, link.kind.symbol_kind()?, link.label.as_deref()?)),
+        };
+        let links = self.rule.links.iter().filter(move |link| name(link) == Some(wanted));
+        links.filter_map(move |link| Some(qualified(link.to.as_ref()?, self.owner)))
+    }
+
+    /// Checks whether a `contributor` in the dialect `root` can contribute to it.
+    fn receives(self, contributor: &Key, root: &Root) -> bool {
+        let owner = root.names.owner.as_deref().unwrap_or_default();
+        let links = root.rules_of(contributor).into_iter().flat_map(|(_, rule)| &rule.links);
+        links
+            .filter(|link| link.kind == EmissionKind::Contribution)
+            .filter_map(|link| Some(qualified(link.to.as_ref()?, owner)))
+            .any(|to| to == self.symbol() || Some(to) == self.concept())
+            || !root.is_resolved()
+    }
+}
+
+impl TargetNames {
+    /// Checks whether rules of any dialect can be targets.
+    fn is_open(&self) -> bool {
+        self.rules.is_empty() && self.concept.as_ref().and_then(Key::owner) == Some(builtins::OWNER)
+    }
+
+    /// Returns the concept or the rules that the target lists.
+    fn selectors(&self) -> &[Key] {
+        if self.rules.is_empty() { self.concept.as_slice() } else { &self.rules }
+    }
+
+    fn rules_in<'a>(&self, root: &'a Root, owner: &'a str) -> impl Iterator<Item = Targeted<'a>> {
+        let concept = self.concept.as_ref().map(|key| qualified(key, ""));
+        let rules = self.selectors().iter().flat_map(|key| root.rules_of(key));
+        rules
+            .filter(|(_, rule)| rule.matching.is_some())
+            .filter_map(move |(_, rule)| {
+                Some(Targeted { root, owner, name: &rule.name.as_ref()?.name, rule })
+            })
+            .filter(move |rule| concept.is_none() || rule.concept() == concept)
+    }
+}
+
+impl Root {
+    /// Checks whether a policy applies to dialects that the pack does not name.
+    pub(crate) fn targets_any_dialect(&self) -> bool {
+        let mut targets = self.files.iter().flat_map(|index| &index.targets);
+        targets.any(|target| target.is_open() && target.dialects.is_none())
+    }
+}
+
+impl Linked<'_> {
+    /// Reports the queries of a policy that are unknown for some of its rules.
+    pub(super) fn undecidable(&self, target: &TargetNames) -> Vec<Diagnostic> {
+        let mut owners: Vec<&str> = if target.is_open() {
+            self.dialects.keys().copied().collect()
+        } else {
+            target.selectors().iter().filter_map(Key::owner).collect()
+        };
+        if let Some(listed) = &target.dialects {
+            owners.retain(|owner| listed.iter().any(|name| **name == **owner));
+        }
+        owners.sort_unstable();
+        owners.dedup();
+        let mut found = Vec::new();
+        for (span, arguments) in &target.calls {
+            let [first, to @ ..] = &target.queries[arguments.clone()] else { continue };
+            let is_known = |owner| owner == builtins::OWNER || self.dialects.contains_key(owner);
+            if !to.iter().chain([first]).filter_map(Key::owner).all(is_known) {
+                continue;
+            }
+            let unsupported = |owner| self.unsupported(target, owner, first, to.first());
+            let rules: Vec<_> = owners.iter().copied().flat_map(unsupported).collect();
+            if rules.is_empty() {
+                continue;
+            }
+            let names: Vec<_> = rules.iter().map(|rule| written(rule.symbol())).collect();
+            let wanted = qualified(first, "");
+            let other =
+                rules.iter().find_map(|rule| Some((rule, rule.destinations(wanted).next()?)));
+            found.push(match (first.kind, other) {
+                (SymbolKind::Concept | SymbolKind::Rule, _) => {
+                    undecidable_query::no_contribution(*span, &names, &written(wanted))
+                }
+                (_, Some((rule, to))) => undecidable_query::other_target(
+                    *span,
+                    &names,
+                    &written(rule.symbol()),
+                    &written(to),
+                ),
+                (_, None) => undecidable_query::no_link(*span, &names, &written(wanted)),
+            });
+        }
+        found
+    }
+
+    fn copies(&self, owner: &str) -> impl Iterator<Item = &Root> {
+        self.dialects.get(owner).into_iter().flatten().map(|dialect| dialect.root)
+    }
+
+    /// Returns the rules for which a query is unknown in all dialects with the name `owner`.
+    fn unsupported<'a>(
+        &'a self,
+        target: &TargetNames,
+        owner: &'a str,
+        first: &Key,
+        to: Option<&Key>,
+    ) -> Vec<Targeted<'a>> {
+        let mut common: Vec<Targeted<'_>> = Vec::new();
+        for (at, root) in self.copies(owner).enumerate() {
+            let is_common =
+                |name| at == 0 || common.binary_search_by_key(&name, |rule| rule.name).is_ok();
+            let rules = target.rules_in(root, owner);
+            common = rules
+                .filter(|rule| is_common(rule.name) && !self.supports(*rule, first, to))
+                .collect();
+            if common.is_empty() || !root.is_resolved() {
+                return Vec::new();
+            }
+            common.sort_by_key(|rule| rule.name);
+        }
+        common
+    }
+
+    /// Checks whether a query with these arguments may have a result for `rule`.
+    fn supports(&self, rule: Targeted<'_>, first: &Key, to: Option<&Key>) -> bool {
+        let wanted @ (owner, kind, _) = qualified(first, "");
+        if matches!(kind, SymbolKind::Context | SymbolKind::Relation) {
+            return rule
+                .destinations(wanted)
+                .any(|found| to.is_none_or(|to| qualified(to, "") == found));
+        }
+        // Other dialects can only refer to a rule by a built-in concept.
+        if owner == rule.owner || rule.concept().is_none_or(|(of, ..)| of != builtins::OWNER) {
+            rule.receives(first, rule.root)
+        } else if owner == builtins::OWNER {
+            !self.complete
+                || self.dialects.values().flatten().any(|it| rule.receives(first, it.root))
+        } else {
+            self.copies(owner).any(|root| rule.receives(first, root))
+        }
+    }
+}

@@ -1,0 +1,121 @@
+//! Tests of Rootform code that compiles but cannot work: queries, identities, overlaps and nested roots.
+
+use crate::program::TestDir;
+use proptest::prelude::*;
+
+const SHOP: &str = include_str!("../../lints/undecidable_query/good_root/shop/dialect.rf.hcl");
+const PACK: &str = "policy_pack \"p\" {\n  version = \"1.0.0\"\n}\n";
+
+fn lint(dir: &TestDir, name: &str, path: &str) -> String {
+    dir.rf(&["lint", "--format", "concise", "--select", name, path]).status(0).out
+}
+
+fn pack(target: &str, query: &str) -> String {
+    format!(
+        "{PACK}policy \"a\" {{\ntarget {{\n{target}\n}}\nassert = exists({query})\nmessage = \"m\"\n}}\n"
+    )
+}
+
+#[test]
+fn queries_need_a_declared_link_however_the_run_is_started() {
+    let (subnet, net) = ("concept = rf.concept.subnet", "rules = [shop.rule.net]");
+    for (target, query, rule) in [
+        (subnet, "contexts(rf.context.network)", None),
+        (subnet, "contexts(rf.context.network, rf.concept.virtual-network)", None),
+        (subnet, "contexts(rf.context.network, shop.rule.net)", Some("sub")),
+        (subnet, "contexts(rf.context.runtime)", Some("sub")),
+        (subnet, "relations(absent.relation.in)", None),
+        (subnet, "contributions(shop.rule.acl)", Some("sub")),
+        (net, "contributions(shop.rule.acl)", None),
+        (net, "contributions(absent.rule.acl)", None),
+        (net, "contributions(rf.concept.subnet)", None),
+        ("rules = [shop.rule.acl]", "contributions(rf.concept.subnet)", Some("acl")),
+        ("rules = [shop.rule.net, shop.rule.sub]", "contexts(rf.context.network)", Some("net")),
+        (&format!("{subnet}\ndialects = [\"absent\"]"), "contexts(rf.context.runtime)", None),
+        (&format!("{subnet}\ndialects = [\"shop\"]"), "contexts(rf.context.runtime)", Some("sub")),
+    ] {
+        let dir = TestDir::new(&[("d/d.rf.hcl", SHOP), ("p/p.rf.hcl", &pack(target, query))]);
+        let expected = rule.map(|rule| format!("`shop.rule.{rule}`\n"));
+        for path in [".", "p/p.rf.hcl"] {
+            let out = lint(&dir, "undecidable-query", path);
+            assert_eq!(out.split(" for ").nth(1), expected.as_deref(), "{target}: {query}");
+        }
+    }
+}
+
+#[test]
+fn a_copy_of_the_dialect_or_an_invalid_link_can_support_a_query() {
+    let pack = pack("rules = [shop.rule.sub]", "contexts(rf.context.runtime)");
+    for context in ["rf.context.runtime", "rf.context.runtim", "context.runtime"] {
+        let copy = SHOP.replace("rf.context.network", context);
+        let dir =
+            TestDir::new(&[("a/d.rf.hcl", SHOP), ("b/d.rf.hcl", &copy), ("p/p.rf.hcl", &pack)]);
+        assert_eq!(lint(&dir, "undecidable-query", "."), "");
+    }
+}
+
+#[test]
+fn another_dialect_can_declare_the_identity() {
+    let dir = TestDir::new(&[("a/d.rf.hcl", &SHOP.replace("target.id", "target.arn"))]);
+    assert!(lint(&dir, "unmatched-identity", "a").contains("`arn` is not declared"));
+    dir.write("b/d.rf.hcl", SHOP.replace("shop", "mall").replace("\"id\"", "\"arn\""));
+    assert_eq!(lint(&dir, "unmatched-identity", "a"), "");
+}
+
+#[test]
+fn roots_in_hidden_directories_are_not_nested() {
+    let dir = TestDir::new(&[("d.rf.hcl", SHOP), ("a/b/p.rf.hcl", PACK), (".a/b/p.rf.hcl", PACK)]);
+    assert!(lint(&dir, "nested-root", "a/b").starts_with("a/b/p.rf.hcl:1:1: warning"));
+    assert_eq!(lint(&dir, "nested-root", ".a/b"), "");
+}
+
+#[test]
+fn run_time_codes_are_explained() {
+    for code in ["DUPLICATE_IDENTITY", "POLICY_PACK_DUPLICATE"] {
+        assert!(TestDir::new(&[]).rf(&["explain", code]).status(0).out.contains(code));
+    }
+}
+
+#[test]
+fn graph_shows_the_members_of_a_composition() {
+    let rule = "rule \"stack\" {\nmatch { type = \"shop_stack\" }\ncomposition {\nmember \"disk\" {\n\
+                via = source.disk\nmatch { type = \"shop_disk\" }\n}\n}\n}\n";
+    let dir = TestDir::new(&[("d.rf.hcl", SHOP), ("r.rf.hcl", rule)]);
+    let out = dir.rf(&["graph", "--format", "mermaid", "."]).status(0).out;
+    assert!(out.contains("member_stack__disk[\"<b>member.disk</b><br>shop_disk\"]"), "{out}");
+    assert!(out.contains("rule_stack -.-|\"stack\"| member_stack__disk"), "{out}");
+    assert!(!dir.rf(&["graph", "--rule", "net", "."]).status(0).out.contains("disk"));
+}
+
+/// Generates a condition with one bit for each value of `a` and `b` from 0 to 4 that it accepts.
+fn condition() -> impl Strategy<Value = (String, u32)> {
+    let comparison = (0..2_usize, 0..4_usize, 1..4_u32).prop_map(|(path, operator, n)| {
+        let holds = |x: u32| [x == n, x != n, x <= n, x >= n][operator];
+        let bits =
+            (0..25).filter(|at| holds([at / 5, at % 5][path])).map(|at| 1 << at).sum::<u32>();
+        (format!("source.{} {} {n}", ["a", "b"][path], ["==", "!=", "<=", ">="][operator]), bits)
+    });
+    comparison.prop_recursive(2, 4, 2, |part| {
+        (part.clone(), part, 0..3).prop_map(|((a, x), (b, y), form)| match form {
+            0 => (format!("({a} && {b})"), x & y),
+            1 => (format!("({a} || {b})"), x | y),
+            _ => (format!("!({a})"), x ^ ((1 << 25) - 1)),
+        })
+    })
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 64, ..crate::cases::config() })]
+
+    #[test]
+    fn reported_rules_accept_a_common_value((a, x) in condition(), (b, y) in condition()) {
+        prop_assume!(x != 0 && y != 0);
+        let rule = |name, test| format!("rule \"{name}\" {{\nmatch {{\ntype = \"t\"\nwhere = {test}\n}}\n}}\n");
+        let rules = [rule("x", a), rule("y", b)].concat();
+        let dir = TestDir::new(&[("d.rf.hcl", SHOP), ("r.rf.hcl", &rules)]);
+        let is_reported = !lint(&dir, "overlapping-rules", ".").is_empty();
+        if is_reported || !(rules.contains(".a") && rules.contains(".b")) {
+            prop_assert_eq!(is_reported, x & y != 0, "{}", rules);
+        }
+    }
+}

@@ -110,6 +110,10 @@ catalogue! {
     undecidable_query
     nested_root
     unmatched_identity
+    unknown_match_type
+    unknown_path
+    wrong_path_type
+    sensitive_path
     redundant_rule
     unused_definition
     duplicate_object_key

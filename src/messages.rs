@@ -109,6 +109,8 @@ pub(crate) mod reference_cycle;
 pub(crate) mod reserved_owner;
 #[path = "../lints/rule_without_architecture/messages.rs"]
 pub(crate) mod rule_without_architecture;
+#[path = "../lints/sensitive_path/messages.rs"]
+pub(crate) mod sensitive_path;
 #[path = "../lints/syntax_error/messages.rs"]
 pub(crate) mod syntax_error;
 #[path = "../lints/too_few_blocks/messages.rs"]
@@ -129,6 +131,10 @@ pub(crate) mod unknown_directive;
 pub(crate) mod unknown_function;
 #[path = "../lints/unknown_match_kind/messages.rs"]
 pub(crate) mod unknown_match_kind;
+#[path = "../lints/unknown_match_type/messages.rs"]
+pub(crate) mod unknown_match_type;
+#[path = "../lints/unknown_path/messages.rs"]
+pub(crate) mod unknown_path;
 #[path = "../lints/unknown_symbol/messages.rs"]
 pub(crate) mod unknown_symbol;
 #[path = "../lints/unlinked_reference/messages.rs"]
@@ -145,5 +151,7 @@ pub(crate) mod unresolved_schema;
 pub(crate) mod unused_allow;
 #[path = "../lints/value_not_permitted/messages.rs"]
 pub(crate) mod value_not_permitted;
+#[path = "../lints/wrong_path_type/messages.rs"]
+pub(crate) mod wrong_path_type;
 #[path = "../lints/wrong_type/messages.rs"]
 pub(crate) mod wrong_type;

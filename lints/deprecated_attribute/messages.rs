@@ -20,11 +20,12 @@ pub(crate) fn replacement(name: &str, edit: Edit) -> Fix {
 
 /// Returns the message, which keeps the line breaks of `text`.
 pub(super) fn deprecated(kind: &str, name: &str, text: &str) -> String {
-    let text = text.trim(); let text = if text.contains('\n') { text } else { text.trim_end_matches('.') };
+    let text = text.trim();
+    let text = if text.contains('\n') { text } else { text.trim_end_matches('.') };
     let colon = if text.is_empty() { "" } else { ": " };
     let lines = text.lines().map(str::trim_end).filter(|line| !line.is_empty());
-let lines: Vec<_> = lines.map(|line| on_one_line(line.to_owned())).collect();
-on_one_line(format!("{kind} `{name}` is deprecated{colon}")) + &lines.join("\n")
+    let lines: Vec<_> = lines.map(|line| on_one_line(line.to_owned())).collect();
+    on_one_line(format!("{kind} `{name}` is deprecated{colon}")) + &lines.join("\n")
 }
 
 /// Returns the text for something that a provider deprecates.

@@ -55,6 +55,7 @@ mod migrate;
 mod rootform_command;
 mod rootform_limits;
 mod rootform_links;
+mod rootform_providers;
 mod source_roots;
 
 // Schemas.

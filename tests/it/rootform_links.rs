@@ -71,7 +71,12 @@ fn roots_in_hidden_directories_are_not_nested() {
 
 #[test]
 fn run_time_codes_are_explained() {
-    for code in ["DUPLICATE_IDENTITY", "POLICY_PACK_DUPLICATE"] {
+    for code in [
+        "EMISSION_PATH_UNDEFINED",
+        "VIA_VALUE_SHAPE",
+        "DUPLICATE_IDENTITY",
+        "POLICY_PACK_DUPLICATE",
+    ] {
         assert!(TestDir::new(&[]).rf(&["explain", code]).status(0).out.contains(code));
     }
 }

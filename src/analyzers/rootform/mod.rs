@@ -9,10 +9,12 @@ use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
 use crate::languages::{FileType, Semantics};
 use crate::lint::{Context, LintSet, check_presentation, check_root};
 use crate::messages::{missing_manifest, nested_root};
+use crate::providers::Catalog;
+use crate::rootform::evidence::{self, Providers};
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::root::{Linked, Root, RootKind};
 use crate::schema::{BodyId, Schema};
-use crate::unit::{Files, parent};
+use crate::unit::{Files, ParsedFile, parent};
 use dialects::Dialects;
 use roots::{RootOf, SourceRoot};
 use std::collections::BTreeSet;
@@ -86,6 +88,12 @@ impl Analyzer for Rootform {
                 let read = |unit: &PathBuf| Arc::clone(&files.get::<SourceRoot>(unit).root);
                 let others = || Dialects::all(&paths[0], files).roots.keys().map(read).collect();
                 root.check_built_in_identities(others, &mut found);
+                evidence::check(
+                    root,
+                    &providers(&source, files).unwrap_or_default(),
+                    &texts,
+                    &mut found,
+                );
             }
             let by_dialects = link(&source, files, &mut found, &mut report);
             for (path, refuted) in paths.iter().zip(root.refuted()) {
@@ -112,6 +120,13 @@ impl Analyzer for Rootform {
 fn manifest(source: &SourceRoot, files: Files<'_>) -> Option<Location> {
     let (file, span) = source.root.manifest()?;
     Some(Location { file: Some(files.get(&source.paths[file])), span })
+}
+
+/// Returns the providers of a dialect with exactly one valid manifest.
+fn providers(source: &SourceRoot, files: Files<'_>) -> Option<Providers> {
+    source.root.names.owner.as_ref()?;
+    let path = &source.paths[source.root.manifest()?.0];
+    Providers::of(files.get::<ParsedFile>(path).document()?, &Catalog::of(path, files))
 }
 
 /// Reports a root that Rootform also reads as a part of another one.

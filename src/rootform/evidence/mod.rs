@@ -1,9 +1,17 @@
 //! What the rules of a file read from a plan: types of resources, and paths in them.
 
+mod check;
+mod providers;
+mod steps;
+
+pub(crate) use check::check;
+pub(crate) use providers::Providers;
+
 use super::condition_syntax::{Parent, walk};
 use super::expression::{Expr, Kind, StepKind};
 use super::model::{Field, File, Match, Rule, Traversal};
 use super::typing::Path;
+use crate::providers::Kind as TypeKind;
 use crate::span::Span;
 use foldhash::HashMap;
 use std::fmt::Write as _;
@@ -32,7 +40,7 @@ struct Written {
 #[derive(Clone, Debug)]
 struct Subject {
     name: Written,
-    is_data: bool,
+    kind: TypeKind,
 }
 
 /// A path that starts at a subject.
@@ -88,6 +96,10 @@ impl Evidence {
         evidence
     }
 
+    fn get(&self, text: Span) -> &str {
+        &self.text[text.range()]
+    }
+
     fn store(&mut self, text: &str, span: Span) -> Written {
         let start = self.text.len();
         self.text += text;
@@ -133,10 +145,10 @@ impl Evidence {
     /// Adds a `match` block, and returns the index of its subject.
     fn add_match(&mut self, matching: Option<&Match>) -> Option<usize> {
         let Match { kind, of_type, predicate } = matching?;
-        let (is_data, of_type) =
-            (is_data(kind.as_ref().map(|it| &*it.value.value))?, &of_type.as_ref()?.value);
+        let (kind, of_type) =
+            (type_kind(kind.as_ref().map(|it| &*it.value.value))?, &of_type.as_ref()?.value);
         let (subject, name) = (self.subjects.len(), self.store(&of_type.value, of_type.inner()));
-        self.subjects.push(Subject { name, is_data });
+        self.subjects.push(Subject { name, kind });
         if let Some(field) = predicate.as_ref().filter(|field| field.value.fits) {
             walk(&field.value.parsed.expr, Parent::None, &mut |expr, _| {
                 self.add_comparison(subject, expr)
@@ -177,8 +189,11 @@ impl Evidence {
     }
 }
 
-/// Checks whether the `kind` of a `match` block selects data sources. Returns `None` for the kinds
-/// that have no instances.
-pub(crate) fn is_data(kind: Option<&str>) -> Option<bool> {
-    matches!(kind, None | Some("resource" | "data")).then(|| kind == Some("data"))
+/// Returns the types that the `kind` of a `match` block selects, unless it has no instances.
+pub(crate) fn type_kind(kind: Option<&str>) -> Option<TypeKind> {
+    match kind {
+        None | Some("resource") => Some(TypeKind::Resource),
+        Some("data") => Some(TypeKind::Data),
+        Some(_) => None,
+    }
 }

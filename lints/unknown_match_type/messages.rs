@@ -1,0 +1,49 @@
+//! Messages of `unknown-match-type`.
+
+use crate::diagnostic::Diagnostic;
+use crate::span::Span;
+use crate::text::spelled;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "unknown-match-type";
+
+/// Checks whether a name has a character that Terraform does not allow in a type.
+pub(crate) fn is_impossible(name: &str) -> bool {
+    name.bytes().any(|byte| {
+        byte.is_ascii() && !byte.is_ascii_alphanumeric() && !matches!(byte, b'_' | b'-')
+    })
+}
+
+/// Reports a name that [is impossible](is_impossible).
+pub(crate) fn impossible(span: Span, name: &str) -> Diagnostic {
+    let help = match name.strip_prefix("data.") {
+        Some(rest) if !is_impossible(rest) => {
+            format!("write `kind = \"data\"` and `type = \"{rest}\"`")
+        }
+        _ if name.contains(['*', '?', '|', ',']) => {
+            "write one rule for each type; there are no patterns".to_owned()
+        }
+        _ => "write only the type, as in the first label of a `resource` block".to_owned(),
+    };
+    Diagnostic::new(NAME, span, format!("`{}` cannot be the name of a type", spelled(name)))
+        .help(help)
+}
+
+/// Reports a type that is in none of the `schemas`.
+pub(crate) fn unknown(span: Span, noun: &str, name: &str, schemas: &[&str]) -> Diagnostic {
+    Diagnostic::new(
+        NAME,
+        span,
+        format!("unknown {noun} `{}` ({})", spelled(name), schemas.join(", ")),
+    )
+    .label("never matches")
+}
+
+/// Adds the help for a type that exists with the other kind.
+pub(crate) fn other_kind(diagnostic: Diagnostic, is_data: bool) -> Diagnostic {
+    diagnostic.help(if is_data {
+        "it is a data source: set `kind = \"data\"`"
+    } else {
+        "it is a resource type: remove `kind`"
+    })
+}

@@ -1,0 +1,70 @@
+//! Messages of `unknown-path`.
+
+use crate::diagnostic::Diagnostic;
+use crate::edit::{Edit, Fix};
+use crate::span::Span;
+use crate::suggest::did_you_mean;
+use crate::text::{counted, on_one_line, with_article};
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "unknown-path";
+
+/// The code for the `via` of a link.
+pub(crate) const CODE: &str = "EMISSION_PATH_UNDEFINED";
+
+pub(crate) fn unknown(span: Span, parent: &str, name: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("unknown attribute `{name}` in `{parent}`"))
+}
+
+pub(crate) fn beyond(span: Span, parent: &str, max: usize, index: &str) -> Diagnostic {
+    Diagnostic::new(
+        NAME,
+        span,
+        format!("`{parent}` has at most {}, so `{index}` never exists", counted(max, "item")),
+    )
+}
+
+fn wrong_step(span: Span, parent: &str, noun: &str, problem: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("`{parent}` is {} and {problem}", with_article(noun)))
+}
+
+pub(crate) fn no_attributes(span: Span, parent: &str, noun: &str) -> Diagnostic {
+    wrong_step(span, parent, noun, "has no attributes")
+}
+
+/// Reports an index on a value that is not a list. `index` is its span, if that is known.
+pub(crate) fn needless_index(
+    span: Span,
+    parent: &str,
+    noun: &str,
+    index: Option<Span>,
+) -> Diagnostic {
+    let fix = index.map(|index| Fix::risky("remove the index", [Edit::delete(index)]));
+    Diagnostic { fix, ..wrong_step(span, parent, noun, "cannot have an index") }
+}
+
+/// Reports a name after a list. `at` is the offset at which an index corrects the step.
+pub(crate) fn missing_index(span: Span, parent: &str, noun: &str, at: Option<usize>) -> Diagnostic {
+    let fix = at.map(|at| Fix::risky("add `[0]`", [Edit::insert(at, "[0]")]));
+    Diagnostic { fix, ..wrong_step(span, parent, noun, "needs an index") }
+}
+
+/// Adds the name that was probably `meant`, as a fix if the span of the wrong one is known.
+pub(crate) fn suggest(
+    diagnostic: Diagnostic,
+    meant: Option<&str>,
+    span: Option<Span>,
+) -> Diagnostic {
+    match (meant, span) {
+        (Some(meant), Some(span)) => {
+            diagnostic.fix(Fix::risky(did_you_mean(meant), [Edit::replace(span, meant)]))
+        }
+        (Some(meant), None) => diagnostic.help(did_you_mean(meant)),
+        (None, _) => diagnostic,
+    }
+}
+
+/// Adds the provider and the version of the schema to the message.
+pub(crate) fn with_schema(diagnostic: Diagnostic, schema: &str) -> Diagnostic {
+    Diagnostic { message: on_one_line(format!("{} ({schema})", diagnostic.message)), ..diagnostic }
+}

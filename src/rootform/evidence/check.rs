@@ -1,0 +1,200 @@
+//! Checks of the types and paths in a dialect against the schemas of its providers.
+
+use super::steps::{Fault, Place, follow};
+use super::{Evidence, Providers, Read, Scalar, Subject, Usage, Written};
+use crate::diagnostic::{Diagnostic, FileDiagnostic, Texts};
+use crate::edit::Edit;
+use crate::messages::{sensitive_path, unknown_match_type, unknown_path, wrong_path_type};
+use crate::providers::{Kind, Member, Provider, is_misspelled};
+use crate::rootform::root::Root;
+use crate::rootform::value::attribute_path_fault;
+use crate::span::Span;
+use crate::suggest::{Budget, similar_name};
+use std::ops::Range;
+
+/// Reports types and paths that the providers do not have, and values that a rule cannot use.
+pub(crate) fn check(
+    root: &Root,
+    providers: &Providers,
+    texts: Texts<'_>,
+    out: &mut Vec<FileDiagnostic>,
+) {
+    if providers.known.is_empty() {
+        return;
+    }
+    let mut budget = Budget::default();
+    for (file, index) in root.files.iter().enumerate() {
+        let evidence = &index.evidence;
+        let check = Check { evidence, providers, texts, file };
+        let mut report = |found: Option<_>| {
+            out.extend(found.map(|diagnostic| FileDiagnostic { file, diagnostic }))
+        };
+        let mut definitions = Vec::with_capacity(evidence.subjects.len());
+        for subject in &evidence.subjects {
+            let found = providers.definitions(subject.kind, evidence.get(subject.name.text));
+            if found.is_empty() {
+                report(check.unknown_type(subject, &mut budget));
+            }
+            definitions.push(found);
+        }
+        for read in &evidence.reads {
+            // It is enough if one provider has the path.
+            let faults = definitions[read.subject]
+                .iter()
+                .map(|(provider, start)| check.read(read, provider, start));
+            report(faults.reduce(|first, next| next.and(first)).flatten());
+        }
+    }
+}
+
+struct Check<'a> {
+    evidence: &'a Evidence,
+    providers: &'a Providers,
+    texts: Texts<'a>,
+    file: usize,
+}
+
+impl Check<'_> {
+    /// Returns the span of a `part` of a name or a path, unless it has escapes or spaces in the file.
+    fn locate(&self, Written { text, span }: Written, part: Range<usize>) -> Option<Span> {
+        let is_plain =
+            (self.texts)(self.file).text.get(span.range())?.ends_with(self.evidence.get(text));
+        is_plain.then(|| Span::from(part).shifted(span.end - (text.end - text.start)))
+    }
+
+    fn unknown_type(
+        &self,
+        &Subject { name: written, kind }: &Subject,
+        budget: &mut Budget,
+    ) -> Option<Diagnostic> {
+        let (providers, name) = (self.providers, self.evidence.get(written.text));
+        if name.is_empty() || unknown_match_type::is_impossible(name) || providers.may_lack(name) {
+            return None;
+        }
+        let labels: Vec<_> = providers.known.iter().map(|provider| &*provider.label).collect();
+        let unknown = unknown_match_type::unknown(written.span, kind.noun(), name, &labels);
+        let is_removed = providers.known.iter().any(|it| it.removed(kind, &[name]).is_some());
+        let is_certain = is_removed || !providers.is_uncertain(name);
+        let other = if kind == Kind::Data { Kind::Resource } else { Kind::Data };
+        if !providers.definitions(other, name).is_empty() {
+            // New versions often add a data source for a resource type, but rarely the reverse.
+            let is_data = other == Kind::Data;
+            return (is_certain || is_data)
+                .then(|| unknown_match_type::other_kind(unknown, is_data));
+        }
+        let searched = if budget.spend() { &providers.known[..] } else { &[] };
+        let similar: Vec<_> = searched.iter().flat_map(|it| it.similar(kind, name)).collect();
+        let (meant, span) = (similar_name(name, &similar), self.locate(written, 0..name.len()));
+        (is_certain || !similar.is_empty()).then(|| unknown_path::suggest(unknown, meant, span))
+    }
+
+    fn read(&self, read: &Read, provider: &Provider, start: &Member) -> Option<Diagnostic> {
+        let is_provider = matches!(read.usage, Usage::Provider);
+        let configuration =
+            if is_provider { Some(provider.get(Kind::Configuration, "")?) } else { None };
+        let (start, path) =
+            (configuration.as_deref().unwrap_or(start), self.evidence.get(read.path.text));
+        let (mut diagnostic, code) = match follow(start, path) {
+            Ok(place) => (self.value(read, start, place)?, wrong_path_type::CODE),
+            Err(fault) => (self.step(read, provider, fault)?, unknown_path::CODE),
+        };
+        diagnostic.code = matches!(read.usage, Usage::Via | Usage::Provider).then_some(code);
+        // The syntax of a path in a string is reported by another lint.
+        attribute_path_fault(path)
+            .is_none()
+            .then(|| unknown_path::with_schema(diagnostic, &provider.label))
+    }
+
+    fn step(
+        &self,
+        read: &Read,
+        provider: &Provider,
+        Fault { before, step, is_index }: Fault<'_>,
+    ) -> Option<Diagnostic> {
+        let path = self.evidence.get(read.path.text);
+        let (name, exact) = (path.get(step.clone())?, self.locate(read.path, step.clone()));
+        let (span, member) = (exact.unwrap_or(read.path.span), before.member);
+        let parent = match path[..step.start].trim_end_matches('.') {
+            "" if member.name.is_empty() => "provider",
+            "" => &member.name,
+            parent => parent,
+        };
+        let is_object = before.layers.is_empty() && member.body().is_some();
+        Some(match (is_index, before.element().is_some()) {
+            (true, true) => unknown_path::beyond(span, parent, member.max?, name),
+            (true, false) => unknown_path::needless_index(span, parent, &before.noun(), exact),
+            (false, true) => {
+                let dot =
+                    exact.filter(|_| member.get(name).is_some()).map(|it| it.start as usize - 1);
+                unknown_path::missing_index(span, parent, &before.noun(), dot)
+            }
+            (false, false) if !is_object => {
+                unknown_path::no_attributes(span, parent, &before.noun())
+            }
+            (false, false) => {
+                let subject = &self.evidence.subjects[read.subject];
+                let of_type = self.evidence.get(subject.name.text);
+                let names = path[..step.end].split(['.', '[']).filter(|part| !part.ends_with(']'));
+                let names: Vec<_> = [of_type].into_iter().chain(names).collect();
+                let known = member.members().iter().map(|member| &*member.name);
+                let similar: Vec<_> = known.filter(|known| is_misspelled(name, known)).collect();
+                if similar.is_empty() && self.providers.is_uncertain(of_type) {
+                    provider.removed(subject.kind, &names)?;
+                }
+                unknown_path::suggest(
+                    unknown_path::unknown(span, parent, name),
+                    similar_name(name, &similar),
+                    exact,
+                )
+            }
+        })
+    }
+
+    /// Checks that the value at the end of a path fits its use.
+    fn value(&self, read: &Read, start: &Member, place: Place<'_>) -> Option<Diagnostic> {
+        let (span, path) = (read.path.span, self.evidence.get(read.path.text));
+        let is_key = |place: Place<'_>| {
+            place.is_dynamic() || place.scalar().is_some_and(|of| of != Scalar::Bool)
+        };
+        let mismatch = |expected| wrong_path_type::mismatch(span, path, expected, &place.noun());
+        let wanted = match read.usage {
+            Usage::Reference => return None,
+            Usage::Via | Usage::Provider => {
+                return (!is_key(place.element().unwrap_or(place)))
+                    .then(|| mismatch(wrong_path_type::VIA));
+            }
+            Usage::Identity if place.is_sensitive => {
+                return Some(sensitive_path::sensitive(span, path, "identity"));
+            }
+            Usage::Identity => {
+                return (!is_key(place)).then(|| mismatch(wrong_path_type::IDENTITY));
+            }
+            _ if place.is_sensitive => return Some(sensitive_path::sensitive(span, path, "where")),
+            Usage::Operand(wanted) => wanted,
+            Usage::Literal(wanted, _) => Some(wanted),
+            Usage::Pair(other) => {
+                follow(start, self.evidence.get(other)).ok().and_then(Place::scalar)
+            }
+        };
+        if place.is_dynamic() || place.scalar().is_some_and(|of| wanted.is_none_or(|it| it == of)) {
+            return None;
+        }
+        let diagnostic = mismatch(wanted.map_or(wrong_path_type::OPERAND, Scalar::noun));
+        Some(wrong_path_type::comparison(diagnostic, self.converted(read.usage, place)))
+    }
+
+    /// Returns the edit that gives a literal the type of the value that it is compared with.
+    fn converted(&self, usage: Usage, place: Place<'_>) -> Option<Edit> {
+        let Usage::Literal(_, span) = usage else { return None };
+        let file = (self.texts)(self.file);
+        let text = file.text.get(span.range())?.trim_matches(['"', '\\']);
+        let is_json = file.path.extension().is_some_and(|end| end == "json");
+        let quote = if is_json { "\\\"" } else { "\"" };
+        let literal = match place.scalar()? {
+            Scalar::String => format!("{quote}{text}{quote}"),
+            Scalar::Number => text.parse::<u32>().ok()?.to_string(),
+            Scalar::Bool => text.parse::<bool>().ok()?.to_string(),
+        };
+        Some(Edit::replace(span, literal))
+    }
+}

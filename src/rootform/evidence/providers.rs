@@ -1,0 +1,72 @@
+//! The providers that a dialect declares, with their schemas.
+
+use crate::eval::Value;
+use crate::providers::{Catalog, Fit, Kind, Member, Provider, address};
+use crate::rootform::bodies::bodies;
+use crate::rootform::grammar::STRUCTURE;
+use crate::rootform::value::{constraint_fault, provider_fault};
+use crate::schema::evaluate::value_of;
+use crate::schema::match_body::check;
+use crate::schema::source::{Document, Item};
+use crate::version::Constraint;
+use std::sync::Arc;
+
+/// The providers of a dialect.
+#[derive(Default)]
+pub(crate) struct Providers {
+    pub(super) known: Vec<Arc<Provider>>,
+    /// Addresses of those without a schema.
+    unknown: Vec<String>,
+}
+
+/// Checks whether a type has the prefix of a provider: `google-beta` owns `google_*`.
+fn owns(address: &str, of_type: &str) -> bool {
+    let name = address.rsplit('/').next().unwrap_or(address);
+    name.split('-').any(|word| of_type.split('_').next() == Some(word))
+}
+
+impl Providers {
+    /// Reads the `provider` blocks of a manifest. Returns `None` if one is invalid.
+    pub(crate) fn of(document: Document<'_>, catalog: &Catalog) -> Option<Self> {
+        let mut providers = Self::default();
+        for body in bodies(document, &[]) {
+            let Some(declared) = body.declared.block("provider") else { continue };
+            for item in &body.items {
+                let Item::Block(block) = item else { continue };
+                let source =
+                    block.labels.first().filter(|it| provider_fault(&it.text).is_none())?;
+                let found = check(document, block.body, &STRUCTURE.schema, declared.body);
+                let version = match value_of(document.text(), found.attribute("version")?.value)? {
+                    Value::String(text) if constraint_fault(&text).is_none() => text,
+                    _ => return None,
+                };
+                let address = address(&source.text);
+                match catalog.choose(&address, || Vec::from_iter(Constraint::parse(&version))) {
+                    Ok(provider) => providers.known.push(provider),
+                    Err(_) => providers.unknown.push(address),
+                }
+            }
+        }
+        Some(providers)
+    }
+
+    /// Returns the providers that have a type, with its definition.
+    pub(super) fn definitions(&self, kind: Kind, name: &str) -> Vec<(&Provider, Arc<Member>)> {
+        self.known
+            .iter()
+            .filter_map(|provider| Some((&**provider, provider.get(kind, name)?)))
+            .collect()
+    }
+
+    /// Checks whether a provider without a schema may have this type.
+    pub(super) fn may_lack(&self, name: &str) -> bool {
+        let is_claimed = || self.known.iter().any(|provider| owns(provider.address(), name));
+        self.unknown.iter().any(|address| owns(address, name) || !is_claimed())
+    }
+
+    /// Checks whether the versions in use may have more than the schemas say about this type.
+    pub(super) fn is_uncertain(&self, name: &str) -> bool {
+        self.may_lack(name)
+            || self.known.iter().any(|it| it.fit == Fit::Uncertain && owns(it.address(), name))
+    }
+}

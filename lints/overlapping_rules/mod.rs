@@ -58,12 +58,12 @@ fn check(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
                     (Some(_), None) => included.push(other),
                     // Of two equivalent conditions, the second is reported.
                     (Some((a, _)), Some((b, _))) if implies(a, b) && (n < at || !implies(b, a)) => {
-                        included.push(other)
+                        included.push(other);
                     }
                     (Some((a, theirs)), Some((b, ours)))
                         if n < at && ours.overlaps(theirs) && !implies(b, a) =>
                     {
-                        partial.push(other)
+                        partial.push(other);
                     }
                     _ => {}
                 }

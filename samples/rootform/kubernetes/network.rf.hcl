@@ -182,7 +182,7 @@ rule "ingress" {
     external = "allow"
 
     match {
-      by       = target.metadata[0].name
+      by       = [target.metadata[0].name, target.manifest.metadata.name]
       strategy = "exact"
     }
   }

@@ -104,7 +104,7 @@ rule "tenant-domain" {
     prefix   = "ingress/"
 
     match {
-      by       = target.id
+      by       = [target.id, target.manifest.metadata.name]
       strategy = "exact"
     }
   }

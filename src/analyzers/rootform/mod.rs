@@ -1,15 +1,17 @@
 //! Rootform: checks each source root, and the policies of a pack against the dialects.
 
 mod dialects;
+mod editor;
 mod roots;
 mod symbols;
 
+use super::editor::Editor;
 use super::{Analyzer, Linted, UnitReport};
 use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
 use crate::languages::{FileType, Semantics};
 use crate::lint::{Context, LintSet, check_presentation, check_root};
 use crate::messages::{missing_manifest, nested_root};
-use crate::providers::Catalog;
+use crate::providers::{Catalog, Use};
 use crate::rootform::evidence::{self, Providers};
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::root::{Linked, Root, RootKind};
@@ -60,6 +62,14 @@ impl Analyzer for Rootform {
         Some((&STRUCTURE.schema, STRUCTURE.file))
     }
 
+    fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<Use> {
+        providers(&files.get(unit), files).unwrap_or_default()
+    }
+
+    fn editor(&self) -> &'static dyn Editor {
+        &Self
+    }
+
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
         let source = files.get::<SourceRoot>(unit);
         let SourceRoot { root, paths, .. } = &*source;
@@ -90,7 +100,7 @@ impl Analyzer for Rootform {
                 root.check_built_in_identities(others, &mut found);
                 evidence::check(
                     root,
-                    &providers(&source, files).unwrap_or_default(),
+                    &Providers::new(self.providers(unit, files)),
                     &texts,
                     &mut found,
                 );
@@ -123,10 +133,10 @@ fn manifest(source: &SourceRoot, files: Files<'_>) -> Option<Location> {
 }
 
 /// Returns the providers of a dialect with exactly one valid manifest.
-fn providers(source: &SourceRoot, files: Files<'_>) -> Option<Providers> {
+fn providers(source: &SourceRoot, files: Files<'_>) -> Option<Vec<Use>> {
     source.root.names.owner.as_ref()?;
     let path = &source.paths[source.root.manifest()?.0];
-    Providers::of(files.get::<ParsedFile>(path).document()?, &Catalog::of(path, files))
+    Providers::declared(files.get::<ParsedFile>(path).document()?, &Catalog::of(path, files))
 }
 
 /// Reports a root that Rootform also reads as a part of another one.

@@ -54,7 +54,7 @@ fn both<'e>(a: &Case<'e>, b: &Case<'e>) -> Option<Case<'e>> {
     for (subject, values) in b {
         match case.iter_mut().find(|(other, _)| other.is(subject)) {
             Some((_, known)) => {
-                *known = Some(known.intersection(values)).filter(|it| !it.is_empty())?
+                *known = Some(known.intersection(values)).filter(|it| !it.is_empty())?;
             }
             None => case.push((*subject, values.clone())),
         }

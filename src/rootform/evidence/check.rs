@@ -27,7 +27,7 @@ pub(crate) fn check(
         let evidence = &index.evidence;
         let check = Check { evidence, providers, texts, file };
         let mut report = |found: Option<_>| {
-            out.extend(found.map(|diagnostic| FileDiagnostic { file, diagnostic }))
+            out.extend(found.map(|diagnostic| FileDiagnostic { file, diagnostic }));
         };
         let mut definitions = Vec::with_capacity(evidence.subjects.len());
         for subject in &evidence.subjects {

@@ -6,6 +6,7 @@ mod steps;
 
 pub(crate) use check::check;
 pub(crate) use providers::Providers;
+pub(crate) use steps::type_at;
 
 use super::condition_syntax::{Parent, walk};
 use super::expression::{Expr, Kind, StepKind};
@@ -151,7 +152,7 @@ impl Evidence {
         self.subjects.push(Subject { name, kind });
         if let Some(field) = predicate.as_ref().filter(|field| field.value.fits) {
             walk(&field.value.parsed.expr, Parent::None, &mut |expr, _| {
-                self.add_comparison(subject, expr)
+                self.add_comparison(subject, expr);
             });
         }
         Some(subject)
@@ -167,7 +168,7 @@ impl Evidence {
             for (at, step) in traversal.steps.iter().enumerate() {
                 match &step.kind {
                     StepKind::Attribute(name) => {
-                        self.text.extend([if at > 0 { "." } else { "" }, &name.text])
+                        self.text.extend([if at > 0 { "." } else { "" }, &name.text]);
                     }
                     StepKind::Index(index) | StepKind::LegacyIndex(index) => {
                         let _ = write!(self.text, "[{index}]");

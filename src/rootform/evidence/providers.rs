@@ -1,7 +1,7 @@
 //! The providers that a dialect declares, with their schemas.
 
 use crate::eval::Value;
-use crate::providers::{Catalog, Fit, Kind, Member, Provider, address};
+use crate::providers::{Catalog, Fit, Kind, Member, Provider, Use, address};
 use crate::rootform::bodies::bodies;
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::value::{constraint_fault, provider_fault};
@@ -12,9 +12,8 @@ use crate::version::Constraint;
 use std::sync::Arc;
 
 /// The providers of a dialect.
-#[derive(Default)]
 pub(crate) struct Providers {
-    pub(super) known: Vec<Arc<Provider>>,
+    pub(crate) known: Vec<Arc<Provider>>,
     /// Addresses of those without a schema.
     unknown: Vec<String>,
 }
@@ -26,9 +25,20 @@ fn owns(address: &str, of_type: &str) -> bool {
 }
 
 impl Providers {
+    pub(crate) fn new(uses: Vec<Use>) -> Self {
+        let (mut known, mut unknown) = (Vec::new(), Vec::new());
+        for Use { address, schema, .. } in uses {
+            match schema {
+                Ok(provider) => known.push(provider),
+                Err(_) => unknown.push(address),
+            }
+        }
+        Self { known, unknown }
+    }
+
     /// Reads the `provider` blocks of a manifest. Returns `None` if one is invalid.
-    pub(crate) fn of(document: Document<'_>, catalog: &Catalog) -> Option<Self> {
-        let mut providers = Self::default();
+    pub(crate) fn declared(document: Document<'_>, catalog: &Catalog) -> Option<Vec<Use>> {
+        let mut providers = Vec::new();
         for body in bodies(document, &[]) {
             let Some(declared) = body.declared.block("provider") else { continue };
             for item in &body.items {
@@ -41,17 +51,19 @@ impl Providers {
                     _ => return None,
                 };
                 let address = address(&source.text);
-                match catalog.choose(&address, || Vec::from_iter(Constraint::parse(&version))) {
-                    Ok(provider) => providers.known.push(provider),
-                    Err(_) => providers.unknown.push(address),
-                }
+                let versions = vec![Constraint::parse(&version).ok()?];
+                providers.push(Use {
+                    schema: catalog.choose(&address, || versions.clone()),
+                    address,
+                    versions,
+                });
             }
         }
         Some(providers)
     }
 
     /// Returns the providers that have a type, with its definition.
-    pub(super) fn definitions(&self, kind: Kind, name: &str) -> Vec<(&Provider, Arc<Member>)> {
+    pub(crate) fn definitions(&self, kind: Kind, name: &str) -> Vec<(&Provider, Arc<Member>)> {
         self.known
             .iter()
             .filter_map(|provider| Some((&**provider, provider.get(kind, name)?)))

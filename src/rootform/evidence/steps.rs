@@ -2,7 +2,7 @@
 
 use super::Scalar;
 use crate::providers::{Leaf, Member, flag};
-use crate::types::{Collection, Shape};
+use crate::types::{Collection, Field, Shape, Type};
 use std::ops::Range;
 
 /// The value at a path.
@@ -95,4 +95,11 @@ pub(super) fn follow<'m>(start: &'m Member, path: &str) -> Result<Place<'m>, Fau
         place = next.ok_or(Fault { before: place, step, is_index: index.is_some() })?;
     }
     Ok(place)
+}
+
+/// Returns the type of the object at a path, which can be empty.
+pub(crate) fn type_at(start: &Member, path: &str) -> Option<Type> {
+    let place = follow(start, path).ok().filter(|place| place.layers.is_empty())?;
+    let members = place.member.body()?.members.iter();
+    Some(Type::object(members.map(|member| Field::new(&*member.name, member.value()))))
 }

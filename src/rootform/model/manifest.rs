@@ -65,10 +65,10 @@ impl<'t> Decoder<'_, 't> {
         let found = self.block(declared, block, |fault, diagnostic| {
             match fault {
                 Fault::UnknownBlock(old) if old.block_type.text == "requires" => {
-                    requires.push(old.clone())
+                    requires.push(old.clone());
                 }
                 Fault::UnknownBlock(old) if old.block_type.text == "policy" => {
-                    policies.push(old.clone())
+                    policies.push(old.clone());
                 }
                 _ => return Some(diagnostic),
             }

@@ -29,7 +29,8 @@ pub(super) fn choices(
         let inner = |value: String| {
             Some(Choice::plain(value.strip_prefix('"')?.strip_suffix('"')?, Kind::EnumMember))
         };
-        return (word, constants.filter_map(inner).collect());
+        let values = constants.chain(editor.values(cursor, attribute).unwrap_or_default());
+        return (word, values.filter_map(inner).collect());
     }
     if let Some(keys) = declared.as_ref().and_then(|declared| keys(place, declared)) {
         return (word, keys);

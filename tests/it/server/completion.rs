@@ -56,6 +56,32 @@ fn values_and_references_are_proposed() {
 }
 
 #[test]
+fn types_and_paths_of_providers_are_proposed_in_rules() {
+    let dialect = "dialect \"d\" {\nversion = \"0.1.0\"\nprovider \"hashicorp/aws\" { version = \">= 6.0.0\" }\n}\n";
+    let mut client = Client::new(&[("d.rf.hcl", dialect)]);
+    let function = "type = \"aws_lambda_function\"";
+    let member = |via, test| {
+        format!(
+            "composition {{\nmember \"m\" {{\nvia = {via}\nmatch {{\ntype = \"aws_vpc\"\nwhere = {test}\n}}\n}}\n}}"
+        )
+    };
+    for (matching, body, present, absent) in [
+        ("type = \"aws_|\"", "", "aws_vpc", "aws_caller_identity"),
+        ("type = \"|\"\nkind = \"data\"", "", "aws_caller_identity", "aws_flow_log"),
+        ("type = \"aws_vpc\"\nwhere = source.|", "", "cidr_block", "role"),
+        (function, "contribution {\nvia = source.vpc_config[0].s|\n}", "subnet_ids", "role"),
+        (function, "contribution {\nvia = provider.|\n}", "profile", "role"),
+        (function, &member("source.|", "true"), "role", "cidr_block"),
+        (function, &member("member.m.|", "true"), "cidr_block", "role"),
+        (function, &member("source.id", "source.|"), "cidr_block", "role"),
+    ] {
+        let text = format!("{dialect}rule \"r\" {{\nmatch {{\n{matching}\n}}\n{body}\n}}\n");
+        let found = complete(&mut client, "d.rf.hcl", &text);
+        assert!(labels(&found).contains(&present) && !labels(&found).contains(&absent), "{text}");
+    }
+}
+
+#[test]
 fn lint_names_are_proposed_in_suppressions() {
     let mut client = Client::new(&[]);
     let found = complete(&mut client, "a.tf", "# rf-lint: allow(syntax-|)\na = 1\n");

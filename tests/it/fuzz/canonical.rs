@@ -36,7 +36,8 @@ fn holds_with(text: &str, file_type: FileType, options: Options, formatter: &mut
             assert_ne!(out, text, "said to be changed");
             assert_eq!(format(&out), Formatted::Unchanged, "not stable: {out:?}");
             assert_eq!(comments(text, file_type), comments(&out, file_type), "{out:?}");
-            let has_end = out.is_empty() || out.ends_with('\n') && !out.ends_with("\n\n");
+            let has_end = out.is_empty()
+                || out.ends_with('\n') && !(options.blank_lines && out.ends_with("\n\n"));
             assert!(has_end || file_type == FileType::TERRAFORM, "{out:?}");
         }
     }

@@ -28,7 +28,9 @@ fn holds(text: &str, options: Options, skips: bool) -> Result<(), TestCaseError>
     }
     let again = format(&out, &mut reader, options, &mut scratch);
     prop_assert_eq!(again, Ok(None), "not stable: {:?}", out);
-    prop_assert!(out.is_empty() || (out.ends_with('\n') && !out.ends_with("\n\n")));
+    prop_assert!(
+        out.is_empty() || (out.ends_with('\n') && !(options.blank_lines && out.ends_with("\n\n")))
+    );
     Ok(())
 }
 

@@ -198,9 +198,15 @@ fn policies_are_checked_against_available_dialects() {
         let pack = root(&files);
         shown(&files, &Linked::new([&dialect], complete, &|_| None).check(&pack))
     };
-    let fine =
+    let defined =
         "exists(relations(d.relation.leads-to, d.rule.a)) && exists(contexts(d.context.seen))";
-    assert_eq!(link("rules = [d.rule.a, d.rule.b]", fine, true), NONE);
+    assert_eq!(
+        link("rules = [d.rule.a, d.rule.b]", defined, true),
+        [
+            "1 undecidable-query relations(d.relation.leads-to, d.rule.a)",
+            "1 undecidable-query contexts(d.context.seen)"
+        ]
+    );
     assert_eq!(
         link("concept = d.concept.z", "true", false),
         ["1 POLICY_CONCEPT_UNKNOWN d.concept.z"]

@@ -5,7 +5,7 @@
   description: Format HCL files
   entry: rf fmt --force-exclude
   language: rust
-  files: \.(hcl|tf|tfvars|tofu|nomad|rf)$|\.rf\.json$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf)$|\.rf\.json$
   types: [text]
   require_serial: true
 - id: rf-lint
@@ -13,6 +13,6 @@
   description: Check HCL files
   entry: rf lint --affected --force-exclude
   language: rust
-  files: \.(hcl|tf|tfvars|tofu|nomad|rf)$|\.rf\.json$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf)$|\.(rf|pkr|pkrvars)\.json$|(^|/)docker-bake(\.override)?\.json$
   types: [text]
   require_serial: true

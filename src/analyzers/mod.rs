@@ -99,7 +99,7 @@ impl Deref for Registered {
 /// Returns the analyzer of the file at `path`, if it has one.
 pub(crate) fn of(path: &Path, files: Files<'_>) -> Option<&'static Registered> {
     let file_type = match FileType::of(path) {
-        uncertain if uncertain == FileType::HCL => files.get::<ParsedFile>(path).file_type,
+        uncertain if uncertain.is_uncertain() => files.get::<ParsedFile>(path).file_type,
         file_type => file_type,
     };
     of_type(path, file_type, files)

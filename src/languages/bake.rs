@@ -12,3 +12,9 @@ pub(super) static BAKE: Language = Language {
     semantics: Semantics::Unknown,
     is_placeholder: |_| false,
 };
+
+/// Checks whether a name that ends with `.hcl` is a usual one for a file that is given with `-f`.
+pub(super) fn is_usual_name(name: &[u8]) -> bool {
+    let name = name.strip_prefix(b"docker-").unwrap_or(name);
+    name.starts_with(b"bake.") || name.starts_with(b"bake-")
+}

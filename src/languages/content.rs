@@ -1,6 +1,7 @@
 //! Recognition of a language by the content of a file, where the name is not enough.
 
-use super::{FileType, nomad};
+use super::{FileType, bake, nomad, terragrunt};
+use crate::suggest::similar_name;
 use crate::syntax::native::Reader;
 use crate::syntax::token::TokenKind;
 use std::path::Path;
@@ -17,6 +18,15 @@ const ROOTFORM: [(&str, usize); 7] = [
 ];
 
 const NOMAD: [(&str, usize); 1] = [("job", 1)];
+
+const BAKE: [&str; 4] = ["function", "group", "target", "variable"];
+
+/// Attributes that tell a `target` of Bake from those of other programs.
+const IN_BAKE: [&str; 4] = ["cache-from", "dockerfile", "inherits", "platforms"];
+
+/// Blocks of access policies of Vault, Consul and Nomad, which are often in a `root.hcl`.
+const POLICY: [(&str, usize); 5] =
+    [("path", 1), ("namespace", 1), ("key_prefix", 1), ("node_prefix", 1), ("service_prefix", 1)];
 
 const TERRAFORM_TEST: [(&str, usize); 8] = [
     ("mock_data", 1),
@@ -87,18 +97,50 @@ pub(crate) fn is_template(path: &Path) -> bool {
     [".pkrtpl.hcl", ".tftpl.hcl"].iter().any(|end| name.ends_with(end.as_bytes()))
 }
 
+/// Checks whether the name of a file is also used for other things than HCL, so that the file only
+/// counts if its content has a language.
+pub(crate) fn needs_content(path: &Path) -> bool {
+    path.as_os_str().as_encoded_bytes().ends_with(b".job")
+}
+
+fn is_bake(text: &str, reader: &Reader) -> bool {
+    let name = |at| reader.tokens[reader.outline.item(at).name].text(text);
+    let is_target = |at| {
+        reader.outline.item(at).is_block()
+            && name(at) == "target"
+            && reader.outline.body(Some(at)).any(|inner| IN_BAKE.contains(&name(inner)))
+    };
+    blocks(text, reader).all(|(name, _)| BAKE.contains(&name))
+        && reader.outline.body(None).any(is_target)
+}
+
 impl FileType {
+    /// Checks whether the content of a file can change the type that its name implies.
+    pub(crate) fn is_uncertain(self) -> bool {
+        !self.is_json
+            && [Self::HCL.language, &bake::BAKE, &terragrunt::TERRAGRUNT].contains(&self.language)
+    }
+
     /// Returns the type of a file whose name implies `self`, and whose `text` the `reader` has read.
     pub(crate) fn with_content(self, text: &str, reader: &Reader) -> Self {
         if self == Self::HCL && blocks(text, reader).any(|block| NOMAD.contains(&block)) {
             return Self { language: &nomad::NOMAD, ..self };
         }
-        self
+        if self == Self::HCL && is_bake(text, reader) {
+            return Self { language: &bake::BAKE, ..self };
+        }
+        let mut blocks = blocks(text, reader).peekable();
+        let is_other = if *self.language == bake::BAKE {
+            blocks.peek().is_some() && blocks.all(|(name, _)| similar_name(name, &BAKE).is_none())
+        } else {
+            *self.language == terragrunt::TERRAGRUNT && blocks.any(|block| POLICY.contains(&block))
+        };
+        if is_other { Self::HCL } else { self }
     }
 
     /// Like [`FileType::with_content`]. Calls `read` for the text only if it matters.
     pub(crate) fn with_text(self, read: impl FnOnce() -> Option<String>) -> Self {
-        let Some(text) = (self == Self::HCL).then(read).flatten() else { return self };
+        let Some(text) = self.is_uncertain().then(read).flatten() else { return self };
         let mut reader = Reader::default();
         reader.read(&text);
         self.with_content(&text, &reader)

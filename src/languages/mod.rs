@@ -1,6 +1,4 @@
 //! HCL-based languages: the names of their files, and how these are formatted and checked.
-//!
-//! A new language needs only a file that describes it and a line in [`ALL`].
 
 mod bake;
 mod content;
@@ -12,7 +10,7 @@ mod schema;
 mod terraform;
 mod terragrunt;
 
-pub(crate) use content::{UNNAMED, is_template, name_of_stdin};
+pub(crate) use content::{UNNAMED, is_template, name_of_stdin, needs_content};
 
 use std::path::Path;
 use std::ptr;
@@ -134,6 +132,8 @@ impl FileType {
         let names =
             |language: &Language| if is_json { language.json_files } else { language.files };
         let language = ALL.into_iter().find(|language| names(language).iter().any(matches))?;
+        let is_bake = *language == hcl::HCL && !is_json && bake::is_usual_name(name);
+        let language = if is_bake { &bake::BAKE } else { language };
         (!is_template(path)).then_some(Self { language, is_json })
     }
 
@@ -168,6 +168,10 @@ mod tests {
             ("build.pkr.hcl", "packer", false),
             ("build.pkr.json", "packer", true),
             ("docker-bake.hcl", "bake", false),
+            ("docker-bake.ci.hcl", "bake", false),
+            ("bake-web.hcl", "bake", false),
+            ("bake-web.schema.hcl", "schema", false),
+            ("bakery.hcl", "hcl", false),
             ("a.schema.hcl", "schema", false),
             ("a.schema.hcl.json", "schema", true),
             ("my-docker-bake.hcl", "hcl", false),

@@ -5,7 +5,7 @@
 use super::discovery_error::{Problem, ProblemKind};
 use super::walk::{FoundFile, Outside, Root, walk};
 use crate::config::{Config, ConfigFinder};
-use crate::languages::{FileType, is_template};
+use crate::languages::{FileType, is_template, needs_content};
 use crate::source::Source;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, HashMap};
@@ -96,16 +96,20 @@ pub(super) fn is_skipped(path: &Path, config: &Config) -> bool {
         std::path::absolute(path)
             .is_ok_and(|path| config.below(&path).is_some_and(|below| config.takes(below)))
     };
-    is_template(path)
-        || (FileType::recognize(path).is_some_and(|known| !has_language(path, known, config))
-            && !is_included())
+    let is_known = FileType::recognize(path).is_some() || needs_content(path);
+    is_template(path) || (is_known && selected_type(path, config).is_none() && !is_included())
 }
 
-/// Checks whether the configuration selects the language of a file whose name implies `file_type`.
-pub(super) fn has_language(path: &Path, file_type: FileType, config: &Config) -> bool {
+/// Returns the type of the file at `path`, if it has a language that the configuration selects.
+pub(super) fn selected_type(path: &Path, config: &Config) -> Option<FileType> {
     let read = || Some(Source::read(path).ok()?.text);
-    config.settings.languages.is_none()
-        || config.settings.has_language(file_type.with_text(read).language)
+    let file_type = FileType::recognize(path).or_else(|| {
+        let found = needs_content(path).then(|| FileType::HCL.with_text(read));
+        found.filter(|found| *found != FileType::HCL)
+    })?;
+    let is_selected = config.settings.languages.is_none()
+        || config.settings.has_language(file_type.with_text(read).language);
+    is_selected.then_some(file_type)
 }
 
 /// Like [`discover`]. Also returns the paths that were left out because they lead to the same file.

@@ -1,7 +1,7 @@
 //! Parallel search of directories for sources, with excluded files and symlinks. Named files,
 //! duplicates and sorting are handled by [`super::discover`].
 
-use super::discover::{LeavesOut, MayLeave, Options, has_language};
+use super::discover::{LeavesOut, MayLeave, Options, selected_type};
 use super::discovery_error::{Problem, ProblemKind};
 use super::ignore_files::IgnoreFiles;
 use crate::config::Config;
@@ -218,8 +218,7 @@ impl Visitor<'_, '_> {
     /// Returns the type of the file at `path`, or `None` if it is not a source.
     fn file_type(&mut self, root: usize, path: &Path) -> Option<FileType> {
         let here = self.here(root, path);
-        let known =
-            FileType::recognize(path).filter(|known| has_language(path, *known, &here.config));
+        let known = selected_type(path, &here.config);
         let is_included = || path.file_name().is_some_and(|name| here.takes(name));
         known.or_else(|| is_included().then(|| FileType::of(path)))
     }

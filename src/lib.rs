@@ -41,6 +41,7 @@ pub mod syntax;
 pub mod terraform;
 mod terragrunt;
 pub mod text;
+mod tools;
 mod types;
 mod unit;
 mod version;

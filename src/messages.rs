@@ -75,6 +75,8 @@ pub(crate) mod legacy_syntax;
 pub(crate) mod limit_exceeded;
 #[path = "../lints/misplaced_policy/messages.rs"]
 pub(crate) mod misplaced_policy;
+#[path = "../lints/missing_argument/messages.rs"]
+pub(crate) mod missing_argument;
 #[path = "../lints/missing_attribute/messages.rs"]
 pub(crate) mod missing_attribute;
 #[path = "../lints/missing_companion/messages.rs"]
@@ -121,6 +123,8 @@ pub(crate) mod too_many_blocks;
 pub(crate) mod undecidable_query;
 #[path = "../lints/undeclared_identity/messages.rs"]
 pub(crate) mod undeclared_identity;
+#[path = "../lints/unknown_argument/messages.rs"]
+pub(crate) mod unknown_argument;
 #[path = "../lints/unknown_attribute/messages.rs"]
 pub(crate) mod unknown_attribute;
 #[path = "../lints/unknown_block/messages.rs"]
@@ -149,6 +153,8 @@ pub(crate) mod unresolved_predicate;
 pub(crate) mod unresolved_schema;
 #[path = "../lints/unused_allow/messages.rs"]
 pub(crate) mod unused_allow;
+#[path = "../lints/unused_definition/messages.rs"]
+pub(crate) mod unused_definition;
 #[path = "../lints/value_not_permitted/messages.rs"]
 pub(crate) mod value_not_permitted;
 #[path = "../lints/wrong_path_type/messages.rs"]

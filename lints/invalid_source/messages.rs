@@ -3,6 +3,7 @@
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::suggest::did_you_mean;
+use crate::text::spelled;
 
 /// The name of the lint.
 pub(crate) const NAME: &str = "invalid-source";
@@ -35,4 +36,18 @@ pub(crate) fn recursive(span: Span) -> Diagnostic {
 pub(crate) fn missing(span: Span, source: &str, meant: Option<&str>) -> Diagnostic {
     let message = format!("the module directory `{source}` does not exist");
     Diagnostic { help: meant.map(did_you_mean), ..Diagnostic::new(NAME, span, message) }
+}
+
+/// Reports a path to a configuration of Terragrunt or a module. `name` is its last part.
+pub(crate) fn not_found(span: Span, name: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("`{}` does not exist at this path", spelled(name)))
+}
+
+/// Reports a search in the parent directories that finds nothing.
+pub(crate) fn not_above(span: Span, name: &str) -> Diagnostic {
+    Diagnostic::new(
+        NAME,
+        span,
+        format!("no parent directory in the repository contains `{}`", spelled(name)),
+    )
 }

@@ -87,3 +87,8 @@ pub(crate) fn not_constant(span: Span, what: Arguments<'_>, found: &str) -> Diag
 pub(crate) fn cannot_evaluate(span: Span, what: Arguments<'_>, reason: &str) -> Diagnostic {
     error(span, format!("cannot evaluate {what}: {reason}"))
 }
+
+/// Reports a value of the attribute `name` that does not have the `expected` form.
+pub(crate) fn expected(span: Span, name: &str, expected: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("invalid value for `{name}`: expected {expected}"))
+}

@@ -1,14 +1,14 @@
 //! `missing-argument`: a call of a Terraform module that does not set a required variable.
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::FileDiagnostic;
 use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::messages::missing_argument;
 use crate::terraform::{LocalModules, Module, Role, SymbolKind};
-use crate::text::listed;
 use foldhash::HashSet;
 
 /// The entry in the catalogue.
 pub static LINT: Lint = Lint {
-    name: "missing-argument",
+    name: missing_argument::NAME,
     group: Group::Correctness,
     codes: &[],
     scope: Scope::Module,
@@ -45,10 +45,7 @@ fn check(
             continue;
         }
         missing.sort_unstable();
-        let noun = if missing.len() == 1 { "argument" } else { "arguments" };
-        let message = format!("missing required {noun} {}", listed(&missing, "and"));
-        let diagnostic = Diagnostic::new(LINT.name, call.first.header, message)
-            .help(format!("add `{} = …`", missing[0]));
+        let diagnostic = missing_argument::missing(call.first.header, "argument", &missing);
         out.push(FileDiagnostic { file: call.file, diagnostic });
     }
 }

@@ -8,7 +8,7 @@ use crate::terraform::{LocalModules, Module, Place, SymbolKind};
 
 /// The entry in the catalogue.
 pub static LINT: Lint = Lint {
-    name: "unknown-argument",
+    name: crate::messages::unknown_argument::NAME,
     group: Group::Correctness,
     codes: &[],
     scope: Scope::Module,

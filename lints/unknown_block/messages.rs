@@ -76,3 +76,13 @@ pub(crate) fn import_in_called_module(span: Span) -> Diagnostic {
         .help("move it to the root module")
         .mild()
 }
+
+/// Reports a type of blocks that is not known. Without a similar one, it may be new.
+pub(crate) fn unknown_type(name: &Name<'_>, body: Option<&str>, meant: Option<&str>) -> Diagnostic {
+    let message = format!("unknown block `{}` {}", crate::text::spelled(&name.text), in_body(body));
+    let diagnostic = Diagnostic::new(NAME, name.span, message);
+    match meant {
+        Some(meant) => diagnostic.help(crate::suggest::did_you_mean(meant)),
+        None => diagnostic.mild(),
+    }
+}

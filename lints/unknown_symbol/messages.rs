@@ -82,3 +82,25 @@ pub(crate) fn provider_not_passed(span: Span, name: &str) -> Diagnostic {
     let message = format!("the module needs the provider configuration `{name}`");
     Diagnostic::new(NAME, span, message).help(format!("add `{name} = …` to `providers`"))
 }
+
+/// Reports a name that nothing defines. `can_replace` says whether `meant` can replace the text at `span`.
+pub(crate) fn unknown(
+    span: Span,
+    noun: &str,
+    name: &str,
+    meant: Option<&str>,
+    can_replace: bool,
+) -> Diagnostic {
+    let diagnostic =
+        Diagnostic::new(NAME, span, format!("unknown {noun} `{}`", crate::text::spelled(name)));
+    match meant {
+        Some(meant) if can_replace => diagnostic.fix(Fix::rename(span, meant)),
+        Some(meant) => diagnostic.help(crate::suggest::did_you_mean(meant)),
+        None => diagnostic,
+    }
+}
+
+/// Reports a name that is defined, but not for this place.
+pub(crate) fn unavailable(span: Span, name: &str, help: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("`{name}` is not available here")).help(help)
+}

@@ -11,7 +11,7 @@ use foldhash::HashSet;
 
 /// The entry in the catalogue.
 pub static LINT: Lint = Lint {
-    name: "unused-definition",
+    name: crate::messages::unused_definition::NAME,
     group: Group::Suspicious,
     codes: &[],
     scope: Scope::RootAndModule,

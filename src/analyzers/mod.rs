@@ -8,10 +8,12 @@ mod rootform;
 pub(crate) mod symbols;
 mod terraform;
 mod terragrunt;
+mod tools;
 
 pub(crate) use affected::affected;
 pub(crate) use checked::{CheckedFile, Linted, UnitReport};
 pub(crate) use rootform::{dialects, is_confined};
+pub(crate) use tools::schema_documents;
 
 use crate::languages::FileType;
 use crate::schema::{BodyId, Schema};
@@ -25,6 +27,7 @@ use symbols::Symbols;
 static ALL: &[Registered] = &[
     register(&rootform::Rootform),
     register(&terraform::Terraform),
+    register(&tools::Tools),
     register(&terragrunt::Terragrunt),
 ];
 
@@ -52,7 +55,7 @@ pub(crate) trait Analyzer: Symbols + Sync {
     fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf>;
 
     /// Returns the schema of the language and the top level of the file at `path`, for editors.
-    fn grammar(&self, _path: &Path) -> Option<(&'static Schema, BodyId)> {
+    fn grammar(&self, _path: &Path, _files: Files<'_>) -> Option<(&'static Schema, BodyId)> {
         None
     }
 
@@ -98,11 +101,15 @@ impl Deref for Registered {
 
 /// Returns the analyzer of the file at `path`, if it has one.
 pub(crate) fn of(path: &Path, files: Files<'_>) -> Option<&'static Registered> {
-    let file_type = match FileType::of(path) {
+    of_type(path, file_type(path, files), files)
+}
+
+/// Returns the type of a file, which is only read if its name leaves a doubt.
+fn file_type(path: &Path, files: Files<'_>) -> FileType {
+    match FileType::of(path) {
         uncertain if uncertain.is_uncertain() => files.get::<ParsedFile>(path).file_type,
         file_type => file_type,
-    };
-    of_type(path, file_type, files)
+    }
 }
 
 fn of_type(path: &Path, file_type: FileType, files: Files<'_>) -> Option<&'static Registered> {

@@ -1,10 +1,21 @@
-//! Terragrunt: each configuration is a unit of its own.
+//! Terragrunt: each configuration is a unit of its own. What it generates is checked as a part of its
+//! Terraform module.
 
-use super::symbols::Symbols;
+use super::editor::{Cursor, Editor};
+use super::symbols::{Rename, Symbols};
+use super::tools::Tools;
+use super::tools::symbols::{check_unit, find_word};
 use super::{Analyzer, UnitReport};
-use crate::languages::{FileType, Semantics};
+use crate::languages::FileType;
+use crate::schema::{self, BodyId, Item, Schema};
+use crate::span::Span;
 use crate::symbol::{Occurrence, Symbol};
-use crate::terragrunt::{Unit, occurrences};
+use crate::terragrunt::{Readers, Reads, Unit, occurrences};
+use crate::tools::terragrunt::{
+    Dependencies, imported_locals, is_configuration, outputs, unresolved_use,
+};
+use crate::tools::{LOCAL, object};
+use crate::types::{Functions, Type};
 use crate::unit::{Files, ParsedFile, parent};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -13,8 +24,8 @@ use std::sync::Arc;
 pub(super) struct Terragrunt;
 
 impl Analyzer for Terragrunt {
-    fn handles(&self, _: &Path, file_type: FileType, _: Files<'_>) -> bool {
-        file_type.semantics() == Semantics::Terragrunt
+    fn handles(&self, path: &Path, file_type: FileType, files: Files<'_>) -> bool {
+        is_configuration(path, file_type, files)
     }
 
     fn unit_of(&self, path: &Path, _: Files<'_>) -> Option<PathBuf> {
@@ -26,13 +37,25 @@ impl Analyzer for Terragrunt {
     }
 
     fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
-        let Unit { configs, modules, templates, .. } = &*files.get(parent(unit));
-        configs.iter().chain(modules).chain(templates).cloned().collect()
+        let (own, others) = (parent(unit), files.get::<Dependencies>(parent(unit)));
+        let mut all: Vec<_> = files.get::<Reads>(own).known.iter().map(|it| it.0.clone()).collect();
+        for directory in others.0.iter().map(|it| &*it.directory).chain([own]) {
+            let Unit { configs, modules, templates, .. } = &*files.get(directory);
+            all.extend(configs.iter().chain(modules).chain(templates).cloned());
+        }
+        all
     }
 
-    fn check(&self, _: &Path, _: Files<'_>) -> UnitReport {
-        // What a unit generates is checked as a part of its Terraform module.
-        UnitReport::default()
+    fn grammar(&self, path: &Path, files: Files<'_>) -> Option<(&'static Schema, BodyId)> {
+        Tools.grammar(path, files)
+    }
+
+    fn editor(&self) -> &'static dyn Editor {
+        &Self
+    }
+
+    fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
+        Tools.check(unit, files)
     }
 }
 
@@ -43,13 +66,126 @@ impl Symbols for Terragrunt {
         file: &Arc<ParsedFile>,
         files: Files<'_>,
     ) -> Vec<Occurrence> {
-        let unit = files.get::<Unit>(parent(path));
-        let is_own = unit.configs.first().is_some_and(|own| own == path)
-            && Arc::ptr_eq(file, &files.get(path));
-        if is_own { occurrences(&unit, path, files).found } else { Vec::new() }
+        let (unit, mut all) =
+            (files.get::<Unit>(parent(path)), Tools.occurrences(path, file, files));
+        if unit.configs.first().is_some_and(|own| own == path)
+            && Arc::ptr_eq(file, &files.get(path))
+        {
+            all.extend(occurrences(&unit, path, files).found);
+            all.sort_by_key(|found| found.name);
+        }
+        all
     }
 
-    fn home(&self, _: &Path, symbol: &Symbol, _: Files<'_>) -> Option<PathBuf> {
-        symbol.owner.as_ref().map(PathBuf::from)
+    fn home(&self, path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<PathBuf> {
+        Tools.home(path, symbol, files)
+    }
+
+    fn references(
+        &self,
+        path: &Path,
+        block: &str,
+        attribute: &str,
+        files: Files<'_>,
+    ) -> Vec<String> {
+        Tools.references(path, block, attribute, files)
+    }
+
+    fn complete_rename(&self, rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), String> {
+        let (Symbol { kind, name, .. }, new) = (rename.symbol, rename.name);
+        for home in &rename.uses.homes {
+            check_unit(rename, home, files)?;
+            let refuse = |reason, path: &Path, span| Err(rename.refusal(reason, path, span, files));
+            let readers = Readers::around(home, files);
+            for reader in readers.of(home) {
+                rename.check_syntax(reader, files)?;
+                let renamed = rename.uses.found.get(reader).map_or(&[][..], Vec::as_slice);
+                let part = if *kind == LOCAL.noun { "locals" } else { kind };
+                if let Some(span) = unresolved_use(reader, part, [name, new], renamed, files) {
+                    return refuse("a file that reads this one may use it", reader, span);
+                }
+            }
+            if [name, new].iter().any(|it| it.contains("atlantis")) {
+                return refuse("Atlantis may read it", home, Span::default());
+            } else if *kind == LOCAL.noun {
+                continue;
+            }
+            let units = readers.units(home, files);
+            if !matches!(&units[..], [unit] if unit.configs.first() == Some(home) && !unit.has_unknown_include)
+            {
+                return refuse(
+                    "its blocks are merged with those of other files",
+                    home,
+                    Span::default(),
+                );
+            }
+            for path in &units[0].configs {
+                let file = files.get::<ParsedFile>(path);
+                let mentioned = [name, new, *kind]
+                    .iter()
+                    .find_map(|word| find_word(&file, word))
+                    .filter(|_| path != home);
+                // Some functions take the label of an include.
+                let mut calls = ["_include(", "parent_terragrunt_dir("]
+                    .iter()
+                    .flat_map(|it| file.text.match_indices(it));
+                let call = calls.find(|(at, it)| {
+                    *kind == "include" && !file.text[at + it.len()..].starts_with(')')
+                });
+                if let Some(span) = mentioned.or(call.map(|it| Span::at(it.0))) {
+                    return refuse("the label may be used", path, span);
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Editor for Terragrunt {
+    /// Gives `inputs` the variables of the module as its type.
+    fn items(&self, cursor: &Cursor<'_>) -> Vec<Item> {
+        let unit = cursor.files.get::<Unit>(parent(&cursor.path));
+        let is_own = cursor.blocks.is_empty() && unit.configs.first() == Some(&cursor.path);
+        let typed = unit.module().filter(|_| is_own).and_then(|module| {
+            let variables = super::terraform::editor::inputs(module, cursor.files).into_iter();
+            let fields = variables.filter_map(|item| match item {
+                Item::Attribute(it) => Some(schema::types::Field {
+                    name: it.name.into_owned(),
+                    of: it.rules?.of,
+                    optional: !it.required,
+                }),
+                Item::Block(_) => None,
+            });
+            let (grammar, root) = self.grammar(&cursor.path, cursor.files)?;
+            let mut inputs = grammar.body(root).attribute("inputs")?.clone();
+            inputs.rules.as_mut()?.of = schema::types::Type::Object(fields.collect());
+            Some(Item::Attribute(inputs))
+        });
+        Vec::from_iter(typed)
+    }
+
+    fn functions(&self, cursor: &Cursor<'_>) -> Option<&'static Functions> {
+        Tools.functions(cursor)
+    }
+
+    fn type_at(&self, cursor: &Cursor<'_>) -> Option<(Span, Type)> {
+        Tools.type_at(cursor)
+    }
+
+    fn type_of(&self, cursor: &Cursor<'_>, source: &str) -> Option<Type> {
+        let with = |names| Some(object(names, &Type::UNKNOWN));
+        let imported =
+            |root, name| Some(imported_locals(&cursor.path, root, name, cursor.files)?.1);
+        let special = match source.split('.').collect::<Vec<_>>()[..] {
+            ["dependency", _] => with(&["outputs"]),
+            ["feature", _] => with(&["value"]),
+            ["dependency", label, "outputs"] => outputs(&cursor.path, label, cursor.files),
+            [root @ ("include" | "local"), name] => {
+                imported(root, name).and(with(&["inputs", "locals"]))
+            }
+            [root @ ("include" | "local"), name, "locals"] => imported(root, name),
+            _ => None,
+        };
+        special.or_else(|| Tools.type_of(cursor, source))
     }
 }

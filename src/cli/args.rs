@@ -281,6 +281,12 @@ pub(super) struct SchemaArgs {
 
 #[derive(Subcommand, Debug)]
 pub(super) enum SchemaCommand {
+    /// Print the built-in schema of a language
+    Show {
+        /// The language, such as `nomad` or `terragrunt`
+        language: String,
+    },
+
     /// Report errors in schema documents
     Check {
         /// The schema documents

@@ -9,11 +9,13 @@ use crate::diagnostic::Diagnostic;
 use crate::lint::{Level, Levels};
 use crate::messages::unresolved_schema;
 use crate::project::OpenError;
-use crate::project::schemas::{InferError, SchemaDocument, format_schema, infer_schema};
+use crate::project::schemas::{
+    InferError, SchemaDocument, format_schema, infer_schema, schema_documents,
+};
 use crate::report::{Counts, FileReport, Format, Reporter};
 use crate::schema::{bundle, docs};
 use crate::source::Source;
-use crate::text::counted;
+use crate::text::{counted, listed};
 use std::path::{Path, PathBuf};
 
 /// Runs the command.
@@ -35,9 +37,22 @@ pub(super) fn run(args: &SchemaArgs) -> Status {
                 Some(format_schema(text))
             })
         }
+        SchemaCommand::Show { language } => show(language, &mut output),
         SchemaCommand::Infer { paths, required } => infer(paths, *required, &mut output),
     };
     output.finish(status)
+}
+
+fn show(language: &str, output: &mut Output) -> Status {
+    let all = schema_documents();
+    if let Some((_, text)) = all.iter().find(|(name, _)| *name == language) {
+        output.print(text);
+        return Status::Success;
+    }
+    let names: Vec<_> = all.iter().map(|(name, _)| *name).collect();
+    output
+        .error(&format!("no built-in schema for `{language}`: expected {}", listed(&names, "or")));
+    Status::Usage
 }
 
 /// Returns the name of a schema, without its extensions.

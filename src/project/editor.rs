@@ -211,8 +211,8 @@ impl Project {
             .subject(&self.workspace.schemas)
             .with_schema(document, |schema, body| Some(read.take()?(schema, body)));
         own.flatten().or_else(|| {
-            let (schema, body) =
-                analyzers::of(&file.key, self.workspace.files())?.grammar(&file.key)?;
+            let (schema, body) = analyzers::of(&file.key, self.workspace.files())?
+                .grammar(&file.key, self.workspace.files())?;
             Some(read?(schema, body))
         })
     }

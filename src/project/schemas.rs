@@ -1,5 +1,7 @@
 //! Commands for single schema documents: loading a schema, and inferring one from samples.
 
+pub(crate) use crate::analyzers::schema_documents;
+
 use super::{OpenError, Problem};
 use crate::config::{ConfigChoice, ConfigFinder};
 use crate::diagnostic::Diagnostic;

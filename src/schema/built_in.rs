@@ -17,7 +17,7 @@ use std::sync::OnceLock;
 /// A schema document without imports, which is loaded on first use. A block without a `body` accepts
 /// anything. Avoid `pattern`: each one is compiled when the document is loaded.
 pub(crate) struct BuiltIn {
-    text: &'static str,
+    pub(crate) text: &'static str,
     loaded: OnceLock<(Schema, BodyId)>,
 }
 
@@ -74,6 +74,16 @@ impl BuiltIn {
         rules: Rules<'_, 't>,
     ) -> Vec<Diagnostic> {
         check_built_in(document, None, self.root(), rules)
+    }
+
+    /// Checks a block against one of the bodies.
+    pub(crate) fn check_block<'t>(
+        &self,
+        body: BodyId,
+        document: Document<'t>,
+        block: &Block<'t>,
+    ) -> Vec<Diagnostic> {
+        check_built_in(document, Some(block), (self.root().0, body), &|_, _| {})
     }
 
     /// Checks a block whose content depends on a label or an attribute, such as `backend "s3"`,

@@ -77,7 +77,9 @@ impl<'a> Place<'a> {
             Some(schema.all_items(body).into_iter().cloned().collect::<Vec<_>>())
         });
         let mut items = own.flatten().unwrap_or_default();
-        items.extend(self.editor.items(&self.cursor));
+        let precise = self.editor.items(&self.cursor);
+        items.retain(|item| precise.iter().all(|other| other.key() != item.key()));
+        items.extend(precise);
         let mut seen = foldhash::HashSet::default();
         items.retain(|item| seen.insert((item.key().0, item.key().1.clone())));
         items

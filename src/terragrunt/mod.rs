@@ -1,8 +1,10 @@
-//! Terragrunt: which Terraform module a unit runs, and which files it adds to the module.
+//! Terragrunt: which Terraform module a unit runs, which files it reads, and which it adds to the module.
 
-mod strings;
+pub(crate) mod readers;
+pub(crate) mod strings;
 mod symbols;
 mod unit;
 
-pub(crate) use symbols::occurrences;
+pub(crate) use readers::{Readers, Reads};
+pub(crate) use symbols::{inputs, occurrences};
 pub(crate) use unit::{UNKNOWN_NAME, Unit, Units};

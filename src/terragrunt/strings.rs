@@ -10,7 +10,7 @@ use std::cell::{Cell, RefCell};
 use std::path::{Path, PathBuf};
 
 /// Placeholder for a part of a text that is not known.
-pub(super) const UNKNOWN: &str = "\0";
+pub(crate) const UNKNOWN: &str = "\0";
 /// Maximum number of alternatives of a text.
 const MAX_TEXTS: usize = 16;
 /// Maximum length of a text that a template builds.
@@ -21,7 +21,7 @@ const MAX_DEPTH: usize = 48;
 const MAX_STEPS: usize = 20_000;
 
 /// The alternatives of a text; at least one.
-pub(super) type Texts = Vec<String>;
+pub(crate) type Texts = Vec<String>;
 
 fn unknown() -> Texts {
     vec![UNKNOWN.to_owned()]
@@ -29,26 +29,26 @@ fn unknown() -> Texts {
 
 /// State of the evaluation for one unit.
 #[derive(Default)]
-pub(super) struct State {
+pub(crate) struct State {
     steps: Cell<usize>,
     /// The files that were read with `file` or `templatefile`.
-    pub(super) read: RefCell<Vec<PathBuf>>,
+    pub(crate) read: RefCell<Vec<PathBuf>>,
 }
 
 /// The place of an expression.
 #[derive(Clone, Copy)]
-pub(super) struct Scope<'a> {
-    pub(super) files: Files<'a>,
+pub(crate) struct Scope<'a> {
+    pub(crate) files: Files<'a>,
     /// The directory of the unit, where relative paths start.
-    pub(super) unit: &'a Path,
+    pub(crate) unit: &'a Path,
     /// The file that contains the expression: that of the unit, or one that it includes.
-    pub(super) file: &'a Path,
-    pub(super) state: &'a State,
-    pub(super) depth: usize,
+    pub(crate) file: &'a Path,
+    pub(crate) state: &'a State,
+    pub(crate) depth: usize,
 }
 
 /// Returns the top-level blocks of a type.
-pub(super) fn blocks<'t>(
+pub(crate) fn blocks<'t>(
     document: Document<'t>,
     block_type: &str,
 ) -> impl Iterator<Item = Block<'t>> {
@@ -59,7 +59,7 @@ pub(super) fn blocks<'t>(
 }
 
 /// Returns the value of an attribute of `block` or of the top level, with its offset in the file.
-pub(super) fn attribute<'t>(
+pub(crate) fn attribute<'t>(
     document: Document<'t>,
     block: Option<&Block<'t>>,
     name: &str,
@@ -73,12 +73,12 @@ pub(super) fn attribute<'t>(
     })
 }
 
-fn shown(path: &Path) -> String {
+pub(crate) fn shown(path: &Path) -> String {
     path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
 }
 
 /// Returns the relative path between two absolute ones.
-fn relative(from: &Path, to: &Path) -> PathBuf {
+pub(crate) fn relative(from: &Path, to: &Path) -> PathBuf {
     let common = from.components().zip(to.components()).take_while(|(a, b)| a == b).count();
     let up = from.components().skip(common).map(|_| std::path::Component::ParentDir);
     let path: PathBuf = up.chain(to.components().skip(common)).collect();
@@ -110,12 +110,12 @@ fn concat(parts: impl Iterator<Item = Texts>) -> Texts {
 
 impl Scope<'_> {
     /// Returns the texts that `expr` can have.
-    pub(super) fn texts(self, expr: &Expression) -> Texts {
+    pub(crate) fn texts(self, expr: &Expression) -> Texts {
         self.select(expr, &[])
     }
 
     /// Returns the texts of the nested attribute `steps` of the value of `expr`.
-    pub(super) fn select(mut self, expr: &Expression, steps: &[&str]) -> Texts {
+    pub(crate) fn select(mut self, expr: &Expression, steps: &[&str]) -> Texts {
         self.depth += 1;
         self.state.steps.set(self.state.steps.get() + 1);
         if self.depth > MAX_DEPTH || self.state.steps.get() > MAX_STEPS {
@@ -195,7 +195,7 @@ impl Scope<'_> {
     }
 
     /// Returns the file whose path is the only text of `expr`.
-    pub(super) fn file_at(self, expr: &Expression) -> Option<PathBuf> {
+    pub(crate) fn file_at(self, expr: &Expression) -> Option<PathBuf> {
         let [path] = &self.texts(expr)[..] else { return None };
         self.files.file(self.unit, path)
     }

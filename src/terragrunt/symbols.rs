@@ -43,7 +43,7 @@ impl Names {
             }
             other => {
                 keys(other).for_each(|(name, span, _)| {
-                    self.add("variable", name, span.shifted(start), modules)
+                    self.add("variable", name, span.shifted(start), modules);
                 });
                 if other.as_object().is_none_or(|object| object.len() != keys(other).count()) {
                     let span = hcl_edit::Span::span(other).map(Span::from).unwrap_or_default();
@@ -71,20 +71,26 @@ fn dependency_modules(unit: &Unit, label: &str, files: Files<'_>) -> Option<Vec<
     })
 }
 
-/// Returns the names in `file`, which is one of the configurations of `unit`.
-pub(crate) fn occurrences(unit: &Unit, file: &Path, files: Files<'_>) -> Names {
+/// Returns the keys of the `inputs` of a configuration, as variables of `modules`.
+pub(crate) fn inputs(document: Document<'_>, modules: &[PathBuf]) -> Names {
     let mut names = Names::default();
-    let parsed = files.get::<ParsedFile>(file);
-    let Some(document @ Document::Native { text, tokens, .. }) = parsed.document() else {
-        return names;
-    };
     if let Some((inputs, start)) = attribute(document, None, "inputs") {
-        names.add_inputs(inputs, start, &unit.modules);
+        names.add_inputs(inputs, start, modules);
     } else {
         let items = document.plain_items(document.root());
         names.computed_inputs =
             items.iter().find(|item| item.name().text == "inputs").map(|item| item.name().span);
     }
+    names
+}
+
+/// Returns the names in `file`, which is one of the configurations of `unit`.
+pub(crate) fn occurrences(unit: &Unit, file: &Path, files: Files<'_>) -> Names {
+    let parsed = files.get::<ParsedFile>(file);
+    let Some(document @ Document::Native { text, tokens, .. }) = parsed.document() else {
+        return Names::default();
+    };
+    let mut names = inputs(document, &unit.modules);
     for block in blocks(document, "dependency") {
         let modules =
             block.labels.first().and_then(|label| dependency_modules(unit, &label.text, files));
@@ -92,7 +98,7 @@ pub(crate) fn occurrences(unit: &Unit, file: &Path, files: Files<'_>) -> Names {
             modules.zip(attribute(document, Some(&block), "mock_outputs"))
         {
             keys(mocks).for_each(|(name, span, _)| {
-                names.add("output", name, span.shifted(start), &modules)
+                names.add("output", name, span.shifted(start), &modules);
             });
         }
     }
@@ -110,10 +116,10 @@ pub(crate) fn occurrences(unit: &Unit, file: &Path, files: Files<'_>) -> Names {
         };
         match (dependency_modules(unit, label, files), output) {
             (Some(modules), Some(output)) => {
-                names.add("output", output.text(text), output.span, &modules)
+                names.add("output", output.text(text), output.span, &modules);
             }
             (Some(modules), None) => {
-                names.whole_outputs.extend(modules.into_iter().map(|module| (module, root.span)))
+                names.whole_outputs.extend(modules.into_iter().map(|module| (module, root.span)));
             }
             (None, output) => names.unresolved_outputs.extend(output.map(|output| output.span)),
         }

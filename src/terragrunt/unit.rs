@@ -27,6 +27,9 @@ pub(crate) struct Unit {
     pub(crate) generated: Vec<Generated>,
     /// Whether it may generate further files.
     pub(crate) is_partial: bool,
+    pub(crate) has_unknown_include: bool,
+    /// Whether its source depends on a condition.
+    has_several_sources: bool,
     /// The files whose text it reads.
     pub(crate) templates: Vec<PathBuf>,
 }
@@ -65,6 +68,7 @@ impl Derived for Unit {
                     let path = attribute(document, Some(&block), "path");
                     let included = path.and_then(|(path, _)| scope.file_at(path));
                     unit.is_partial |= included.is_none();
+                    unit.has_unknown_include |= included.is_none();
                     unit.configs.extend(included);
                 }
                 let own = blocks(document, "terraform")
@@ -77,6 +81,7 @@ impl Derived for Unit {
             }
             at += 1;
         }
+        unit.has_several_sources = source.as_ref().is_some_and(|(_, texts)| texts.len() > 1);
         match source {
             Some((_, texts)) => texts.iter().for_each(|text| unit.add_source(text, files)),
             None if unit.configs.is_empty() => {}
@@ -99,6 +104,11 @@ fn source_of<'t>(document: Document<'t>, block: &Block<'t>, scope: Scope<'_>) ->
 }
 
 impl Unit {
+    /// Returns the directory of the local module that it certainly runs.
+    pub(crate) fn module(&self) -> Option<&Path> {
+        self.modules.first().map(PathBuf::as_path).filter(|_| !self.has_several_sources)
+    }
+
     fn add_source(&mut self, source: &str, files: Files<'_>) {
         let source = source.split('?').next().unwrap_or(source).trim_start_matches("git::");
         let source = source.trim_start_matches("file://");

@@ -31,6 +31,11 @@ pub(crate) trait Scope {
         None
     }
 
+    /// Receives each call. Returns whether the scope has checked it, in place of the table.
+    fn takes_call(&mut self, _call: &FuncCall, _span: Span, _problems: &mut Vec<Problem>) -> bool {
+        false
+    }
+
     /// Looks for the file that `path` names, which is a constant or a [`Type::path`]. Its text is
     /// only needed if `read` is set.
     fn file(&mut self, _path: &Type, _read: bool) -> File {

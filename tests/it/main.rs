@@ -12,6 +12,7 @@ mod lint_sources;
 mod program;
 mod snapshot;
 mod to_json;
+mod tools;
 #[cfg(unix)]
 mod units;
 

@@ -23,7 +23,7 @@ const MODULE: (&str, &str) =
 
 fn terragrunt(source: &str, contents: &str) -> TestDir {
     let root = format!(
-        "locals {{\n  base = \"${{get_repo_root()}}/parts\"\n}}\ngenerate \"a\" {{\n  path     = \"a.tf\"\n  contents = {contents}\n}}\n"
+        "locals {{\n  base = \"${{get_repo_root()}}/parts\"\n}}\ngenerate \"a\" {{\n  path     = \"a.tf\"\n  contents = {contents}\n}}\ninputs = {{ stage = local.base }}\n"
     );
     let unit = format!(
         "include \"root\" {{\n  path   = find_in_parent_folders(\"root.hcl\")\n  expose = true\n}}\nterraform {{\n  source = {source}\n}}\n"

@@ -58,7 +58,7 @@ impl Analyzer for Rootform {
             .collect()
     }
 
-    fn grammar(&self, _: &Path) -> Option<(&'static Schema, BodyId)> {
+    fn grammar(&self, _: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {
         Some((&STRUCTURE.schema, STRUCTURE.file))
     }
 

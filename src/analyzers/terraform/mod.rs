@@ -3,7 +3,7 @@
 //! A module is first checked with its own files. Only if that finds something is the repository
 //! searched for what can refute it: Terragrunt units, and modules that share its files.
 
-mod editor;
+pub(super) mod editor;
 mod generated;
 mod moved;
 mod providers;
@@ -64,7 +64,7 @@ impl Analyzer for Terraform {
         crate::terraform::providers::usage(whole.as_ref().unwrap_or(&module), files)
     }
 
-    fn grammar(&self, path: &Path) -> Option<(&'static Schema, BodyId)> {
+    fn grammar(&self, path: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {
         Some(grammar::of_file(path)?.root())
     }
 

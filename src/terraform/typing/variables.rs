@@ -41,6 +41,11 @@ pub(super) struct Input<'a> {
 }
 
 impl Analysis {
+    /// Returns the type constraint of a variable.
+    pub(crate) fn variable_type(&self, name: &str) -> Option<&Type> {
+        Some(&self.input(self.find(Kind::Variable, name)?)?.variable.constraint)
+    }
+
     pub(super) fn input(&self, id: usize) -> Option<Input<'_>> {
         let (entries, declaration) = (Entries(&self.module), &self.declarations.all[id]);
         let variable = self.symbols[id].variable.as_deref()?;

@@ -15,6 +15,10 @@ use hcl_edit::expr::{Expression, FuncCall};
 
 impl<'a> Inference<'a> {
     pub(in crate::types) fn call(&mut self, call: &'a FuncCall, span: Span) -> Type {
+        if self.scope.takes_call(call, span, &mut self.problems) {
+            call.args.iter().for_each(|argument| drop(self.expression(argument)));
+            return Type::UNKNOWN;
+        }
         let signature = self.scope.functions().and_then(|all| self.signature(all, call, span));
         let Some(signature) = signature else {
             // Any function can be one that catches failures.

@@ -4,6 +4,7 @@
 mod rename;
 mod safe_fixes;
 mod structure;
+mod tools;
 mod types;
 
 use crate::program::{Run, TestDir, clean_command, finish};
@@ -23,6 +24,10 @@ impl Tool {
         command.args(args).current_dir(dir.path(""));
         command.env("HOME", dir.path(".git")).env("CHECKPOINT_DISABLE", "1");
         command.env("TF_IN_AUTOMATION", "1").env("TF_INPUT", "0");
+        // No command may reach a daemon or a cluster of the user.
+        let nowhere = format!("unix://{}", dir.path(".git/none.sock").display());
+        command.env("DOCKER_HOST", &nowhere).env("NOMAD_ADDR", &nowhere);
+        command.env("DOCKER_CONFIG", dir.path(".git"));
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         finish(&mut command, input.as_bytes())
     }

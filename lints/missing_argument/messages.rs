@@ -1,0 +1,15 @@
+//! Messages of `missing-argument`.
+
+use crate::diagnostic::Diagnostic;
+use crate::span::Span;
+use crate::text::listed;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "missing-argument";
+
+/// Reports required variables without a value. `noun` is what sets one; there is at least one name.
+pub(crate) fn missing(span: Span, noun: &str, names: &[&str]) -> Diagnostic {
+    let plural = if names.len() == 1 { "" } else { "s" };
+    Diagnostic::new(NAME, span, format!("missing required {noun}{plural} {}", listed(names, "and")))
+        .help(format!("add `{} = …`", names[0]))
+}

@@ -1,0 +1,19 @@
+//! Messages of `unknown-argument`.
+
+use crate::diagnostic::Diagnostic;
+use crate::edit::Fix;
+use crate::span::Span;
+use crate::text::spelled;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "unknown-argument";
+
+/// Reports a value without a variable, which the tool ignores.
+pub(crate) fn ignored(span: Span, name: &str, meant: Option<&str>) -> Diagnostic {
+    let diagnostic =
+        Diagnostic::new(NAME, span, format!("unknown variable `{}`", spelled(name))).mild();
+    match meant {
+        Some(meant) => diagnostic.fix(Fix::rename(span, meant)),
+        None => diagnostic.help("define the variable or remove the value"),
+    }
+}

@@ -1,0 +1,14 @@
+//! Messages of `unused-definition`.
+
+use crate::diagnostic::Diagnostic;
+use crate::span::Span;
+use crate::text::spelled;
+
+/// The name of the lint.
+pub(crate) const NAME: &str = "unused-definition";
+
+/// Reports a definition that nothing refers to.
+pub(crate) fn unused(span: Span, noun: &str, name: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("unused {noun} `{}`", spelled(name)))
+        .help("use it or remove it")
+}

@@ -1,0 +1,64 @@
+//! The `validation` blocks of variables.
+
+use super::values::infer_value;
+use super::{Checker, Node};
+use crate::messages::{failed_validation, invalid_value};
+use crate::types::{Functions, Problem, Reference, Scope, Type, convert};
+
+/// Scope in which only one variable is known.
+struct Validated<'a>(&'a str, &'a Type, &'static Functions);
+
+impl Scope for Validated<'_> {
+    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+        match reference.root {
+            "var" if reference.name(0) == Some(self.0) => (self.1.clone(), 1),
+            root if root == self.0 => (self.1.clone(), 0),
+            _ => (Type::UNKNOWN, 0),
+        }
+    }
+
+    fn functions(&self) -> Option<&'static Functions> {
+        Some(self.2)
+    }
+}
+
+impl<'a> Checker<'a> {
+    /// Reports the default of a variable if a validation rejects it. `target` is its declared type.
+    pub(super) fn validate_default(&mut self, default: Node<'a>, target: &Type) {
+        let (variable, value) = (default.top(), convert(&self.type_of(default), target).ok());
+        // An empty default that fails a validation is a way to require a value.
+        let value =
+            value.filter(|it| it.is_present() && it.as_str() != Some("") && it.length() != Some(0));
+        let Some((name, value)) = variable.label().zip(value) else { return };
+        for rule in variable.select("validation") {
+            let mut scope = Validated(name, &value, &self.tool.functions);
+            let result = rule
+                .attribute("condition")
+                .and_then(|it| infer_value(&mut scope, it.document, it.value()?));
+            if result.is_some_and(|it| it.of.as_bool() == Some(false)) {
+                let message = rule.attribute("error_message").map(|it| self.type_of(it));
+                let message =
+                    message.as_ref().and_then(Type::as_str).unwrap_or("the condition is false");
+                self.report(
+                    default,
+                    failed_validation::failed(default.span(), name, message).mild(),
+                );
+            }
+        }
+    }
+
+    /// Reports the messages of validations that are not sentences.
+    pub(super) fn require_sentences(&mut self) {
+        for at in self.tree.select("variable.validation.error_message") {
+            let is_fragment = |text: &str| {
+                text.starts_with(|c: char| c.is_ascii_lowercase())
+                    || text.ends_with(|c: char| c.is_ascii_alphanumeric())
+            };
+            if self.type_of(at).as_str().is_some_and(is_fragment) {
+                let expected =
+                    "a sentence that starts with a capital letter and ends with a period";
+                self.report_structure(at, invalid_value::expected(at.span(), at.name(), expected));
+            }
+        }
+    }
+}

@@ -1,6 +1,7 @@
 //! Checks for the languages of tools such as Nomad and Packer. A [`Tool`] describes a language with a
 //! schema, a table of functions and its kinds of names; one [`Checker`] reads that description.
 
+mod bake;
 mod checker;
 mod functions;
 mod names;
@@ -29,7 +30,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
 /// The tools that need no analyzer of their own.
-pub(crate) static ALL: &[&Tool] = &[&nomad::NOMAD, &packer::PACKER];
+pub(crate) static ALL: &[&Tool] = &[&nomad::NOMAD, &packer::PACKER, &bake::BAKE];
 
 /// Description of a language.
 pub(crate) struct Tool {

@@ -37,3 +37,9 @@ fn terragrunt_agrees() {
         tools::TERRAGRUNT,
     );
 }
+
+#[test]
+#[ignore = "needs docker-buildx"]
+fn bake_agrees() {
+    judge("docker-buildx", &[&["bake", "--progress=quiet", "--print"]], tools::BAKE);
+}

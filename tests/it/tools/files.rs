@@ -12,6 +12,10 @@ fn usual_names_and_contents_select_a_language() {
     for line in [
         "web.job | job a {; regoin = 1; group g {}; }",
         "web.hcl | job a {; regoin = 1; group g {}; }",
+        "bake.hcl | target a { tag = [] }",
+        "bake-ci.hcl | target a { tag = [] }",
+        "docker-bake.ci.hcl | target a { tag = [] }",
+        "images.hcl | target a {; tag = []; platforms = []; } | docker-bake.hcl | A = 1",
         r#"a.pkr.json | {"packer": {"required_versoin": "1"}}"#,
         "terragrunt.stack.hcl | unit a {; source = 1; path = 1; value = {}; }",
     ] {
@@ -25,10 +29,12 @@ fn files_for_other_uses_are_not_reported() {
         "a.job | #!/bin/sh; srun ./a | a.hcl | a = 1",
         r#"root.hcl | path "*" { capabilities = ["sudo"] }"#,
         "env.hcl | locals { a = local.b }",
+        "bake.hcl | oven { degrees = 200 }",
         "tasks.hcl | job a { run = 1 }",
         "agent.nomad.hcl | client { enabled = true }",
         r#"a.nomad | job a { priority = "[[ .priority ]]" }"#,
         r#"a.pkr.hcl | source x a {}; build { sources = ["x.a"] } | b.pkr.hcl | source x a {}; build { sources = ["x.a"] }"#,
+        r#"a/docker-bake.hcl | target a { tags = [TAG] } | shared/tags.hcl | TAG = "a""#,
         r#"a/terragrunt.hcl | include r { path = find_in_parent_folders("root.hcl") }; inputs = values.inputs"#,
         r#"a/terragrunt.hcl | inputs = read_terragrunt_config("secret.hcl") | .gitignore | secret.hcl"#,
         r#"terragrunt.hcl | inputs = read_terragrunt_config("b.hcl") | a/terragrunt.hcl | include r { path = find_in_parent_folders() } | a/b.hcl | locals {}"#,
@@ -52,7 +58,14 @@ fn a_schema_of_the_user_replaces_the_built_in_one() {
 #[test]
 fn built_in_schemas_are_valid_and_formatted() {
     let dir = TestDir::new(&[]);
-    for language in ["terraform", "nomad", "packer", "terragrunt", "terragrunt-stack"] {
+    for language in [
+        "terraform",
+        "nomad",
+        "packer",
+        "bake", // Its top level is open.
+        "terragrunt",
+        "terragrunt-stack",
+    ] {
         dir.write("a.schema.hcl", dir.rf(&["schema", "show", language]).status(0).out);
         dir.rf(&["schema", "check", "a.schema.hcl"]).status(0).out("");
         dir.rf(&["fmt", "--check"]).status(0);

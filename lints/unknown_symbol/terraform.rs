@@ -81,6 +81,9 @@ fn definition(symbol: &Symbol) -> String {
         (Kind::Local, _) => format!("define `{name}` in a `locals` block"),
         (Kind::Variable, _) => format!("define it with `variable \"{name}\" {{ … }}`"),
         (Kind::Module, _) => format!("define it with `module \"{name}\" {{ … }}`"),
+        (Kind::Resource, _) if matches!(name, "key" | "value") => {
+            "use `each`, or the label or `iterator` of a `dynamic` block around it".to_owned()
+        }
         (kind, type_name) => {
             let block_type = match kind {
                 Kind::Data => "data",

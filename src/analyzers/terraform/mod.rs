@@ -75,7 +75,11 @@ impl Analyzer for Terraform {
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
         let checked = files.get::<CheckedModule>(unit);
         let mut report = UnitReport::default();
-        let own = checked.module.files.iter().filter(|file| !file.is_generated);
+        let own = checked
+            .module
+            .files
+            .iter()
+            .filter(|file| !file.is_generated && file.index.names.role.is_configuration());
         let unread =
             own.filter(|file| file.index.names.incomplete && files.text(&file.path).is_none());
         report.unread.extend(unread.map(|file| file.path.clone()));

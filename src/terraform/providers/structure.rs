@@ -3,14 +3,21 @@
 use super::bindings::{Binding, Bindings};
 use super::{Origin, blocks, unquoted};
 use crate::diagnostic::Diagnostic;
+use crate::edit::Fix;
 use crate::messages::{deprecated_block, too_few_blocks, too_many_blocks, unknown_attribute};
 use crate::providers::{Kind, Member, flag, is_misspelled};
 use crate::schema::Schema;
 use crate::schema::match_body::{self, BodyContents, Fault, FaultContext};
 use crate::schema::source::{Attribute, Block, Document, ValueRef};
+use crate::suggest::similar_name;
 use crate::syntax::token::TokenKind;
+use crate::text::listed;
 use foldhash::HashSet;
 use std::sync::Arc;
+
+/// Arguments that belong in a `lifecycle` block.
+const LIFECYCLE: [&str; 4] =
+    ["create_before_destroy", "ignore_changes", "prevent_destroy", "replace_triggered_by"];
 
 /// Returns the names that the language defines in the body of a block.
 fn meta_arguments(kind: Kind) -> &'static [&'static str] {
@@ -189,7 +196,7 @@ impl<'a, 'm> Walk<'a, 'm> {
         let Matched { block, schema, found, .. } = matched;
         let (block_type, header, quoted) =
             (Some(matched.name), block.header, self.document.is_json());
-        let diagnostic = match fault {
+        let mut diagnostic = match fault {
             Fault::TooManyBlocks { declared, first, again } => {
                 let (name, max) = (&declared.block_type, declared.max?);
                 found.blocks(name).nth(max).filter(|it| it.span == again.span)?;
@@ -226,6 +233,31 @@ impl<'a, 'm> Walk<'a, 'm> {
             .map(|it| &*it.name)
             .chain(meta.iter().copied())
             .collect();
+        let is_attribute = matches!(fault, Fault::UnknownAttribute(_));
+        if is_attribute && meta.contains(&"provisioner") && LIFECYCLE.contains(&&*name.text) {
+            // No version of a provider makes this right.
+            return Some(
+                Diagnostic { code: None, ..diagnostic }
+                    .help(format!("move `{}` to a `lifecycle` block", name.text)),
+            );
+        }
+        if diagnostic.fix.is_none()
+            && similar_name(&name.text, &match_body::names(found.declared, !is_attribute)).is_none()
+        {
+            let settable = matched.member.members().iter().filter(|it| !it.is(flag::READ_ONLY));
+            let close: Vec<&str> = settable
+                .map(|it| &*it.name)
+                .filter(|it| it.contains(&*name.text))
+                .take(3)
+                .collect();
+            diagnostic = match similar_name(&name.text, meta) {
+                Some(meant) => {
+                    diagnostic.fix(Fix::rename(unquoted(self.document.text(), name), meant))
+                }
+                None if close.is_empty() => diagnostic,
+                None => diagnostic.help(format!("did you mean {}?", listed(&close, "or"))),
+            };
+        }
         origin.unknown(diagnostic, &[&self.path[..], &[&*name.text]].concat(), &known)
     }
 

@@ -17,6 +17,7 @@ impl Checker<'_> {
         if self.context.section == Section::Test && self.entries.name(entry) == "providers" {
             return;
         }
+        self.mark_optional(entry);
         if self.provided_argument(entry) {
             return;
         }
@@ -31,6 +32,13 @@ impl Checker<'_> {
                 self.entries_except(&self.entries.body(entry), &[]);
             }
             self.context.depth -= 1;
+        }
+    }
+
+    /// Records a value if it is in a `dynamic` block that may have no elements.
+    fn mark_optional(&mut self, entry: Entry) {
+        if !self.context.iterators.is_empty() && self.context.evaluation >= Evaluation::Sometimes {
+            self.optional.push((entry.file, self.entries.span(entry)));
         }
     }
 
@@ -79,6 +87,9 @@ impl Checker<'_> {
             let name = entries.find(&body, "iterator").map_or(label, |it| entries.word(it));
             self.nested(self.context.section, |this| {
                 let for_each = entries.find(&body, "for_each");
+                if let Some(entry) = for_each {
+                    this.mark_optional(entry);
+                }
                 let iterator = for_each.map_or(Type::UNKNOWN, |entry| this.iteration(entry));
                 if this.context.evaluation == Evaluation::Guarded {
                     this.bindings.excuse(block.file, span);

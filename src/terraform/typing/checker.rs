@@ -19,6 +19,7 @@ pub(super) struct Checker<'m> {
     pub(super) symbols: Vec<Symbol>,
     pub(super) diagnostics: Vec<FileDiagnostic>,
     pub(super) in_root: Vec<FileDiagnostic>,
+    pub(super) optional: Vec<(usize, crate::span::Span)>,
     pub(super) lookups: Lookups,
     pub(super) context: Context<'m>,
     /// File of the current value.
@@ -100,6 +101,7 @@ impl<'m> Checker<'m> {
             symbols: declarations.all.iter().map(|_| Symbol::default()).collect(),
             diagnostics: Vec::new(),
             in_root: Vec::new(),
+            optional: Vec::new(),
             lookups: Lookups::new(),
             context: Context::default(),
             file: 0,

@@ -19,6 +19,7 @@ mod variables;
 
 use super::{Callers, ModuleFiles};
 use crate::diagnostic::FileDiagnostic;
+use crate::messages::unknown_symbol;
 use crate::span::Span;
 use crate::types::{Functions, Type};
 use crate::unit::{Derived, Files};
@@ -47,6 +48,8 @@ pub(crate) struct Analysis {
     diagnostics: Vec<FileDiagnostic>,
     /// Diagnostics that only apply if this is a root module.
     in_root: Vec<FileDiagnostic>,
+    /// The values in `dynamic` blocks that may have no elements, with their files, in order.
+    optional: Vec<(usize, Span)>,
     /// The values of arguments that providers mark as sensitive, with their files.
     pub(crate) sensitive: Vec<(usize, Span)>,
     lookups: Lookups,
@@ -80,7 +83,9 @@ impl Analysis {
     fn new(module: &ModuleFiles, declarations: Arc<Declarations>, files: Files<'_>) -> Self {
         let mut checker = Checker::new(module, &declarations, files);
         checker.run();
-        let Checker { symbols, mut diagnostics, in_root, lookups, bindings, .. } = checker;
+        let Checker { symbols, mut diagnostics, in_root, mut optional, lookups, bindings, .. } =
+            checker;
+        optional.sort_unstable();
         diagnostics.extend(bindings.diagnostics);
         let sensitive = bindings.sensitive;
         let (module, outputs) = (module.clone(), OnceLock::new());
@@ -91,6 +96,7 @@ impl Analysis {
             outputs,
             diagnostics,
             in_root,
+            optional,
             sensitive,
             lookups,
         };
@@ -121,6 +127,17 @@ pub(crate) fn report(
     files: Files<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
+    // Terraform only resolves these names if the block has an element.
+    for FileDiagnostic { file, diagnostic } in
+        out.iter_mut().filter(|it| it.diagnostic.lint == unknown_symbol::NAME)
+    {
+        let after = analysis
+            .optional
+            .partition_point(|(at, value)| (*at, value.start) <= (*file, diagnostic.span.start));
+        diagnostic.mild |= analysis.optional[..after]
+            .last()
+            .is_some_and(|(at, value)| at == file && diagnostic.span.end <= value.end);
+    }
     let mut found = analysis.diagnostics.clone();
     if !analysis.in_root.is_empty() && files.get::<Callers>(&module.directory).0.is_empty() {
         let has_backend = module.files.iter().any(|file| file.index.names.backend.is_some());

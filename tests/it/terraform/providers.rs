@@ -302,3 +302,25 @@ hashicorp/vault   any            1  none: no built-in schema for this provider
         serde_json::from_str(&dir.rf(&["providers", "--format", "json"]).out).unwrap();
     assert_eq!(rows[0]["directories"], json!(["m"]));
 }
+
+#[test]
+fn undefined_name_is_a_warning_in_a_dynamic_block_that_may_be_empty() {
+    for (for_each, expected) in
+        [("[1]", "5e"), ("[]", "5w"), ("var.all", "5w"), ("var.none", "4e 5w")]
+    {
+        let main = format!(
+            "variable \"all\" {{}}\nresource \"a_b\" \"c\" {{\ndynamic \"d\" {{\nfor_each = {for_each}\ncontent {{ e = local.f }}\n}}\n}}\n"
+        );
+        assert_eq!(levels(&pinned("~> 6.0", &main), &[]), expected, "{for_each}");
+    }
+}
+
+#[test]
+fn arguments_of_the_language_are_recognized_in_any_version() {
+    let main = "resource \"aws_vpc\" \"a\" {\n  depend_on = []\n  prevent_destroy = true\n}\n";
+    let out = pinned("~> 6.0", main).rf(&["lint"]).status(1).out;
+    assert!(
+        out.contains("did you mean `depends_on`?") && out.contains("to a `lifecycle` block"),
+        "{out}"
+    );
+}

@@ -13,7 +13,7 @@ use crate::terragrunt::strings::{attribute, blocks};
 use crate::tools::{Checker, LOCAL, Mention, Node, failure, object, step, unknown_name};
 use crate::types::{Problem, Reference, Type};
 use crate::unit::{Derived, Files, ParsedFile, parent};
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
 /// The local values of a file as an object, unless it has syntax errors.
@@ -29,6 +29,37 @@ impl Derived for Locals {
     }
 }
 
+/// The files that names such as `include.root` stand for in the configuration of a unit, if they are known.
+#[derive(Default)]
+struct Imports(HashMap<String, Option<PathBuf>>);
+
+impl Derived for Imports {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let (file, unit) = (files.get::<ParsedFile>(path), parent(path));
+        let Some(document) = own_unit(path, files).and(file.document()) else {
+            return Self::default();
+        };
+        let included = blocks(document, "include").filter_map(|block| {
+            Some((
+                format!("include.{}", block.labels.first()?.text),
+                attribute(document, Some(&block), "path")?.0,
+            ))
+        });
+        let values = blocks(document, "locals").flat_map(|it| document.values(it.body));
+        let read = values.filter(|it| file.text[it.1.span().range()].contains(READ)).filter_map(
+            |(name, value)| {
+                let call = unwrapped(document.expression(value)?).as_func_call();
+                Some((
+                    format!("local.{}", name.text),
+                    call.filter(|it| it.name.name.as_str() == READ)?.args.get(0)?,
+                ))
+            },
+        );
+        let find = |expr| config_at(unit, &text(expr, path, unit, files)?, files);
+        Self(included.chain(read).map(|(name, expr)| (name, find(expr))).collect())
+    }
+}
+
 /// Returns the file that `root.name` stands for in the unit's configuration at `path`, and its local
 /// values as an object.
 pub(crate) fn imported_locals(
@@ -37,19 +68,7 @@ pub(crate) fn imported_locals(
     name: &str,
     files: Files<'_>,
 ) -> Option<(PathBuf, Type)> {
-    let file = own_unit(path, files).map(|_| files.get::<ParsedFile>(path))?;
-    let document = file.document()?;
-    let expr = if root == "include" {
-        let block = blocks(document, root)
-            .filter(|it| it.labels.iter().any(|label| label.text == name))
-            .last()?;
-        attribute(document, Some(&block), "path")?.0
-    } else {
-        let value =
-            blocks(document, "locals").find_map(|it| attribute(document, Some(&it), name))?.0;
-        unwrapped(value).as_func_call().filter(|it| it.name.name.as_str() == READ)?.args.get(0)?
-    };
-    let other = config_at(parent(path), &text(expr, path, parent(path), files)?, files)?;
+    let other = files.get::<Imports>(path).0.get(&format!("{root}.{name}"))?.clone()?;
     let locals = files.get::<Locals>(&other).0.clone()?;
     Some((other, locals))
 }
@@ -187,7 +206,10 @@ pub(crate) fn unresolved_use(
         .map(|(name, value)| (name.text, value.span().start))
         .collect();
     let is_held = |name: &str| held.iter().any(|it| it.0 == name);
-    let is_passed_on = !held.is_empty() && !Readers::around(path, files).of(path).is_empty();
+    // In a shared file, a call can read another file for each unit.
+    let readers = Readers::around(path, files);
+    let is_shared = readers.is_included(path) && !resolved.is_empty();
+    let is_passed_on = is_shared || !readers.of(path).is_empty();
     let words: Vec<&str> = reader.tokens.iter().map(|it| it.text(&file.text)).collect();
     let mut roots =
         reader.tokens.iter().enumerate().filter(|it| it.1.kind == TokenKind::Identifier);

@@ -81,6 +81,7 @@ fn renames_are_refused_if_a_use_cannot_be_resolved() {
         r"docker-bake.hcl | target OLD { pull = true }; variable L {}; group g { targets = L }",
         r#"docker-bake.hcl | target OLD { pull = true }; group g { targets = [lower("Old")] }"#,
         r"docker-bake.hcl | target OLD { pull = true } | Makefile | docker buildx bake old",
+        r#"root.hcl | locals { OLD = 1 } | a/terragrunt.hcl | locals { e = read_terragrunt_config(find_in_parent_folders("root.hcl")) }; inputs = local.e.locals.old | a/b/terragrunt.hcl | include "r" { path = "../terragrunt.hcl" }"#,
         r"terragrunt.hcl | feature OLD {}",
         r#"a/terragrunt.hcl | dependency OLD {}; include r { path = "../root.hcl" } | root.hcl | inputs = dependency.old.outputs"#,
         r#"env.hcl | locals { OLD = 1 } | a/terragrunt.hcl | locals { e = read_terragrunt_config("../env.hcl") }; inputs = local.e.locals"#,

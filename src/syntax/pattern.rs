@@ -37,6 +37,8 @@ pub(crate) fn groups(source: &str) -> Result<Option<Groups<'_>>, String> {
     ];
     let translation = Translation::of(source)?;
     match build(&translation.out, 0) {
+        // RE2 accepts a repetition after flags.
+        Err(reason) if reason.starts_with("repetition") && source.contains("(?") => Ok(None),
         Err(reason) if SHARED_ERRORS.iter().any(|start| reason.starts_with(start)) => Err(reason),
         Err(reason) if !reason.starts_with("the compiled pattern") => Ok(None),
         _ => Ok(Some(translation.groups)),

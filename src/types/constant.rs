@@ -29,8 +29,14 @@ pub(super) fn equals(a: &Type, b: &Type) -> Option<bool> {
         let is_known = |value: &Type| value.is_null() || value.is_present();
         return (is_known(a) && is_known(b)).then(|| a.is_null() == b.is_null());
     }
-    let is_known = |value: &Type| value.is_constant() && !value.is_open();
-    (is_known(a) && is_known(b)).then(|| is_same(a, b) && compare(a, b).is_eq())
+    if a.is_open() || b.is_open() {
+        return None;
+    }
+    if !is_same(a, b) {
+        // Values of different types are only equal if both are `null`.
+        return (a.is_present() || b.is_present()).then_some(false);
+    }
+    (a.is_constant() && b.is_constant()).then(|| compare(a, b).is_eq())
 }
 
 impl From<&Value> for Type {

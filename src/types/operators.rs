@@ -158,7 +158,7 @@ impl<'a> Inference<'a> {
         };
         let marks = condition.marks() | yes.marks() | no.marks() | unified.marks() | deferred;
         match condition.as_bool().map(|value| if value { &yes } else { &no }) {
-            Some(taken) if !unified.is_open() || taken.length() == Some(0) => {
+            Some(taken) if !unified.is_open() || taken.is_null() || taken.length() == Some(0) => {
                 // An empty value stays empty, but an unknown type can change its kind.
                 let is_exact = unified.kind().is_some_and(Collection::is_exact);
                 let converted = convert(taken, &unified).ok();

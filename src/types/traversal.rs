@@ -173,6 +173,9 @@ impl<'a> Inference<'a> {
         let part = self.steps(element, span, steps, splats).erased();
         match value.kind() {
             _ if self.problems.len() > start => Type::UNKNOWN,
+            Some(Collection::List | Collection::Set) if value.is_present() => {
+                Type::filled(Collection::List, part, Type::tuple([]))
+            }
             Some(Collection::List | Collection::Set) => Type::collection(Collection::List, part),
             _ if value.is_constant() => Type::tuple([]),
             _ => Type::collection(Collection::Sequence, part),

@@ -113,10 +113,10 @@ fn unify_collections(is_keyed: bool, types: &[&Type]) -> Option<Type> {
         let element = if are_same { elements[0].erased() } else { Type::UNKNOWN };
         return Some(if has_set { Type::UNKNOWN } else { Type::collection(kind, element) });
     }
-    if has_set && !are_same && types.iter().any(|of| of.is_open()) {
+    let are_sets = types.iter().all(|of| of.kind() == Some(Collection::Set));
+    if has_set && !are_sets && !are_same && types.iter().any(|of| of.is_open()) {
         return Some(Type::UNKNOWN);
     }
-    let are_sets = types.iter().all(|of| of.kind() == Some(Collection::Set));
     if (are_sets || !has_set)
         && let Some(element) = unify(&elements)
     {

@@ -135,7 +135,7 @@ impl Checker<'_> {
                 "condition" => this.condition(entry, entries.name(blocks) == "validation"),
                 "error_message" => {
                     this.context.limit(Evaluation::Validated);
-                    if let Some(message) = this.computed_value(entry) {
+                    if let Some(message) = this.parsed_value(entry) {
                         this.expect(entry, &message, &Type::STRING);
                     }
                 }

@@ -57,7 +57,9 @@ pub(super) enum Section {
     Addresses,
     /// A precondition, a validation or an assertion.
     Condition,
-    /// A postcondition, a provisioner or a connection, which can use `self`.
+    /// A postcondition, which can use `self`.
+    Postcondition,
+    /// A provisioner or a connection, which can use `self`.
     AfterApply,
     /// A provisioner with `when = destroy`.
     BeforeDestroy,

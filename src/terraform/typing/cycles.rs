@@ -43,9 +43,7 @@ impl Checker<'_> {
         };
         let (section, span) = (self.context.section, reference.span_to(used));
         let part = match kind(to) {
-            Kind::Module if section == Section::Addresses && reference.steps.len() == used => {
-                Part::Whole
-            }
+            Kind::Module if reference.steps.len() == used => Part::Whole,
             Kind::Module => {
                 let name = reference.name(used + usize::from(self.repeated_by(to).is_some()));
                 let called = self.symbols[to].called.as_deref();
@@ -53,7 +51,10 @@ impl Checker<'_> {
                     .map_or(Part::Instances, Part::Output)
             }
             Kind::Resource | Kind::Data | Kind::Ephemeral if from == to => {
-                if section == Section::Arguments {
+                if matches!(
+                    section,
+                    Section::Arguments | Section::Condition | Section::Postcondition
+                ) {
                     let address = self.declarations.all[to].address(self.entries);
                     self.fail(Certainty::Evaluated, reference_cycle::cycle(span, &[address]));
                 }

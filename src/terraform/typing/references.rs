@@ -111,7 +111,7 @@ impl Checker<'_> {
 
     fn own_instance(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> Type {
         match (self.context.section, self.context.owner) {
-            (Section::AfterApply | Section::BeforeDestroy, Some(id)) => {
+            (Section::Postcondition | Section::AfterApply | Section::BeforeDestroy, Some(id)) => {
                 self.resource_type(id, (reference, 0), problems)
             }
             _ => self.invalid(message::misplaced_self(reference.span)),

@@ -68,7 +68,7 @@ impl Checker<'_> {
         for entry in self.entries.body(lifecycle) {
             match self.entries.name(entry) {
                 "precondition" => self.conditions(entry, Section::Condition),
-                "postcondition" => self.conditions(entry, Section::AfterApply),
+                "postcondition" => self.conditions(entry, Section::Postcondition),
                 "ignore_changes" => self.ignored_changes(entry),
                 "replace_triggered_by" => self.addresses(entry),
                 "enabled" => {

@@ -81,8 +81,18 @@ impl Input<'_> {
         blocks.flat_map(|entry| entries.blocks(*entry, 0)).find_map(|(block, _)| {
             let body = entries.body(block);
             let condition = entries.find(&body, "condition")?;
-            let result = entries.infer(condition, &mut Validated(self.name, value))?.of;
-            (result.as_bool() == Some(false)).then(|| {
+            let infer = |value: &Type| entries.infer(condition, &mut Validated(self.name, value));
+            let result = infer(value)?;
+            // A condition that fails for any value is reported where it is written.
+            if result.problems.iter().any(|it| it.certainty == Certainty::Always)
+                && infer(&self.variable.constraint)?.problems.is_empty()
+            {
+                return Some(format!(
+                    "`{}` fails for this value",
+                    shorten(entries.word(condition))
+                ));
+            }
+            (result.of.as_bool() == Some(false)).then(|| {
                 let message =
                     entries.find(&body, "error_message").map(|it| entries.constant(it).of);
                 match message.as_ref().and_then(Type::as_str) {
@@ -272,9 +282,21 @@ impl Checker<'_> {
             let is_used = rank(file).is_some() && !replaced.contains(name);
             self.context.evaluation =
                 if is_used { Evaluation::Always } else { Evaluation::Sometimes };
-            let value = self.accept(entry, entries.constant(entry));
-            let body = &self.declarations.all[id].body;
-            self.pass(entry, &value, Input { entries, body, name, variable: &variable });
+            let (declaration, reported) = (&self.declarations.all[id], self.diagnostics.len());
+            let (inferred, is_secret) =
+                (entries.constant(entry), variable.marks.has(Marks::SENSITIVE));
+            let value = self.accept(entry, if is_secret { inferred.of.into() } else { inferred });
+            self.pass(
+                entry,
+                &value,
+                Input { entries, body: &declaration.body, name, variable: &variable },
+            );
+            // An excerpt of the file would show the secret.
+            for found in self.diagnostics[reported..].iter_mut().filter(|_| is_secret) {
+                let source = files[file].path.file_name().unwrap_or_default().to_string_lossy();
+                (found.file, found.diagnostic.span) = (declaration.file, declaration.name);
+                found.diagnostic.label = format!("set in `{}`", shorten(&source));
+            }
         }
     }
 }

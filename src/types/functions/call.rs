@@ -39,7 +39,11 @@ impl<'a> Inference<'a> {
             ("convert", Some(value), Some(of), None) => return self.conversion(value, of),
             _ => {}
         }
+        let start = self.problems.len();
         let mut arguments: Vec<Type> = call.args.iter().map(|it| self.expression(it)).collect();
+        if self.problems[start..].iter().any(|it| it.certainty > Certainty::Possible) {
+            return Type::UNKNOWN;
+        }
         let mut deferred = Marks::NONE;
         if let Some(last) = arguments.pop_if(|_| call.args.expand_final()) {
             if last.is_null() || last.is_primitive() || last.is_keyed() {
@@ -138,9 +142,12 @@ impl<'a> Inference<'a> {
         let (Failure::Type(at, reason)
         | Failure::Argument(at, reason)
         | Failure::Value(at, reason)) = &failure;
+        // These test each argument on its own.
+        let is_independent = matches!(signature.rule, "merge" | "concat")
+            && Certainty::of(&arguments[*at]) == Certainty::Always;
         let certainty = match failure {
+            _ if marks.has(Marks::DEFERRED) && is_independent => Certainty::Evaluated,
             _ if marks.has(Marks::DEFERRED) => Certainty::Possible,
-            _ if is_skipped && arguments.iter().any(Type::is_null) => Certainty::Evaluated,
             Failure::Value(..) if !are_constant => Certainty::Evaluated,
             _ if is_skipped => Certainty::Evaluated,
             _ => Certainty::Always,

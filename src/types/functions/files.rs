@@ -110,6 +110,6 @@ impl Inference<'_> {
             let (lint, at) = (problem.diagnostic.lint, position(problem.diagnostic.span));
             self.fail(certainty.min(problem.certainty), invalid_template::fails(path, &at, lint));
         }
-        inside.is_none().then_some(Type::STRING)
+        inside.is_none().then(|| Type::STRING.marked(inferred.of.marks()))
     }
 }

@@ -59,7 +59,7 @@ fn lookup(map: &Type, key: &Type, default: Option<&Type>) -> Outcome {
             found if map.is_constant() => found,
             // The tool only computes the type unless it knows the whole map.
             Some(found) if found.is_constant() => Some(found.erased().marked(Marks::GUARD)),
-            Some(found) => Some(found.erased()),
+            Some(found) => Some(found.erased().marked(found.marks())),
         },
         (None, Some(default)) if !is_map => {
             // The default is only converted if the value turns out to be a map.

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
 /// Number of expressions in each module.
-const BATCH: usize = 500;
+const BATCH: usize = 100;
 
 /// For each kind of value, its placeholder, its simple expressions and its compound ones.
 const GRAMMAR: [(char, &str, &str); 7] = [

@@ -146,6 +146,14 @@ fn messages_contain_neither_files_nor_secrets() {
 }
 
 #[test]
+fn invalid_secrets_in_values_files_are_reported_at_their_variable() {
+    let dir =
+        module(r#"variable "v" { type = bool; sensitive = true } -- a.tfvars: v = "hunter2""#);
+    let out = dir.rf(&["lint"]).out;
+    assert!(out.contains("set in `a.tfvars`") && !out.contains("hunter2"), "{out}");
+}
+
+#[test]
 fn templates_outside_of_the_repository_are_not_read() {
     let main = "locals {\n  a = [templatefile(\"../t\", {}), templatefile(\"link\", {}), file(\"../b\")]\n}\n";
     let dir = TestDir::new(&[("t", "${a}"), ("inner/.git/HEAD", ""), ("inner/main.tf", main)]);

@@ -93,7 +93,7 @@ impl Generator {
                 let part = self.expression(sign, depth);
                 let is_bare =
                     !part.starts_with(char::is_numeric) || !form[at + 1..].starts_with('.');
-                text += &if is_bare { part } else { format!("({part})") };
+                text.extend(if is_bare { ["", &part, ""] } else { ["(", &part, ")"] });
             } else {
                 text.push(sign);
             }

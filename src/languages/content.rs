@@ -59,8 +59,21 @@ const TERRAFORM: [(&str, usize); 14] = [
 /// The name of standard input, if nothing indicates another language.
 pub(crate) const UNNAMED: &str = "stdin.rf.hcl";
 
+/// Top-level blocks, and the name of a file with one of them.
+type Name = (&'static [(&'static str, usize)], &'static str);
+
+/// Languages that also have some of the blocks of Terraform.
+const LIKE_TERRAFORM: [Name; 3] = [
+    (&[("build", 0), ("packer", 0), ("source", 2)], "stdin.pkr.hcl"),
+    (&[("group", 1), ("target", 1)], "docker-bake.hcl"),
+    (
+        &[("dependency", 1), ("generate", 1), ("include", 0), ("include", 1), ("remote_state", 0)],
+        "terragrunt.hcl",
+    ),
+];
+
 /// Names of standard input by its blocks. The first that matches applies.
-const NAMES: [(&[(&str, usize)], &str); 5] = [
+const NAMES: [Name; 5] = [
     (&ROOTFORM, UNNAMED),
     (&NOMAD, "stdin.nomad.hcl"),
     (&TERRAFORM_TEST, "stdin.tftest.hcl"),
@@ -88,7 +101,11 @@ pub(crate) fn name_of_stdin(text: &str) -> &'static str {
         return "stdin.tfvars";
     }
     let has = |known: &[(&str, usize)]| blocks(text, &reader).any(|block| known.contains(&block));
-    NAMES.iter().find(|(known, _)| has(known)).map_or(UNNAMED, |(_, name)| name)
+    let find = |names: &[Name]| names.iter().find(|(known, _)| has(known)).map(|(_, name)| *name);
+    match find(&NAMES) {
+        Some(name) if name.starts_with("stdin.tf") => find(&LIKE_TERRAFORM).unwrap_or(name),
+        name => name.unwrap_or(UNNAMED),
+    }
 }
 
 /// Checks whether the file at `path` is a text template, although its name ends like that of HCL.

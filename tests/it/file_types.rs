@@ -34,6 +34,7 @@ fn blocks_determine_the_language_of_standard_input() {
         ("resource a b {}\n", "stdin.tf:"),
         ("run \"a\" {}\n", "stdin.tftest.hcl:"),
         ("variable \"a\" {}\njob \"a\" {}\n", "stdin.nomad.hcl:"),
+        ("variable \"a\" {}\nbuild {}\n", "stdin.pkr.hcl:"),
         ("b = 1\n", "stdin.tfvars:"),
         ("provider \"a\" {}\nrule \"a\" {}\n", "stdin.rf.hcl:"),
         ("listener {}\n", "stdin.rf.hcl:"),

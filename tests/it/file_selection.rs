@@ -166,7 +166,7 @@ fn command_line_levels_override_the_configuration() {
             "rf-lint.toml",
             "[lints]\nstyle = \"deny\"\n\n[[overrides]]\nfiles = [\"old/**\"]\nlints = { all = \"allow\" }\n",
         ),
-        ("a.rf.hcl", MARK),
+        ("new/a.rf.hcl", MARK),
         ("old/b.rf.hcl", MARK),
     ]);
     let run = |args: &[&str], status| {

@@ -5,6 +5,7 @@ use super::entry::{Entries, Entry};
 use super::query::Query;
 use super::{Lookups, Symbol};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::span::Span;
 use crate::terraform::providers::Bindings;
 use crate::terraform::{ModuleFiles, Role, SymbolKind as Kind};
 use crate::types::{Certainty, Inferred, Problem, Type};
@@ -19,7 +20,7 @@ pub(super) struct Checker<'m> {
     pub(super) symbols: Vec<Symbol>,
     pub(super) diagnostics: Vec<FileDiagnostic>,
     pub(super) in_root: Vec<FileDiagnostic>,
-    pub(super) optional: Vec<(usize, crate::span::Span)>,
+    pub(super) optional: Vec<(usize, Span)>,
     pub(super) lookups: Lookups,
     pub(super) context: Context<'m>,
     /// File of the current value.

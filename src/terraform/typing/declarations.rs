@@ -4,6 +4,7 @@ use super::entry::{Entries, Entry, Labeled};
 use crate::span::Span;
 use crate::terraform::{ModuleFiles, Role, SymbolKind as Kind};
 use crate::unit::{Derived, Files};
+use crate::version::Constraint;
 use foldhash::HashMap;
 use foldhash::fast::RandomState;
 use std::hash::BuildHasher;
@@ -44,8 +45,8 @@ pub(super) struct Declarations {
     pub(super) others: Vec<Entry>,
     /// Whether there can be further declarations.
     pub(super) is_partial: bool,
-    /// Whether `required_version` only allows versions before 1.0, which have other rules.
-    pub(super) is_legacy: bool,
+    /// The clauses of `required_version`.
+    pub(super) versions: Constraint,
     /// Indexes by the hash of the kind and the names, which therefore need not be copied.
     indexes: HashMap<u64, usize>,
     hasher: RandomState,
@@ -95,10 +96,8 @@ impl Declarations {
             "action" => (None, 2),
             "terraform" => {
                 let version = entries.find(&entries.body(entry), "required_version");
-                let mut clauses = version.into_iter().flat_map(|it| entries.word(it).split(','));
-                self.is_legacy |= clauses.any(|it| {
-                    it.replace("~>", "").trim_start_matches(['=', '<', ' ']).starts_with("0.")
-                });
+                let allowed = version.and_then(|it| Constraint::parse(entries.word(it)).ok());
+                self.versions.clauses.extend(allowed.unwrap_or_default().clauses);
                 return;
             }
             _ => return,

@@ -10,6 +10,7 @@ mod cycles;
 mod declarations;
 mod entry;
 mod installed;
+mod legacy;
 mod provided;
 mod query;
 mod references;
@@ -147,8 +148,9 @@ pub(crate) fn report(
             found
         }));
     }
+    let is_legacy = found.iter().any(|it| !it.diagnostic.mild) && analysis.is_legacy(files);
     found.retain_mut(|found| {
-        found.diagnostic.mild |= analysis.declarations.is_legacy;
+        found.diagnostic.mild |= is_legacy;
         let file = &module.files[found.file];
         !file.is_generated && file.parsed.valid_document().is_some()
     });

@@ -90,3 +90,19 @@ body {
     let message = "main.tf:3:3: error[unknown-attribute] unknown attribute `value` in `output`\n";
     assert_eq!(errors(&dir, "main.tf"), message);
 }
+
+#[test]
+fn modules_for_old_versions_only_get_warnings() {
+    for (place, version, status) in [("m", ">= 0.12", 0), ("m", ">= 1.0", 1), ("app", "0.11.15", 0)]
+    {
+        let dir = TestDir::new(&[
+            ("m/main.tf", "output \"o\" {\n  value = list(\"a\")\n}\n"),
+            ("app/main.tf", "module \"m\" {\n  source = \"../m\"\n}\n"),
+        ]);
+        dir.write(
+            &format!("{place}/versions.tf"),
+            format!("terraform {{ required_version = \"{version}\" }}"),
+        );
+        assert!(dir.rf(&["lint", "m"]).status(status).out.contains("unknown function `list`"));
+    }
+}

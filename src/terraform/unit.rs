@@ -2,10 +2,12 @@
 
 use super::{Details, Index, Module, Role};
 use crate::languages::{FileType, Semantics};
+use crate::terragrunt::Generated;
 use crate::unit::{Derived, Entry, EntryKind, Files, Listing, ParsedFile, Storage, parent};
 use foldhash::HashMap;
+use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 
 /// The files of the module in a directory.
 #[derive(Clone)]
@@ -28,6 +30,41 @@ pub(crate) struct ModuleFile {
     pub(crate) index: Arc<Index>,
     /// Whether Terragrunt adds it to the module. Nothing is reported in such a file.
     pub(crate) is_generated: bool,
+}
+
+/// The files that were generated from one configuration of Terragrunt. Many units generate the same.
+#[derive(Default)]
+struct GeneratedFiles(Mutex<VecDeque<(PathBuf, ModuleFile)>>);
+
+/// Maximum number of generated files that are kept for one configuration.
+const MAX_GENERATED: usize = 32;
+
+impl Derived for GeneratedFiles {
+    fn derive(_: &Path, _: Files<'_>) -> Self {
+        Self::default()
+    }
+}
+
+impl ModuleFile {
+    /// Parses and indexes a file that Terragrunt generates.
+    pub(crate) fn generated(
+        Generated { origin, name, text }: &Generated,
+        files: Files<'_>,
+    ) -> Self {
+        let known = files.get::<GeneratedFiles>(origin);
+        let mut known = known.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((_, file)) =
+            known.iter().find(|(other, file)| other == name && file.parsed.text == *text)
+        {
+            return file.clone();
+        }
+        let parsed = Arc::new(ParsedFile::new(Arc::clone(text), FileType::of(name)));
+        let index = Arc::new(Index::new(&parsed, name));
+        let file = Self { path: origin.clone(), parsed, index, is_generated: true };
+        known.push_front((name.clone(), file.clone()));
+        known.truncate(MAX_GENERATED);
+        file
+    }
 }
 
 fn terraform_files(listing: &Listing) -> impl Iterator<Item = &Path> {

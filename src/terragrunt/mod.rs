@@ -7,4 +7,4 @@ mod unit;
 
 pub(crate) use readers::{Readers, Reads};
 pub(crate) use symbols::{inputs, occurrences};
-pub(crate) use unit::{UNKNOWN_NAME, Unit, Units};
+pub(crate) use unit::{Generated, UNKNOWN_NAME, Unit, Units};

@@ -36,6 +36,8 @@ pub(crate) struct Checker<'a> {
     /// The names that misspelled references probably mean.
     pub(super) intended: Vec<Mention>,
     pub(crate) budget: Budget,
+    /// The attributes that compute the names of definitions, once they are needed.
+    pub(crate) name_templates: Option<Vec<Node<'a>>>,
 }
 
 impl<'a> Checker<'a> {
@@ -59,6 +61,7 @@ impl<'a> Checker<'a> {
             edges: vec![Vec::new(); names.definitions.len()],
             intended: Vec::new(),
             budget: Budget::default(),
+            name_templates: None,
             names,
         }
     }

@@ -1,10 +1,9 @@
 //! The files that Terragrunt adds to a module.
 
 use crate::diagnostic::RelatedFile;
-use crate::languages::FileType;
-use crate::terraform::{Index, ModuleFile, ModuleFiles};
+use crate::terraform::{ModuleFile, ModuleFiles};
 use crate::terragrunt::{UNKNOWN_NAME, Unit, Units};
-use crate::unit::{Files, ParsedFile};
+use crate::unit::Files;
 use foldhash::HashSet;
 use std::sync::Arc;
 
@@ -25,22 +24,15 @@ pub(super) fn with_generated(module: &ModuleFiles, files: Files<'_>) -> Option<M
         whole.is_partial |= unit.is_partial;
         whole.has_terragrunt_unit |= unit.modules.contains(directory);
         for generated in unit.generated.iter().filter(|generated| seen.insert(&generated.text)) {
-            let parsed =
-                ParsedFile::new(Arc::clone(&generated.text), FileType::of(&generated.name));
-            let index = Index::new(&parsed, &generated.name);
-            if index.names.role.is_configuration() {
-                whole.is_partial |= index
+            let file = ModuleFile::generated(generated, files);
+            if file.index.names.role.is_configuration() {
+                whole.is_partial |= file
+                    .index
                     .names
                     .definitions
                     .iter()
                     .any(|found| found.symbol.address.contains(UNKNOWN_NAME));
-                let (parsed, index) = (Arc::new(parsed), Arc::new(index));
-                whole.files.push(ModuleFile {
-                    path: generated.origin.clone(),
-                    parsed,
-                    index,
-                    is_generated: true,
-                });
+                whole.files.push(file);
             }
         }
         if unit.directory != *directory {

@@ -125,14 +125,16 @@ struct CheckedModule {
 impl Derived for CheckedModule {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let mut module = files.get::<ModuleFiles>(directory);
-        let mut found = check(&module, files);
-        if found.iter().any(is_refutable)
+        // An undefined name needs the search in any case.
+        let is_closed = module.module().undefined().next().is_none();
+        let mut found = is_closed.then(|| check(&module, files));
+        if found.as_ref().is_none_or(|found| found.iter().any(is_refutable))
             && let Some(whole) = generated::with_generated(&module, files)
         {
-            found = check(&whole, files);
-            found.retain(|found| !whole.files[found.file].is_generated);
-            module = Arc::new(whole);
+            (module, found) = (Arc::new(whole), None);
         }
+        let mut found = found.unwrap_or_else(|| check(&module, files));
+        found.retain(|found| !module.files[found.file].is_generated);
         found.sort_by_key(|found| (found.file, found.diagnostic.span));
         Self { module, found }
     }

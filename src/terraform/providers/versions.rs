@@ -5,11 +5,10 @@
 
 use super::requirements::{Locks, Requirements};
 use crate::config::FILE_NAME;
-use crate::languages::FileType;
 use crate::providers::{CORE, Catalog, Provider, Use};
-use crate::terraform::{Callers, Calls, Definition, Details, ModuleFiles};
+use crate::terraform::{Callers, Calls, Definition, Details, ModuleFile, ModuleFiles};
 use crate::terragrunt::Units;
-use crate::unit::{Derived, Files, ParsedFile};
+use crate::unit::{Derived, Files};
 use crate::version::{Constraint, Operator};
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
@@ -77,7 +76,7 @@ impl Derived for Runs {
             let root = Arc::make_mut(&mut modules[0]);
             root.add_files(&files.get::<ModuleFiles>(&unit.directory).files);
             for file in unit.generated.iter().filter(|file| file.text.contains("version")) {
-                root.add(&ParsedFile::new(Arc::clone(&file.text), FileType::of(&file.name)));
+                root.add(&ModuleFile::generated(file, files).parsed);
             }
             let own = files.get::<Locks>(&unit.directory);
             Run { modules, locks: if own.0.is_empty() { Arc::clone(&locks) } else { own } }

@@ -137,8 +137,9 @@ fn refer<'a>(
             || (name.starts_with(start.unwrap_or_default())
                 && name.ends_with(end.unwrap_or_default()))
     };
-    let is_made = || checker.tree.top_level().filter_map(|it| it.attribute("name")).any(may_make);
+    let find = || checker.tree.top_level().filter_map(|it| it.attribute("name")).collect();
+    let is_made = checker.name_templates.get_or_insert_with(find).iter().copied().any(may_make);
     // The GitHub action of this name writes the target to a file of its own.
-    (name != "docker-metadata-action" && !is_made())
+    (name != "docker-metadata-action" && !is_made)
         .then(|| Diagnostic { mild: found.fix.is_none(), ..found })
 }

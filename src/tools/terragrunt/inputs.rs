@@ -1,10 +1,9 @@
 //! The inputs of a unit, compared with the variables of its local module.
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::FileType;
 use crate::messages::{missing_argument, unknown_argument};
 use crate::terraform::typing::Analysis;
-use crate::terraform::{Index, Module, ModuleFiles, SymbolKind};
+use crate::terraform::{Module, ModuleFile, ModuleFiles, SymbolKind};
 use crate::terragrunt::inputs;
 use crate::terragrunt::readers::runs_in_place;
 use crate::terragrunt::strings::blocks;
@@ -15,7 +14,6 @@ use crate::unit::{Derived, Files, ParsedFile};
 use foldhash::HashSet;
 use std::collections::BTreeMap;
 use std::path::Path;
-use std::sync::Arc;
 
 /// The module of the unit in a directory, with the files that the unit adds to it.
 #[derive(Default)]
@@ -41,13 +39,10 @@ impl Derived for Interface {
                 || it.text.lines().any(|line| line.starts_with(UNKNOWN_NAME))
                 || it.name.to_string_lossy().contains(".tfvars")
         });
-        let generated: Vec<_> = relevant
-            .map(|it| {
-                Index::new(&ParsedFile::new(Arc::clone(&it.text), FileType::of(&it.name)), &it.name)
-            })
-            .collect();
+        let generated: Vec<_> = relevant.map(|it| ModuleFile::generated(it, files).index).collect();
         let written = parts.iter().flat_map(|it| &it.files).map(|it| &*it.index);
-        let module = Module::new(generated.iter().chain(written).map(|it| &it.names));
+        let module =
+            Module::new(generated.iter().map(|it| &**it).chain(written).map(|it| &it.names));
         let names = |kind| module.symbols(kind).map(|it| (it.first.symbol.name(), it));
         let is_known = parts[1].files.iter().any(|it| it.index.names.role.is_configuration())
             && !parts[1].is_partial

@@ -16,6 +16,7 @@ extern crate self as rf_lint;
 mod cases;
 
 mod analyzers;
+mod baseline;
 pub mod cli;
 pub mod config;
 pub mod diagnostic;

@@ -208,6 +208,17 @@ pub(super) struct LintArgs {
     #[arg(long)]
     pub(super) affected: bool,
 
+    /// Record the diagnostics in rf-baseline.jsonl, so that only new ones are reported
+    ///
+    /// The file is in the root of the repository. Entries of files and lints that are not checked
+    /// are kept.
+    #[arg(long, conflicts_with_all = ["diff", "no_baseline"])]
+    pub(super) write_baseline: bool,
+
+    /// Also report the diagnostics that are recorded in rf-baseline.jsonl
+    #[arg(long)]
+    pub(super) no_baseline: bool,
+
     /// Run only these lints or groups; allowed lints are reported as warnings
     ///
     /// `syntax-error` and `nesting-too-deep` are always reported.

@@ -14,12 +14,15 @@ use crate::report::unchecked::Unchecked;
 use crate::report::{Counts, FileReport, Format, Reporter};
 use crate::source::raw_bytes::encode;
 use crate::suggest::{did_you_mean, similar_name};
-use crate::text::{counted, quoted};
+use crate::text::{counted, grouped, quoted};
 use std::collections::HashSet;
 use std::path::Path;
 
 /// Number of files whose diagnostics are rendered in parallel before they are printed.
 const BATCH: usize = 512;
+
+/// Maximum number of results in a SARIF report that GitHub accepts.
+const MAX_SARIF_RESULTS: usize = 25_000;
 
 /// What to do with fixes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -63,7 +66,21 @@ fn open(
         strict_schemas: args.strict_schemas,
         ..files::overrides(&args.files)
     };
-    args.providers.apply(files::open(&args.files, overrides, output)?, output)
+    let mut input = args.providers.apply(files::open(&args.files, overrides, output)?, output)?;
+    if args.write_baseline && !matches!(input, Input::Files(_)) {
+        output.error("`--write-baseline` cannot be combined with standard input");
+        return Err(Status::Usage);
+    }
+    if !args.no_baseline
+        && let Input::Files(project) | Input::Stdin(project) = &mut input
+    {
+        project.read_baselines(args.write_baseline);
+        if let Some(error) = project.baseline_errors().first() {
+            output.error(error);
+            return Err(Status::Usage);
+        }
+    }
+    Ok(input)
 }
 
 fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
@@ -100,8 +117,7 @@ fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
         if args.affected {
             project.add_affected();
         }
-        let allowed = if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe };
-        report.project(project, allowed, output)
+        report.project(project, args, output)
     });
     let status = status.max(report.end(output, args.max_warnings));
     if let Some(project) = project {
@@ -135,6 +151,8 @@ struct Report {
     /// The entries for files that were not checked, which `--max-warnings` does not count.
     unchecked: Counts,
     fixed: usize,
+    /// The numbers of hidden diagnostics and of fixed entries of the baseline.
+    baseline: (usize, usize),
     /// The number of checked files.
     checked: usize,
     /// Whether there were files and all of them could be read.
@@ -154,13 +172,15 @@ impl Report {
             unchecked: Counts::default(),
             format: args.format,
             fixed: 0,
+            baseline: (0, 0),
             checked: 0,
             all_read: false,
         }
     }
 
     /// Checks a project, applies fixes if requested, and reports the remaining diagnostics.
-    fn project(&mut self, project: &mut Project, allowed: Safety, output: &mut Output) -> Status {
+    fn project(&mut self, project: &mut Project, args: &LintArgs, output: &mut Output) -> Status {
+        let allowed = if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe };
         let mut status = Status::Success;
         let found = project.problems().len();
         if self.mode != Mode::Report {
@@ -202,6 +222,19 @@ impl Report {
         }
         self.checked = project.paths().filter(|path| !unchecked.contains(path)).count();
         self.all_read = self.checked > 0 && status != Status::Io;
+        if args.write_baseline {
+            for result in project.write_baselines() {
+                match result {
+                    Ok(path) => output.note(&format!("wrote `{}`", path.display())),
+                    Err(error) => {
+                        output.error(&error);
+                        status = Status::Io;
+                    }
+                }
+            }
+        }
+        let comparison = project.compare_baselines();
+        self.baseline = (comparison.hidden, comparison.fixed);
         for files in project.diagnostics().collect::<Vec<_>>().chunks_mut(BATCH) {
             self.batch(files, project, output);
         }
@@ -290,6 +323,15 @@ impl Report {
             }
             None => {}
         }
+        let results = total.errors + total.warnings;
+        if results > MAX_SARIF_RESULTS && (self.format == Format::Sarif || self.files.has_sarif) {
+            output.warning(&format!(
+                "the SARIF report has {} results, but GitHub accepts at most {}; allow some lints \
+                 or use `--write-baseline`",
+                grouped(results),
+                grouped(MAX_SARIF_RESULTS)
+            ));
+        }
         let written = std::mem::take(&mut self.files).end(&total, output);
         if let Some(summary) = self.summary() {
             output.print_error(&format!("{summary}\n"));
@@ -319,6 +361,13 @@ impl Report {
             None if found || self.all_read => self.counts.to_string(),
             None => return None,
         };
-        Some(format!("checked {}: {result}", counted(self.checked, "file")))
+        let baseline = match self.baseline {
+            (0, 0) => String::new(),
+            (hidden, 0) => format!("; baseline: {hidden} hidden"),
+            (hidden, fixed) => format!(
+                "; baseline: {hidden} hidden, {fixed} fixed (update it with --write-baseline)"
+            ),
+        };
+        Some(format!("checked {}: {result}{baseline}", counted(self.checked, "file")))
     }
 }

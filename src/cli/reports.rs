@@ -43,6 +43,7 @@ pub(super) struct Reports {
     files: Vec<ReportFile>,
     /// Whether writing any of them has failed.
     failed: bool,
+    pub(super) has_sarif: bool,
 }
 
 struct ReportFile {
@@ -81,6 +82,7 @@ impl Reports {
         }
         let mut reports = Self::default();
         for Wanted { format, path } in wanted {
+            reports.has_sarif |= *format == Format::Sarif;
             let reporter = Reporter::new(*format, Style::default()).rooted(root());
             let target = Target::open(path).and_then(|mut target| {
                 target.write(&reporter.begin())?;

@@ -19,7 +19,7 @@ impl Project {
         // A file with several paths has each diagnostic once, except for errors of its units.
         let mut shown = HashSet::default();
         let all: Vec<&File> = self.files.iter().collect();
-        let found = self.map(&all, |file| file.diagnostics(self.is_on_disk()));
+        let found = self.map(&all, |file| self.new_diagnostics(file));
         let mut found: Vec<_> = all
             .into_iter()
             .zip(found)
@@ -39,6 +39,13 @@ impl Project {
             .collect();
         found.sort_by(|a, b| by_path(a.path, b.path));
         found.into_iter()
+    }
+
+    /// Returns the diagnostics of a file that are not in a baseline.
+    pub(super) fn new_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
+        let mut found = file.diagnostics(self.is_on_disk())?;
+        self.baselines.hide(file, &mut found);
+        Some(found)
     }
 
     /// Checks the files that the changes since the last check affect.

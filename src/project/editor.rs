@@ -63,6 +63,7 @@ impl Project {
         project.workspace.stamps = Some(Stamps::default());
         project.search();
         project.watch();
+        project.read_baselines(false);
         project
     }
 
@@ -125,6 +126,7 @@ impl Project {
         self.apply_changes();
         if self.workspace.stamps.is_some() {
             self.watch();
+            self.read_baselines(false);
         }
     }
 
@@ -139,7 +141,7 @@ impl Project {
     /// Returns the diagnostics of the last check of the file at `path`, if there are any.
     pub fn file_diagnostics(&self, path: &Path) -> Option<FileDiagnostics<'_>> {
         let file = &self.files[self.position(path)?];
-        file.diagnostics(self.is_on_disk())
+        self.new_diagnostics(file)
     }
 
     /// Returns the formatted `text`, which is all or a part of the text of the file at `path`.

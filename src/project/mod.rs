@@ -3,6 +3,7 @@
 //! A [`Project`] finds the requested files ([`discover`]), checks each of them with its unit, and
 //! applies fixes in memory until none remains. Unsaved texts are used everywhere.
 
+mod baseline;
 mod check;
 pub mod discover;
 pub mod discovery_error;
@@ -71,6 +72,7 @@ pub struct Project {
     paths: Vec<PathBuf>,
     overrides: Overrides,
     workspace: Workspace,
+    baselines: baseline::Baselines,
     /// The files that were found, in the order of their paths, followed by those that were added.
     files: Vec<File>,
     /// The indexes of the files by their keys.

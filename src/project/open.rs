@@ -104,6 +104,7 @@ impl Project {
             opened_as: Default::default(),
             walked: Vec::new(),
             problems: Vec::new(),
+            baselines: super::baseline::Baselines::default(),
             root_problems: Vec::new(),
             progress: Arc::default(),
             threads: Default::default(),

@@ -1,6 +1,6 @@
 //! Fingerprints, by which tools recognize a diagnostic in later runs. They do not change if lines
-//! are added above or the file is formatted. They do not depend on sensitive values, which could
-//! otherwise be guessed from them.
+//! are added above or the indentation changes, but other formatting can change them. They do not
+//! depend on sensitive values, which could otherwise be guessed from them.
 
 use super::redact::masked_part;
 use crate::diagnostic::Diagnostic;

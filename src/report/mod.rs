@@ -10,6 +10,7 @@ mod github;
 mod gitlab;
 mod json;
 mod junit;
+mod line_hash;
 mod plain;
 mod redact;
 mod related;

@@ -2,8 +2,9 @@
 //! result is on its own line.
 
 use super::fingerprint::Fingerprints;
+use super::line_hash::LineHashes;
 use super::related::RelatedLines;
-use super::{FileReport, Root, advice};
+use super::{FileReport, Root, advice, masked};
 use crate::diagnostic::{Diagnostic, Related};
 use crate::edit::{Edit, Fix, Safety};
 use crate::lint::{Level, Lint};
@@ -37,6 +38,7 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, first: bool, out: &mu
     let index = LineIndex::new(report.text);
     let lines = RelatedLines::new(report);
     let mut fingerprints = Fingerprints::new((report.text, report.hidden), &index);
+    let hashes = LineHashes::new(&masked(report.text, report.hidden));
     let file = File {
         text: report.text,
         index: &index,
@@ -45,7 +47,12 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, first: bool, out: &mu
     };
     for (at, (level, diagnostic)) in report.diagnostics().iter().enumerate() {
         out.push_str(if first && at == 0 { "\n" } else { ",\n" });
-        let fingerprint = fingerprints.next("", diagnostic);
+        let fingerprint = PartialFingerprints {
+            line: fingerprints.next("", diagnostic),
+            github: hashes
+                .get(index.position(diagnostic.span.start).line)
+                .filter(|_| report.is_checked),
+        };
         out.push_str(&written(&result(&file, root, *level, diagnostic, fingerprint)));
     }
 }
@@ -71,6 +78,7 @@ struct File<'a> {
 struct Rule {
     id: &'static str,
     short_description: Text<&'static str>,
+    full_description: Text<String>,
     help: Help,
     default_configuration: Configuration,
     properties: RuleProperties,
@@ -120,6 +128,8 @@ struct SarifResult<'a> {
 struct PartialFingerprints {
     #[serde(rename = "rfLint/v1")]
     line: String,
+    #[serde(rename = "primaryLocationLineHash", skip_serializing_if = "Option::is_none")]
+    github: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -205,11 +215,20 @@ struct Replacement<'a> {
     inserted_content: Option<Text<&'a str>>,
 }
 
+/// Returns the first paragraph of the page of a lint, or its summary if that paragraph only
+/// introduces a list.
+fn description(lint: &Lint) -> String {
+    let lines = lint.page.lines().skip_while(|line| line.is_empty() || line.starts_with('#'));
+    let text = lines.take_while(|line| !line.is_empty()).collect::<Vec<_>>().join(" ");
+    if text.ends_with('.') { text } else { lint.summary.to_owned() }
+}
+
 fn rule(lint: &Lint) -> Rule {
     let level = lint.group.default_level();
     Rule {
         id: lint.name,
         short_description: Text { text: lint.summary },
+        full_description: Text { text: description(lint) },
         help: Help { text: lint.page, markdown: lint.page },
         default_configuration: Configuration {
             enabled: level != Level::Allow,
@@ -226,7 +245,7 @@ fn result<'a>(
     root: &Root,
     level: Level,
     diagnostic: &'a Diagnostic,
-    fingerprint: String,
+    fingerprint: PartialFingerprints,
 ) -> SarifResult<'a> {
     let mut message = diagnostic.message.clone();
     if let Some(code) = diagnostic.code {
@@ -245,7 +264,7 @@ fn result<'a>(
         related_locations: related
             .map(|(at, related)| related_location(file, root, related, at + 1))
             .collect(),
-        partial_fingerprints: PartialFingerprints { line: fingerprint },
+        partial_fingerprints: fingerprint,
         fixes: diagnostic.fix.iter().map(|fix| repair(file, fix)).collect(),
         properties: diagnostic.code.map(|code| ResultProperties { code }),
     }

@@ -98,6 +98,7 @@ impl Session {
                     error.path.display()
                 )
             }));
+            warnings.extend(project.baseline_errors().iter().map(|error| format!("rf: {error}")));
             let panics = project.problems().iter().filter(|problem| problem.is_panic());
             warnings.extend(panics.map(|problem| format!("rf: {problem}")));
         }

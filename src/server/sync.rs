@@ -2,7 +2,7 @@
 
 use super::positions::Positions;
 use super::session::{Document, Session, file_path};
-use crate::{config, languages};
+use crate::{baseline, config, languages};
 use gen_lsp_types::{
     DidChangeTextDocumentParams, DidChangeWatchedFilesParams,
     DidChangeWatchedFilesRegistrationOptions, DidChangeWorkspaceFoldersParams,
@@ -18,8 +18,15 @@ use std::time::{Duration, Instant};
 const FREE_POLL: Duration = Duration::from_micros(500);
 
 /// Files other than those of the languages whose changes affect diagnostics.
-const OTHERS: [&str; 6] =
-    [config::FILE_NAME, ".gitignore", ".ignore", "presentation.json", "*.tftpl", "*.tpl"];
+const OTHERS: [&str; 7] = [
+    config::FILE_NAME,
+    baseline::FILE_NAME,
+    ".gitignore",
+    ".ignore",
+    "presentation.json",
+    "*.tftpl",
+    "*.tpl",
+];
 
 /// Asks the client to report changed files.
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "all parameters are passed like this")]

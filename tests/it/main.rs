@@ -19,6 +19,7 @@ mod units;
 // Files.
 #[cfg(unix)]
 mod atomic_write;
+mod baseline;
 mod config_json_schema;
 mod config_lookup;
 mod encodings;
@@ -71,6 +72,7 @@ mod schemas;
 // Output.
 mod report_files;
 mod report_formats;
+mod report_sarif;
 mod report_text;
 mod sensitive_values;
 mod unchecked_files;

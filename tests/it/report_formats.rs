@@ -160,7 +160,8 @@ fn fingerprints_are_unique_and_independent_of_the_line() {
     let sarif = |files: &[FileReport<'_>]| -> Vec<String> {
         let log = parsed(&render(Format::Sarif, files));
         let results = log["runs"][0]["results"].as_array().unwrap().clone();
-        let prints = results.iter().map(|result| result["partialFingerprints"].to_string());
+        let prints =
+            results.iter().map(|result| result["partialFingerprints"]["rfLint/v1"].to_string());
         prints.collect()
     };
     let gitlab = |files: &[FileReport<'_>]| -> Vec<String> {

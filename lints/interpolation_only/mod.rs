@@ -102,6 +102,16 @@ fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnosti
         at += 1;
         let Some(mut inner) = wrapped(value) else { continue };
         if !is_whole_value(text, tokens, at - 1, length) {
+            if language.semantics == Semantics::Terraform
+                && tokens.get(at - 1 + length).is_some_and(|next| next.kind == T::Equal)
+            {
+                let found = Diagnostic::new(
+                    LINT.name,
+                    span_of(value),
+                    "unnecessary interpolation in an object key",
+                );
+                out.push(found.help("write the expression in parentheses instead"));
+            }
             continue;
         }
         while let Some(next) = wrapped(inner) {

@@ -2,7 +2,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
-use crate::languages::Language;
+use crate::languages::{Language, Semantics};
 use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
 use crate::schema::Value;
 use crate::schema::source::{Document, ValueRef};
@@ -59,8 +59,40 @@ fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnosti
             };
             let found = out.split_off(from);
             out.extend(found.into_iter().filter(|diagnostic| is_index(diagnostic.span)));
+            if language.semantics == Semantics::Terraform
+                && memchr::memmem::find(text.as_bytes(), b".*").is_some()
+            {
+                splats(tokens, out);
+            }
         }
         Document::Json { text, value } => in_json(text, value, out),
+    }
+}
+
+/// Checks `tokens` for the splat operator `.*`.
+fn splats(tokens: &[Token], out: &mut Vec<Diagnostic>) {
+    for (at, pair) in tokens.windows(2).enumerate() {
+        if (pair[0].kind, pair[1].kind) != (T::Dot, T::Star) {
+            continue;
+        }
+        let span = span_of(pair);
+        let diagnostic = Diagnostic::new(LINT.name, span, "legacy splat syntax `.*`");
+        let mut after = tokens[at + 2..].iter().map(|it| it.kind).filter(|kind| !is_trivia(*kind));
+        loop {
+            match (after.next(), after.next()) {
+                (Some(T::Dot), Some(T::Identifier)) => continue,
+                // The index is reported.
+                (Some(T::Dot), _) => {}
+                (Some(T::OpenBracket), _) => out.push(
+                    diagnostic.help("use `[*]`, and put the list in parentheses before the index"),
+                ),
+                _ => out.push(
+                    diagnostic
+                        .fix(Fix::safe("replace it with `[*]`", [Edit::replace(span, "[*]")])),
+                ),
+            }
+            break;
+        }
     }
 }
 

@@ -34,7 +34,10 @@ fn check(
         let (message, help) = if is_repository(&source.name) {
             match revision(&source.name) {
                 None => ("this module has no fixed revision".to_owned(), "add `?ref=` with a tag"),
-                Some(name) if BRANCHES.contains(&name) => {
+                Some(name)
+                    if BRANCHES.contains(&name)
+                        || (name == "default" && source.name.starts_with("hg::")) =>
+                {
                     let message = format!("this module follows the branch `{name}`");
                     (message, "use a tag or a commit as `ref`")
                 }
@@ -54,7 +57,7 @@ fn check(
 
 /// Checks whether a source is a Git or Mercurial repository.
 fn is_repository(source: &str) -> bool {
-    ["git::", "hg::", "git@", "github.com/", "bitbucket.org/"]
+    ["git::", "git://", "hg::", "git@", "github.com/", "bitbucket.org/"]
         .iter()
         .any(|start| source.starts_with(start))
 }

@@ -20,7 +20,10 @@ Examples:
   rf fmt --check                   list files that are not formatted, for CI
   rf fmt --diff modules/           show what would change
   rf fmt main.tf job.nomad         format two files
-  rf fmt --stdin-filename x.tf -   format standard input";
+  rf fmt --stdin-filename x.tf -   format standard input
+
+The flags of `terraform fmt` work too: -check, -diff, -recursive, -list=false, -write=false and
+-no-color. Unlike --diff, -diff also writes the files.";
 
 const LINT_EXAMPLES: &str = "\
 Examples:

@@ -4,7 +4,7 @@ use super::args::{Color, ExplainArgs};
 use super::output::Output;
 use super::status::Status;
 use crate::lint::{self, Lint};
-use crate::lints::{self, tflint};
+use crate::lints;
 use crate::project::discovery_error::CODE_PAGES;
 use crate::report::unchecked;
 use crate::rootform::run_time_codes;
@@ -17,10 +17,7 @@ pub(super) fn run(args: &ExplainArgs) -> Status {
     let code = name.to_ascii_uppercase();
     let found: Vec<&Lint> = match lint::find(name) {
         Some(lint) => vec![lint],
-        None => match tflint::RULES.iter().find(|(rule, _)| *rule == name) {
-            Some((_, lint)) => vec![*lint],
-            None => lint::find_code(&code).collect(),
-        },
+        None => lint::find_code(&code).collect(),
     };
     if found.is_empty() {
         let page = code_pages().find(|(known, _)| *known == code).map(|(_, page)| page);

@@ -1,20 +1,36 @@
 //! `rf fmt`: formats files, or shows what would change.
 
-use super::args::FmtArgs;
+use super::args::{Color, FmtArgs};
 use super::diff::unified;
 use super::files::{self, Input, report_other_format, report_problems, with_progress};
 use super::output::Output;
 use super::status::Status;
+use super::terraform_flags::TerraformFlags;
 use crate::lint::Level;
 use crate::project::{FormatMode, FormatOutcome, Project};
 use crate::report::{FileReport, Format, Reporter};
 use crate::source::raw_bytes::encode;
 use std::path::Path;
 
+/// How a file that is not formatted is reported.
+#[derive(Clone, Copy)]
+struct OnChange {
+    shows_name: bool,
+    status: Status,
+}
+
 /// Runs the command.
-pub(super) fn run(args: &FmtArgs) -> Status {
-    let mut output = Output::new(args.files.color);
-    let mode = match (args.diff, args.check) {
+pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
+    let mut output =
+        Output::new(if terraform.no_color == Some(true) { Color::Never } else { args.files.color });
+    let check = args.check || terraform.check == Some(true);
+    let diff = args.diff || terraform.diff == Some(true);
+    let writes = !check && !args.diff && terraform.write != Some(false);
+    let on_change = OnChange {
+        shows_name: !args.quiet && terraform.list.unwrap_or(check || !args.diff),
+        status: if check || args.diff { Status::Diagnostics } else { Status::Success },
+    };
+    let mode = match (diff, !writes) {
         (true, _) => FormatMode::Diff,
         (false, true) => FormatMode::Check,
         (false, false) => FormatMode::Write,
@@ -22,14 +38,22 @@ pub(super) fn run(args: &FmtArgs) -> Status {
     let status = match files::open(&args.files, files::overrides(&args.files), &mut output) {
         Ok(Input::Files(mut project)) => {
             let status = if project.problems().is_empty() { Status::Success } else { Status::Io };
-            status.max(format(&mut project, mode, args, &mut output))
+            let mut outcomes = with_progress(&mut project, |project| project.format(mode));
+            if diff && writes {
+                outcomes.retain(|outcome| matches!(outcome, FormatOutcome::Diff(_)));
+                let written = project.format(FormatMode::Write).into_iter();
+                outcomes.extend(
+                    written.filter(|outcome| !matches!(outcome, FormatOutcome::Changed(_))),
+                );
+            }
+            status.max(report(outcomes, on_change, &mut output))
         }
-        Ok(Input::Stdin(mut project)) if mode != FormatMode::Write => {
-            format(&mut project, mode, args, &mut output)
+        Ok(Input::Stdin(project)) if check || diff => {
+            report(project.format(mode), on_change, &mut output)
         }
         Ok(Input::Stdin(project)) => format_stdin(&project, &mut output),
         Ok(Input::Excluded(bytes)) => {
-            if mode == FormatMode::Write {
+            if !check && !diff {
                 output.print(bytes);
             }
             Status::Success
@@ -40,11 +64,9 @@ pub(super) fn run(args: &FmtArgs) -> Status {
     output.finish(status)
 }
 
-fn format(project: &mut Project, mode: FormatMode, args: &FmtArgs, output: &mut Output) -> Status {
-    let outcomes = with_progress(project, |project| project.format(mode));
-    let shows_names = !args.quiet && (args.check || !args.diff);
+fn report(outcomes: Vec<FormatOutcome>, on_change: OnChange, output: &mut Output) -> Status {
     let name = |output: &mut Output, path: &Path| {
-        if shows_names {
+        if on_change.shows_name {
             output.print(path.as_os_str().as_encoded_bytes());
             output.print("\n");
         }
@@ -55,12 +77,12 @@ fn format(project: &mut Project, mode: FormatMode, args: &FmtArgs, output: &mut 
         status = status.max(match outcome {
             FormatOutcome::Changed(path) => {
                 name(output, &path);
-                if mode == FormatMode::Write { Status::Success } else { Status::Diagnostics }
+                on_change.status
             }
             FormatOutcome::Diff(change) => {
                 name(output, &change.path);
                 output.print(unified(&change, output.style));
-                Status::Diagnostics
+                on_change.status
             }
             other => report_failure(other, &mut reporter, output),
         });

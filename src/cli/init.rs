@@ -4,6 +4,7 @@
 use super::args::{Color, InitArgs};
 use super::output::Output;
 use super::status::Status;
+use super::tflint;
 use crate::config::{EXAMPLE, FILE_NAME, Leveled, json_schema};
 use crate::lint::{self, Group, known_names};
 use crate::lints::renamed;
@@ -19,9 +20,23 @@ pub(super) fn run(args: &InitArgs) -> Status {
         output.print(format!("{:#}\n", json_schema(&leveled())));
         return output.finish(Status::Success);
     }
-    let written = write_whole(Path::new(FILE_NAME), false, |f| f.write_all(EXAMPLE.as_bytes()));
+    let converted = Path::new(tflint::FILE_NAME).exists().then(tflint::convert);
+    let text = if let Some(Ok((text, _))) = &converted { text.as_str() } else { EXAMPLE };
+    let written = write_whole(Path::new(FILE_NAME), false, |f| f.write_all(text.as_bytes()));
     let status = match written {
         Ok(()) => {
+            match converted {
+                Some(Ok((_, skipped))) => {
+                    output.note(&format!("converted `{}`", tflint::FILE_NAME));
+                    for name in skipped {
+                        output.warning(&format!("cannot convert `{name}`"));
+                    }
+                }
+                Some(Err(reason)) => {
+                    output.warning(&format!("cannot convert `{}`: {reason}", tflint::FILE_NAME));
+                }
+                None => {}
+            }
             output.print(format!("{FILE_NAME}\n"));
             Status::Success
         }

@@ -7,6 +7,7 @@ use super::output::Output;
 use super::reports::{self, Reports};
 use super::statistics::Statistics;
 use super::status::Status;
+use super::tflint;
 use crate::edit::Safety;
 use crate::lint::{Level, LevelError, Selection, known_names};
 use crate::project::{FileDiagnostics, Fixes, LintOverrides, Overrides, Project};
@@ -79,6 +80,10 @@ fn open(
             output.error(error);
             return Err(Status::Usage);
         }
+    }
+    let uses_nearest = args.files.config.is_none() && !args.files.no_config;
+    if uses_nearest && matches!(input, Input::Files(_)) && tflint::is_only_config() {
+        output.note(&format!("`{}` is not used; run `rf init` to convert it", tflint::FILE_NAME));
     }
     Ok(input)
 }

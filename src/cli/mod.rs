@@ -20,6 +20,8 @@ mod reports;
 mod schema;
 mod statistics;
 mod status;
+mod terraform_flags;
+mod tflint;
 
 pub use status::Status;
 
@@ -30,6 +32,8 @@ use std::ffi::OsString;
 
 /// Runs the program with these arguments. The first is the name of the program.
 pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
+    let mut arguments = arguments.into_iter().collect();
+    let terraform = terraform_flags::TerraformFlags::take(&mut arguments);
     let parsed = Cli::command()
         .try_get_matches_from(arguments)
         .and_then(|matches| Ok((Cli::from_arg_matches(&matches)?, matches)));
@@ -47,7 +51,7 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
         }
     };
     match &cli.command {
-        Command::Fmt(args) => fmt::run(args),
+        Command::Fmt(args) => fmt::run(args, terraform),
         Command::Lint(args) => {
             let levels = matches.subcommand_matches("lint").map(args::levels_in_order);
             lint::run(args, levels.unwrap_or_default())

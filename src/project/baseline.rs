@@ -86,7 +86,7 @@ impl Project {
     }
 
     /// Returns the roots of the repositories of the given paths.
-    pub(crate) fn repositories(&self) -> BTreeSet<PathBuf> {
+    fn repositories(&self) -> BTreeSet<PathBuf> {
         let named = self.files.iter().filter(|file| file.entry.named).map(|file| parent(&file.key));
         let given = named.chain(self.walked.iter().map(|(_, directory)| directory.as_path()));
         let root = |directory: &Path| {

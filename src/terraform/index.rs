@@ -171,16 +171,24 @@ impl<'t> Indexer<'t> {
                 }
                 ("deprecated", _) => {}
                 ("default", _) => variable.has_default = true,
-                ("description", _) => variable.has_description = true,
+                ("description", _) => variable.has_description = self.is_description(&item),
                 _ => self.item(&item, 0),
             }
         }
         self.define(SymbolKind::Variable, block, Details::Variable(variable));
     }
 
+    /// Checks whether `item` is a description that is not empty.
+    fn is_description(&self, item: &Item<'t>) -> bool {
+        let Item::Attribute(attribute) = item else { return false };
+        attribute.name.text == "description"
+            && !(self.document.text()[attribute.span.range()].ends_with("\"\"")
+                && self.string(attribute.value).is_some_and(|text| text.name.is_empty()))
+    }
+
     fn output(&mut self, block: &Block<'t>) {
         let items = self.items(block.body, false);
-        let has_description = items.iter().any(|item| name_of(item) == "description");
+        let has_description = items.iter().any(|item| self.is_description(item));
         self.define(SymbolKind::Output, block, Details::Output { has_description });
         // In JSON, these are literal text and not templates.
         let is_json = self.document.is_json();

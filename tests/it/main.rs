@@ -17,6 +17,7 @@ mod tools;
 mod units;
 
 // Files.
+mod adoption;
 #[cfg(unix)]
 mod atomic_write;
 mod baseline;

@@ -9,6 +9,7 @@ use super::format::{self, Stands};
 use super::{Cover, Directives, parse, tflint};
 use crate::edit::Edit;
 use crate::fmt::skip::speaks_of;
+use crate::lints::missing_required_version;
 use crate::span::Span;
 use crate::syntax::outline::{Item, Outline};
 use crate::syntax::token::{Token, TokenKind};
@@ -35,6 +36,16 @@ pub(super) fn collect(text: &str, tokens: &[Token], outline: &Outline) -> Direct
                         comment.covers(&mut open, &mut way)
                     };
                     if let Cover::Span(cover) = cover {
+                        // `tflint` reports a missing version at another block than the lint does.
+                        let version = missing_required_version::LINT.name;
+                        let is_settings = way
+                            .after(at)
+                            .is_some_and(|next| tokens[next].text(text) == "terraform");
+                        if lints.contains(&version)
+                            && (is_settings || content.contains("required_version"))
+                        {
+                            found.foreign.push((version, Span::new(0, text.len())));
+                        }
                         found.foreign.extend(lints.into_iter().map(|lint| (lint, cover)));
                     }
                 }

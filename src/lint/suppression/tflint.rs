@@ -8,7 +8,7 @@ pub(super) const MARK: &str = "tflint-ignore";
 
 /// Returns the lints that a comment with this text suppresses, and whether in the whole file.
 pub(super) fn read(text: &str) -> Option<(bool, Vec<&'static str>)> {
-    let rest = text.trim_start().strip_prefix(MARK)?;
+    let (_, rest) = text.split_once(MARK)?;
     let (is_file, names) = match rest.strip_prefix("-file") {
         Some(rest) => (true, rest.strip_prefix(':')?),
         None => (false, rest.strip_prefix(':')?),
@@ -37,7 +37,7 @@ mod tests {
                 Some((true, vec!["legacy-lookup"])),
             ),
             ("tflint-ignore", None),
-            ("see tflint-ignore: all", None),
+            ("see tflint-ignore for all", None),
         ] {
             assert_eq!(read(text), expected, "{text}");
         }

@@ -1,0 +1,109 @@
+//! Tests of what users of `terraform fmt` and `tflint` rely on.
+
+use crate::program::TestDir;
+
+const UNUSED: &str = "variable \"a\" {\n  type = string\n}\n";
+
+#[test]
+fn flags_of_terraform_fmt_keep_their_meaning() {
+    for (flags, status, writes, lists, diffs) in [
+        ("-recursive -no-color", 0, true, true, false),
+        ("-check --recursive -diff", 1, false, true, true),
+        ("-diff", 0, true, true, true),
+        ("-diff -write=false -list=false", 0, false, false, true),
+        ("-write=false", 0, false, true, false),
+        ("-check -write=true", 1, false, true, false),
+        ("-check=false -list=0", 0, true, false, false),
+        ("-write=maybe", 2, false, false, false),
+        ("-recursive=false", 2, false, false, false),
+        ("-- -check", 4, false, false, false),
+    ] {
+        let dir = TestDir::new(&[("a.tf", "a=1\n")]);
+        let args: Vec<_> = std::iter::once("fmt").chain(flags.split(' ')).collect();
+        let out = dir.rf(&args).status(status).out;
+        let found = (dir.read("a.tf") == "a = 1\n", out.starts_with("a.tf\n"), out.contains("@@"));
+        assert_eq!(found, (writes, lists, diffs), "{flags}");
+    }
+    TestDir::new(&[]).pipe(&["fmt", "-write=false", "-"], "a=1\n").out("a = 1\n");
+}
+
+#[test]
+fn rules_are_names_of_lints() {
+    let rule = "terraform_unused_declarations";
+    let dir = TestDir::new(&[("a.tf", UNUSED)]);
+    dir.rf(&["lint", "--select", rule, "-D", rule]).status(1);
+    dir.write("a.tf", format!("# rf-lint: allow({rule}) for callers\n{UNUSED}"));
+    dir.rf(&["lint"]).status(0).out("");
+    dir.write("a.tf", UNUSED);
+    dir.write("rf-lint.toml", format!("[lints]\n{rule} = \"allow\"\n"));
+    dir.rf(&["lint"]).status(0).out("");
+}
+
+#[test]
+fn init_converts_rules_and_lists_the_rest() {
+    let config = "plugin \"aws\" { enabled = true }\n\
+        rule \"terraform_unused_declarations\" { enabled = false }\n\
+        rule \"terraform_naming_convention\" {\nenabled = true\nformat = \"mixed_snake_case\"\nlocals {}\n}\n";
+    let dir = TestDir::new(&[("a.tf", UNUSED), (".tflint.hcl", config)]);
+    assert_eq!(dir.rf(&["lint"]).err.matches("rf init").count(), 1);
+    dir.rf(&["init"]).status(0).err_holds(&["plugin.aws", "convention.locals"]);
+    assert!(dir.read("rf-lint.toml").contains("mixed_snake_case"));
+    assert!(!dir.rf(&["lint"]).status(0).out("").err.contains("tflint"));
+}
+
+#[test]
+fn init_follows_presets() {
+    for (config, line, expected) in [
+        ("plugin \"terraform\" { enabled = true }", "slash-comment = \"warn\"", true),
+        (
+            "plugin \"terraform\" {\nenabled = true\npreset = \"recommended\"\n}",
+            "slash-comment",
+            false,
+        ),
+        ("config { disabled_by_default = true }", "legacy-index = \"allow\"", true),
+        ("rule {", "Converted", false),
+    ] {
+        let dir = TestDir::new(&[(".tflint.hcl", config)]);
+        dir.rf(&["init"]).status(0);
+        assert_eq!(dir.read("rf-lint.toml").contains(line), expected, "{config}");
+    }
+}
+
+#[test]
+fn lints_report_what_the_rules_report() {
+    for (lint, text, count) in [
+        ("unused-definition", "# x tflint-ignore: all\nvariable \"a\" {}", 0),
+        (
+            "missing-required-version",
+            "# tflint-ignore: terraform_required_version\nterraform {}\nprovider \"a\" {}",
+            0,
+        ),
+        (
+            "missing-description",
+            "variable \"a\" { description = \"\" }\noutput \"a\" { description = \"\" }",
+            2,
+        ),
+        ("unpinned-module", "module \"a\" { source = \"git://example.com/a\" }", 1),
+        (
+            "unpinned-module",
+            "module \"a\" { source = \"hg::http://example.com/a?rev=default\" }",
+            1,
+        ),
+        ("unpinned-module", "module \"a\" { source = \"git://example.com/a?ref=default\" }", 0),
+        ("interpolation-only", "locals { a = { \"${b.c}\" = 1, \"x${b.c}\" = 2 } }", 1),
+        ("legacy-index", "locals { a = [b.*.c, b[*].c, b.*.c[0]] }", 2),
+    ] {
+        let run =
+            TestDir::new(&[("a.tf", text)]).rf(&["lint", "--select", lint, "--format", "concise"]);
+        assert_eq!(run.status(0).out.lines().count(), count, "{text}");
+    }
+}
+
+#[test]
+fn splats_are_only_fixed_without_an_index() {
+    let args = ["lint", "--select", "legacy-index", "--fix", "--stdin-filename", "a.tf"];
+    let rest = "b.*.c[0], b.*.c.0, b.*.c /* x */ [0]] }\n";
+    TestDir::new(&[])
+        .pipe(&args, format!("locals {{ a = [b.*.c.d, {rest}"))
+        .out(&format!("locals {{ a = [b[*].c.d, {rest}"));
+}

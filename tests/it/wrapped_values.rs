@@ -119,7 +119,8 @@ fn dir(way: &str) -> TestDir {
 #[test]
 fn valid_values_are_accepted_in_every_notation() {
     for way in ["@"].iter().chain(&WAYS) {
-        let run = dir(way).rf(&["lint", "-A", "style", "--format", "concise"]);
+        let run =
+            dir(way).rf(&["lint", "-A", "style", "-A", "undecidable-query", "--format", "concise"]);
         assert_eq!((run.status, &*run.out), (Some(0), ""), "{way}");
     }
 }
@@ -130,7 +131,9 @@ fn invalid_values_are_reported_in_every_notation() {
     for way in ["@"].iter().chain(&WAYS) {
         let dir = dir(way);
         dir.write("pack/pack.rf.hcl", written(&faulty, way));
-        let run = dir.rf(&["lint", "-A", "style", "--format", "concise"]).status(1);
+        let run = dir
+            .rf(&["lint", "-A", "style", "-A", "undecidable-query", "--format", "concise"])
+            .status(1);
         let lints: Vec<_> = run.out.lines().filter(|line| line.contains("error[")).collect();
         assert_eq!(lints.len(), 2, "{way}: {lints:#?}");
         assert!(lints[0].contains("[unlinked-reference]"), "{way}: {lints:#?}");
@@ -184,7 +187,8 @@ fn json_strings_can_contain_every_notation() {
         );
         let dir = dir("@");
         dir.write("acme/more.rf.json", &rule);
-        let run = dir.rf(&["lint", "-A", "style", "--format", "concise"]);
+        let run =
+            dir.rf(&["lint", "-A", "style", "-A", "undecidable-query", "--format", "concise"]);
         assert_eq!((run.status, &*run.out), (Some(0), ""), "{rule}");
     }
 }

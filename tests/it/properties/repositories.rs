@@ -5,7 +5,6 @@ use crate::program::TestDir;
 use proptest::collection::{btree_map, vec};
 use proptest::prelude::*;
 use proptest::sample::select;
-use proptest::test_runner::RngSeed;
 use rf_lint::project::{Overrides, Project};
 
 const DIRECTORIES: &[&str] = &["a", "b", "c"];
@@ -71,7 +70,7 @@ fn diagnostics(project: &Project, dir: &TestDir, path: &str) -> Vec<String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..config() })]
+    #![proptest_config(config())]
 
     #[test]
     fn repository_directory_file_and_editor_agree(

@@ -197,12 +197,12 @@ fn in_tokens(
 
 /// Checks whether any number follows a dot. This is a fast path, as most files have no such index.
 fn holds_index(tokens: &[Token]) -> bool {
-    let mut meant = tokens.iter().filter(|token| !is_trivia(token.kind));
-    let mut after_dot = false;
-    meant.any(|token| {
-        let found = after_dot && token.kind == T::Number;
-        after_dot = token.kind == T::Dot;
-        found
+    let mut numbers = tokens.iter().enumerate().filter(|(_, token)| token.kind == T::Number);
+    numbers.any(|(at, _)| {
+        tokens[..at]
+            .iter()
+            .rfind(|token| !is_trivia(token.kind))
+            .is_some_and(|token| token.kind == T::Dot)
     })
 }
 

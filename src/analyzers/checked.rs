@@ -1,7 +1,8 @@
 //! The results of checking a file: on its own, and with its unit.
 
-use super::{Registered, of_type};
+use super::Registered;
 use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
+use crate::languages::FileType;
 use crate::lint::settings::Settings;
 use crate::lint::{LintedFile, lint_parsed};
 use crate::schema::find::Subject;
@@ -14,6 +15,7 @@ use std::sync::Arc;
 
 /// A file with the diagnostics that it has on its own.
 pub(crate) struct Linted {
+    /// The file. It only has its syntax if [`super::Analyzer::needs_syntax`].
     pub(crate) parsed: Arc<ParsedFile>,
     pub(crate) settings: Arc<Settings>,
     pub(crate) found: LintedFile,
@@ -22,21 +24,42 @@ pub(crate) struct Linted {
 
 impl Derived for Linted {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        let (parsed, config) = (files.get::<ParsedFile>(path), &files.config(path));
+        let (config, analyzer) = (&files.config(path), super::of(path, files));
         let settings = Settings::of(path, config, files);
-        let file_type = parsed.file_type;
-        let analyzer = of_type(path, file_type, files);
-        let mut found = LintedFile::default();
-        if analyzer.is_none_or(|analyzer| !analyzer.is_attachment(path)) {
-            let subject =
-                Subject { schemas: files.schemas(), path: files.shown(path), file_type, config };
-            found = lint_parsed(&parsed, Some(&subject), &settings.options, settings.reported);
+        let lint = |parsed: &ParsedFile| {
+            if analyzer.is_some_and(|analyzer| analyzer.is_attachment(path)) {
+                return LintedFile::default();
+            }
+            let subject = Subject {
+                schemas: files.schemas(),
+                path: files.shown(path),
+                file_type: parsed.file_type,
+                config,
+            };
+            lint_parsed(parsed, Some(&subject), &settings.options, settings.reported)
+        };
+        if analyzer.is_some_and(|analyzer| !analyzer.needs_syntax())
+            && let Some(text) = files.text(path)
+        {
+            let (parsed, found) = ParsedFile::read_once(text, FileType::of(path), lint);
+            return Self { parsed: Arc::new(parsed), settings, found, analyzer };
         }
+        let parsed = files.get::<ParsedFile>(path);
+        let found = lint(&parsed);
         Self { parsed, settings, found, analyzer }
     }
 }
 
 impl Linted {
+    /// Does the work for the unit of the file at `path` that other units may wait for.
+    pub(crate) fn prepare_unit(path: &Path, files: Files<'_>) {
+        if let Some(analyzer) = files.get::<Self>(path).analyzer
+            && let Some(unit) = analyzer.unit_of(path, files)
+        {
+            analyzer.build(&unit, files);
+        }
+    }
+
     /// Does all work for the file at `path` that does not need its unit.
     pub(crate) fn prepare(path: &Path, files: Files<'_>) {
         if let Some(analyzer) = files.get::<Self>(path).analyzer {

@@ -40,6 +40,14 @@ pub(crate) trait Analyzer: Symbols + Sync {
     /// Computes what is kept of one file. Files are indexed in parallel, before units are checked.
     fn index(&self, _path: &Path, _files: Files<'_>) {}
 
+    /// Checks whether units read the syntax of all their files, so that it is kept in memory.
+    fn needs_syntax(&self) -> bool {
+        true
+    }
+
+    /// Computes what other units read of a unit. This also happens in parallel, before the checks.
+    fn build(&self, _unit: &Path, _files: Files<'_>) {}
+
     /// Returns the unit of a file. A symlink belongs to the unit in which the link is.
     fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf>;
 

@@ -60,6 +60,11 @@ impl Project {
                     catch_unwind(AssertUnwindSafe(|| Linted::prepare(&self.files[*at].key, files)));
                 self.progress.fetch_add(1, Ordering::Relaxed);
             });
+            let mut firsts: Vec<&Path> = unchecked.iter().map(|at| &*self.files[*at].key).collect();
+            firsts.dedup_by_key(|path| parent(path).as_os_str());
+            self.map(&firsts, |path| {
+                drop(catch_unwind(AssertUnwindSafe(|| Linted::prepare_unit(path, files))));
+            });
             let results = self.map(&unchecked, |at| {
                 let File { key, entry, .. } = &self.files[*at];
                 Problem::catch(&entry.path, || files.get::<CheckedFile>(key))
@@ -99,7 +104,7 @@ impl Project {
         file.state = match result {
             Ok(checked) => {
                 let parsed = &checked.linted.parsed;
-                if parsed.document().is_none() && file.is_requested() {
+                if parsed.text.is_empty() && file.is_requested() {
                     let error = self.workspace.files().get::<Text>(&file.key).take_error();
                     self.problems.extend(error.map(Problem::from));
                 }

@@ -22,12 +22,12 @@ const OPERATORS: [&str; 7] = ["=", "!=", ">", ">=", "<", "<=", "~>"];
 /// Returns why `text` is not an identifier `[a-z][a-z0-9]*(-[a-z0-9]+)*`. Does not check the
 /// length.
 pub fn identifier_fault(text: &str) -> Option<&'static str> {
-    let is_valid = |c: char| matches!(c, 'a'..='z' | '0'..='9' | '-');
+    let is_valid = |c: u8| matches!(c, b'a'..=b'z' | b'0'..=b'9' | b'-');
     if !text.starts_with(|c: char| c.is_ascii_lowercase()) {
         Some("it must start with a lowercase letter")
-    } else if !text.chars().all(is_valid) {
+    } else if !text.bytes().all(is_valid) {
         Some("only lowercase letters, digits and hyphens are allowed")
-    } else if text.ends_with('-') || text.contains("--") {
+    } else if text.ends_with('-') || text.as_bytes().windows(2).any(|pair| pair == b"--") {
         Some("every hyphen must be between two letters or digits")
     } else {
         None

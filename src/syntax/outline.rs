@@ -72,6 +72,11 @@ impl Outline {
         self.values.take();
     }
 
+    /// Returns the items without spare capacity.
+    pub(crate) fn copy(&self) -> Self {
+        Self { items: self.items.clone(), ..Self::default() }
+    }
+
     /// Returns the number of items, including those inside others.
     pub fn len(&self) -> usize {
         self.items.len()

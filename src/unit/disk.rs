@@ -186,6 +186,7 @@ impl Files<'_> {
 
     /// Checks whether a file can contain `word`, without parsing it. JSON can escape any character.
     pub(crate) fn may_contain(self, path: &Path, word: &str) -> bool {
-        self.text(path).is_some_and(|text| text.contains(word) || text.contains("\\u"))
+        let is_json = path.as_os_str().as_encoded_bytes().ends_with(b".json");
+        self.text(path).is_some_and(|text| text.contains(word) || (is_json && text.contains("\\u")))
     }
 }

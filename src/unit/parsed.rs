@@ -7,7 +7,6 @@ use crate::messages::{nesting_too_deep, syntax_error};
 use crate::schema::source::Document;
 use crate::syntax::json;
 use crate::syntax::native::Reader;
-use crate::syntax::token::Token;
 use std::cell::Cell;
 use std::mem;
 use std::path::Path;
@@ -28,7 +27,7 @@ pub(crate) struct ParsedFile {
 }
 
 thread_local! {
-    static TOKENS: Cell<Vec<Token>> = const { Cell::new(Vec::new()) };
+    static BUFFERS: Cell<Reader> = Cell::default();
 }
 
 impl Derived for ParsedFile {
@@ -48,6 +47,29 @@ impl ParsedFile {
 
     /// Parses the text of a file whose name implies `file_type`.
     pub(crate) fn new(text: Arc<str>, file_type: FileType) -> Self {
+        let mut file = Self::in_buffers(text, file_type);
+        if let Some(reader) = &mut file.native {
+            let exact = Reader { tokens: reader.tokens.clone(), outline: reader.outline.copy() };
+            BUFFERS.set(mem::replace(reader, exact));
+        }
+        file
+    }
+
+    /// Parses a text for one call of `read`. Returns the file without its syntax, and the result.
+    pub(crate) fn read_once<T>(
+        text: Arc<str>,
+        file_type: FileType,
+        read: impl FnOnce(&Self) -> T,
+    ) -> (Self, T) {
+        let mut file = Self::in_buffers(text, file_type);
+        let result = read(&file);
+        if let Some(reader) = file.native.take() {
+            BUFFERS.set(reader);
+        }
+        (Self { json: None, ..file }, result)
+    }
+
+    fn in_buffers(text: Arc<str>, file_type: FileType) -> Self {
         let mut file = Self::unparsed(text, file_type);
         if file_type.is_json {
             match json::parse(&file.text) {
@@ -55,10 +77,8 @@ impl ParsedFile {
                 Err(errors) => file.diagnostics = errors,
             }
         } else {
-            let mut reader = Reader { tokens: TOKENS.take(), ..Reader::default() };
+            let mut reader = BUFFERS.take();
             file.diagnostics = reader.lint(&file.text);
-            let exact = reader.tokens.clone();
-            TOKENS.set(mem::replace(&mut reader.tokens, exact));
             file.file_type = file_type.with_content(&file.text, &reader);
             file.native = Some(reader);
         }

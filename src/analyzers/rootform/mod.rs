@@ -36,6 +36,14 @@ impl Analyzer for Rootform {
             || (file_type.is_json && self.is_attachment(path) && is_in_root())
     }
 
+    fn needs_syntax(&self) -> bool {
+        false
+    }
+
+    fn build(&self, unit: &Path, files: Files<'_>) {
+        files.get::<SourceRoot>(unit);
+    }
+
     fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf> {
         let root = files.get::<RootOf>(parent(path)).0.clone();
         root.or_else(|| files.named_directory(path).map(Path::to_owned))

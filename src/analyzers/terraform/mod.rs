@@ -40,6 +40,10 @@ impl Analyzer for Terraform {
         files.get::<Index>(path);
     }
 
+    fn build(&self, unit: &Path, files: Files<'_>) {
+        files.get::<Calls>(unit);
+    }
+
     fn unit_of(&self, path: &Path, _: Files<'_>) -> Option<PathBuf> {
         Some(module_directory(path).to_owned())
     }

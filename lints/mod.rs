@@ -142,6 +142,8 @@ catalogue! {
     untyped_variable
     unpinned_provider
     missing_required_version
+    top_level_array
+    remote_workspace
     // pedantic
     redundant_default
     negated_comparison
@@ -149,4 +151,7 @@ catalogue! {
     missing_description
     naming_convention
     slash_comment
+    nonstandard_layout
+    unused_provider
+    full_module_clone
 }

@@ -1,6 +1,6 @@
 //! Former names of lints and rules of `tflint`, which are accepted wherever the current name is.
 
-use super::tflint::RULES;
+use super::tflint::rules;
 use crate::messages::legacy_syntax;
 
 /// The former names with the current ones.
@@ -14,12 +14,12 @@ const NAMES: [(&str, &str); 4] = [
 /// Returns the current name for a former one or a rule, and any other name as it is.
 pub(crate) fn current(name: &str) -> &str {
     if name.starts_with("terraform_") {
-        return RULES.iter().find(|(rule, _)| *rule == name).map_or(name, |(_, lint)| lint.name);
+        return rules().find(|(rule, _)| *rule == name).map_or(name, |(_, lint)| lint.name);
     }
     NAMES.iter().find(|(former, _)| *former == name).map_or(name, |(_, current)| current)
 }
 
 /// Returns the former names and the rules.
 pub(crate) fn former() -> impl Iterator<Item = &'static str> {
-    NAMES.iter().map(|(former, _)| *former).chain(RULES.iter().map(|(rule, _)| *rule))
+    NAMES.iter().map(|(former, _)| *former).chain(rules().map(|(rule, _)| *rule))
 }

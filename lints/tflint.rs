@@ -25,3 +25,17 @@ pub static RULES: [(&str, &Lint); 15] = [
     ("terraform_typed_variables", &untyped_variable::LINT),
     ("terraform_unused_declarations", &unused_definition::LINT),
 ];
+
+/// Further rules. The length of [`RULES`] is part of its public type.
+static MORE: [(&str, &Lint); 5] = [
+    ("terraform_json_syntax", &super::top_level_array::LINT),
+    ("terraform_module_shallow_clone", &super::full_module_clone::LINT),
+    ("terraform_standard_module_structure", &super::nonstandard_layout::LINT),
+    ("terraform_unused_required_providers", &super::unused_provider::LINT),
+    ("terraform_workspace_remote", &super::remote_workspace::LINT),
+];
+
+/// Returns all rules with their lints.
+pub(crate) fn rules() -> impl Iterator<Item = &'static (&'static str, &'static Lint)> {
+    RULES.iter().chain(&MORE)
+}

@@ -19,7 +19,7 @@ pub static LINT: Lint = Lint {
 };
 
 /// Names of branches that change all the time.
-const BRANCHES: [&str; 3] = ["develop", "main", "master"];
+pub(super) const BRANCHES: [&str; 3] = ["develop", "main", "master"];
 
 fn check(
     module: &Module<'_>,
@@ -56,14 +56,14 @@ fn check(
 }
 
 /// Checks whether a source is a Git or Mercurial repository.
-fn is_repository(source: &str) -> bool {
+pub(super) fn is_repository(source: &str) -> bool {
     ["git::", "git://", "hg::", "git@", "github.com/", "bitbucket.org/"]
         .iter()
         .any(|start| source.starts_with(start))
 }
 
 /// Returns the revision in the query of a source.
-fn revision(source: &str) -> Option<&str> {
+pub(super) fn revision(source: &str) -> Option<&str> {
     let (_, query) = source.split_once('?')?;
     query.split('&').find_map(|part| part.strip_prefix("ref=").or(part.strip_prefix("rev=")))
 }

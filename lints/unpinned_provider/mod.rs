@@ -64,7 +64,7 @@ fn check(
 }
 
 /// Returns the name of the provider that a definition uses or configures.
-fn provider(definition: &Definition) -> Option<&str> {
+pub(super) fn provider(definition: &Definition) -> Option<&str> {
     let symbol = &definition.symbol;
     match &definition.details {
         Details::Provider { .. } => Some(symbol.type_name().unwrap_or(symbol.full_name())),

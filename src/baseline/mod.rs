@@ -6,7 +6,7 @@ mod key;
 
 pub(crate) use key::Key;
 
-use crate::lints::renamed;
+use crate::lints::{missing_required_version, renamed, slash_comment, unpinned_provider};
 use crate::source::text::strip_bom;
 use foldhash::HashMap;
 use serde::{Deserialize, Serialize};
@@ -76,6 +76,14 @@ impl Baseline {
     }
 }
 
+/// Checks whether the same diagnostic of `lint` can appear in another item: it is about a comment,
+/// or is only reported at the first of several blocks.
+fn can_move(lint: &str) -> bool {
+    [&missing_required_version::LINT, &slash_comment::LINT, &unpinned_provider::LINT]
+        .iter()
+        .any(|it| it.name == lint)
+}
+
 /// Pairs the `known` keys of a file with the `found` ones. Returns for each found key whether it is
 /// known, and the known keys that remain.
 ///
@@ -83,10 +91,11 @@ impl Baseline {
 pub(crate) fn pair<'k>(known: &'k [Key], found: &[Option<Key>]) -> (Vec<bool>, Vec<&'k Key>) {
     let mut is_known = vec![false; found.len()];
     let mut remaining: Vec<&Key> = known.iter().collect();
-    let passes: [fn(&Key) -> [&str; 4]; 3] = [
+    let passes: [fn(&Key) -> [&str; 4]; 4] = [
         |key| [&key.lint, &key.item, &key.source, &key.message],
         |key| [&key.lint, &key.item, &key.source, ""],
         |key| [&key.lint, &key.item, "", &key.message],
+        |key| [&key.lint, if can_move(&key.lint) { "" } else { &key.item }, "", &key.message],
     ];
     for fields in passes {
         let mut unpaired: HashMap<_, Vec<usize>> = HashMap::default();

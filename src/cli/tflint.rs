@@ -3,7 +3,7 @@
 use crate::config::{self, EXAMPLE};
 use crate::languages::FileType;
 use crate::lint::{Group, Level};
-use crate::lints::tflint::RULES;
+use crate::lints::tflint::rules;
 use crate::lints::{naming_convention, untyped_variable};
 use crate::schema::source::Document;
 use crate::source::Source;
@@ -80,7 +80,7 @@ fn lints(settings: &mut Settings) -> String {
     let format =
         take("rule.terraform_naming_convention.format", &["snake_case", "mixed_snake_case"]);
     let mut enabled: BTreeMap<&str, (bool, Level)> = BTreeMap::new();
-    for (rule, lint) in &RULES {
+    for (rule, lint) in rules() {
         let is_recommended =
             lint.group != Group::Pedantic || lint.name == untyped_variable::LINT.name;
         let is_on = match (take(&format!("rule.{rule}.enabled"), BOOL), preset) {

@@ -54,6 +54,14 @@ fn only_the_new_mistake_is_reported_after_formatting() {
 }
 
 #[test]
+fn diagnostics_about_a_module_can_move_to_another_block() {
+    let dir = TestDir::new(&[("a.tf", "resource \"x_y\" \"a\" {}\n")]);
+    dir.rf(WRITE).status(0);
+    dir.write("a.tf", format!("resource \"x_y\" \"b\" {{}}\n{}", dir.read("a.tf")));
+    lint(&dir).status(0).err_holds(&["1 hidden"]);
+}
+
+#[test]
 fn an_entry_hides_one_diagnostic() {
     let dir = TestDir::new(&[("d/a.hcl", &OLD.replace("k=2", "k=2,k=3")), (FILE, VERSION_1)]);
     assert_eq!(lint(&dir).out.lines().count(), 1);

@@ -181,7 +181,14 @@ fn bad_fixtures_have_the_expected_diagnostics_and_all_codes_of_their_lint() {
 #[test]
 fn good_fixtures_have_no_diagnostics_with_all_lints() {
     for fixture in lints::ALL.iter().flat_map(|lint| Fixture::all(lint, "good")) {
-        let out = fixture.run(&fixture.folder, &["-W", "pedantic"]);
+        let mut out = fixture.run(&fixture.folder, &["-W", "pedantic"]);
+        // The modules of other lints are in as few files as possible.
+        let layout = "nonstandard-layout";
+        if String::from_utf8_lossy(&out.stdout).contains(layout)
+            && !fixture.shown().starts_with(layout)
+        {
+            out = fixture.run(&fixture.folder, &["-W", "pedantic", "-A", layout]);
+        }
         let said = String::from_utf8_lossy(&out.stdout);
         assert!(
             said.is_empty() && out.stderr.ends_with(b": no problems found\n"),

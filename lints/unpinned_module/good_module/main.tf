@@ -4,7 +4,7 @@ module "network" {
 }
 
 module "server" {
-  source = "git::https://example.com/server.git?ref=v1.2.0"
+  source = "git::https://example.com/server.git?ref=v1.2.0&depth=1"
 }
 
 module "archive" {

@@ -1,7 +1,7 @@
 //! Comments for `tflint`: `# tflint-ignore: RULE`. They also suppress the lint that is like the
 //! rule, and are never reported as unused.
 
-use crate::lints::tflint::RULES;
+use crate::lints::tflint::rules;
 
 /// Prefix of the comments.
 pub(super) const MARK: &str = "tflint-ignore";
@@ -16,7 +16,7 @@ pub(super) fn read(text: &str) -> Option<(bool, Vec<&'static str>)> {
     // The reason can follow in another comment.
     let names = names.split(['#', '/', '*']).next().unwrap_or_default();
     let names: Vec<&str> = names.split(',').map(str::trim).collect();
-    let found = RULES.iter().filter(|(rule, _)| names.contains(rule) || names.contains(&"all"));
+    let found = rules().filter(|(rule, _)| names.contains(rule) || names.contains(&"all"));
     Some((is_file, found.map(|(_, lint)| lint.name).collect()))
 }
 
@@ -41,6 +41,6 @@ mod tests {
         ] {
             assert_eq!(read(text), expected, "{text}");
         }
-        assert_eq!(read("tflint-ignore: all").unwrap().1.len(), RULES.len());
+        assert_eq!(read("tflint-ignore: all").unwrap().1.len(), rules().count());
     }
 }

@@ -1,0 +1,45 @@
+//! `full-module-clone`: pinned Git module that is cloned with its history.
+
+use super::unpinned_module::{BRANCHES, is_repository, revision};
+use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::terraform::{LocalModules, Module};
+
+/// The entry in the catalogue.
+pub static LINT: Lint = Lint {
+    name: "full-module-clone",
+    group: Group::Pedantic,
+    codes: &[],
+    scope: Scope::Module,
+    summary: "pinned Git module that is cloned with its history",
+    page: include_str!("page.md"),
+    fix: FixKind::None,
+    fixed_level: false,
+    options: &[],
+    checks: &[Check::Module(check)],
+};
+
+fn check(
+    module: &Module<'_>,
+    _local: LocalModules<'_>,
+    _context: &Context<'_>,
+    out: &mut Vec<FileDiagnostic>,
+) {
+    // A shallow clone needs the name of a tag or branch.
+    let is_commit = |name: &str| name.len() >= 7 && name.bytes().all(|it| it.is_ascii_hexdigit());
+    for (file, call, merged) in module.merged_calls() {
+        if let Some(source) = &call.source
+            && !merged.replaces_source(call)
+            && is_repository(&source.name)
+            && !source.name.starts_with("hg::")
+            && revision(&source.name)
+                .is_some_and(|name| !is_commit(name) && !BRANCHES.contains(&name))
+            && !source.name.split(['?', '&']).any(|part| part.starts_with("depth="))
+        {
+            let diagnostic =
+                Diagnostic::new(LINT.name, source.span, "this module is cloned with its history")
+                    .help("add `&depth=1` to the source");
+            out.push(FileDiagnostic { file, diagnostic });
+        }
+    }
+}

@@ -1,0 +1,4 @@
+output "port" {
+  description = "The port of the server."
+  value       = 80
+}

@@ -73,7 +73,10 @@ fn expressions() -> Vec<String> {
 
 /// Returns the expressions after a command of `rf`.
 fn rewritten(expressions: &[String], args: &[&str]) -> Vec<String> {
-    let dir = TestDir::new(&[("values.tf", VALUES)]);
+    // Many expressions fail on purpose, and a fix that turns one error into another is reverted with
+    // all others. For an old version, these errors are warnings.
+    let version = "terraform {\n  required_version = \"~> 0.15\"\n}\n";
+    let dir = TestDir::new(&[("values.tf", VALUES), ("versions.tf", version)]);
     let mut text = String::new();
     for (at, expression) in expressions.iter().enumerate() {
         writeln!(text, "locals {{\n  e{at} = {expression}\n}}").unwrap();

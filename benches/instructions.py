@@ -61,7 +61,9 @@ def inputs(root):
 def count(program, args, directory, status):
     """The instructions of one run."""
     command = ["valgrind", "--tool=callgrind", "--callgrind-out-file=/dev/null", program, *args]
-    done = subprocess.run(command, cwd=directory, capture_output=True, text=True)
+    # The allocator searches all environment variables for each of its options.
+    environment = {"PATH": os.environ["PATH"], "HOME": directory}
+    done = subprocess.run(command, cwd=directory, env=environment, capture_output=True, text=True)
     found = re.search(r"Collected : (\d+)", done.stderr)
     if found is None or done.returncode != status:
         sys.exit(f"`rf {' '.join(args)}` ended with {done.returncode}:\n{done.stderr}")

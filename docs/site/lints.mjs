@@ -1,0 +1,85 @@
+// Renders the list of lints and the page of each lint.
+
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+
+/**
+ * @typedef {Record<"name" | "group" | "level" | "scope" | "fix" | "summary", string> & {codes: string[]}} Metadata
+ * @typedef {Metadata & {path: string, page: string}} Lint
+ */
+
+/** @param {string[]} args */
+const rf = (...args) => execFileSync(process.env.RF ?? "rf", args, { encoding: "utf8" });
+
+/** @param {string} text */
+const escape = (text) => text.replace(/[&<>"\n]/g, (it) => `&#${it.charCodeAt(0)};`);
+
+/**
+ * The values of a lint for each filter.
+ * @type {Record<string, (lint: Lint) => string[]>}
+ */
+const FILTERS = {
+  Language: (lint) => lint.scope.split(", "),
+  Group: (lint) => [lint.group],
+  Fix: (lint) => (lint.fix || "none").split(" or "),
+};
+
+/** @returns {Lint[]} */
+export function readLints() {
+  /** @type {Metadata[]} */
+  const all = JSON.parse(rf("lints", "--format", "json"));
+  all.sort((a, b) => a.name.localeCompare(b.name, "en"));
+  const languages = readFileSync("lints/languages.txt", "utf8");
+  return all.map((lint) => {
+    lint.scope = languages.match(`\n${lint.name}: (.+)`)?.[1] ?? lint.scope;
+    const path = `lints/${lint.name.replaceAll("-", "_")}/page.md`;
+    return { ...lint, path, page: readFileSync(path, "utf8") };
+  });
+}
+
+/** @param {Lint} lint */
+function badges({ level, group, fix, scope }) {
+  return `<p class="badges"><span class="${level}">${level}</span> <span>${group}</span>
+    ${fix && `<span class="fix">${fix} fix</span>`} <small>Languages: ${scope}</small></p>`;
+}
+
+/** @param {Lint} lint */
+export function lintPage(lint) {
+  // Only the program knows the defaults of options.
+  const options = rf("explain", lint.name).split("\n## Options\n")[1];
+  const text = lint.page.split("\n## Options\n")[0].replace("\n", `\n\n${badges(lint)}\n`);
+  return `${text}\n## Options\n${options}\n[All lints](../../docs/lints.md)\n`;
+}
+
+/** @param {Lint} lint */
+function listItem(lint) {
+  const description = lint.page.split(/^## .*/m)[1];
+  const text = [lint.name, lint.summary, ...lint.codes, description].join(" ");
+  const data = Object.entries(FILTERS).map(
+    ([label, values]) => `data-${label}="${values(lint).join()}"`.toLowerCase(),
+  );
+  return `<li ${data.join(" ")} data-text="${escape(text)}">
+    <a href="../${lint.path}">${lint.name}</a>
+    <p>${escape(lint.summary).replace(/`(.+?)`/g, "<code>$1</code>")}</p>${badges(lint)}</li>`;
+}
+
+/**
+ * Returns the whole list, with a hidden form that `browser/filter.js` shows.
+ * @param {Lint[]} lints
+ */
+export function lintList(lints) {
+  const selects = Object.entries(FILTERS).map(([label, values]) => {
+    const name = label.toLowerCase();
+    const choices = [...new Set(lints.flatMap(values))].filter((it) => it !== "all").sort();
+    const options = choices.map((it) => `<option value="${it.toLowerCase()}">${it}</option>`);
+    return `<div><label for="${name}">${label}</label>
+      <select id="${name}" name="${name}"><option value="">any</option>${options.join("")}</select></div>`;
+  });
+  return `<form id="lint-filter" role="search" aria-label="Lints" autocomplete="off" hidden>
+    <div><label for="q">Search lints</label>
+    <input id="q" name="q" type="search" placeholder="Name, description or code"></div>
+    ${selects.join("")}
+    <p id="lint-count" role="status"></p><button type="reset">Clear</button></form>
+    <p id="no-lints" hidden>No lints match. Try fewer words, or clear the filters.</p>
+    <ul id="lint-list">${lints.map(listItem).join("")}</ul>\n`;
+}

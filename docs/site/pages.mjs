@@ -1,0 +1,37 @@
+// Writes the sources of the book to the given directory. Pages keep the paths that they have in the
+// repository, so that the same links work in both places.
+
+import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path/posix";
+import { lintList, lintPage, readLints } from "./lints.mjs";
+
+/** @type {Map<string, string>} */
+const pages = new Map();
+const lints = readLints();
+
+const summary = readFileSync("docs/site/SUMMARY.md", "utf8").replace(/\]\((.+)\)/g, (_, link) => {
+  const path = join("docs/site", link);
+  let text = readFileSync(path, "utf8");
+  let entry = `](${path})`;
+  if (path === "docs/lints.md") {
+    text = text.replace(/<!-- lints -->.*/s, () => lintList(lints));
+    entry += lints.map((lint) => `\n  - [${lint.name}](${lint.path})`).join("");
+  }
+  pages.set(path, text);
+  return entry;
+});
+pages.set("SUMMARY.md", summary);
+for (const lint of lints) pages.set(lint.path, lintPage(lint));
+
+for (const name of readdirSync("docs", { recursive: true, encoding: "utf8" })) {
+  if (name.endsWith(".md") && !name.startsWith("site/") && !pages.has(`docs/${name}`)) {
+    console.error(`docs/${name} is not on the site: add it to docs/site/SUMMARY.md`);
+    process.exitCode = 1;
+  }
+}
+
+for (const [path, text] of pages) {
+  const target = join(process.argv[2], path);
+  mkdirSync(dirname(target), { recursive: true });
+  writeFileSync(target, text);
+}

@@ -1,0 +1,45 @@
+// Builds a copy of the site with mistakes in its pages.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+
+const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
+
+function buildWith(context, page, text) {
+  const copy = mkdtempSync(join(tmpdir(), "rf-site-"));
+  context.after(() => rmSync(copy, { recursive: true }));
+  for (const name of readdirSync(ROOT)) {
+    if (name !== "docs" && name !== "target") symlinkSync(join(ROOT, name), join(copy, name));
+  }
+  cpSync(join(ROOT, "docs"), join(copy, "docs"), { recursive: true, filter: (path) => !path.endsWith("node_modules") });
+  writeFileSync(join(copy, "docs", page), text, { flag: "a" });
+  return { copy, ...spawnSync(join(copy, "docs/site/build"), { encoding: "utf8" }) };
+}
+
+test("a page that is not listed fails the build", (context) => {
+  const { status, stderr } = buildWith(context, "new.md", "# New\n");
+  assert.match(stderr, /docs\/new.md is not on the site/);
+  assert.equal(status, 1);
+});
+
+test("only broken links and foreign resources fail the build", (context) => {
+  const good = "[a](../README.md) [a](#files) [a](../lints/wrong_type/page.md#why) [a](../deny.toml) [a](../src/)";
+  const bad = "[a](gone.md) [a](types.md#gone) [a](#gone) [a](../..) ![a](https://example.com/a.png)";
+  const { copy, status, stderr } = buildWith(context, "files.md", `\n${good} ${bad}\n`);
+  assert.deepEqual([...new Set(stderr.match(/(?<=^docs\/files.html: ).*/gm))], [
+    "broken link: gone.html",
+    "broken link: types.html#gone",
+    "broken link: #gone",
+    "broken link: ../..",
+    "resource on another host: https://example.com/a.png",
+  ]);
+  assert.equal(status, 1);
+  const read = (path) => readFileSync(join(copy, path), "utf8");
+  assert.match(read("target/site/docs/files.html"), /href="..\/deny.toml.txt"/);
+  assert.equal(read("target/site/deny.toml.txt"), read("deny.toml"));
+});

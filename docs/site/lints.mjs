@@ -31,9 +31,10 @@ export function readLints() {
   all.sort((a, b) => a.name.localeCompare(b.name, "en"));
   const languages = readFileSync("lints/languages.txt", "utf8");
   return all.map((lint) => {
-    lint.scope = languages.match(`\n${lint.name}: (.+)`)?.[1] ?? lint.scope;
+    const scope = languages.match(`\n${lint.name}: (.+)`)?.[1] ?? lint.scope;
     const path = `lints/${lint.name.replaceAll("-", "_")}/page.md`;
-    return { ...lint, path, page: readFileSync(path, "utf8") };
+    const page = readFileSync(path, "utf8");
+    return { ...lint, scope: scope.replace("with a schema", "HCL with a schema"), path, page };
   });
 }
 

@@ -80,6 +80,17 @@ visit("each filter narrows the list, and the URL restores it", LIST, async (page
   assert.deepEqual(await shown(page), ["legacy-index"]);
 });
 
+visit("each tool has the lints that its test cases expect", LIST, async (page) => {
+  for (const tool of ["nomad", "packer", "bake", "terragrunt"]) {
+    await page.getByLabel("Language", { exact: true }).selectOption(tool);
+    const listed = await shown(page);
+    const cases = await readFile(new URL(`tests/it/tools/${tool}.txt`, ROOT), "utf8");
+    for (const name of cases.match(/(?<=^\w+ )[a-z-]+/gm)) {
+      assert.ok(listed.includes(name), `add ${tool} to ${name} in lints/languages.txt`);
+    }
+  }
+});
+
 visit("an empty result is explained and can be cleared", `${LIST}?q=zzz&fix=none&group=zzz`, async (page) => {
   assert.equal(await page.locator("#group :checked").textContent(), "any");
   assert.deepEqual(await shown(page), []);

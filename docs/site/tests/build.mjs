@@ -30,7 +30,7 @@ test("a page that is not listed fails the build", (context) => {
 test("only broken links and foreign resources fail the build", (context) => {
   const good = "[a](../README.md) [a](#files) [a](../lints/wrong_type/page.md#why) [a](../deny.toml) [a](../src/)";
   const bad = "[a](gone.md) [a](types.md#gone) [a](#gone) [a](../..) ![a](https://example.com/a.png)";
-  const { copy, status, stderr } = buildWith(context, "files.md", `\n${good} ${bad}\n`);
+  const { copy, status, stderr } = buildWith(context, "files.md", `\n${good} ${bad}\n\n~~~rust\nfn main() {}\n~~~\n`);
   assert.deepEqual([...new Set(stderr.match(/(?<=^docs\/files.html: ).*/gm))], [
     "broken link: gone.html",
     "broken link: types.html#gone",
@@ -41,5 +41,6 @@ test("only broken links and foreign resources fail the build", (context) => {
   assert.equal(status, 1);
   const read = (path) => readFileSync(join(copy, path), "utf8");
   assert.match(read("target/site/docs/files.html"), /href="..\/deny.toml.txt"/);
+  assert.doesNotMatch(read("target/site/docs/files.html"), /class="playground"/);
   assert.equal(read("target/site/deny.toml.txt"), read("deny.toml"));
 });

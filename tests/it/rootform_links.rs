@@ -44,6 +44,26 @@ fn queries_need_a_declared_link_however_the_run_is_started() {
 }
 
 #[test]
+fn help_for_a_query_fits_the_other_queries_and_rules() {
+    let subnet = "contexts(rf.context.network, rf.concept.subnet)";
+    let either = format!("{subnet}) || exists({}", subnet.replace("subnet", "virtual-network"));
+    let mall = SHOP.replace("shop", "mall").replace("virtual-network", "subnet");
+    for (rule, query, expected) in [
+        ("", subnet, "use exactly that"),
+        ("", &either, "write one query without a second argument"),
+        ("", &either, "unless another query decides"),
+        ("mall.rule.sub", subnet, "to accept any `to`, omit"),
+        ("shop.rule.net", subnet, "without the link, such as `shop.rule.net`"),
+    ] {
+        let pack = pack(&format!("rules = [shop.rule.sub, {rule}]"), query);
+        let dir =
+            TestDir::new(&[("a/d.rf.hcl", SHOP), ("b/d.rf.hcl", &mall), ("p/p.rf.hcl", &pack)]);
+        let out = dir.rf(&["lint", "p"]).status(0).out;
+        assert!(out.split_whitespace().collect::<Vec<_>>().join(" ").contains(expected), "{out}");
+    }
+}
+
+#[test]
 fn a_copy_of_the_dialect_or_an_invalid_link_can_support_a_query() {
     let pack = pack("rules = [shop.rule.sub]", "contexts(rf.context.runtime)");
     for context in ["rf.context.runtime", "rf.context.runtim", "context.runtime"] {

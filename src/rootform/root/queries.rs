@@ -3,7 +3,7 @@
 use super::file_index::{Key, TargetNames};
 use super::{Link, Linked, Root, RuleIndex};
 use crate::diagnostic::Diagnostic;
-use crate::messages::undecidable_query;
+use crate::messages::undecidable_query::{self, Remedy};
 use crate::rootform::builtins;
 use crate::rootform::model::EmissionKind;
 use crate::rootform::typing::SymbolKind;
@@ -81,6 +81,33 @@ impl TargetNames {
             })
             .filter(move |rule| concept.is_none() || rule.concept() == concept)
     }
+
+    /// Returns the help for a query for `wanted` that is unknown for the `rules`. `fits_all` checks
+    /// whether all targeted rules support a second argument.
+    fn help<'a>(
+        &self,
+        wanted: Qualified<'_>,
+        rules: &[Targeted<'a>],
+        fits_all: impl FnOnce(Qualified<'a>) -> bool,
+    ) -> String {
+        let name = written(wanted);
+        if matches!(wanted.1, SymbolKind::Concept | SymbolKind::Rule) {
+            return undecidable_query::no_contribution(&name);
+        }
+        let mut links = rules.iter().map(|rule| (rule.symbol(), rule.destinations(wanted).next()));
+        let Some((rule, to)) = links.clone().find_map(|(rule, to)| Some((rule, to?))) else {
+            return undecidable_query::no_link(&name);
+        };
+        let remedy = if self.queries.iter().filter(|key| qualified(key, "") == wanted).count() > 1 {
+            Remedy::Merge
+        } else if fits_all(to) {
+            Remedy::Replace
+        } else {
+            Remedy::Omit
+        };
+        let unlinked = links.find(|(_, to)| to.is_none()).map(|(rule, _)| written(rule));
+        undecidable_query::other_target(&written(rule), &written(to), remedy, unlinked.as_deref())
+    }
 }
 
 impl Root {
@@ -111,32 +138,22 @@ impl Linked<'_> {
             if !to.iter().chain([first]).filter_map(Key::owner).all(is_known) {
                 continue;
             }
-            let unsupported = |owner| self.unsupported(target, owner, first, to.first());
-            let rules: Vec<_> = owners.iter().copied().flat_map(unsupported).collect();
+            let unsupported = |to| {
+                owners.iter().flat_map(move |owner| self.unsupported(target, owner, first, to))
+            };
+            let rules: Vec<_> = unsupported(to.first().map(|to| qualified(to, ""))).collect();
             if rules.is_empty() {
                 continue;
             }
             let names: Vec<_> = rules.iter().map(|rule| written(rule.symbol())).collect();
-            let wanted = qualified(first, "");
-            let other =
-                rules.iter().find_map(|rule| Some((rule, rule.destinations(wanted).next()?)));
-            found.push(match (first.kind, other) {
-                (SymbolKind::Concept | SymbolKind::Rule, _) => {
-                    undecidable_query::no_contribution(*span, &names, &written(wanted))
-                }
-                (_, Some((rule, to))) => undecidable_query::other_target(
-                    *span,
-                    &names,
-                    &written(rule.symbol()),
-                    &written(to),
-                ),
-                (_, None) => undecidable_query::no_link(*span, &names, &written(wanted)),
-            });
+            let help = target
+                .help(qualified(first, ""), &rules, |to| unsupported(Some(to)).next().is_none());
+            found.push(undecidable_query::unknown(*span, &names, target.calls.len()).help(help));
         }
         found
     }
 
-    fn copies(&self, owner: &str) -> impl Iterator<Item = &Root> {
+    pub(super) fn copies(&self, owner: &str) -> impl Iterator<Item = &Root> {
         self.dialects.get(owner).into_iter().flatten().map(|dialect| dialect.root)
     }
 
@@ -146,7 +163,7 @@ impl Linked<'_> {
         target: &TargetNames,
         owner: &'a str,
         first: &Key,
-        to: Option<&Key>,
+        to: Option<Qualified<'_>>,
     ) -> Vec<Targeted<'a>> {
         let mut common: Vec<Targeted<'_>> = Vec::new();
         for (at, root) in self.copies(owner).enumerate() {
@@ -165,12 +182,10 @@ impl Linked<'_> {
     }
 
     /// Checks whether a query with these arguments may have a result for `rule`.
-    fn supports(&self, rule: Targeted<'_>, first: &Key, to: Option<&Key>) -> bool {
+    fn supports(&self, rule: Targeted<'_>, first: &Key, to: Option<Qualified<'_>>) -> bool {
         let wanted @ (owner, kind, _) = qualified(first, "");
         if matches!(kind, SymbolKind::Context | SymbolKind::Relation) {
-            return rule
-                .destinations(wanted)
-                .any(|found| to.is_none_or(|to| qualified(to, "") == found));
+            return rule.destinations(wanted).any(|found| to.is_none_or(|to| to == found));
         }
         // Other dialects can only refer to a rule by a built-in concept.
         if owner == rule.owner || rule.concept().is_none_or(|(of, ..)| of != builtins::OWNER) {

@@ -93,6 +93,8 @@ impl Assumptions {
     pub const BUILT_IN: Self = Self(8);
     /// The name of the dialect that contains the file is not known.
     pub const UNKNOWN_DIALECT: Self = Self(16);
+    /// The policies in the file are not checked against dialects.
+    pub(crate) const UNLINKED: Self = Self(32);
 
     /// Returns the union of both sets.
     #[must_use]

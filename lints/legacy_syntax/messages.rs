@@ -3,6 +3,7 @@
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::{Name, Span};
+use crate::text::listed;
 
 /// The name of the lint.
 pub(crate) const NAME: &str = "legacy-syntax";
@@ -57,6 +58,23 @@ pub(crate) fn nested_policies(span: Span, edits: Option<Vec<Edit>>) -> Diagnosti
     }
 }
 
+fn not_built_in(span: Span, kind: &str, name: &str) -> Diagnostic {
+    let message =
+        format!("the dialect `{FORMER_OWNER}` no longer exists, and `rf` has no {kind} `{name}`");
+    Diagnostic::new(NAME, span, message).code("INVALID_REFERENCE")
+}
+
+/// Reports a reference in a policy to a symbol that is no longer built in. The `dialects` define one
+/// with that name. There is no fix, since each of them only covers its own rules.
+pub(crate) fn moved(span: Span, kind: &str, name: &str, dialects: &[&str]) -> Diagnostic {
+    let references: Vec<_> = dialects.iter().map(|it| format!("{it}.{kind}.{name}")).collect();
+    not_built_in(span, kind, name).help(if dialects.is_empty() {
+        format!("define it in a dialect, and write `DIALECT.{kind}.{name}`")
+    } else {
+        format!("write {}, and only target rules of that dialect", listed(&references, "or"))
+    })
+}
+
 /// Reports a symbol of the former built-in dialect that `rf` does not have. `definitions` adds the
 /// definitions that the dialect lacks.
 pub(crate) fn formerly_shared(
@@ -65,13 +83,10 @@ pub(crate) fn formerly_shared(
     name: &str,
     definitions: Option<Edit>,
 ) -> Diagnostic {
-    let message =
-        format!("the dialect `{FORMER_OWNER}` no longer exists, and `rf` has no {kind} `{name}`");
     let edits = definitions.into_iter().chain([Edit::replace(span, format!("{kind}.{name}"))]);
     let mut edits: Vec<_> = edits.collect();
     edits.sort_by_key(|edit| edit.span);
-    Diagnostic::new(NAME, span, message)
-        .code("INVALID_REFERENCE")
+    not_built_in(span, kind, name)
         .fix(Fix::risky(format!("make it a {kind} of this dialect"), edits))
 }
 

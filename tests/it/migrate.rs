@@ -272,3 +272,27 @@ fn contexts_that_are_no_longer_built_in_are_defined_once() {
         );
     }
 }
+
+#[test]
+fn symbols_of_policies_that_are_no_longer_built_in_are_reported_and_kept() {
+    let rules = RULES.replace("relation \"reads\" {", "relation {\nas = relation.core.reads");
+    for (function, old, new) in [
+        ("relations", "relation.core.reads", "`acme.relation.reads`"),
+        ("contributions", "concept.core.queue", "`acme.concept.queue`"),
+        ("contexts", "context.core.zone", "`DIALECT.context.zone`"),
+    ] {
+        let pack = format!(
+            "policy_pack \"p\" {{ version = \"1.0.0\" }}\npolicy \"a\" {{\ntarget = concept.core.subnet\n\
+             assert = exists({function}({old}))\nmessage = \"m\"\n}}\n"
+        );
+        let dir = TestDir::new(&[
+            ("d/d.rf", DIALECT),
+            ("d/v.rf", VOCABULARY),
+            ("d/r.rf", &rules),
+            ("p/p.rf", &pack),
+        ]);
+        dir.rf(&["migrate"]).status(1).err_holds(&[new, "; 1 error to fix by hand"]);
+        dir.rf(&["lint", "--fix", "--unsafe-fixes", "p"]).status(1);
+        assert!(dir.read("p/p.rf.hcl").contains(old));
+    }
+}

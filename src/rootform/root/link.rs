@@ -45,7 +45,7 @@ impl<'a> Linked<'a> {
         complete: bool,
         locate: Locate<'a>,
     ) -> Self {
-        let refuted = Assumptions::NONE;
+        let refuted = Assumptions::UNLINKED;
         let mut linked = Self { dialects: HashMap::new(), complete, refuted, locate };
         for root in all {
             if root.has_reserved_owner() {
@@ -87,6 +87,9 @@ impl<'a> Linked<'a> {
 
     fn unlinked(&self, key: &Key) -> Option<Diagnostic> {
         let owner = key.owner.as_ref().filter(|owner| &*owner.name != builtins::OWNER)?;
+        if key.is_kind_first() && &*owner.name == legacy_syntax::FORMER_OWNER {
+            return Some(self.moved(key));
+        }
         let Some(dialects) = self.dialects.get(&*owner.name) else {
             if key.is_formerly_built_in() {
                 let code = "POLICY_OWNER_UNKNOWN";
@@ -112,6 +115,16 @@ impl<'a> Linked<'a> {
             dialect.manifest.get_or_init(|| (self.locate)(dialect.root)).clone()
         });
         Some(places.take(MAX_SHOWN).fold(diagnostic, unlinked_reference::with_dialect))
+    }
+
+    /// Reports a symbol that is no longer built in, with the dialects that define it.
+    fn moved(&self, Key { span, kind, name, .. }: &Key) -> Diagnostic {
+        let mut owners: Vec<&str> = self.dialects.keys().copied().collect();
+        owners.retain(|owner| {
+            self.copies(owner).any(|root| root.names.may_define(*kind, &name.name))
+        });
+        owners.sort_unstable();
+        legacy_syntax::moved(*span, kind.word(), &name.name, &owners)
     }
 
     /// Returns a diagnostic if no rule of the target passes its other filters.

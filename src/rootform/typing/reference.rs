@@ -150,10 +150,13 @@ pub(super) fn symbol<'t>(
             current = current_owner(owner, kind, name);
             let parts = [*kind, *owner, *name];
             let diagnostic = legacy_syntax::kind_first(expr.span, parts, &current.text);
-            // The reference may be to the dialect itself, which is not known here.
             report.push(if current.text == builtins::OWNER {
                 diagnostic
+            } else if current.text == legacy_syntax::FORMER_OWNER && position.in_policy() {
+                legacy_syntax::moved(expr.span, &kind.text, &name.text, &[])
+                    .given(Assumptions::UNLINKED)
             } else {
+                // The reference may be to the dialect itself, which is not known here.
                 diagnostic.given(Assumptions::UNKNOWN_DIALECT)
             });
             (Some(&current), *kind, *name)

@@ -111,7 +111,7 @@ fn list(project: &Project, format: Format, output: &mut Output) {
         let schema = schema.unwrap_or_else(|| "none".to_owned()) + &note;
         [address, versions.join(" or "), units.len().to_string(), schema].map(on_one_line)
     }));
-    let [a, b] = [0, 1].map(|at| rows.iter().map(|row| row[at].len().min(40)).max().unwrap_or(0));
+    let [a, b] = [0, 1].map(|at| rows.iter().map(|row| row[at].chars().count()).max().unwrap_or(0));
     for [address, versions, count, schema] in rows {
         output.print(format!("{address:a$}  {versions:b$}  {count:>7}  {schema}\n"));
     }

@@ -64,13 +64,14 @@ pub(super) fn choose(address: &str, uses: &[Constraint]) -> Result<Arc<Provider>
     }
     let known = || NoSchema::Version(majors.iter().map(|[_, it]| it.version.to_string()).collect());
     let first = *allowed.first().ok_or_else(known)?;
-    let newest = allowed.iter().map(|at| majors[*at][1]);
-    let versions: Vec<String> = newest.clone().map(|it| it.version.to_string()).collect();
+    let early = (fit == Fit::Older).then_some(majors[first][0]);
+    let releases = early.into_iter().chain(allowed.iter().map(|at| majors[*at][1]));
+    let mut versions: Vec<String> = releases.clone().map(|it| it.version.to_string()).collect();
+    versions.dedup();
     let label = format!("{address} {}", versions.join(" and "));
     let mut chosen = CHOSEN.lock().unwrap_or_else(PoisonError::into_inner);
     Ok(Arc::clone(chosen.entry((label, fit)).or_insert_with_key(|(label, _)| {
-        let early = (fit == Fit::Older).then_some(majors[first][0]);
-        let releases = early.into_iter().chain(newest).cloned().collect();
+        let releases = releases.cloned().collect();
         let previous = first.checked_sub(1).map(|at| majors[at][1].clone());
         Arc::new(Provider { previous, ..Provider::new(releases, fit, label.clone()) })
     })))

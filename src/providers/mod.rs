@@ -82,7 +82,7 @@ pub(crate) struct Use {
 /// The schema of a provider. If several versions can be in use, it accepts what any of them does.
 pub(crate) struct Provider {
     pub(crate) fit: Fit,
-    /// Name and version of the schema for messages, such as `hashicorp/aws 6.46.0`.
+    /// Name and versions of the schema for messages, such as `hashicorp/aws 6.46.0`.
     pub(crate) label: String,
     /// At least one version, starting with the oldest.
     releases: Vec<Release>,
@@ -98,6 +98,14 @@ impl Provider {
 
     pub(crate) fn address(&self) -> &str {
         self.releases[0].address()
+    }
+
+    /// Returns the label for deprecations, which come from the newest release of a major version.
+    pub(crate) fn newest_label(&self) -> String {
+        match self.releases.last() {
+            Some(last) if self.fit == Fit::Older => format!("{} {}", last.address(), last.version),
+            _ => self.label.clone(),
+        }
     }
 
     /// Returns a definition, such as the resource type `aws_vpc`.

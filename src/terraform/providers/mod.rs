@@ -82,18 +82,15 @@ impl Origin {
         self.provider.fit == Fit::Uncertain && self.provider.address() != CORE
     }
 
-    /// Names the schema in a diagnostic.
-    fn named(&self, mut diagnostic: Diagnostic) -> Diagnostic {
-        let label = crate::text::on_one_line(self.provider.label.replace(CORE, "Terraform"));
-        diagnostic.message = format!("{} ({label})", diagnostic.message);
-        diagnostic.code = None;
-        diagnostic
+    /// Names the schema in a diagnostic that may not apply to older versions.
+    fn named(&self, diagnostic: Diagnostic) -> Diagnostic {
+        with_schema(diagnostic, &self.provider.newest_label())
     }
 
     /// Completes the diagnostic of something that the schema rejects.
     pub(super) fn mistake(&self, mut diagnostic: Diagnostic) -> Diagnostic {
         diagnostic.mild |= self.is_uncertain();
-        self.named(diagnostic)
+        with_schema(diagnostic, &self.provider.label)
     }
 
     /// Completes the diagnostic of the last name in `path`, which is not one of `known`. Returns
@@ -115,4 +112,9 @@ impl Origin {
         }
         Some(self.mistake(diagnostic))
     }
+}
+
+fn with_schema(diagnostic: Diagnostic, label: &str) -> Diagnostic {
+    let label = crate::text::on_one_line(label.replace(CORE, "Terraform"));
+    Diagnostic { message: format!("{} ({label})", diagnostic.message), code: None, ..diagnostic }
 }

@@ -304,6 +304,25 @@ hashicorp/vault   any            1  none: no built-in schema for this provider
 }
 
 #[test]
+fn long_addresses_and_constraints_are_aligned() {
+    let dir = pinned(">= 6.1.0, != 6.2.0, != 6.3.0, != 6.4.0, != 6.5.0", PROBE);
+    dir.write("m/v.tf", requiring("registry.example.com/platform-engineering/shop", "1.0.0"));
+    dir.write("m/main.tf", "provider \"shop\" {}\n");
+    let out = dir.rf(&["providers"]).status(0).out;
+    let counts: Vec<_> = out.lines().skip(1).map(|line| line.find(" 1  ")).collect();
+    assert_eq!(counts, [out.find("es  schema"); 2], "{out}");
+}
+
+#[test]
+fn messages_name_the_releases_that_they_are_based_on() {
+    let main = "resource \"aws_s3_bucket\" \"a\" {\n  buckte = 1\n  acl = \"private\"\n}\n";
+    let out = lint(&pinned("~> 6.0.0", main), &[]);
+    let versions: Vec<_> =
+        out.lines().filter_map(|it| it.split("(hashicorp/aws ").nth(1)).collect();
+    assert_eq!(versions, ["6.0.0 and 6.46.0)", "6.46.0)"], "{out}");
+}
+
+#[test]
 fn undefined_name_is_a_warning_in_a_dynamic_block_that_may_be_empty() {
     for (for_each, expected) in
         [("[1]", "5e"), ("[]", "5w"), ("var.all", "5w"), ("var.none", "4e 5w")]

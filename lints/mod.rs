@@ -141,6 +141,7 @@ catalogue! {
     unused_allow
     untyped_variable
     unpinned_provider
+    legacy_provider_requirement
     missing_required_version
     top_level_array
     remote_workspace

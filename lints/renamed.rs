@@ -1,6 +1,7 @@
 //! Former names of lints and rules of `tflint`, which are accepted wherever the current name is.
 
 use super::tflint::rules;
+use crate::lint::Lint;
 use crate::messages::legacy_syntax;
 
 /// The former names with the current ones.
@@ -19,7 +20,13 @@ pub(crate) fn current(name: &str) -> &str {
     NAMES.iter().find(|(former, _)| *former == name).map_or(name, |(_, current)| current)
 }
 
+/// Checks whether `name` is a current or former name of `lint`, or a rule that includes it.
+pub(crate) fn refers_to(name: &str, lint: &Lint) -> bool {
+    current(name) == lint.name || rules().any(|(rule, it)| *rule == name && it.name == lint.name)
+}
+
 /// Returns the former names and the rules.
 pub(crate) fn former() -> impl Iterator<Item = &'static str> {
-    NAMES.iter().map(|(former, _)| *former).chain(rules().map(|(rule, _)| *rule))
+    let distinct = rules().filter(|(rule, lint)| current(rule) == lint.name);
+    NAMES.iter().map(|(former, _)| *former).chain(distinct.map(|(rule, _)| *rule))
 }

@@ -27,15 +27,16 @@ pub static RULES: [(&str, &Lint); 15] = [
 ];
 
 /// Further rules. The length of [`RULES`] is part of its public type.
-static MORE: [(&str, &Lint); 5] = [
+static MORE: [(&str, &Lint); 6] = [
     ("terraform_json_syntax", &super::top_level_array::LINT),
     ("terraform_module_shallow_clone", &super::full_module_clone::LINT),
+    ("terraform_required_providers", &super::legacy_provider_requirement::LINT),
     ("terraform_standard_module_structure", &super::nonstandard_layout::LINT),
     ("terraform_unused_required_providers", &super::unused_provider::LINT),
     ("terraform_workspace_remote", &super::remote_workspace::LINT),
 ];
 
-/// Returns all rules with their lints.
+/// Returns all rules with their lints. A rule with two lints occurs twice.
 pub(crate) fn rules() -> impl Iterator<Item = &'static (&'static str, &'static Lint)> {
     RULES.iter().chain(&MORE)
 }

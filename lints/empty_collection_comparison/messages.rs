@@ -18,3 +18,9 @@ pub(crate) fn never_equal(operand: Span, noun: &str, literal: Span, empty: &str)
         .about(operand.to(literal))
         .fix(Fix::risky("compare the length with 0", edits))
 }
+
+/// Reports a comparison of a tuple literal with `[]`.
+pub(crate) fn constant(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "this comparison with `[]` always has the same result")
+        .help("the length of `[…]` is fixed; to test a collection, write `length(…) == 0`")
+}

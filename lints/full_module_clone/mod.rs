@@ -26,7 +26,7 @@ fn check(
     out: &mut Vec<FileDiagnostic>,
 ) {
     // A shallow clone needs the name of a tag or branch.
-    let is_commit = |name: &str| name.len() >= 7 && name.bytes().all(|it| it.is_ascii_hexdigit());
+    let is_commit = |name: &str| name.len() >= 4 && name.bytes().all(|it| it.is_ascii_hexdigit());
     for (file, call, merged) in module.merged_calls() {
         if let Some(source) = &call.source
             && !merged.replaces_source(call)

@@ -102,15 +102,18 @@ fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnosti
         at += 1;
         let Some(mut inner) = wrapped(value) else { continue };
         if !is_whole_value(text, tokens, at - 1, length) {
-            if language.semantics == Semantics::Terraform
-                && tokens.get(at - 1 + length).is_some_and(|next| next.kind == T::Equal)
-            {
-                let found = Diagnostic::new(
-                    LINT.name,
-                    span_of(value),
-                    "unnecessary interpolation in an object key",
-                );
-                out.push(found.help("write the expression in parentheses instead"));
+            if language.semantics == Semantics::Terraform {
+                let is_key = tokens.get(at - 1 + length).is_some_and(|next| next.kind == T::Equal);
+                let (place, help) = if is_key {
+                    ("in an object key", "write the expression in parentheses instead")
+                } else {
+                    (
+                        "around a single expression",
+                        "remove the quotes and `${…}`; a key or an operation needs parentheses",
+                    )
+                };
+                let message = format!("unnecessary interpolation {place}");
+                out.push(Diagnostic::new(LINT.name, span_of(value), message).help(help));
             }
             continue;
         }

@@ -1,7 +1,7 @@
 //! `missing-description`: a definition without a `description`.
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope, Source};
+use crate::lint::{Check, Context, FixKind, Group, Lint, OptionEntry, Scope, Source};
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::typing::SymbolKind;
 use crate::schema::source::Item;
@@ -17,7 +17,11 @@ pub static LINT: Lint = Lint {
     page: include_str!("page.md"),
     fix: FixKind::None,
     fixed_level: false,
-    options: &[],
+    options: &[OptionEntry::one_of(
+        "terraform",
+        &["all", "variables", "outputs"],
+        "the Terraform definitions to check",
+    )],
     checks: &[Check::Model(check), Check::Module(in_module)],
 };
 
@@ -53,11 +57,13 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 fn in_module(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    _context: &Context<'_>,
+    context: &Context<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
-    let variables = module.symbols(TerraformKind::Variable);
-    for found in variables.chain(module.symbols(TerraformKind::Output)) {
+    let wanted = context.options.text(&LINT, "terraform");
+    let variables = module.symbols(TerraformKind::Variable).filter(|_| wanted != "outputs");
+    let outputs = module.symbols(TerraformKind::Output).filter(|_| wanted != "variables");
+    for found in variables.chain(outputs) {
         let is_described = match found.first.details {
             Details::Output { has_description } => has_description,
             _ => found.variable().has_description,

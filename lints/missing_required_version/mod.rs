@@ -1,9 +1,9 @@
 //! `missing-required-version`: a Terraform root module that any version of Terraform can apply.
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::lint::{Check, Context, FixKind, Group, Lint, OptionEntry, Scope, TflintComments};
 use crate::span::Span;
-use crate::terraform::{Details, FileIndex, LocalModules, Module, Role};
+use crate::terraform::{Details, FileIndex, LocalModules, Module};
 
 /// The entry in the catalogue.
 pub static LINT: Lint = Lint {
@@ -15,24 +15,41 @@ pub static LINT: Lint = Lint {
     page: include_str!("page.md"),
     fix: FixKind::None,
     fixed_level: false,
-    options: &[],
+    options: &[OptionEntry::one_of("modules", &["root", "all"], "the modules to check")],
     checks: &[Check::Module(check)],
 };
 
 fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    _context: &Context<'_>,
+    context: &Context<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     if !module.is_complete || module.files.iter().any(|file| file.has_required_version) {
         return;
     }
-    let mut files = module.files.iter().enumerate().filter(|(_, file)| file.role != Role::Test);
-    let first = files.find_map(|(at, file)| Some((at, root_block(file)?)));
-    if let Some((file, span)) = first {
-        let diagnostic = Diagnostic::new(LINT.name, span, "root module without `required_version`")
-            .help("add `required_version = \">= …\"` to the `terraform` block");
+    let files = || module.files.iter().enumerate().filter(|(_, it)| it.role.is_configuration());
+    // `tflint` reports a `terraform` block, or else the start of the main file.
+    let settings = module.connections.iter().enumerate();
+    let settings = settings.flat_map(|(at, it)| it.settings.iter().map(move |span| (at, *span)));
+    let named = |stem| files().find(|(_, file)| &*file.stem == stem);
+    let main = named("terraform").or_else(|| named("main")).or_else(|| files().next());
+    let mut places: Vec<_> = settings.collect();
+    if places.is_empty() {
+        places.extend(main.map(|(at, _)| (at, Span::at(0))));
+    }
+    let (first, noun) = if context.options.text(&LINT, "modules") == "all" {
+        (places.first().copied(), "module")
+    } else {
+        (files().find_map(|(at, file)| Some((at, root_block(file)?))), "root module")
+    };
+    let mut comments = TflintComments::new(context.texts);
+    if let Some((file, span)) = first
+        && !places.iter().any(|(file, span)| comments.suppress(&LINT, *file, *span))
+    {
+        let diagnostic =
+            Diagnostic::new(LINT.name, span, format!("{noun} without `required_version`"))
+                .help("add `required_version = \">= …\"` to the `terraform` block");
         out.push(FileDiagnostic { file, diagnostic });
     }
 }

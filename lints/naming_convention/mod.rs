@@ -1,7 +1,7 @@
 //! `naming-convention`: a name in a Terraform module that does not follow the convention.
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, OptionDefault, OptionEntry, Scope};
+use crate::lint::{Check, Context, FixKind, Group, Lint, OptionEntry, Scope};
 use crate::terraform::{LocalModules, Module, SymbolKind};
 
 /// The entry in the catalogue.
@@ -14,14 +14,21 @@ pub static LINT: Lint = Lint {
     page: include_str!("page.md"),
     fix: FixKind::None,
     fixed_level: false,
-    options: &[OptionEntry {
-        name: "format",
-        default: OptionDefault::OneOf {
-            value: "snake_case",
-            among: &["snake_case", "mixed_snake_case", "kebab-case"],
-        },
-        about: "the convention",
-    }],
+    options: &[
+        OptionEntry::one_of(
+            "format",
+            &["snake_case", "mixed_snake_case", "kebab-case"],
+            "the convention",
+        ),
+        OptionEntry::pattern("pattern", "replaces `format`"),
+        OptionEntry::pattern("check-pattern", "for checks"),
+        OptionEntry::pattern("data-pattern", "for data sources"),
+        OptionEntry::pattern("locals-pattern", "for local values"),
+        OptionEntry::pattern("module-pattern", "for modules"),
+        OptionEntry::pattern("output-pattern", "for outputs"),
+        OptionEntry::pattern("resource-pattern", "for resources"),
+        OptionEntry::pattern("variable-pattern", "for variables"),
+    ],
     checks: &[Check::Module(check)],
 };
 
@@ -32,25 +39,42 @@ fn check(
     out: &mut Vec<FileDiagnostic>,
 ) {
     let format = context.options.text(&LINT, "format");
+    let patterns: Vec<_> = (LINT.options.iter())
+        .filter_map(|it| {
+            Some((it.name.strip_suffix("-pattern")?, context.options.pattern(&LINT, it.name)?))
+        })
+        .collect();
+    let general = context.options.pattern(&LINT, "pattern");
+    let mut check = |file, block: &str, noun: &str, name: &str, span| {
+        let own = patterns.iter().find(|(of, _)| *of == block).map(|(_, pattern)| pattern);
+        let problem = match own.or(general.as_ref()) {
+            Some(pattern) if !pattern.is_match(name) => format!("does not match `{pattern}`"),
+            None if !follows(name, format) => format!("is not in {format}"),
+            _ => return,
+        };
+        let help = match block {
+            "resource" | "module" => {
+                "rename it, and add a `moved` block so that nothing is replaced"
+            }
+            _ => "rename it",
+        };
+        let message = format!("the name of {noun} `{name}` {problem}");
+        let diagnostic = Diagnostic::new(LINT.name, span, message).help(help);
+        out.push(FileDiagnostic { file, diagnostic });
+    };
     for (file, index) in module.files.iter().enumerate() {
         for definition in &index.definitions {
             let symbol = &definition.symbol;
-            if symbol.kind == SymbolKind::Provider || follows(symbol.name(), format) {
-                continue;
-            }
-            let message = format!(
-                "the name of {} `{}` is not in {format}",
-                symbol.kind.noun(),
-                symbol.name()
-            );
-            let help = match symbol.kind {
-                SymbolKind::Resource | SymbolKind::Module => {
-                    "rename it, and add a `moved` block so that nothing is replaced"
-                }
-                _ => "rename it",
+            let block = match symbol.kind {
+                SymbolKind::Provider => continue,
+                SymbolKind::Data => "data",
+                SymbolKind::Local => "locals",
+                kind => kind.noun(),
             };
-            let diagnostic = Diagnostic::new(LINT.name, definition.name, message).help(help);
-            out.push(FileDiagnostic { file, diagnostic });
+            check(file, block, symbol.kind.noun(), symbol.name(), definition.name);
+        }
+        for label in module.connections.get(file).into_iter().flat_map(|it| &it.checks) {
+            check(file, "check", "check", &label.name, label.span);
         }
     }
 }

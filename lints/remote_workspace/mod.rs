@@ -1,10 +1,11 @@
 //! `remote-workspace`: `terraform.workspace` with the `remote` backend in Terraform 1.0.
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::languages::FileType;
+use crate::lint::{Check, Context, FixKind, Group, Lint, Scope, visit_expressions};
 use crate::syntax::lexer::lex;
-use crate::syntax::token::Token;
 use crate::terraform::{LocalModules, Module};
+use crate::unit::ParsedFile;
 use crate::version::{Constraint, Version};
 
 /// The entry in the catalogue.
@@ -34,26 +35,32 @@ fn check(
     if !is_remote {
         return;
     }
-    let (mut constraints, mut uses) = (Vec::new(), Vec::new());
-    for file in (0..module.files.len()).filter(|at| module.files[*at].role.is_configuration()) {
-        let source = (context.texts)(file);
-        let text = |token: Token| token.text(&source.text);
-        for four in lex(&source.text).windows(4) {
-            match [four[0], four[1], four[2], four[3]].map(text) {
-                ["required_version", "=", "\"", value] => {
-                    constraints.extend(Constraint::parse(value).ok());
-                }
-                [before, "terraform", ".", "workspace"] if before != "." => {
-                    uses.push((file, four[1].span.to(four[3].span)));
-                }
-                _ => {}
-            }
-        }
-    }
+    let versions = module.connections.iter().flat_map(|file| &file.required_versions);
+    let constraints: Vec<_> = versions.filter_map(|it| Constraint::parse(&it.name).ok()).collect();
     // The last release of Terraform 1.0 is 1.0.11.
     let mut old = (0..=11).filter_map(|patch| Version::parse(&format!("1.0.{patch}")));
     if constraints.is_empty() || !old.any(|old| constraints.iter().all(|it| it.allows(&old))) {
         return;
+    }
+    let mut uses = Vec::new();
+    for file in (0..module.files.len()).filter(|at| module.files[*at].role.is_configuration()) {
+        let source = (context.texts)(file);
+        let is_json = source.path.extension().is_some_and(|it| it == "json");
+        let parsed = ParsedFile::new(
+            source.text.clone().into(),
+            FileType { is_json, ..FileType::TERRAFORM },
+        );
+        let Some(document) = parsed.document() else { continue };
+        visit_expressions(document, "workspace", &mut |_, text, place| {
+            let tokens = lex(text);
+            for (at, three) in tokens.windows(3).enumerate() {
+                if three.iter().map(|it| it.text(text)).eq(["terraform", ".", "workspace"])
+                    && tokens[..at].last().is_none_or(|before| before.text(text) != ".")
+                {
+                    uses.push((file, place(three[0].span.to(three[2].span).range())));
+                }
+            }
+        });
     }
     for (file, span) in uses {
         let message = "`terraform.workspace` is always `default` in remote runs of Terraform 1.0";

@@ -2,7 +2,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
-use crate::languages::Language;
+use crate::languages::{Language, Semantics};
 use crate::lint::{Check, FixKind, Group, Lint, Scope};
 use crate::schema::source::Document;
 use crate::span::Span;
@@ -22,8 +22,16 @@ pub static LINT: Lint = Lint {
     checks: &[Check::Document(check)],
 };
 
-fn check(document: Document<'_>, _language: &Language, out: &mut Vec<Diagnostic>) {
+fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     let Document::Native { text, tokens, .. } = document else { return };
+    if language.semantics == Semantics::Terraform {
+        let blocks = tokens.iter().filter(|token| token.kind == TokenKind::BlockComment);
+        for token in blocks.filter(|token| token.text(text).contains('\n')) {
+            let span = Span { end: token.span.start + 2, ..token.span };
+            let diagnostic = Diagnostic::new(LINT.name, span, "comment starts with `/*`");
+            out.push(diagnostic.help("start each line with `#`"));
+        }
+    }
     for token in tokens.iter().filter(|token| token.kind == TokenKind::LineComment) {
         let comment = token.text(text);
         let slashes = comment.len() - comment.trim_start_matches('/').len();

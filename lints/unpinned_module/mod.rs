@@ -1,8 +1,10 @@
 //! `unpinned-module`: a Terraform module that can change between two runs.
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
-use crate::terraform::{LocalModules, Module};
+use crate::lint::{Check, Context, FixKind, Group, Lint, OptionEntry, Scope, TflintComments};
+use crate::terraform::{LocalModules, Module, Role};
+use crate::version::{Constraint, Operator, Version};
+use foldhash::HashMap;
 
 /// The entry in the catalogue.
 pub static LINT: Lint = Lint {
@@ -14,7 +16,15 @@ pub static LINT: Lint = Lint {
     page: include_str!("page.md"),
     fix: FixKind::None,
     fixed_level: false,
-    options: &[],
+    options: &[
+        OptionEntry::one_of("revisions", &["fixed", "semver", "any"], "what a repository needs"),
+        OptionEntry::one_of(
+            "versions",
+            &["constrained", "exact", "any"],
+            "what a registry module needs",
+        ),
+        OptionEntry::pattern("branches", "the revisions that are not fixed"),
+    ],
     checks: &[Check::Module(check)],
 };
 
@@ -24,27 +34,43 @@ pub(super) const BRANCHES: [&str; 3] = ["develop", "main", "master"];
 fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    _context: &Context<'_>,
+    context: &Context<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
+    let [revisions, versions] = ["revisions", "versions"].map(|it| context.options.text(&LINT, it));
+    let branches = context.options.pattern(&LINT, "branches");
+    let mut comments = TflintComments::new(context.texts);
+    if versions == "exact" {
+        check_exact(module, out);
+    }
     for (file, call, merged) in module.merged_calls() {
         let Some(source) = call.source.as_ref().filter(|_| !merged.replaces_source(call)) else {
             continue;
         };
         let (message, help) = if is_repository(&source.name) {
+            let is_branch = |name| match &branches {
+                Some(branches) => branches.is_match(name),
+                None => {
+                    BRANCHES.contains(&name)
+                        || (name == "default" && source.name.starts_with("hg::"))
+                }
+            };
             match revision(&source.name) {
+                _ if revisions == "any" => continue,
                 None => ("this module has no fixed revision".to_owned(), "add `?ref=` with a tag"),
-                Some(name)
-                    if BRANCHES.contains(&name)
-                        || (name == "default" && source.name.starts_with("hg::")) =>
-                {
+                Some(name) if is_branch(name) => {
                     let message = format!("this module follows the branch `{name}`");
                     (message, "use a tag or a commit as `ref`")
+                }
+                Some(name) if revisions == "semver" && !is_version(name) => {
+                    (format!("revision `{name}` is not a version"), "use a tag such as `v1.2.0`")
                 }
                 Some(_) => continue,
             }
         } else if is_registry(&source.name)
             && !merged.calls().chain([call]).any(|call| call.has_version)
+            && versions != "any"
+            && !comments.suppress(&LINT, merged.file, merged.first.header)
         {
             ("this module has no version constraint".to_owned(), "add a `version`")
         } else {
@@ -53,6 +79,32 @@ fn check(
         let diagnostic = Diagnostic::new(LINT.name, source.span, message).help(help);
         out.push(FileDiagnostic { file, diagnostic });
     }
+}
+
+/// Reports constraints that are not a single version with three numbers.
+fn check_exact(module: &Module<'_>, out: &mut Vec<FileDiagnostic>) {
+    let mut files: Vec<_> = module.connections.iter().enumerate().collect();
+    files.sort_by_key(|(at, _)| module.files[*at].role == Role::Override);
+    let last: HashMap<_, _> = files
+        .into_iter()
+        .flat_map(|(at, file)| file.versions.iter().map(move |(call, it)| (call, (at, it))))
+        .collect();
+    for (file, version) in last.into_values() {
+        if let Ok(Constraint { clauses }) = Constraint::parse(&version.name)
+            && !matches!(&clauses[..], [it] if it.operator == Operator::Equal && it.precision == 3)
+        {
+            let message = format!("expected an exact version, found `{}`", version.name);
+            let diagnostic = Diagnostic::new(LINT.name, version.span, message)
+                .help("write one version with three numbers, such as `1.2.0`");
+            out.push(FileDiagnostic { file, diagnostic });
+        }
+    }
+}
+
+/// Checks whether a revision is a version, and not a commit that begins with a digit.
+fn is_version(name: &str) -> bool {
+    let numbers = name.split(['-', '+']).next().and_then(Version::parse);
+    numbers.is_some_and(|version| version.prerelease.is_empty())
 }
 
 /// Checks whether a source is a Git or Mercurial repository.
@@ -65,7 +117,10 @@ pub(super) fn is_repository(source: &str) -> bool {
 /// Returns the revision in the query of a source.
 pub(super) fn revision(source: &str) -> Option<&str> {
     let (_, query) = source.split_once('?')?;
-    query.split('&').find_map(|part| part.strip_prefix("ref=").or(part.strip_prefix("rev=")))
+    query
+        .split('&')
+        .find_map(|part| part.strip_prefix("ref=").or(part.strip_prefix("rev=")))
+        .filter(|name| !name.is_empty())
 }
 
 /// Checks whether a source is a module in a registry: `NAMESPACE/NAME/PROVIDER`, possibly after a

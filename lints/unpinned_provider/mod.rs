@@ -1,9 +1,9 @@
 //! `unpinned-provider`: a Terraform provider in use without a version constraint.
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::lint::{Check, Context, FixKind, Group, Lint, Scope, TflintComments};
 use crate::span::Span;
-use crate::terraform::{Definition, Details, LocalModules, Module, Role};
+use crate::terraform::{Definition, Details, LocalModules, Module, Place, Role, SymbolKind};
 use foldhash::HashSet;
 
 /// The entry in the catalogue.
@@ -23,7 +23,7 @@ pub static LINT: Lint = Lint {
 fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    _context: &Context<'_>,
+    context: &Context<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     if !module.is_complete {
@@ -53,8 +53,18 @@ fn check(
             }
         }
     }
+    let is_missing = |name| !pinned.contains(name);
+    if !definitions().any(|(_, found)| provider(found).is_some_and(is_missing)) {
+        return;
+    }
+    // `tflint` reports a provider at another use than the first.
+    let mut comments = TflintComments::new(context.texts);
+    let ignored: HashSet<_> = uses(module, context)
+        .filter_map(|(file, it)| comments.suppress(&LINT, file, it.span).then_some(it.name))
+        .collect();
     for (file, definition) in definitions() {
         if let Some(name) = provider(definition)
+            && !ignored.contains(name)
             && pinned.insert(name)
         {
             let help = format!("add `{name}` with a `version` to `required_providers`");
@@ -63,8 +73,34 @@ fn check(
     }
 }
 
+/// Returns the places that use or configure a provider, with its name and the index of the file.
+pub(super) fn uses(
+    module: &Module<'_>,
+    context: &Context<'_>,
+) -> impl Iterator<Item = (usize, Place)> {
+    let mut found = Vec::new();
+    for (file, index) in module.files.iter().enumerate() {
+        let mut add = |name: &str, span| found.push((file, Place { name: name.into(), span }));
+        for definition in &index.definitions {
+            if let Some(name) = provider(definition) {
+                add(name, definition.header);
+            }
+        }
+        for it in index.references.iter().filter(|it| it.symbol.kind == SymbolKind::Provider) {
+            add(it.symbol.type_name().unwrap_or(it.symbol.name()), it.span);
+        }
+        let source = (context.texts)(file);
+        for (at, prefix) in source.text.match_indices("provider::") {
+            if let Some((name, _)) = source.text[at + prefix.len()..].split_once("::") {
+                add(name, Span::new(at, at + prefix.len()));
+            }
+        }
+    }
+    found.into_iter()
+}
+
 /// Returns the name of the provider that a definition uses or configures.
-pub(super) fn provider(definition: &Definition) -> Option<&str> {
+fn provider(definition: &Definition) -> Option<&str> {
     let symbol = &definition.symbol;
     match &definition.details {
         Details::Provider { .. } => Some(symbol.type_name().unwrap_or(symbol.full_name())),

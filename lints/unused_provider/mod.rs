@@ -1,6 +1,6 @@
 //! `unused-provider`: required provider that the module does not use.
 
-use super::unpinned_provider::provider;
+use super::unpinned_provider::uses;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
 use crate::terraform::{LocalModules, Module};
@@ -30,11 +30,7 @@ fn check(
     if !module.is_complete || module.calls().next().is_some() {
         return;
     }
-    let mut used: HashSet<_> =
-        module.files.iter().flat_map(|file| &file.definitions).filter_map(provider).collect();
-    let sources: Vec<_> = (0..module.files.len()).map(context.texts).collect();
-    let functions = sources.iter().flat_map(|source| source.text.split("provider::").skip(1));
-    used.extend(functions.filter_map(|rest| rest.split("::").next()));
+    let used: HashSet<_> = uses(module, context).map(|(_, it)| it.name).collect();
     for (file, index) in module.files.iter().enumerate() {
         for place in
             index.requirements.iter().map(|it| &it.name).filter(|it| !used.contains(&*it.name))

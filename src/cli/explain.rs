@@ -16,7 +16,9 @@ pub(super) fn run(args: &ExplainArgs) -> Status {
     let name = args.name.as_str();
     let code = name.to_ascii_uppercase();
     let found: Vec<&Lint> = match lint::find(name) {
-        Some(lint) => vec![lint],
+        Some(_) => {
+            lints::ALL.iter().copied().filter(|it| lints::renamed::refers_to(name, it)).collect()
+        }
         None => lint::find_code(&code).collect(),
     };
     if found.is_empty() {

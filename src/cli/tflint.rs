@@ -4,14 +4,16 @@ use crate::config::{self, EXAMPLE};
 use crate::languages::FileType;
 use crate::lint::{Group, Level};
 use crate::lints::tflint::rules;
-use crate::lints::{naming_convention, untyped_variable};
-use crate::schema::source::Document;
+use crate::lints::{
+    full_module_clone, legacy_provider_requirement, missing_description, missing_required_version,
+    naming_convention, unpinned_module, unpinned_provider,
+};
+use crate::schema::source::{BodyRef, Document, Item};
 use crate::source::Source;
-use crate::syntax::outline::Outline;
-use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::pattern;
 use crate::unit::ParsedFile;
-use hcl_edit::expr::Expression;
-use std::collections::BTreeMap;
+use hcl_edit::expr::{Expression, ObjectKey};
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 pub(super) const FILE_NAME: &str = ".tflint.hcl";
@@ -23,84 +25,176 @@ pub(super) fn is_only_config() -> bool {
     Path::new(FILE_NAME).is_file() && std::env::current_dir().is_ok_and(|here| !has_own(&here))
 }
 
-/// The items in the blocks of a file, by names such as `rule.NAME.enabled`, with their values if
-/// these are literals.
-type Settings = BTreeMap<String, Option<String>>;
-
 /// Returns the text of `rf-lint.toml`, and the names of the settings that were not converted.
 pub(super) fn convert() -> Result<(String, Vec<String>), String> {
     let source = Source::read(FILE_NAME).map_err(|error| error.to_string())?;
     let parsed = ParsedFile::new(source.text.into(), FileType::HCL);
-    let Some(Document::Native { text, tokens, outline }) = parsed.valid_document() else {
+    let Some(document) = parsed.valid_document() else {
         return Err(format!("run `rf lint {FILE_NAME}` to see its syntax errors"));
     };
-    let mut settings = settings(text, tokens, outline);
+    let mut settings = Settings::default();
+    settings.add_body(document, document.root(), "");
     let table = format!("\n# Converted from `{FILE_NAME}`.\n{}\n[link]", lints(&mut settings));
-    settings.retain(|name, value| {
-        name.strip_suffix(".enabled").is_none() || value.as_deref() != Some("false")
+    settings.0.retain(|name, value| {
+        name.strip_suffix(".enabled").is_none() || value.as_bool() != Some(false)
     });
-    Ok((EXAMPLE.replacen("\n[link]", &table, 1), settings.into_keys().collect()))
+    Ok((EXAMPLE.replacen("\n[link]", &table, 1), settings.0.into_keys().collect()))
 }
 
-fn settings(text: &str, tokens: &[Token], outline: &Outline) -> Settings {
-    let names = |at| {
-        let item = outline.item(at);
-        let header = tokens[item.name..item.labels().end].iter();
-        let words =
-            header.filter(|it| matches!(it.kind, TokenKind::Identifier | TokenKind::QuotedText));
-        words.map(|word| word.text(text))
-    };
-    let literal = |at| match outline.expression(at, text, tokens)? {
-        Expression::Bool(value) => Some(value.value().to_string()),
-        Expression::String(value) => Some(value.value().clone()),
-        _ => None,
-    };
-    let mut settings = Settings::new();
-    for block in outline.body(None) {
-        for at in outline.body(Some(block)) {
-            let name = names(block).chain(names(at)).collect::<Vec<_>>().join(".");
-            settings.insert(name, if outline.item(at).is_block() { None } else { literal(at) });
+/// The values that are not yet converted, by names such as `rule.NAME.enabled`.
+#[derive(Default)]
+struct Settings(BTreeMap<String, Expression>);
+
+impl Settings {
+    fn add_body<'t>(&mut self, document: Document<'t>, body: BodyRef<'t>, prefix: &str) {
+        for item in document.plain_items(body) {
+            let name = format!("{prefix}{}", item.name().text);
+            match item {
+                Item::Attribute(attribute) => {
+                    let value = document.expression(attribute.value);
+                    self.0.insert(name, value.cloned().unwrap_or_else(Expression::null));
+                }
+                Item::Block(block) => {
+                    let name = block.labels.iter().fold(name, |name, it| name + "." + &it.text);
+                    if document.plain_items(block.body).is_empty() {
+                        self.0.insert(name, Expression::null());
+                    } else {
+                        self.add_body(document, block.body, &(name + "."));
+                    }
+                }
+            }
         }
     }
-    settings
+
+    /// Removes a setting if `convert` accepts its value.
+    fn take<T>(&mut self, name: &str, convert: impl Fn(&Expression) -> Option<T>) -> Option<T> {
+        let value = convert(self.0.get(name)?)?;
+        self.0.remove(name);
+        Some(value)
+    }
+
+    fn flag(&mut self, name: &str) -> Option<bool> {
+        self.take(name, |it| it.as_bool().or_else(|| it.as_str()?.parse().ok()))
+    }
+
+    fn word(&mut self, name: &str, among: &[&'static str]) -> Option<&'static str> {
+        self.take(name, |it| among.iter().copied().find(|word| it.as_str() == Some(word)))
+    }
 }
 
-/// Returns the lines of `[lints]`, and removes the settings that they replace.
+/// Returns the lines of `[lints]`.
 fn lints(settings: &mut Settings) -> String {
-    const BOOL: &[&str] = &["true", "false"];
-    let mut take = |name: &str, values: &[&'static str]| {
-        let found = settings.get(name)?.as_deref()?;
-        let value = *values.iter().find(|value| **value == found)?;
-        settings.remove(name);
-        Some(value)
-    };
-    let plugin = take("plugin.terraform.enabled", BOOL);
-    let preset = take("plugin.terraform.preset", &["all", "recommended"]);
-    let is_opt_in = take("config.disabled_by_default", BOOL) == Some("true");
-    let format =
-        take("rule.terraform_naming_convention.format", &["snake_case", "mixed_snake_case"]);
-    let mut enabled: BTreeMap<&str, (bool, Level)> = BTreeMap::new();
-    for (rule, lint) in rules() {
-        let is_recommended =
-            lint.group != Group::Pedantic || lint.name == untyped_variable::LINT.name;
-        let is_on = match (take(&format!("rule.{rule}.enabled"), BOOL), preset) {
-            (Some(value), _) => value == "true",
-            (None, Some(preset)) => preset == "all" || is_recommended,
-            // A `plugin` block without a preset enables all rules.
-            (None, None) => !is_opt_in && (plugin.is_some() || is_recommended),
-        };
-        enabled.entry(lint.name).or_insert((false, lint.group.default_level())).0 |=
-            is_on && plugin != Some("false");
+    let names_version = settings.0.contains_key("rule.terraform_required_version.enabled");
+    let enabled = enabled_rules(settings);
+    let mut options = options(settings, &enabled);
+    if names_version && enabled.contains("terraform_required_version") {
+        options.push((missing_required_version::LINT.name, "modules", "all".to_owned()));
     }
-    let lines = enabled.into_iter().filter_map(|(name, (is_on, default))| {
+    let mut levels = BTreeMap::new();
+    for (rule, lint) in rules() {
+        levels.entry(lint.name).or_insert((false, lint.group.default_level())).0 |=
+            enabled.contains(rule);
+    }
+    for (part, lint) in
+        [("source", &legacy_provider_requirement::LINT), ("version", &unpinned_provider::LINT)]
+    {
+        if settings.flag(&format!("rule.terraform_required_providers.{part}")) == Some(false) {
+            levels.entry(lint.name).and_modify(|(is_on, _)| *is_on = false);
+        }
+    }
+    let lines = levels.into_iter().filter_map(|(name, (is_on, default))| {
         let level = if is_on { default.max(Level::Warn) } else { Level::Allow };
         let word = level.name();
-        match format.filter(|_| name == naming_convention::LINT.name) {
-            Some(format) => {
-                Some(format!("{name} = {{ level = \"{word}\", format = \"{format}\" }}\n"))
-            }
-            None => (level != default).then(|| format!("{name} = \"{word}\"\n")),
+        // TOML has the escapes that `serde_json` writes.
+        let own: Vec<_> = (options.iter().filter(|(lint, ..)| is_on && *lint == name))
+            .map(|(_, option, value)| format!("{option} = {}", serde_json::json!(value)))
+            .collect();
+        if own.is_empty() {
+            (level != default).then(|| format!("{name} = \"{word}\"\n"))
+        } else {
+            Some(format!("{name} = {{ level = \"{word}\", {} }}\n", own.join(", ")))
         }
     });
     lines.collect()
+}
+
+fn enabled_rules(settings: &mut Settings) -> BTreeSet<&'static str> {
+    let plugin = settings.flag("plugin.terraform.enabled");
+    let preset = settings.word("plugin.terraform.preset", &["all", "recommended"]);
+    let is_opt_in = settings.flag("config.disabled_by_default") == Some(true);
+    // A `plugin` block without a preset enables all rules.
+    let implied = if plugin.is_some() { "all" } else { "recommended" };
+    let preset = preset.or((!is_opt_in).then_some(implied));
+    let mut rules: BTreeMap<_, _> = rules().copied().collect();
+    rules.retain(|rule, lint| {
+        let in_preset = match preset {
+            Some("all") => lint.name != full_module_clone::LINT.name,
+            Some(_) => lint.group != Group::Pedantic,
+            None => false,
+        };
+        settings.flag(&format!("rule.{rule}.enabled")).unwrap_or(in_preset) && plugin != Some(false)
+    });
+    rules.into_keys().collect()
+}
+
+/// The name of a lint, the name of its option, and the value.
+type LintOption = (&'static str, &'static str, String);
+
+fn options(settings: &mut Settings, enabled: &BTreeSet<&str>) -> Vec<LintOption> {
+    let (module, description) = (unpinned_module::LINT.name, missing_description::LINT.name);
+    let style = settings.word("rule.terraform_module_pinned_source.style", &["flexible", "semver"]);
+    let semver = style.filter(|style| *style == "semver");
+    let exact =
+        (settings.flag("rule.terraform_module_version.exact") == Some(true)).then_some("exact");
+    let branches = settings.take("rule.terraform_module_pinned_source.default_branches", |list| {
+        let names = list.as_array()?.iter().map(|name| name.as_str().map(regex::escape));
+        Some(format!("^({})$", names.collect::<Option<Vec<_>>>()?.join("|")))
+    });
+    // If two rules share a lint, an option disables one of them.
+    let unless = |rule, value| (!enabled.contains(rule)).then_some(value);
+    let options = [
+        (module, "revisions", unless("terraform_module_pinned_source", "any").or(semver)),
+        (module, "versions", unless("terraform_module_version", "any").or(exact)),
+        (module, "branches", branches.as_deref()),
+        (description, "terraform", unless("terraform_documented_outputs", "variables")),
+        (description, "terraform", unless("terraform_documented_variables", "outputs")),
+    ];
+    let set = options.into_iter().filter_map(|(lint, name, it)| Some((lint, name, it?.to_owned())));
+    set.chain(naming_options(settings)).collect()
+}
+
+fn naming_options(settings: &mut Settings) -> Vec<LintOption> {
+    const RULE: &str = "rule.terraform_naming_convention";
+    let lint = &naming_convention::LINT;
+    let formats = settings.0.remove(&format!("{RULE}.custom_formats"));
+    let custom = |name: &str| field(field(formats.as_ref()?, name)?, "regex")?.as_str();
+    let valid = |text: &str| pattern::compile(text).is_ok().then(|| text.to_owned());
+    let named = |name: &Expression| {
+        let name = name.as_str()?;
+        valid(custom(name).or(match name {
+            "none" => Some(".*"),
+            "snake_case" => Some("^[a-z](_?[a-z0-9])*$"),
+            "mixed_snake_case" => Some("^[a-zA-Z](_?[a-zA-Z0-9])*$"),
+            _ => None,
+        })?)
+    };
+    let mut built_in = vec!["snake_case", "mixed_snake_case"];
+    built_in.retain(|name| custom(name).is_none());
+    let format = settings.word(&format!("{RULE}.format"), &built_in);
+    let patterns = lint.options.iter().filter_map(|option| {
+        let block = option.name.strip_suffix("pattern")?.replace('-', ".");
+        let own = settings.take(&format!("{RULE}.{block}custom"), |it| valid(it.as_str()?));
+        let format = settings.take(&format!("{RULE}.{block}format"), named);
+        Some((lint.name, option.name, own.filter(|it| !it.is_empty()).or(format)?))
+    });
+    format.map(|it| (lint.name, "format", it.to_owned())).into_iter().chain(patterns).collect()
+}
+
+/// Returns the value of the key `name` in an object.
+fn field<'e>(object: &'e Expression, name: &str) -> Option<&'e Expression> {
+    let (_, value) = object.as_object()?.iter().find(|(key, _)| match key {
+        ObjectKey::Ident(key) => key.as_str() == name,
+        ObjectKey::Expression(key) => key.as_str() == Some(name),
+    })?;
+    Some(value.expr())
 }

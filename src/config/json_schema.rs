@@ -115,6 +115,11 @@ fn option(entry: &OptionEntry) -> Value {
             "default": value,
             "description": entry.about,
         }),
+        OptionDefault::OneOf { value, among: [] } => json!({
+            "type": "string",
+            "default": value,
+            "description": entry.about,
+        }),
         OptionDefault::OneOf { value, among } => json!({
             "enum": among,
             "default": value,

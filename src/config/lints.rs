@@ -103,12 +103,26 @@ pub enum OptionDefault {
     OneOf {
         /// The default.
         value: &'static str,
-        /// The valid values.
+        /// The valid values. If there are none, the value is a regular expression.
         among: &'static [&'static str],
     },
 }
 
 impl OptionEntry {
+    /// Creates an option that is one of several strings, by default the first.
+    pub(crate) const fn one_of(
+        name: &'static str,
+        among: &'static [&'static str],
+        about: &'static str,
+    ) -> Self {
+        Self { name, default: OptionDefault::OneOf { value: among[0], among }, about }
+    }
+
+    /// Creates an option that is a regular expression, or empty if it is not set.
+    pub(crate) const fn pattern(name: &'static str, about: &'static str) -> Self {
+        Self { name, default: OptionDefault::OneOf { value: "", among: &[] }, about }
+    }
+
     /// Returns the type of the option.
     pub const fn kind(&self) -> OptionKind {
         match self.default {
@@ -126,6 +140,9 @@ impl OptionEntry {
                 within.start(),
                 within.end()
             ),
+            OptionDefault::OneOf { among: [], .. } => {
+                format!("`{name}` (a regular expression): {about}")
+            }
             OptionDefault::OneOf { value, among } => {
                 format!("`{name}` ({}, default `{value}`): {about}", listed(among, "or"))
             }

@@ -68,7 +68,6 @@ impl Levels {
     ///
     /// Lints with a fixed level are skipped, unless `name` is the name of one, which is an error.
     pub fn set(&mut self, name: &str, level: Level) -> Result<(), LevelError> {
-        let name = lints::renamed::current(name);
         if let Some(lint) = find(name)
             && lint.fixed_level
         {
@@ -83,7 +82,7 @@ impl Levels {
                 let meant = match name {
                     "all" => true,
                     "warnings" => *current == Level::Warn,
-                    _ => lint.name == name || Some(lint.group) == group,
+                    _ => lints::renamed::refers_to(name, lint) || Some(lint.group) == group,
                 };
                 if meant && !lint.fixed_level {
                     *current = level;

@@ -37,4 +37,5 @@ pub use registry::{
 };
 pub use selection::Selection;
 pub use set::LintSet;
+pub(crate) use suppression::TflintComments;
 pub use suppression::{Directives, suppress};

@@ -3,7 +3,9 @@
 use super::{Group, Lint};
 use crate::config::{Config, ConfigError, OptionDefault, OptionEntry, OptionValue};
 use crate::lints;
+use crate::syntax::pattern;
 use crate::text::listed;
+use regex::Regex;
 use std::path::Path;
 
 /// The options that are set for a file. Others have their default values.
@@ -49,6 +51,11 @@ impl Options {
         }
     }
 
+    /// Returns the regular expression in an option of `lint`, if it is set.
+    pub(crate) fn pattern(&self, lint: &Lint, name: &str) -> Option<Regex> {
+        pattern::compile(Some(self.text(lint, name)).filter(|text| !text.is_empty())?).ok()
+    }
+
     fn set(&self, lint: &Lint, name: &str) -> Option<&OptionValue> {
         let set = self.set.iter().find(|(of, option, _)| *of == lint.name && *option == name);
         set.map(|(_, _, value)| value)
@@ -88,6 +95,10 @@ fn check_ranges(config: &Config, lint: &Lint) -> Vec<ConfigError> {
             {
                 let (first, last) = (within.start(), within.end());
                 format!("`{name}` must be from {first} to {last}, found {value}")
+            }
+            (OptionDefault::OneOf { among: [], .. }, OptionValue::String(value)) => {
+                let Err(reason) = pattern::compile(value) else { continue };
+                format!("invalid regular expression in `{name}`: {reason}")
             }
             (OptionDefault::OneOf { among, .. }, OptionValue::String(value))
                 if !among.contains(&value.as_str()) =>

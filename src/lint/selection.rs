@@ -35,14 +35,14 @@ impl Selection {
     }
 
     fn set(&mut self, name: &str, run: bool) -> Result<(), LevelError> {
-        let name = lints::renamed::current(name);
         let group = Group::from_name(name);
         if name != "all" && group.is_none() && find(name).is_none() {
             return Err(LevelError::Unknown(name.to_owned()));
         }
         let before = self.run;
         self.run = LintSet::of(|lint| {
-            let meant = name == "all" || lint.name == name || Some(lint.group) == group;
+            let meant =
+                name == "all" || lints::renamed::refers_to(name, lint) || Some(lint.group) == group;
             if meant && !lint.fixed_level { run } else { before.contains(lint) }
         });
         Ok(())

@@ -1,4 +1,5 @@
-//! What a file says about other modules: how it calls them and which of their names it uses.
+//! What a file says about other modules: how it calls them and which of their names it uses. Also
+//! what lints need beyond the public [`FileIndex`].
 
 use super::file_index::{FileIndex, Place, Symbol, Usage};
 use crate::span::Span;
@@ -27,8 +28,16 @@ pub(crate) struct Connections {
     pub(crate) runs: Vec<(Box<str>, Box<str>)>,
     /// The spans of the values whose references are unknown, because hcl-edit rejects them.
     pub(crate) unread: Vec<Span>,
-    /// Whether there is a `terraform` block.
-    pub(crate) has_settings: bool,
+    /// The headers of the `terraform` blocks.
+    pub(crate) settings: Vec<Span>,
+    /// The literal values of `required_version`.
+    pub(crate) required_versions: Vec<Place>,
+    /// The names of the required providers without a `source`.
+    pub(crate) without_source: Vec<Place>,
+    /// The literal versions of module calls, each after the name of the call.
+    pub(crate) versions: Vec<(Box<str>, Place)>,
+    /// The labels of the `check` blocks.
+    pub(crate) checks: Vec<Place>,
 }
 
 /// The argument that gives a module call several instances.

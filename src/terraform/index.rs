@@ -15,7 +15,7 @@ use crate::span::{Name, Span};
 use crate::unit::{Derived, Files, ParsedFile};
 use std::path::Path;
 use structure::{STRUCTURE, Structure};
-use values::{Meaning, is_built_in, type_word};
+use values::{Meaning, is_built_in, is_empty_string, type_word};
 
 /// Arguments of a `module` block that are not passed to the module.
 const META_ARGUMENTS: [&str; 9] = [
@@ -182,8 +182,7 @@ impl<'t> Indexer<'t> {
     fn is_description(&self, item: &Item<'t>) -> bool {
         let Item::Attribute(attribute) = item else { return false };
         attribute.name.text == "description"
-            && !(self.document.text()[attribute.span.range()].ends_with("\"\"")
-                && self.string(attribute.value).is_some_and(|text| text.name.is_empty()))
+            && !is_empty_string(attribute.value, self.document.text())
     }
 
     fn output(&mut self, block: &Block<'t>) {
@@ -226,13 +225,16 @@ impl<'t> Indexer<'t> {
             _ => None,
         });
         let label = block.labels.last().map(|label| label.text.as_ref().into());
-        self.connections.repeated.extend(label.zip(repetition));
+        self.connections.repeated.extend(label.clone().zip(repetition));
         self.bind("each".to_owned(), &mut items);
         for item in items {
             let name = item.name();
             match (&*name.text, &item) {
                 ("source", Item::Attribute(source)) => call.source = self.string(source.value),
-                ("version", _) => call.has_version = true,
+                ("version", _) => {
+                    call.has_version = true;
+                    self.connections.versions.extend(label.clone().zip(self.literal(&item)));
+                }
                 ("_", Item::Block(escaped)) => {
                     let items = self.items(escaped.body, false);
                     call.arguments.extend(items.iter().map(|item| self.place(item.name())));
@@ -297,10 +299,13 @@ impl<'t> Indexer<'t> {
     }
 
     fn settings(&mut self, block: &Block<'t>) {
-        self.connections.has_settings = true;
+        self.connections.settings.push(block.header);
         for item in self.items(block.body, false) {
             match (name_of(&item), &item) {
-                ("required_version", _) => self.index.has_required_version = true,
+                ("required_version", _) => {
+                    self.index.has_required_version = true;
+                    self.connections.required_versions.extend(self.literal(&item));
+                }
                 ("required_providers", Item::Block(block)) => self.requirements(block),
                 ("backend" | "cloud", Item::Block(block)) => {
                     self.index.backend.get_or_insert(block.header);
@@ -334,11 +339,25 @@ impl<'t> Indexer<'t> {
                 }
             };
             let name = self.place(name);
+            if self.lacks_source(&item) {
+                self.connections.without_source.push(name.clone());
+            }
             self.index.requirements.push(Requirement { name, has_version });
         }
     }
 
+    /// Checks whether a required provider is a version, or an object without `source`.
+    fn lacks_source(&self, item: &Item<'t>) -> bool {
+        match item {
+            Item::Attribute(attribute) => self.lacks_key(attribute.value, "source"),
+            Item::Block(block) => {
+                self.items(block.body, false).iter().all(|it| name_of(it) != "source")
+            }
+        }
+    }
+
     fn check(&mut self, block: &Block<'t>) {
+        self.connections.checks.extend(block.labels.first().map(|label| self.place(label)));
         for item in self.items(block.body, false) {
             match &item {
                 Item::Block(inner) if inner.block_type.text == "data" => {

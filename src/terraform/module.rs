@@ -18,7 +18,7 @@ pub struct Module<'a> {
     /// Whether all definitions are known, so that others are missing.
     pub is_complete: bool,
     /// The connections of its files; empty if it was created from the names alone.
-    pub(super) connections: Vec<&'a Connections>,
+    pub(crate) connections: Vec<&'a Connections>,
     /// The number of files at the end that Terragrunt generates.
     pub(super) generated: usize,
 }
@@ -91,7 +91,7 @@ impl<'a> Module<'a> {
     /// Returns the first use of a variable if there is neither a variable nor a `terraform` or
     /// `provider` block. Such files may be parts of modules that other programs put together.
     pub(crate) fn fragment_reference(&self) -> Option<(usize, &'a Reference)> {
-        let is_whole = self.connections.iter().any(|file| file.has_settings)
+        let is_whole = self.connections.iter().any(|file| !file.settings.is_empty())
             || self
                 .symbols(SymbolKind::Variable)
                 .chain(self.symbols(SymbolKind::Provider))

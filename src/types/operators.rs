@@ -71,6 +71,10 @@ impl<'a> Inference<'a> {
                 let diagnostic =
                     empty_collection_comparison::never_equal(operand, value.noun(), literal, empty);
                 self.report(Certainty::Possible, diagnostic);
+            } else if operand.is_array() && literal.is_array() {
+                let span = self.span(operand).to(self.span(literal));
+                self.report(Certainty::Possible, empty_collection_comparison::constant(span));
+                break;
             }
         }
         let result = equals(&a, &b).map_or(Type::BOOL, |equal| Type::bool(equal == is_equal));

@@ -91,6 +91,18 @@ fn lints_report_what_the_rules_report() {
         ),
         ("unpinned-module", "module \"a\" { source = \"git://example.com/a?ref=default\" }", 0),
         ("interpolation-only", "locals { a = { \"${b.c}\" = 1, \"x${b.c}\" = 2 } }", 1),
+        ("interpolation-only", "locals { a = { \"${b.c}\" : d ? \"${b.c}\" : 1 } }", 2),
+        ("unpinned-module", "module \"a\" { source = \"git://example.com/a?ref=\" }", 1),
+        ("missing-description", "variable \"a\" {\ndescription = <<E\nE\n}", 1),
+        ("slash-comment", "/* a */\n/* b\n*/", 1),
+        ("nonstandard-layout", "variable \"a\" {}", 3),
+        ("naming-convention", "check \"Up\" {}", 1),
+        (
+            "empty-collection-comparison",
+            "locals {\na = [path.root] == []\nb = []\nc = local.b == []\n}",
+            1,
+        ),
+        ("legacy-provider-requirement", "provider \"a\" { version = \"1\" }", 1),
         ("legacy-index", "locals { a = [b.*.c, b[*].c, b.*.c[0]] }", 2),
     ] {
         let run =
@@ -106,4 +118,106 @@ fn splats_are_only_fixed_without_an_index() {
     TestDir::new(&[])
         .pipe(&args, format!("locals {{ a = [b.*.c.d, {rest}"))
         .out(&format!("locals {{ a = [b[*].c.d, {rest}"));
+}
+
+/// Returns the number of diagnostics of a rule, whose name is given without `terraform_`.
+fn count(dir: &TestDir, rule: &str) -> usize {
+    let args = ["lint", "--select", &format!("terraform_{rule}"), "--format", "concise"];
+    dir.rf(&args).status(0).out.lines().count()
+}
+
+#[test]
+fn comments_apply_where_tflint_reports() {
+    let provider = "provider \"p\" {}";
+    let remote = "terraform {\nrequired_version = \">= 1\"\nbackend \"remote\" {}\n}";
+    for (rule, other, text, left) in [
+        ("typed_variables", "", "locals {} # @\nvariable \"a\" {}\nvariable \"b\" {}", 1),
+        ("typed_variables", "", "// @\r\n\r\nvariable \"a\" {}", 0),
+        ("typed_variables", "", "/* @\nwhy */ variable \"a\" {}", 0),
+        ("typed_variables", "", "# rf-lint: allow(limits) @\nvariable \"a\" {}", 0),
+        ("typed_variables", "", r#"{"variable": {"a": {}}, "//": "@"}"#, 0),
+        (
+            "workspace_remote",
+            remote,
+            r#"{"//": "@", "locals": {"a": "${terraform.workspace}"}}"#,
+            0,
+        ),
+        ("comment_syntax", "", "# @\n// a\n// b\n", 1),
+        ("module_version", "", "locals {} # @\nmodule \"a\" {\nsource = \"a/b/c\"\n}", 0),
+        ("required_version", provider, "\n# @\nterraform {}", 0),
+        ("required_version", provider, "# @\n", 0),
+        ("required_version", provider, r#"{"//": "@", "terraform": {}}"#, 0),
+        ("required_providers", provider, "# @\ndata \"p_a\" \"a\" {}\ndata \"q_a\" \"a\" {}", 1),
+        ("required_providers", provider, "terraform {\nrequired_providers { p = \"1\" } # @\n}", 0),
+        (
+            "required_providers",
+            provider,
+            r#"{"//": "@", "terraform": {"required_providers": {"p": {"version": "1"}}}}"#,
+            0,
+        ),
+    ] {
+        let (name, scope) =
+            if text.starts_with('{') { ("main.tf.json", "-file") } else { ("main.tf", "") };
+        let dir = TestDir::new(&[("a.tf", other), (name, text)]);
+        assert_eq!(count(&dir, rule), left + 1, "{text}");
+        dir.write(name, text.replace('@', &format!("tflint-ignore{scope}: terraform_{rule}")));
+        assert_eq!(count(&dir, rule), left, "{text}");
+    }
+}
+
+#[test]
+fn a_rule_names_all_of_its_lints() {
+    let rule = "terraform_required_providers";
+    let text = "terraform {\nrequired_providers { p = {} }\n}\nresource \"p_a\" \"a\" {}\n";
+    let dir = TestDir::new(&[("a.tf", text)]);
+    assert_eq!(count(&dir, "required_providers"), 2);
+    dir.rf(&["lint", "-A", rule]).out("");
+    assert_eq!(dir.rf(&["explain", rule]).out.matches("## Why").count(), 2);
+    dir.write("a.tf", format!("# rf-lint: allow({rule}) old\n{text}"));
+    dir.rf(&["lint"]).out("");
+}
+
+#[test]
+fn init_converts_options() {
+    let git = "module \"a\" { source = \"git://example.com/a?ref=1abc\" }";
+    let names = "variable \"A\" {}\nlocals { b = 1 }\nlocals { c = 1 }";
+    for (rule, options, text, before, after) in [
+        ("module_pinned_source", "style = \"semver\"", git, 0, 1),
+        ("module_pinned_source", "default_branches = [\"1abc\"]", git, 0, 1),
+        ("module_pinned_source", "", "module \"a\" { source = \"a/b/c\" }", 1, 0),
+        (
+            "module_version",
+            "exact = true",
+            "module \"a\" {\nsource = \"a/b/c\"\nversion = \"> 1\"\n}",
+            0,
+            1,
+        ),
+        ("documented_outputs", "", UNUSED, 1, 0),
+        ("required_version", "", UNUSED, 0, 1),
+        ("naming_convention", "variable { format = \"none\" }", names, 1, 0),
+        ("naming_convention", r#"locals { custom = "\\d" }"#, names, 1, 3),
+        (
+            "naming_convention",
+            "format = \"x\"\ncustom_formats = { x = { regex = \"A\" } }",
+            names,
+            1,
+            2,
+        ),
+    ] {
+        let config = format!(
+            "config {{ disabled_by_default = true }}\n\
+            rule \"terraform_{rule}\" {{\nenabled = true\n{options}\n}}"
+        );
+        let dir = TestDir::new(&[("a.tf", text), (".tflint.hcl", &config)]);
+        assert_eq!(count(&dir, rule), before, "{config}");
+        assert!(!dir.rf(&["init"]).err.contains("cannot"), "{config}");
+        assert_eq!(count(&dir, rule), after, "{config}");
+    }
+}
+
+#[test]
+fn an_invalid_pattern_is_an_error() {
+    let config = "lints.naming-convention = { pattern = \"(\" }";
+    let dir = TestDir::new(&[("a.tf", ""), ("rf-lint.toml", config)]);
+    dir.rf(&["lint"]).status(2).err_holds(&["invalid regular expression in `pattern`"]);
 }

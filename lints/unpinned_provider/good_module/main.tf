@@ -7,7 +7,7 @@ terraform {
       version = "~> 2.0"
     }
 
-    other = "~> 1.0"
+    other = { source = "example/other", version = "~> 1.0" }
   }
 }
 

@@ -2,17 +2,17 @@
 //! object.
 
 use super::format::{self, Stands};
-use super::{Cover, Directives, parse};
+use super::{Cover, Directives, parse, tflint};
 use crate::edit::Edit;
 use crate::span::Span;
-use crate::syntax::json::{Document, Kind, Property, Value};
+use crate::syntax::json::{Kind, Property, Value};
 
 /// Collects the suppressions in `text`.
-pub(super) fn collect(text: &str, document: &Document) -> Directives {
+pub(super) fn collect(text: &str, root: &Value) -> Directives {
     let mut found = Directives::default();
     // Values to visit, in the order of the text, each with the span that a suppression in it
     // covers.
-    let mut left = vec![(&document.value, document.value.span)];
+    let mut left = vec![(root, root.span)];
     let mut top = true;
     while let Some((value, cover)) = left.pop() {
         let first_inside = left.len();
@@ -46,6 +46,9 @@ fn object(
         let decoded = string.decode(text);
         let place = |range| decoded.span(range);
         found.faults.extend(format::check(&decoded.value, &place, || Stands::InJson));
+        if top && let Some((true, lints)) = tflint::read(&decoded.value) {
+            found.foreign.extend(lints.into_iter().map(|lint| (lint, Span::new(0, text.len()))));
+        }
         let Some(words) = parse::read(&decoded.value, &place) else { continue };
         found.add(
             words,

@@ -16,6 +16,7 @@ mod tests;
 mod tflint;
 
 pub use insert::suppress;
+pub(crate) use tflint::TflintComments;
 
 use super::{Lint, find};
 use crate::diagnostic::Diagnostic;
@@ -77,7 +78,7 @@ impl Directives {
 
     /// Collects the suppressions in the `"//"` properties of a JSON `text`.
     pub fn json(text: &str, document: &Document) -> Self {
-        if may_hold_some(text) { json::collect(text, document) } else { Self::default() }
+        if may_hold_some(text) { json::collect(text, &document.value) } else { Self::default() }
     }
 
     /// Checks whether there are no suppressions, valid or invalid.
@@ -102,17 +103,8 @@ impl Directives {
     ) -> (Vec<Diagnostic>, Vec<Diagnostic>) {
         let (mut kept, unused) = self.apply_allows(diagnostics, ran);
         if !self.foreign.is_empty() {
-            let mut covers: HashMap<&str, Vec<(Span, usize)>> = HashMap::new();
-            for (at, (lint, cover)) in self.foreign.iter().enumerate() {
-                covers.entry(lint).or_default().push((*cover, at));
-            }
-            let covers: HashMap<&str, Around> = covers
-                .into_iter()
-                .map(|(lint, covers)| (lint, Around::of(covers.into_iter())))
-                .collect();
-            kept.retain(|found| {
-                covers.get(found.lint).is_none_or(|around| !around.any(found.span, None))
-            });
+            let covers = tflint::Covers::of(self);
+            kept.retain(|found| !covers.suppress(found));
         }
         (kept, unused)
     }

@@ -13,6 +13,7 @@ use crate::lints::missing_required_version;
 use crate::span::Span;
 use crate::syntax::outline::{Item, Outline};
 use crate::syntax::token::{Token, TokenKind};
+use std::cell::LazyCell;
 use std::ops::Range;
 
 /// Collects the suppressions in `text`.
@@ -20,6 +21,7 @@ pub(super) fn collect(text: &str, tokens: &[Token], outline: &Outline) -> Direct
     let mut found = Directives::default();
     let mut open = OpenItems { outline, next: 0, stack: Vec::new() };
     let mut way = Way::new(tokens);
+    let breaks = LazyCell::new(|| memchr::memchr_iter(b'\n', text.as_bytes()).collect::<Vec<_>>());
     for (at, token) in tokens.iter().enumerate() {
         if token.kind.is_comment() {
             let (start, content) = content(token.text(text));
@@ -28,27 +30,28 @@ pub(super) fn collect(text: &str, tokens: &[Token], outline: &Outline) -> Direct
             let place = |range: Range<usize>| Span::new(start + range.start, start + range.end);
             let stands = || comment.stands(&mut open, &mut way);
             found.faults.extend(format::check(content, &place, stands));
-            let Some(words) = parse::read(content, &place) else {
-                if let Some((is_file, lints)) = tflint::read(content) {
-                    let cover = if is_file {
-                        comment.covers_file(outline)
-                    } else {
-                        comment.covers(&mut open, &mut way)
-                    };
-                    if let Cover::Span(cover) = cover {
-                        // `tflint` reports a missing version at another block than the lint does.
-                        let version = missing_required_version::LINT.name;
-                        let is_settings = way
-                            .after(at)
-                            .is_some_and(|next| tokens[next].text(text) == "terraform");
-                        if lints.contains(&version)
-                            && (is_settings || content.contains("required_version"))
-                        {
-                            found.foreign.push((version, Span::new(0, text.len())));
-                        }
-                        found.foreign.extend(lints.into_iter().map(|lint| (lint, cover)));
+            if let Some((is_file, lints)) = tflint::read(content) {
+                let cover = if is_file {
+                    comment.covers_file(outline)
+                } else {
+                    let lines = tflint::lines(text, &breaks, token.span.start as usize);
+                    found.foreign.extend(lints.iter().map(|lint| (*lint, lines)));
+                    comment.covers(&mut open, &mut way)
+                };
+                if let Cover::Span(cover) = cover {
+                    // A missing version does not belong to one item.
+                    let version = missing_required_version::LINT.name;
+                    let is_settings =
+                        way.after(at).is_some_and(|next| tokens[next].text(text) == "terraform");
+                    if lints.contains(&version)
+                        && (is_settings || content.contains("required_version"))
+                    {
+                        found.foreign.push((version, Span::new(0, text.len())));
                     }
+                    found.foreign.extend(lints.into_iter().map(|lint| (lint, cover)));
                 }
+            }
+            let Some(words) = parse::read(content, &place) else {
                 way.pass(at);
                 continue;
             };

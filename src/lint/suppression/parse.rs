@@ -24,6 +24,8 @@ pub(super) enum Target {
     Lint(&'static Lint),
     /// The lints of a group.
     Group(Group),
+    /// The lints of a rule of `tflint`.
+    Rule(&'static str),
 }
 
 impl Target {
@@ -32,6 +34,7 @@ impl Target {
         match self {
             Self::Lint(lint) => lint.name,
             Self::Group(group) => group.name(),
+            Self::Rule(rule) => rule,
         }
     }
 
@@ -44,6 +47,7 @@ impl Target {
     pub(super) fn covers(self, lint: &Lint) -> bool {
         !lint.fixed_level
             && match self {
+                Self::Rule(rule) => lints::renamed::refers_to(rule, lint),
                 Self::Lint(own) => own.name == lint.name,
                 Self::Group(group) => group == lint.group,
             }
@@ -166,6 +170,9 @@ fn after_mark(text: &str, mark: Range<usize>, place: ToSpan<'_>) -> Words {
 fn target(name: &str, span: Span, faults: &mut Vec<Diagnostic>) -> Option<Target> {
     if let Some(group) = Group::from_name(name) {
         return Some(Target::Group(group));
+    }
+    if let Some((rule, _)) = lints::tflint::rules().find(|(rule, _)| *rule == name) {
+        return Some(Target::Rule(rule));
     }
     faults.push(match find(name) {
         Some(lint) if lint.fixed_level => unknown_directive::not_allowable(span, name),

@@ -91,13 +91,9 @@ impl<'t> Indexer<'t> {
         let Some(Expression::Object(object)) = self.document.expression(value) else {
             return quoted(self.document.text(), trimmed(tokens)).is_some();
         };
-        let name = |key: &ObjectKey| match key {
-            ObjectKey::Ident(name) => Some(name.as_str().to_owned()),
-            ObjectKey::Expression(key) => key.as_str().map(str::to_owned),
-        };
         let mut has_version = false;
         for (key, value) in object {
-            match name(key).as_deref() {
+            match key_name(key) {
                 Some("version") => has_version = true,
                 Some("source") => has_version |= value.expr().as_str().is_some_and(is_built_in),
                 Some("configuration_aliases") => {
@@ -109,6 +105,22 @@ impl<'t> Indexer<'t> {
             }
         }
         has_version
+    }
+
+    /// Checks whether `value` is a string, or an object without the key `name`.
+    pub(super) fn lacks_key(&self, value: ValueRef<'t>, name: &str) -> bool {
+        match self.document.expression(value) {
+            Some(Expression::Object(object)) => {
+                object.iter().all(|(key, _)| key_name(key).is_some_and(|key| key != name))
+            }
+            _ => self.string(value).is_some(),
+        }
+    }
+
+    /// Returns the value of an attribute, if it is a literal string.
+    pub(super) fn literal(&self, item: &Item<'t>) -> Option<Place> {
+        let Item::Attribute(attribute) = item else { return None };
+        self.string(attribute.value)
     }
 
     /// Adds the providers in the `configuration_aliases` of a JSON file.
@@ -258,6 +270,21 @@ impl<'t> Indexer<'t> {
 /// Checks whether the provider with this source is part of Terraform, and so has no version.
 pub(super) fn is_built_in(source: &str) -> bool {
     source.starts_with("terraform.io/builtin/")
+}
+
+/// Checks whether `value` is `""` or a heredoc without lines.
+pub(super) fn is_empty_string(value: ValueRef<'_>, text: &str) -> bool {
+    match native(value).map(trimmed) {
+        Some([_, last]) => matches!(last.kind, TokenKind::CloseQuote | TokenKind::CloseHeredoc),
+        _ => &text[value.span().range()] == "\"\"",
+    }
+}
+
+fn key_name(key: &ObjectKey) -> Option<&str> {
+    match key {
+        ObjectKey::Ident(name) => Some(name.as_str()),
+        ObjectKey::Expression(key) => key.as_str(),
+    }
 }
 
 fn native(value: ValueRef<'_>) -> Option<&[Token]> {

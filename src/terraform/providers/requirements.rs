@@ -75,7 +75,7 @@ impl Requirements {
         files.sort_by_key(|file| (file.index.names.role == Role::Override, file.is_generated));
         for ModuleFile { parsed, index, .. } in files {
             let has = |kind| index.names.definitions.iter().any(|it| it.symbol.kind == kind);
-            if index.connections.has_settings
+            if !index.connections.settings.is_empty()
                 || has(SymbolKind::Provider)
                 || (has(SymbolKind::Module) && parsed.text.contains("providers"))
             {

@@ -30,7 +30,7 @@ impl Derived for Interface {
         let settings = unit
             .files
             .iter()
-            .filter(|file| file.index.connections.has_settings && is_primary(&unit, file));
+            .filter(|file| !file.index.connections.settings.is_empty() && is_primary(&unit, file));
         let aliases = settings
             .flat_map(|file| &file.index.names.definitions)
             .filter(|it| {

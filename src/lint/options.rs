@@ -1,8 +1,9 @@
 //! The options of lints for a file ([`Options`]), and validating those in a configuration.
 
-use super::{Group, Lint};
+use super::{Lint, find, known_names};
 use crate::config::{Config, ConfigError, OptionDefault, OptionEntry, OptionValue};
 use crate::lints;
+use crate::lints::renamed::{current, former};
 use crate::syntax::pattern;
 use crate::text::listed;
 use regex::Regex;
@@ -23,7 +24,8 @@ impl Options {
             return options;
         }
         for lint in lints::ALL.iter().filter(|lint| !lint.options.is_empty()) {
-            for set in config.options_for(lint.name, path) {
+            let settings = config.lints_for(path).filter(|it| current(&it.name.value) == lint.name);
+            for set in settings.flat_map(|setting| &setting.options) {
                 let known = lint.options.iter().find(|option| option.name == set.name.value);
                 let Some(known) = known else { continue };
                 options.set.retain(|(name, option, _)| (*name, *option) != (lint.name, known.name));
@@ -69,22 +71,18 @@ fn default<'l>(lint: &'l Lint, name: &str) -> Option<&'l OptionDefault> {
 /// Reports options in `config` that do not exist or have an invalid value.
 pub fn check_options(config: &Config) -> Vec<ConfigError> {
     let mut errors = Vec::new();
-    for lint in lints::ALL {
-        let known: Vec<_> =
-            lint.options.iter().map(|option| (option.name, option.kind())).collect();
-        errors.extend(config.check_options(lint.name, &known));
-        errors.extend(check_ranges(config, lint));
+    for name in known_names().chain(former()) {
+        let options = find(name).into_iter().flat_map(|lint| lint.options);
+        let known: Vec<_> = options.map(|option| (option.name, option.kind())).collect();
+        errors.extend(config.check_options(name, &known));
     }
-    let groups = Group::ALL.iter().map(|group| group.name()).chain(["warnings", "all"]);
-    for name in groups.chain(lints::renamed::former()) {
-        errors.extend(config.check_options(name, &[]));
-    }
+    errors.extend(lints::ALL.iter().flat_map(|lint| check_ranges(config, lint)));
     errors
 }
 
 fn check_ranges(config: &Config, lint: &Lint) -> Vec<ConfigError> {
     let mut errors = Vec::new();
-    let settings = config.all_lints().filter(|setting| setting.name.value == lint.name);
+    let settings = config.all_lints().filter(|setting| current(&setting.name.value) == lint.name);
     for set in settings.flat_map(|setting| &setting.options) {
         let known = lint.options.iter().find(|option| option.name == set.name.value);
         let Some(OptionEntry { name, default, .. }) = known else { continue };
@@ -115,7 +113,6 @@ fn check_ranges(config: &Config, lint: &Lint) -> Vec<ConfigError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lint::find;
 
     fn config(text: &str) -> Config {
         Config::parse(Path::new("rf-lint.toml"), Path::new("/r"), text).expect("it can be read")

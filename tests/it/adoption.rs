@@ -37,6 +37,8 @@ fn rules_are_names_of_lints() {
     dir.write("a.tf", UNUSED);
     dir.write("rf-lint.toml", format!("[lints]\n{rule} = \"allow\"\n"));
     dir.rf(&["lint"]).status(0).out("");
+    dir.write("rf-lint.toml", "lints.terraform_naming_convention = { pattern = \"b\" }");
+    assert_eq!(count(&dir, "naming_convention"), 1);
 }
 
 #[test]

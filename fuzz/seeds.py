@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes the texts that fuzzing starts from: the fixtures and samples of the repository.
+"""Writes the texts that fuzzing starts from: the corpus, the fixtures and the samples.
 
 usage: seeds.py TARGET DIR
 """
@@ -7,6 +7,8 @@ usage: seeds.py TARGET DIR
 import hashlib
 import pathlib
 import sys
+
+import corpus
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 MAX_BYTES = 2000
@@ -67,9 +69,9 @@ def seeds(target):
 def main():
     target, folder = sys.argv[1], pathlib.Path(sys.argv[2])
     folder.mkdir(parents=True, exist_ok=True)
-    for text in set(seeds(target)):
-        if len(text) <= MAX_BYTES:
-            (folder / hashlib.sha1(text).hexdigest()).write_bytes(text)
+    committed = {entry["text"].encode() for entry in corpus.read(target)}
+    for text in committed | {text for text in seeds(target) if len(text) <= MAX_BYTES}:
+        (folder / hashlib.sha1(text).hexdigest()).write_bytes(text)
 
 
 main()

@@ -35,13 +35,13 @@ fn every_property_has_a_fuzz_target_and_a_corpus() {
 #[test]
 fn every_property_holds_for_its_corpus() {
     for (name, holds) in PROPERTIES {
-        for path in files(&fuzz("corpus").join(name)) {
-            let bytes = fs::read(&path).expect("a file can be read");
+        let corpus = fs::read_to_string(fuzz(&format!("corpus/{name}.jsonl"))).unwrap();
+        assert!(!corpus.is_empty(), "{name}");
+        for line in corpus.lines() {
             // The test harness only shows this if the test fails.
-            eprintln!("{}", path.display());
-            if let Ok(text) = std::str::from_utf8(&bytes) {
-                holds(text);
-            }
+            eprintln!("{name}: {line}");
+            let input: serde_json::Value = serde_json::from_str(line).unwrap();
+            holds(input["text"].as_str().unwrap());
         }
     }
 }

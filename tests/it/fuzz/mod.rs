@@ -22,7 +22,7 @@ pub mod syntax;
 pub mod terraform;
 pub mod tree;
 
-/// Property with the name of its fuzz target, which is also the name of its corpus folder.
+/// Property with the name of its fuzz target, which is also the name of its corpus file.
 pub type Property = (&'static str, fn(&str));
 
 /// All properties.

@@ -2,6 +2,7 @@
 //! native syntax and in JSON. The nesting depth of blocks is tested in `syntax_valid.rs`.
 
 use crate::lint_sources::{Sources, lint};
+use crate::program::TestDir;
 use crate::to_json::to_json;
 use rf_lint::diagnostic::Diagnostic;
 use std::path::PathBuf;
@@ -239,6 +240,25 @@ fn policies_of_a_pack() {
         with(1025),
         ["pack pack: a policy pack must have at most 1,024 policies, found 1,025"]
     );
+}
+
+#[test]
+fn a_pack_near_the_limit_of_policies_is_reported() {
+    let with = |count: usize| {
+        let assertion = "exists(contexts(rf.context.network))";
+        let policies: String =
+            (0..count).map(|n| policy(n, "concept = rf.concept.subnet", assertion)).collect();
+        TestDir::new(&[("pack.rf.hcl", &format!("{PACK}{policies}"))]).rf(&["lint"]).status(0).out
+    };
+    assert_eq!(with(819), "");
+    let report = with(820);
+    for line in [
+        "warning[near-limit]: this policy pack has 820 of at most 1,024 policies",
+        "--> pack.rf.hcl:1:1",
+        "help: split it into several policy packs",
+    ] {
+        assert!(report.contains(line), "{report}");
+    }
 }
 
 #[test]

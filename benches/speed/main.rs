@@ -25,6 +25,7 @@ use rf_lint::syntax::validator::check;
 use rf_lint::syntax::{json as json_syntax, parse};
 
 /// Same allocator as in the program.
+#[cfg(feature = "mimalloc")]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

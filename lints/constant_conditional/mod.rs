@@ -59,6 +59,9 @@ fn native(
     out: &mut Vec<Diagnostic>,
 ) {
     let Document::Native { text, tokens, outline } = document else { return };
+    if memchr::memchr2(b'?', b'%', text.as_bytes()).is_none() {
+        return;
+    }
     let mut question = tokens
         .iter()
         .enumerate()

@@ -29,11 +29,12 @@ const MAX_COMPARED: usize = 200;
 
 fn check(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
     let texts = context.texts;
-    let mut groups: BTreeMap<(&str, &str), Vec<RuleRef>> = BTreeMap::new();
-    for rule in root.rules() {
-        groups.entry((&rule.matching.kind, &rule.matching.of_type)).or_default().push(rule);
-    }
-    for rules in groups.values().filter(|rules| rules.len() > 1) {
+    let mut all: Vec<RuleRef> = root.rules().collect();
+    all.sort_by_key(|rule| (&rule.matching.of_type, &rule.matching.kind));
+    let groups = all.chunk_by(|a, b| {
+        a.matching.of_type == b.matching.of_type && a.matching.kind == b.matching.kind
+    });
+    for rules in groups.filter(|rules| rules.len() > 1) {
         let conditions: Vec<_> = rules.iter().map(|rule| rule.matching.condition()).collect();
         let conditions =
             conditions.iter().map(|it| it.as_ref().map(|it| (&it.expr, Cases::of(&it.expr))));

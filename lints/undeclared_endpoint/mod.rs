@@ -38,6 +38,9 @@ fn check(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
     }
     let mut targets = BTreeMap::new();
     for target in root.link_targets() {
+        if target.rules.iter().all(|(_, rule)| rule.identity.is_some() && rule.has_endpoint) {
+            continue;
+        }
         let paths = target.links.iter().filter_map(|emitted| emitted.link.by.as_ref()).flatten();
         let attributes: BTreeSet<&str> = paths.map(|path| &*path.name).collect();
         // `undeclared-identity` reports attributes that no rule declares.

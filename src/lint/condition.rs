@@ -5,7 +5,7 @@ use super::Source;
 use super::removal;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix, Safety};
-use crate::rootform::condition::{Observation, Part, Term, review};
+use crate::rootform::condition::{Observation, Part, Term, is_independent, review};
 use crate::rootform::expression::{Binary, Expr, Kind, ParsedExpr};
 use crate::rootform::typing::MAX_BYTES;
 use crate::schema::removal::removal as without_item;
@@ -13,6 +13,7 @@ use crate::schema::source::Document;
 use crate::span::Span;
 use crate::syntax::json::JsonString;
 use crate::text::shorten;
+use smallvec::{SmallVec, smallvec};
 use std::cell::OnceCell;
 
 /// The conditions of a source, computed on demand.
@@ -54,7 +55,9 @@ pub fn quote(document: Document<'_>, span: Span) -> String {
 
 impl<'a, 't> Condition<'a, 't> {
     fn new(kind: ConditionKind, attribute: Span, parsed: &'a ParsedExpr<'t>) -> Self {
-        Self { kind, attribute, parsed, observations: review(&parsed.expr) }
+        let observations =
+            if is_independent(&parsed.expr) { Vec::new() } else { review(&parsed.expr) };
+        Self { kind, attribute, parsed, observations }
     }
 
     /// Checks whether the condition can grow by this number of bytes.
@@ -69,7 +72,7 @@ impl<'a, 't> Condition<'a, 't> {
 
     /// Calls `look` with every comparison in the condition.
     pub fn comparisons(&self, mut look: impl FnMut(&'a Expr<'t>, &'a Binary<'t>)) {
-        let mut left = vec![&self.parsed.expr];
+        let mut left: SmallVec<[_; 8]> = smallvec![&self.parsed.expr];
         while let Some(expr) = left.pop() {
             let expr = expr.bare();
             match &expr.kind {

@@ -36,10 +36,10 @@ pub fn identifier_fault(text: &str) -> Option<&'static str> {
 
 /// Returns why `text` is not an attribute name `[A-Za-z_][A-Za-z0-9_]*`. Does not check the length.
 pub fn attribute_fault(text: &str) -> Option<&'static str> {
-    let is_valid = |c: char| c.is_ascii_alphanumeric() || c == '_';
+    let is_valid = |c: u8| c.is_ascii_alphanumeric() || c == b'_';
     if text.is_empty() {
         Some("a name is missing")
-    } else if !text.chars().all(is_valid) {
+    } else if !text.bytes().all(is_valid) {
         Some("only letters, digits and underscores are allowed")
     } else if text.starts_with(|c: char| c.is_ascii_digit()) {
         Some("it must not start with a digit")
@@ -50,6 +50,10 @@ pub fn attribute_fault(text: &str) -> Option<&'static str> {
 
 /// Returns why `text` is not an attribute path: names separated by dots, with indexes in brackets.
 pub fn attribute_path_fault(text: &str) -> Option<String> {
+    // Most paths are one name.
+    if text.len() <= MAX_NAME && attribute_fault(text).is_none() {
+        return None;
+    }
     if has_spaces_around(text) {
         return Some(SPACES.to_owned());
     }

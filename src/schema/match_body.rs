@@ -164,22 +164,20 @@ pub fn check<'t, 's>(
     id: BodyId,
 ) -> BodyContents<'t, 's> {
     let declared = schema.body(id);
-    let items = document.items(body, schema, declared);
+    let (attributes, blocks) = document.size_hint(body);
     let mut found = BodyContents {
-        attributes: Vec::with_capacity(items.len()),
-        blocks: Vec::new(),
+        attributes: Vec::with_capacity(attributes),
+        blocks: Vec::with_capacity(blocks),
         faults: Vec::new(),
         declared,
         attribute_index: HashMap::new(),
         block_index: HashMap::new(),
         standing: OnceCell::new(),
     };
-    for item in items {
-        match item {
-            Item::Attribute(attribute) => found.add_attribute(attribute, declared),
-            Item::Block(block) => found.add_block(document.text(), block, declared),
-        }
-    }
+    document.for_each_item(body, schema, declared, |item| match item {
+        Item::Attribute(attribute) => found.add_attribute(attribute, declared),
+        Item::Block(block) => found.add_block(document.text(), block, declared),
+    });
     found.find_missing(declared);
     found
 }

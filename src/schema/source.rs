@@ -268,18 +268,47 @@ impl<'t> Document<'t> {
     /// Returns the items of a body of this document, in order. JSON needs `schema` to distinguish
     /// attributes from blocks.
     pub fn items(self, body: BodyRef<'t>, schema: &super::Schema, of: &Body) -> Vec<Item<'t>> {
+        let (attributes, blocks) = self.size_hint(body);
+        let mut items = Vec::with_capacity(attributes + blocks);
+        self.for_each_item(body, schema, of, |item| items.push(item));
+        items
+    }
+
+    /// Calls `visit` for each of [`Self::items`].
+    pub(super) fn for_each_item(
+        self,
+        body: BodyRef<'t>,
+        schema: &super::Schema,
+        of: &Body,
+        visit: impl FnMut(Item<'t>),
+    ) {
         match (self, body) {
             (Self::Native { text, tokens, outline }, BodyRef::Native(block)) => {
-                let mut items = Vec::with_capacity(outline.body(block).count());
-                items.extend(outline.body(block).map(|n| native(text, tokens, outline, n)));
-                items
+                outline.body(block).map(|n| native(text, tokens, outline, n)).for_each(visit);
             }
-            (Self::Json { text, .. }, BodyRef::Json(value)) => json::items(text, value, schema, of),
-            _ => Vec::new(),
+            (Self::Json { text, .. }, BodyRef::Json(value)) => {
+                json::items(text, value, schema, of).into_iter().for_each(visit);
+            }
+            _ => {}
         }
+    }
+
+    /// Returns the numbers of attributes and of blocks in a native body, and zeros in JSON.
+    pub(super) fn size_hint(self, body: BodyRef<'t>) -> (usize, usize) {
+        let (Self::Native { outline, .. }, BodyRef::Native(block)) = (self, body) else {
+            return (0, 0);
+        };
+        outline.body(block).fold((0, 0), |(attributes, blocks), at| {
+            if outline.item(at).is_block() {
+                (attributes, blocks + 1)
+            } else {
+                (attributes + 1, blocks)
+            }
+        })
     }
 }
 
+#[inline]
 fn native<'t>(text: &'t str, tokens: &'t [Token], outline: &Outline, index: usize) -> Item<'t> {
     let item = outline.item(index);
     let token = tokens[item.name];

@@ -97,10 +97,12 @@ pub(crate) fn quoted_bytes(bytes: &[u8], at: usize) -> usize {
     first_marked(bytes, at, stops_quoted)
 }
 
-/// Whether `text` contains a `\`, `\n` or `\r`.
+/// Checks whether this range of `bytes` contains a `\`, `\n` or `\r`.
 #[inline]
-pub(crate) fn has_escape_or_line_break(text: &[u8]) -> bool {
-    first_marked(text, 0, needs_look) < text.len()
+pub(crate) fn has_escape_or_line_break(bytes: &[u8], range: std::ops::Range<usize>) -> bool {
+    // The bytes after the range fill the last word.
+    let end = bytes.len().min(range.start + range.len().next_multiple_of(8));
+    first_marked(&bytes[..end], range.start, needs_look) < range.end
 }
 
 #[cfg(test)]

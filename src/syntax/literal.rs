@@ -27,6 +27,10 @@ pub fn quoted<'t>(text: &'t str, tokens: &[Token]) -> Option<Cow<'t, str>> {
 
 /// Returns the value of a string without interpolations. `raw` is the text between its quotes.
 pub fn unescape(raw: &str) -> Cow<'_, str> {
+    // All other bytes are rare, and include those of escapes and of characters beyond ASCII.
+    if raw.bytes().all(|b| b < b'{' && b != b'\\') {
+        return Cow::Borrowed(raw);
+    }
     if !raw.bytes().any(|b| matches!(b, b'\\' | b'{')) {
         return normal(Cow::Borrowed(raw));
     }

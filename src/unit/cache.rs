@@ -3,6 +3,7 @@
 use super::{Files, Workspace};
 use foldhash::HashMap;
 use foldhash::fast::FixedState;
+use smallvec::SmallVec;
 use std::any::{Any, TypeId};
 use std::ffi::OsStr;
 use std::hash::BuildHasher;
@@ -27,7 +28,8 @@ pub(crate) trait Derived: Send + Sync + Sized + 'static {
 /// Number of separately locked parts of the cache.
 const SHARDS: usize = 32;
 
-type Shard = HashMap<Arc<OsStr>, Vec<Arc<Node>>>;
+/// The nodes of each path. Their kinds are repeated, so that a search does not have to read them.
+type Shard = HashMap<Arc<OsStr>, SmallVec<[(TypeId, Arc<Node>); 3]>>;
 
 /// Function that computes the value of a removed node again, and returns the new node if the value
 /// is the same.
@@ -42,7 +44,7 @@ pub(super) struct Node {
     kind: TypeId,
     path: Arc<OsStr>,
     value: OnceLock<Arc<dyn Any + Send + Sync>>,
-    readers: Mutex<Vec<Weak<Node>>>,
+    readers: Mutex<SmallVec<[Weak<Node>; 3]>>,
     confirm: Option<Confirm>,
 }
 
@@ -119,28 +121,41 @@ impl Cache {
         let mut shard = self.shard(path);
         let Some(nodes) = shard.get_mut(path) else {
             let node = create(path.into());
-            shard.entry(Arc::clone(&node.path)).or_default().push(Arc::clone(&node));
+            shard.entry(Arc::clone(&node.path)).or_default().push((node.kind, Arc::clone(&node)));
             return node;
         };
-        if let Some(node) = nodes.iter().find(|node| node.is::<T>()) {
+        if let Some((_, node)) = nodes.iter().find(|(kind, _)| *kind == TypeId::of::<T>()) {
             return Arc::clone(node);
         }
-        let node = create(nodes.first().map_or_else(|| path.into(), |node| Arc::clone(&node.path)));
-        nodes.push(Arc::clone(&node));
+        let node =
+            create(nodes.first().map_or_else(|| path.into(), |(_, node)| Arc::clone(&node.path)));
+        nodes.push((node.kind, Arc::clone(&node)));
         node
     }
 
     /// Returns the node of a value, if it was computed.
     pub(super) fn find<T: Derived>(&self, path: &Path) -> Option<Arc<Node>> {
         let shard = self.shard(path.as_os_str());
-        shard.get(path.as_os_str())?.iter().find(|node| node.is::<T>()).cloned()
+        shard
+            .get(path.as_os_str())?
+            .iter()
+            .map(|(_, node)| node)
+            .find(|node| node.is::<T>())
+            .cloned()
     }
 
     /// Returns all nodes that `is_wanted` accepts.
     pub(super) fn filter(&self, is_wanted: impl Fn(&Node) -> bool) -> Vec<Arc<Node>> {
         let mut found = Vec::new();
         for shard in &self.0 {
-            found.extend(lock(shard).values().flatten().filter(|node| is_wanted(node)).cloned());
+            found.extend(
+                lock(shard)
+                    .values()
+                    .flatten()
+                    .map(|(_, node)| node)
+                    .filter(|node| is_wanted(node))
+                    .cloned(),
+            );
         }
         found
     }
@@ -149,7 +164,8 @@ impl Cache {
     fn remove(&self, node: &Arc<Node>) -> bool {
         let mut shard = self.shard(&node.path);
         let Some(nodes) = shard.get_mut(&node.path) else { return false };
-        nodes.extract_if(.., |other| Arc::ptr_eq(other, node)).next().is_some()
+        let at = nodes.iter().position(|(_, other)| Arc::ptr_eq(other, node));
+        at.map(|at| nodes.remove(at)).is_some()
     }
 }
 
@@ -175,7 +191,7 @@ impl Workspace {
             // A value that is confirmed with an outdated one is discarded again in the next round.
             for (old, confirm) in unconfirmed.drain(..) {
                 match confirm(&old, self) {
-                    Some(new) => lock(&new.readers).append(&mut lock(&old.readers)),
+                    Some(new) => lock(&new.readers).append(&mut *lock(&old.readers)),
                     None => outdated.extend(old.take_readers()),
                 }
             }

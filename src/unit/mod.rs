@@ -249,5 +249,18 @@ impl<'a> Files<'a> {
 
 /// Returns the directory that contains `path`.
 pub(crate) fn parent(path: &Path) -> &Path {
+    // `Path::parent` parses the components, which is much slower.
+    #[cfg(unix)]
+    {
+        use std::os::unix::ffi::OsStrExt;
+        let bytes = path.as_os_str().as_bytes();
+        let is_plain = |part: &[u8]| !matches!(part.last(), None | Some(b'/' | b'.'));
+        if let Some(at) = memchr::memrchr(b'/', bytes)
+            && is_plain(bytes)
+            && is_plain(&bytes[..at])
+        {
+            return std::ffi::OsStr::from_bytes(&bytes[..at]).as_ref();
+        }
+    }
     path.parent().unwrap_or(path)
 }

@@ -40,3 +40,12 @@ fn only_values_that_depend_on_a_change_are_discarded() {
     assert_eq!(set("/b/x.hcl", Some("444")), (1, [1, 3]));
     assert_eq!(set("/a/x.hcl", None), (1, [0, 3]));
 }
+
+#[test]
+fn parent_agrees_with_the_standard_library() {
+    for number in 0..4_usize.pow(6) {
+        let text: String = (0..6).map(|at| ["", "a", "/", "."][(number >> (2 * at)) % 4]).collect();
+        let path = Path::new(&text);
+        assert_eq!(super::parent(path).as_os_str(), path.parent().unwrap_or(path).as_os_str());
+    }
+}

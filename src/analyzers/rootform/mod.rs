@@ -6,7 +6,7 @@ mod roots;
 mod symbols;
 
 use super::editor::Editor;
-use super::{Analyzer, Linted, UnitReport};
+use super::{Analyzer, Linted, Report, UnitReport};
 use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
 use crate::languages::{FileType, Semantics};
 use crate::lint::{Context, LintSet, check_presentation, check_root};
@@ -41,7 +41,10 @@ impl Analyzer for Rootform {
     }
 
     fn build(&self, unit: &Path, files: Files<'_>) {
-        files.get::<SourceRoot>(unit);
+        // A dialect rarely needs others, and is checked faster while it is in the processor's cache.
+        if files.get::<SourceRoot>(unit).root.kind == RootKind::Dialect {
+            files.get::<Report<Self>>(unit);
+        }
     }
 
     fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf> {

@@ -12,6 +12,7 @@
 
 mod constant;
 mod implication;
+mod independent;
 mod integers;
 mod junction;
 mod overlap;
@@ -25,6 +26,7 @@ mod verdict;
 
 pub use constant::constant;
 pub use implication::implies;
+pub(crate) use independent::is_independent;
 pub use integers::Integers;
 pub use junction::Part;
 pub(crate) use overlap::Cases;

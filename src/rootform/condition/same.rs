@@ -49,49 +49,61 @@ fn same_path(a: &Traversal, b: &Traversal) -> bool {
 /// of literals, the order of the operands of `&&` or `||`, and the order of the operands of
 /// comparisons.
 pub fn spelling(expr: &Expr) -> Option<String> {
-    let expr = expr.bare();
-    Some(match &expr.kind {
-        Kind::String(text) => in_quotes(text),
-        Kind::Bool(value) => value.to_string(),
-        Kind::Integer(number) => number.to_string(),
+    let mut out = String::with_capacity(expr.span.len() + 8);
+    spell(expr, &mut out)?;
+    Some(out)
+}
+
+fn spell(expr: &Expr, out: &mut String) -> Option<()> {
+    match &expr.bare().kind {
+        Kind::String(text) => out.push_str(&in_quotes(text)),
+        Kind::Bool(value) => out.push_str(if *value { "true" } else { "false" }),
+        Kind::Integer(number) => write!(out, "{number}").ok()?,
         Kind::Traversal(path) => {
-            let mut out = String::with_capacity(expr.span.len());
             out.push_str(&path.root.text);
             for step in &path.steps {
-                // Writing to a string cannot fail.
-                let _ = match &step.kind {
-                    StepKind::Attribute(name) => write!(out, ".{}", name.text),
+                match &step.kind {
+                    StepKind::Attribute(name) => out.extend([".", &name.text]),
                     StepKind::Index(index) | StepKind::LegacyIndex(index) => {
-                        write!(out, "[{index}]")
+                        write!(out, "[{index}]").ok()?;
                     }
-                };
+                }
             }
-            out
         }
-        Kind::Not(inner) => format!("!({})", spelling(inner)?),
+        Kind::Not(inner) => out.extend(["!(", &spelling(inner)?, ")"]),
         Kind::Binary(binary) if binary.operator.is_logical() => {
             let parts: Option<Vec<String>> = sides_of(binary).into_iter().map(spelling).collect();
             let mut parts = parts?;
             parts.sort_unstable();
             parts.dedup();
-            ["(", &parts.join(binary.operator.as_str()), ")"].concat()
+            out.extend(["(", &parts.join(binary.operator.as_str()), ")"]);
         }
         Kind::Binary(binary) => {
-            let sides = [&binary.left, &binary.right]
-                .map(|side| Some((is_literal(side.bare()), spelling(side)?)));
-            let [left, right] = sides;
-            let (mut left, mut right) = (left?, right?);
-            let mut operator = binary.operator;
-            if left > right {
-                (left, right, operator) = (right, left, operator.mirrored());
+            let (mut left, mut operator, mut right) =
+                (&binary.left, binary.operator, &binary.right);
+            if is_literal(left.bare()) != is_literal(right.bare()) {
+                if is_literal(left.bare()) {
+                    (left, operator, right) = (right, operator.mirrored(), left);
+                }
+                out.push('(');
+                spell(left, out)?;
+                out.push_str(operator.as_str());
+                spell(right, out)?;
+                out.push(')');
+                return Some(());
             }
-            ["(", &left.1, operator.as_str(), &right.1, ")"].concat()
+            let (mut left, mut right) = (spelling(left)?, spelling(right)?);
+            if left > right {
+                (left, operator, right) = (right, operator.mirrored(), left);
+            }
+            out.extend(["(", &left, operator.as_str(), &right, ")"]);
         }
         Kind::Call(call) => {
             let arguments: Option<Vec<String>> = call.arguments.iter().map(spelling).collect();
             let expanded = if call.expanded.is_some() { "..." } else { "" };
-            format!("{}({}{expanded})", call.name.text, arguments?.join(","))
+            out.extend([&call.name.text, "(", &arguments?.join(","), expanded, ")"]);
         }
         Kind::Paren(_) | Kind::Wrapper(_) | Kind::Rejected(_) => return None,
-    })
+    }
+    Some(())
 }

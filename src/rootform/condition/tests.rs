@@ -201,6 +201,15 @@ proptest! {
         check(&text);
     }
 
+    #[test]
+    fn the_fast_path_hides_no_problem(a in comparison(), b in comparison(), c in comparison(), max in any::<bool>()) {
+        let c = c.replace("source.a", "source.c");
+        let c = if max { c.replace('1', &i64::MAX.to_string()) } else { c };
+        for text in [format!("{a} && ({b} || {c})"), format!("{a} || {b}"), format!("{a} && {c}"), c] {
+            prop_assert!(with(&text, |expr| !super::is_independent(expr) || review(expr).is_empty()), "{}", text);
+        }
+    }
+
     /// Checks that all contradictions in a chain of comparisons are found.
     #[test]
     fn simple_conditions_are_analyzed_completely(

@@ -80,6 +80,12 @@ impl<'t> ExprSource<'t, '_> {
     /// Surrounding parentheses and wrappers are detected in the tokens, because hcl-edit limits the
     /// number of nested parentheses and Rootform does not.
     fn field(&self, tokens: &[Token]) -> (Expr<'t>, usize) {
+        let bytes = span_of(tokens).len();
+        if bytes <= MAX_BYTES
+            && let Some(expr) = self.plain_path(trimmed(tokens))
+        {
+            return (expr, bytes);
+        }
         let layers = layers(tokens);
         let inside = |layer: &Layer| &tokens[layer.inside.clone()];
         let wrappers = layers.iter().filter(|layer| layer.is_wrapper);
@@ -138,8 +144,10 @@ impl<'t> ExprSource<'t, '_> {
     fn plain_path(&self, tokens: &[Token]) -> Option<Expr<'t>> {
         use TokenKind::{CloseBracket, Dot, Identifier, Number, OpenBracket};
         let (root, mut rest) = tokens.split_first()?;
-        let is_keyword = matches!(root.text(self.text), "true" | "false" | "null");
-        if root.kind != Identifier || is_keyword {
+        if root.kind != Identifier
+            || rest.iter().any(|token| token.kind.is_binary_operator())
+            || matches!(root.text(self.text), "true" | "false" | "null")
+        {
             return None;
         }
         let mut steps = Vec::with_capacity(rest.len() / 2);

@@ -143,6 +143,9 @@ impl<'t> ExprSource<'t, '_> {
     /// Returns the text at `span`, borrowed from the file unless a JSON string spells it with
     /// escapes.
     fn slice(&self, span: Span) -> Cow<'t, str> {
+        if std::ptr::eq(self.file, self.text) {
+            return Cow::Borrowed(&self.file[span.range()]);
+        }
         let text = &self.text[span.range()];
         match self.file.get((self.place)(span).range()) {
             Some(spelled) if std::ptr::eq(spelled, text) || spelled == text => {

@@ -66,7 +66,9 @@ impl<'t> Decoder<'_, 't> {
             matching,
         };
         self.disclosure(&emission, &found);
-        if let (Some(prefix), false) = (&emission.prefix, self.may_stand(&found, "match", true)) {
+        if let Some(prefix) = &emission.prefix
+            && !self.may_stand(&found, "match", true)
+        {
             self.push(prefix_without_match::missing(prefix.name));
         }
         Some(emission)
@@ -178,6 +180,9 @@ impl<'t> Decoder<'_, 't> {
 
     /// Reports emissions with the same identity.
     pub(super) fn unique_emissions(&mut self, emissions: &[Emission<'t>]) {
+        if emissions.len() < 2 {
+            return;
+        }
         let identified =
             emissions.iter().filter_map(|e| Some((EmissionIdentity::of(e)?, e.header)));
         for_each_twice(&identified.collect::<Vec<_>>(), |identity, first, again| {

@@ -13,9 +13,9 @@ use crate::schema::Value;
 use crate::schema::match_body::BodyContents;
 use crate::schema::source::{Attribute, ValueRef};
 use crate::suggest::similar_name;
+use crate::syntax::duplicates::for_each_twice;
 use crate::text::shorten;
-use foldhash::{HashMap, HashMapExt};
-use std::collections::hash_map::Entry;
+use smallvec::SmallVec;
 use std::fmt::Arguments;
 
 pub(super) fn attribute_field<V>(attribute: &Attribute, value: V) -> Field<V> {
@@ -132,25 +132,17 @@ impl<'t> Decoder<'_, 't> {
     ) -> Option<Field<Vec<Static<'t>>>> {
         let attribute = found.attribute(name)?;
         let elements = self.list(attribute, (lint, code))?;
-        let mut values: Vec<Static> = Vec::new();
-        let mut seen = HashMap::new();
+        let mut values = Vec::with_capacity(elements.len());
         for element in elements {
-            let Some(value) = self.static_value(element, format_args!("an item of `{name}`"))
-            else {
-                continue;
-            };
-            match seen.entry(value.value.clone()) {
-                Entry::Occupied(first) => {
-                    let (span, text) = (value.span, &value.value);
-                    let diagnostic = invalid_value::duplicate_item(span, text, *first.get());
-                    self.push(diagnostic.under(lint, code));
-                }
-                Entry::Vacant(entry) => {
-                    entry.insert(value.span);
-                    values.push(value);
-                }
-            }
+            values.extend(self.static_value(element, format_args!("an item of `{name}`")));
         }
+        let mut repeated = Vec::new();
+        let texts = values.iter().map(|value| (&*value.value, value.span));
+        for_each_twice(&texts.collect::<SmallVec<[_; 4]>>(), |text, first, again| {
+            self.push(invalid_value::duplicate_item(again, text, first).under(lint, code));
+            repeated.push(again);
+        });
+        values.retain(|value| repeated.binary_search(&value.span).is_err());
         Some(attribute_field(attribute, values))
     }
 

@@ -48,6 +48,7 @@ pub fn decode<'t>(
         let declared = decoder.structure.schema.body(id);
         decoder.keep_misread(&found, &names(declared, true));
     }
+    file.rules.reserve_exact(found.blocks("rule").count());
     for (declared, block) in &found.blocks {
         if !is_broken(block.span) {
             decoder.top_level(declared, block, &mut file);

@@ -2,7 +2,7 @@
 //! members.
 
 use super::decoder::{Decoder, as_is, is_count_of};
-use super::{Identity, Match, Rule, Unread};
+use super::{EmissionKind, Identity, Match, Rule, Unread};
 use crate::messages::{invalid_rule, invalid_value, rule_without_architecture, unknown_match_kind};
 use crate::rootform::typing::Position;
 use crate::rootform::value::attribute_path_fault;
@@ -40,6 +40,10 @@ impl<'t> Decoder<'_, 't> {
         let strange =
             too_many || [false, true].iter().any(|form| found.strangers(*form).next().is_some());
         self.unread_reference |= unread.concept || strange;
+        let emissions = found
+            .blocks
+            .iter()
+            .filter_map(|(declared, _)| EmissionKind::from_word(&declared.block_type));
         let mut rule = Rule {
             header: block.header,
             span: block.span,
@@ -49,7 +53,7 @@ impl<'t> Decoder<'_, 't> {
             identity: None,
             unread,
             endpoint: None,
-            emissions: Vec::with_capacity(found.blocks.len()),
+            emissions: Vec::with_capacity(emissions.count()),
             composition: None,
         };
         for (declared, block) in &found.blocks {

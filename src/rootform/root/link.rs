@@ -6,8 +6,9 @@ use crate::diagnostic::{Assumptions, Diagnostic, FileDiagnostic, Location};
 use crate::messages::{contradictory_target, legacy_syntax, unlinked_reference};
 use crate::rootform::builtins;
 use crate::span::Span;
+use foldhash::{HashMap, HashMapExt};
 use std::cell::OnceCell;
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
 
 /// Maximum number of rules for which a diagnostic gives a reason.
 const MAX_REASONS: usize = 3;
@@ -48,7 +49,7 @@ impl<'a> Linked<'a> {
         let refuted = Assumptions::UNLINKED;
         let mut linked = Self { dialects: HashMap::new(), complete, refuted, locate };
         for root in all {
-            if root.has_reserved_owner() {
+            if root.names.has_reserved_owner {
                 linked.refuted = linked.refuted.and(Assumptions::BUILT_IN);
             }
             match root.names.owner.as_deref() {

@@ -46,7 +46,7 @@ impl Root {
     pub fn refuted(&self) -> Vec<Assumptions> {
         let first = self.units(self.kind).first().map(|(file, _)| *file);
         let (no_dialect, no_pack) = (self.refuses(RootKind::Dialect), self.refuses(RootKind::Pack));
-        let is_reserved = self.has_reserved_owner();
+        let is_reserved = self.names.has_reserved_owner;
         let is_named = self.kind == RootKind::Dialect && self.names.owner.is_some();
         let of = |(at, file): (usize, &Arc<FileIndex>)| {
             let dialect_blocks = !file.definitions.is_empty() || !file.rules.is_empty();
@@ -64,11 +64,6 @@ impl Root {
             .fold(Assumptions::NONE, |all, (_, assumption)| all.and(assumption))
         };
         self.files.iter().enumerate().map(of).collect()
-    }
-
-    /// Checks whether a `dialect` block uses the reserved owner `rf`.
-    pub(super) fn has_reserved_owner(&self) -> bool {
-        self.files.iter().flat_map(|file| &file.dialects).any(|dialect| dialect.is_reserved)
     }
 }
 
@@ -154,7 +149,9 @@ impl Check<'_> {
     /// Reports duplicate names in the root.
     pub(super) fn duplicates(&mut self) {
         let root = self.root;
-        let mut seen: HashMap<(Option<SymbolKind>, &str), (usize, Span)> = HashMap::new();
+        let mut seen: HashMap<(Option<SymbolKind>, &str), (usize, Span)> = HashMap::with_capacity(
+            root.files.iter().map(|index| index.definitions.len() + index.rules.len()).sum(),
+        );
         for (file, index) in root.files.iter().enumerate() {
             let definitions =
                 index.definitions.iter().map(|(kind, name, header)| (Some(*kind), name, *header));

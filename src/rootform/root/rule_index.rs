@@ -158,7 +158,9 @@ fn matched(matching: &Match) -> Option<Matched> {
             match condition::constant(expr) {
                 Some(true) => None,
                 Some(false) => return None,
-                None if verdict(expr).is_some_and(|(_, verdict)| verdict.never_holds()) => {
+                None if !condition::is_independent(expr)
+                    && verdict(expr).is_some_and(|(_, verdict)| verdict.never_holds()) =>
+                {
                     return None;
                 }
                 None => Some(condition::spelling(expr)?.into()),

@@ -12,6 +12,8 @@ use std::sync::Arc;
 pub struct Names {
     /// Owner of the dialect, if there is exactly one `dialect` block and its label is valid.
     pub owner: Option<Box<str>>,
+    /// Whether a `dialect` block has a reserved name.
+    pub(super) has_reserved_owner: bool,
     /// Defined names by kind, except those of rules.
     defined: HashMap<SymbolKind, HashSet<Box<str>>>,
     /// Rules by the concept in their `as`, if the concept may belong to this root. Each is a file
@@ -34,7 +36,9 @@ impl Names {
     /// Collects the names that `files` define in a root of this kind.
     pub(super) fn of(files: &[Arc<FileIndex>], kind: RootKind) -> Self {
         let mut names = Self { owner: owner(files), ..Self::default() };
+        names.rules.reserve(files.iter().map(|index| index.rules.len()).sum());
         for (file, index) in files.iter().enumerate() {
+            names.has_reserved_owner |= index.dialects.iter().any(|dialect| dialect.is_reserved);
             for name in &index.definitions {
                 if let (kind, Some(name), _) = name {
                     names.define(*kind, &name.name);

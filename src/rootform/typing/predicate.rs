@@ -120,9 +120,10 @@ impl Predicate<'_, '_> {
         match &expr.kind {
             Kind::String(_) | Kind::Bool(_) | Kind::Integer(_) => {}
             Kind::Traversal(path) => {
-                let boolean = path.root.text.to_lowercase();
-                if path.steps.is_empty() && matches!(boolean.as_str(), "true" | "false") {
-                    let diagnostic = invalid_expression::boolean_case(&path.root, &boolean);
+                if path.steps.is_empty()
+                    && let boolean @ ("true" | "false") = &*path.root.text.to_lowercase()
+                {
+                    let diagnostic = invalid_expression::boolean_case(&path.root, boolean);
                     return self.report.push(diagnostic);
                 }
                 path_of(expr, PathPosition::Where, self.report);

@@ -13,6 +13,7 @@ use crate::rootform::expression::{Expr, Kind, Name, ParsedExpr, StepKind, Traver
 use crate::rootform::value::identifier_fault;
 use crate::suggest::similar_name;
 use crate::text::{shorten, to_identifier};
+use smallvec::SmallVec;
 
 /// Position of a reference.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -133,7 +134,7 @@ pub(super) fn symbol<'t>(
         StepKind::Attribute(name) => Some(name),
         StepKind::Index(_) | StepKind::LegacyIndex(_) => None,
     });
-    let names: Vec<&Name> = std::iter::once(&traversal.root).chain(steps).collect();
+    let names: SmallVec<[&Name; 3]> = std::iter::once(&traversal.root).chain(steps).collect();
     let source = report.source(expr.span);
     let other = |example| {
         mismatch(expr.span, &position.expected(example), &format!("`{}`", shorten(source)))

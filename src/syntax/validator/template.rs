@@ -82,9 +82,8 @@ impl<E: Events> Checker<'_, E> {
     /// Checks the text of a quoted template for line breaks and invalid escapes.
     pub(super) fn quoted_text(&mut self) {
         let span = self.here();
-        let text = &self.text[span.range()];
         self.at += 1;
-        if has_escape_or_line_break(text.as_bytes()) {
+        if has_escape_or_line_break(self.text.as_bytes(), span.range()) {
             self.line_break_in_text(span);
             self.escapes(span);
         }

@@ -21,7 +21,7 @@ pub static LINT: Lint = Lint {
 };
 
 fn check(root: &Root, _context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
-    if !root.names_are_known() {
+    if !root.names_are_known() || !root.all_rules().any(|(_, rule)| only_assigns(rule)) {
         return;
     }
     let mut uses: HashMap<&str, usize> = HashMap::new();

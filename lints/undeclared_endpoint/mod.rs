@@ -33,14 +33,13 @@ struct Target<'a> {
 }
 
 fn check(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
-    if !root.names_are_known() {
+    if !root.names_are_known()
+        || root.all_rules().all(|(_, rule)| rule.identity.is_some() && rule.has_endpoint)
+    {
         return;
     }
     let mut targets = BTreeMap::new();
     for target in root.link_targets() {
-        if target.rules.iter().all(|(_, rule)| rule.identity.is_some() && rule.has_endpoint) {
-            continue;
-        }
         let paths = target.links.iter().filter_map(|emitted| emitted.link.by.as_ref()).flatten();
         let attributes: BTreeSet<&str> = paths.map(|path| &*path.name).collect();
         // `undeclared-identity` reports attributes that no rule declares.

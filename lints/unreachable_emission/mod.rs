@@ -24,7 +24,7 @@ const MAX_SHOWN: usize = 3;
 
 fn check(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
     // A rule that could not be parsed may have an `endpoint`.
-    if !root.names_are_known() {
+    if !root.names_are_known() || root.emitted().all(|emitted| emitted.link.by.is_some()) {
         return;
     }
     let targets = root.link_targets();

@@ -29,10 +29,10 @@ fn check(root: &Root, _context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
         return;
     }
     let own = root.references().filter(|key| root.names.may_be_own(key.owner()));
-    let (known, unknown): (Vec<_>, Vec<_>) = own
-        .map(|key| (key.kind, &*key.name.name))
-        .partition(|(kind, name)| root.names.may_define(*kind, name));
-    let used: HashSet<(SymbolKind, &str)> = known.into_iter().chain(root.introduced()).collect();
+    let used: HashSet<_> =
+        own.map(|key| (key.kind, &*key.name.name)).chain(root.introduced()).collect();
+    let unknown: Vec<_> =
+        used.iter().copied().filter(|(kind, name)| !root.names.may_define(*kind, name)).collect();
     for definition in root.definitions() {
         let (kind, name) = (definition.kind, &*definition.name.name);
         // An unknown name that is similar to this one is probably a misspelling, which is reported

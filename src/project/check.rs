@@ -66,12 +66,15 @@ impl Project {
                 drop(catch_unwind(AssertUnwindSafe(|| Linted::prepare_unit(path, files))));
             });
             let results = self.map(&unchecked, |at| {
-                let File { key, entry, .. } = &self.files[*at];
-                Problem::catch(&entry.path, || files.get::<CheckedFile>(key))
+                let file = &self.files[*at];
+                Problem::catch(&file.entry.path, || self.check_file(file))
+                    .unwrap_or_else(|problem| (State::Failed, Some(problem)))
             });
             let mut units = Vec::new();
-            for (at, result) in unchecked.into_iter().zip(results) {
-                self.set_result(at, result);
+            self.rechecked.append(&mut unchecked.iter().copied().collect());
+            for (at, (state, problem)) in unchecked.into_iter().zip(results) {
+                self.files[at].state = state;
+                self.problems.extend(problem);
                 let unit = self.files[at].checked().and_then(|checked| checked.unit.as_ref());
                 if let Some((unit, report)) = unit
                     && units.last().is_none_or(|(_, last)| !Arc::ptr_eq(last, report))
@@ -98,25 +101,18 @@ impl Project {
         }
     }
 
-    fn set_result(&mut self, at: usize, result: Result<Arc<CheckedFile>, Problem>) {
-        let file = &mut self.files[at];
-        self.rechecked.insert(at);
-        file.state = match result {
-            Ok(checked) => {
-                let parsed = &checked.linted.parsed;
-                if parsed.text.is_empty() && file.is_requested() {
-                    let error = self.workspace.files().get::<Text>(&file.key).take_error();
-                    self.problems.extend(error.map(Problem::from));
-                }
-                let format =
-                    file.other_format(&parsed.text, parsed.errors(), self.overrides.force_exclude);
-                format.map_or(State::Checked(AssertUnwindSafe(checked)), State::Skipped)
-            }
-            Err(problem) => {
-                self.problems.push(problem);
-                State::Failed
-            }
-        };
+    /// Returns the new state of a file, and why it could not be read.
+    fn check_file(&self, file: &File) -> (State, Option<Problem>) {
+        let files = self.workspace.files();
+        let checked = files.get::<CheckedFile>(&file.key);
+        let parsed = &checked.linted.parsed;
+        let may_be_unread = parsed.text.is_empty() && file.is_requested();
+        let error = may_be_unread.then(|| files.get::<Text>(&file.key).take_error()).flatten();
+        let format = file.other_format(&parsed.text, parsed.errors(), self.overrides.force_exclude);
+        (
+            format.map_or(State::Checked(AssertUnwindSafe(checked)), State::Skipped),
+            error.map(Problem::from),
+        )
     }
 
     /// Adds the files of a unit that are not HCL, if their directory was searched.

@@ -94,7 +94,16 @@ fn confirm<T: Derived>(old: &Node, workspace: &Workspace) -> Option<Arc<Node>> {
 impl Files<'_> {
     /// Returns the value for an absolute `path` without `.` and `..`.
     pub(crate) fn get<T: Derived>(self, path: &Path) -> Arc<T> {
-        let node = self.workspace.cache.node::<T>(path);
+        self.read(&self.workspace.cache.node::<T>(path))
+    }
+
+    /// Returns the value if it was already computed. This is only for saving work: no result may depend on it.
+    pub(crate) fn cached<T: Derived>(self, path: &Path) -> Option<Arc<T>> {
+        let node = self.workspace.cache.find::<T>(path)?;
+        node.value.get().is_some().then(|| self.read(&node))
+    }
+
+    fn read<T: Derived>(self, node: &Arc<Node>) -> Arc<T> {
         if let Some(reader) = self.reader {
             node.add_reader(reader);
         }
@@ -136,12 +145,9 @@ impl Cache {
     /// Returns the node of a value, if it was computed.
     pub(super) fn find<T: Derived>(&self, path: &Path) -> Option<Arc<Node>> {
         let shard = self.shard(path.as_os_str());
-        shard
-            .get(path.as_os_str())?
-            .iter()
-            .map(|(_, node)| node)
-            .find(|node| node.is::<T>())
-            .cloned()
+        let (_, node) =
+            shard.get(path.as_os_str())?.iter().find(|(kind, _)| *kind == TypeId::of::<T>())?;
+        Some(Arc::clone(node))
     }
 
     /// Returns all nodes that `is_wanted` accepts.

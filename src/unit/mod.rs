@@ -24,6 +24,7 @@ use crate::schema::find::Schemas;
 use crate::source::Documents;
 use cache::{Cache, Node};
 use foldhash::HashMap;
+use indexmap::IndexMap;
 use repository::{RepositoryRoot, Resolved};
 use std::any::Any;
 use std::collections::BTreeMap;
@@ -58,7 +59,8 @@ pub(crate) struct Workspace {
     pub(crate) stamps: Option<Stamps>,
     /// Options of the run, at most one of each type.
     options: AssertUnwindSafe<Vec<Arc<dyn Any + Send + Sync>>>,
-    requested: HashMap<OsString, Request>,
+    /// In the order of the requests, which is nearly sorted.
+    requested: IndexMap<OsString, Request, foldhash::fast::RandomState>,
     /// Entries that replace those on the disk, by directory. `None` hides an entry.
     overlay: HashMap<PathBuf, BTreeMap<PathBuf, Option<EntryKind>>>,
     cache: AssertUnwindSafe<Cache>,
@@ -79,7 +81,7 @@ pub(crate) struct Requested(pub(crate) Vec<PathBuf>);
 impl Derived for Requested {
     fn derive(_: &Path, files: Files<'_>) -> Self {
         let mut paths: Vec<_> = files.workspace.requested.keys().collect();
-        paths.sort_unstable();
+        paths.sort();
         Self(paths.into_iter().map(PathBuf::from).collect())
     }
 }
@@ -95,7 +97,7 @@ impl Workspace {
             named_directories: Vec::new(),
             stamps: None,
             options: AssertUnwindSafe::default(),
-            requested: HashMap::default(),
+            requested: IndexMap::default(),
             overlay: HashMap::default(),
             cache: AssertUnwindSafe::default(),
             outdated: AssertUnwindSafe::default(),
@@ -116,7 +118,7 @@ impl Workspace {
     pub(crate) fn set_request(&mut self, path: &Path, request: Option<Request>) {
         if let Some(request) = request {
             self.requested.insert(path.into(), request);
-        } else if self.requested.remove(path.as_os_str()).is_some_and(|old| old.is_named)
+        } else if self.requested.swap_remove(path.as_os_str()).is_some_and(|old| old.is_named)
             && self.documents.get(path).is_none()
         {
             self.restore(path);

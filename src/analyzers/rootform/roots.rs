@@ -24,7 +24,10 @@ impl Derived for RootOf {
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let is_manifest = |Entry { path, .. }: &Entry| {
-            (files.may_contain(path, "dialect") || files.may_contain(path, "policy_pack"))
+            let cached = files.cached::<Linted>(path);
+            cached.is_none_or(|linted| {
+                linted.found.index.as_ref().is_some_and(|index| index.has_manifest())
+            }) && (files.may_contain(path, "dialect") || files.may_contain(path, "policy_pack"))
                 && index(path, files).has_manifest()
         };
         if files

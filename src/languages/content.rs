@@ -104,7 +104,7 @@ pub(crate) fn name_of_stdin(text: &str) -> &'static str {
     let find = |names: &[Name]| names.iter().find(|(known, _)| has(known)).map(|(_, name)| *name);
     match find(&NAMES) {
         Some(name) if name.starts_with("stdin.tf") => find(&LIKE_TERRAFORM).unwrap_or(name),
-        name => name.unwrap_or(UNNAMED),
+        name => name.or_else(|| find(&LIKE_TERRAFORM)).unwrap_or(UNNAMED),
     }
 }
 

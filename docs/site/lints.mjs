@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 
 /**
- * @typedef {Record<"name" | "group" | "level" | "scope" | "fix" | "summary", string> & {codes: string[]}} Metadata
+ * @typedef {Record<"name" | "group" | "level" | "scope" | "fix" | "summary", string> & {codes: string[], languages: string[]}} Metadata
  * @typedef {Metadata & {path: string, page: string}} Lint
  */
 
@@ -29,12 +29,10 @@ export function readLints() {
   /** @type {Metadata[]} */
   const all = JSON.parse(rf("lints", "--format", "json"));
   all.sort((a, b) => a.name.localeCompare(b.name, "en"));
-  const languages = readFileSync("lints/languages.txt", "utf8");
   return all.map((lint) => {
-    const scope = languages.match(`\n${lint.name}: (.+)`)?.[1] ?? lint.scope;
     const path = `lints/${lint.name.replaceAll("-", "_")}/page.md`;
     const page = readFileSync(path, "utf8");
-    return { ...lint, scope: scope.replace("with a schema", "HCL with a schema"), path, page };
+    return { ...lint, scope: lint.languages.join(", ").replace("with a schema", "HCL with a schema"), path, page };
   });
 }
 

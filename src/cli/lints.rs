@@ -23,6 +23,14 @@ fn row(lint: &Lint) -> [&'static str; 5] {
     [lint.name, lint.group.name(), lint.group.default_level().name(), lint.fix.name(), lint.summary]
 }
 
+/// Returns the languages in which a lint reports something.
+fn languages(lint: &Lint) -> &'static str {
+    include_str!("../../lints/languages.txt")
+        .lines()
+        .find_map(|line| line.strip_prefix(lint.name)?.strip_prefix(": "))
+        .unwrap_or(lint.scope.name())
+}
+
 const HEAD: [&str; 5] = ["lint", "group", "level", "fix", "finds"];
 
 fn text() -> String {
@@ -54,7 +62,7 @@ fn markdown() -> String {
     for lint in ALL {
         let [name, group, level, fix, summary] = row(lint);
         let name = format!("`{name}`");
-        let cells = [name.as_str(), lint.scope.name(), group, level, fix, summary];
+        let cells = [name.as_str(), languages(lint), group, level, fix, summary];
         line(&cells.map(|cell| cell.replace('|', "\\|")));
     }
     out
@@ -65,14 +73,15 @@ fn json() -> String {
         .iter()
         .map(|lint| {
             json!({
-                "name": lint.name,
-                "group": lint.group.name(),
-                "level": lint.group.default_level().name(),
-                "codes": lint.codes,
-                "scope": lint.scope.name(),
-                "fix": lint.fix.name(),
-                "summary": lint.summary,
-            })
+                           "name": lint.name,
+                           "group": lint.group.name(),
+                           "level": lint.group.default_level().name(),
+                           "codes": lint.codes,
+                           "scope": lint.scope.name(),
+            "languages": languages(lint).split(", ").collect::<Vec<_>>(),
+                           "fix": lint.fix.name(),
+                           "summary": lint.summary,
+                       })
         })
         .collect();
     format!("{:#}\n", serde_json::Value::Array(rows))

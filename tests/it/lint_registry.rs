@@ -137,3 +137,10 @@ fn the_documentation_lists_all_lints() {
          `cargo run -- lints --format markdown`:\n{printed}"
     );
 }
+
+#[test]
+fn the_list_of_languages_names_lints() {
+    for line in include_str!("../../lints/languages.txt").lines().skip(1) {
+        assert!(line.split_once(": ").and_then(|(name, _)| lint::find(name)).is_some(), "{line}");
+    }
+}

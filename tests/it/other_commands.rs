@@ -64,9 +64,11 @@ fn lints_are_listed_in_three_formats() {
     let table: Vec<_> = markdown.lines().skip(2).collect();
     assert_eq!((rows.len() - 1, table.len()), (lints.len(), lints.len()));
     for (n, lint) in lints.iter().enumerate() {
-        let [name, scope, group, level, fix, summary] =
-            ["name", "scope", "group", "level", "fix", "summary"]
-                .map(|field| lint[field].as_str().unwrap());
+        let [name, group, level, fix, summary] =
+            ["name", "group", "level", "fix", "summary"].map(|field| lint[field].as_str().unwrap());
+        let scope =
+            serde_json::from_value::<Vec<String>>(lint["languages"].clone()).unwrap().join(", ");
+        assert!(name != "unknown-function" || scope.contains("Nomad"), "{scope}");
         assert!(rows[n + 1].starts_with(&format!("{name} ")), "{}", rows[n + 1]);
         assert!(rows[n + 1][column..].starts_with(&format!("{group} ")), "{}", rows[n + 1]);
         assert!(rows[n + 1].ends_with(summary), "{}", rows[n + 1]);

@@ -12,32 +12,36 @@ inputs:
     description: Whether to check the format too, "true" or "false"
     default: "true"
   args:
-    description: Additional arguments of `rf lint`, such as `-D warnings --report sarif=rf.sarif`
+    description: >-
+      Additional arguments of `rf lint`, such as `-D warnings --report sarif=rf.sarif`.
+      `--config` and `--no-config` also apply to the format check.
     default: ""
   working-directory:
     description: The directory to run in
     default: .
+  releases-url:
+    description: A mirror of the releases, with one directory per tag
+    default: ""
 
 runs:
   using: composite
   steps:
-    - id: sources
+    - id: download
       shell: bash
-      run: |
-        cd "$GITHUB_ACTION_PATH"
-        key=$(find Cargo.toml Cargo.lock rf-lint.toml.example src lints -type f | LC_ALL=C sort |
-          git hash-object --stdin-paths | git hash-object --stdin)
-        echo "key=$key" >> "$GITHUB_OUTPUT"
+      env:
+        RF_RELEASES: ${{ inputs.releases-url || format('{0}/{1}/releases/download', github.server_url, github.action_repository || github.repository) }}
+      run: bash "$GITHUB_ACTION_PATH/.ci/action-download"
 
     - id: cache
+      if: steps.download.outputs.compile == 'true'
       uses: actions/cache@v4
       with:
         path: ${{ runner.temp }}/rf
-        key: rf-${{ runner.os }}-${{ runner.arch }}-${{ steps.sources.outputs.key }}
+        key: rf-${{ runner.os }}-${{ runner.arch }}-${{ steps.download.outputs.hash }}
 
-    - if: steps.cache.outputs.cache-hit != 'true'
+    - if: steps.download.outputs.compile == 'true' && steps.cache.outputs.cache-hit != 'true'
       shell: bash
-      run: cargo install --locked --path "$GITHUB_ACTION_PATH" --root "$RUNNER_TEMP/rf"
+      run: cargo install --locked --force --path "$GITHUB_ACTION_PATH" --root "$RUNNER_TEMP/rf"
 
     - shell: bash
       working-directory: ${{ inputs.working-directory }}

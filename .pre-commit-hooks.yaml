@@ -1,5 +1,25 @@
-# Hooks for https://pre-commit.com. Both accept any number of files, and process them in one run. Files
+# Hooks for https://pre-commit.com. They accept any number of files, and process them in one run. Files
 # that `exclude` in rf-lint.toml names are skipped.
+
+# These install the wheel that pyproject.toml requires.
+- id: rf-fmt-wheel
+  name: rf fmt
+  description: Format HCL files
+  entry: rf fmt --force-exclude
+  language: python
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf)$|\.rf\.json$
+  types: [text]
+  require_serial: true
+- id: rf-lint-wheel
+  name: rf lint
+  description: Check HCL files
+  entry: rf lint --affected --force-exclude
+  language: python
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf)$|\.(rf|pkr|pkrvars)\.json$|(^|/)docker-bake(\.override)?\.json$
+  types: [text]
+  require_serial: true
+
+# These compile the program.
 - id: rf-fmt
   name: rf fmt
   description: Format HCL files

@@ -31,6 +31,12 @@ fn hooks_exist() {
 }
 
 #[test]
+fn hooks_install_the_wheel_of_this_version() {
+    let requirement = concat!("\"rf-hcl==", env!("CARGO_PKG_VERSION"), "\"");
+    assert!(include_str!("../../../pyproject.toml").contains(requirement));
+}
+
+#[test]
 fn lints_groups_and_configuration_keys_are_accepted() {
     let dir = TestDir::new(&[
         ("rf-lint.toml", include_str!("config.toml")),

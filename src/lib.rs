@@ -15,6 +15,10 @@ extern crate self as rf_lint;
 #[path = "../tests/it/cases.rs"]
 mod cases;
 
+#[cfg(doctest)]
+#[doc = include_str!("../docs/library.md")]
+mod manual {}
+
 mod analyzers;
 mod baseline;
 pub mod cli;

@@ -12,11 +12,14 @@ use std::fs::{self, File, Metadata, OpenOptions};
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
+#[cfg(unix)]
 use std::time::Duration;
 use tempfile::NamedTempFile;
 
 /// Interval between attempts to lock a file, and the number of attempts.
+#[cfg(unix)]
 const STEP: Duration = Duration::from_millis(5);
+#[cfg(unix)]
 const STEPS: usize = 400;
 
 /// Replaces the files of one run.

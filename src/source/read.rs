@@ -312,7 +312,6 @@ pub(crate) fn sentence(error: &io::Error) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::fs::File;
 
     fn read(content: &[u8]) -> Result<Source, ReadError> {
         let dir = tempfile::tempdir().unwrap();
@@ -385,7 +384,7 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("a.hcl");
         // A sparse file, which uses no disk space.
-        File::create(&path).unwrap().set_len(MAX_LEN + 1).unwrap();
+        std::fs::File::create(&path).unwrap().set_len(MAX_LEN + 1).unwrap();
         let error = Source::read(path).unwrap_err();
         assert!(matches!(error.kind, ReadErrorKind::TooLarge), "{error}");
     }

@@ -96,7 +96,8 @@ impl<'a> Inference<'a> {
         }
         for (value, expr) in [(&first, left), (&second, right)] {
             if !value.is_null() {
-                let subject = format_args!("the operand of `{}`", operator.as_str());
+                let operator = operator.as_str();
+                let subject = format_args!("the operand of `{operator}`");
                 self.require((value, self.span(expr)), &Type::BOOL, &subject, Certainty::Always);
             }
         }

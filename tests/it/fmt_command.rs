@@ -81,7 +81,7 @@ fn diff_marks_a_missing_final_line_break() {
     dir.rf(&["fmt", "--check", "a.rf.hcl"]).status(1).out("a.rf.hcl\n");
 }
 
-#[cfg(unix)]
+#[cfg(target_os = "linux")]
 #[test]
 fn diff_paths_can_be_applied() {
     use std::os::unix::ffi::OsStrExt as _;

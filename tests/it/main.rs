@@ -28,7 +28,7 @@ mod encodings;
 mod file_discovery;
 mod file_selection;
 mod file_types;
-#[cfg(unix)]
+#[cfg(target_os = "linux")]
 mod io_failures;
 
 // Syntax and layout.
@@ -88,7 +88,7 @@ mod properties;
 mod real_tools;
 mod reference_data;
 mod released;
-#[cfg(unix)]
+#[cfg(target_os = "linux")]
 mod resource_limits;
 #[cfg(unix)]
 mod security;

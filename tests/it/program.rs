@@ -161,6 +161,7 @@ fn without_summary(err: &str) -> String {
 }
 
 /// Environment variable with the path for tests that run again in a separate process.
+#[cfg(unix)]
 const RERUN: &str = "RF_TEST_RERUN";
 
 /// Returns the path in [`RERUN`] if this is such a process.

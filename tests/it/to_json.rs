@@ -81,9 +81,9 @@ fn value(text: &str, tokens: &[Token], kind: Option<&Value>) -> String {
         // Inside `${…}`, line breaks are allowed as in parentheses, which are therefore removed.
         Some(kind)
             if source.contains('\n')
-                && let Some(layer) = layers(tokens).first().filter(|layer| !layer.is_wrapper) =>
+                && layers(tokens).first().is_some_and(|layer| !layer.is_wrapper) =>
         {
-            value(text, &tokens[layer.inside.clone()], Some(kind))
+            value(text, &tokens[layers(tokens)[0].inside.clone()], Some(kind))
         }
         // The closing marker of a heredoc must be on its own line.
         Some(_) if tokens.iter().any(|token| token.kind == TokenKind::CloseHeredoc) => {

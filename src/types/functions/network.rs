@@ -24,7 +24,8 @@ impl Network {
             if address.parse::<Ipv6Addr>().is_ok() {
                 return Some(Self { start: None, free: 128_u8.checked_sub(length)?.into() });
             }
-            let bytes: Option<Vec<u8>> = address.split('.').map(|it| it.parse().ok()).collect();
+            let bytes: Option<Vec<u8>> =
+                address.split('.').map(|it| it.parse::<u8>().ok()).collect();
             let address = u64::from(u32::from_be_bytes(bytes?.try_into().ok()?));
             let free = 32_u8.checked_sub(length)?;
             Some(Self { start: Some(address >> free << free), free: free.into() })

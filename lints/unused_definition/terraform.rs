@@ -10,14 +10,13 @@ use foldhash::HashSet;
 pub(super) fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    _context: &Context<'_>,
+    context: &Context<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
-    if !module.is_complete
-        || module.files.iter().any(|file| file.has_unread_values || file.incomplete)
-    {
+    if !module.is_complete || module.files.iter().any(|file| file.incomplete) {
         return;
     }
+    let Some(unread) = unread_words(module, context) else { return };
     let (mut used, mut used_by_tests) = (HashSet::default(), HashSet::default());
     for (file, Reference { symbol, .. }) in module.references() {
         // In a test, `var` refers to the variables that the test sets.
@@ -41,7 +40,11 @@ pub(super) fn check(
             // A test passes its variables and providers to the module.
             let is_passed = index.role == Role::Test
                 && (used_by_tests.contains(symbol) || module.symbol(&symbol.address).is_some());
-            if !can_be_unused(definition) || used.contains(symbol) || is_passed {
+            if !can_be_unused(definition)
+                || used.contains(symbol)
+                || is_passed
+                || unread.contains(symbol.name())
+            {
                 continue;
             }
             let message = format!("unused {} `{}`", symbol.kind.noun(), symbol.full_name());
@@ -67,4 +70,20 @@ fn can_be_unused(definition: &Definition) -> bool {
         }
         Details::Output { .. } | Details::Call(_) => false,
     }
+}
+
+/// Returns the words in the values that could not be parsed, such as objects with a duplicate key.
+/// Each may be a reference. Returns `None` if they are not known.
+fn unread_words(module: &Module<'_>, context: &Context<'_>) -> Option<HashSet<String>> {
+    let is_separator = |c: char| c != '-' && !unicode_ident::is_xid_continue(c);
+    let mut words = HashSet::default();
+    for (file, _) in module.files.iter().enumerate().filter(|(_, it)| it.has_unread_values) {
+        let source = (context.texts)(file);
+        for span in &module.connections.get(file)?.unread {
+            // JSON can escape any character of a name.
+            let value = source.text.get(span.range()).filter(|value| !value.contains("\\u"))?;
+            words.extend(value.split(is_separator).map(str::to_owned));
+        }
+    }
+    Some(words)
 }

@@ -15,7 +15,7 @@
   description: Check HCL files
   entry: rf lint --affected --force-exclude
   language: python
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf)$|\.(rf|pkr|pkrvars)\.json$|(^|/)docker-bake(\.override)?\.json$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf)$|\.(hcl|rf|pkr|pkrvars|tf|tofu|tfvars|tftest|tofutest|tfmock|tfquery|tfcomponent|tfdeploy|tfstack)\.json$|(^|/)docker-bake(\.override)?\.json$
   types: [text]
   require_serial: true
 
@@ -33,6 +33,6 @@
   description: Check HCL files
   entry: rf lint --affected --force-exclude
   language: rust
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf)$|\.(rf|pkr|pkrvars)\.json$|(^|/)docker-bake(\.override)?\.json$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf)$|\.(hcl|rf|pkr|pkrvars|tf|tofu|tfvars|tftest|tofutest|tfmock|tfquery|tfcomponent|tfdeploy|tfstack)\.json$|(^|/)docker-bake(\.override)?\.json$
   types: [text]
   require_serial: true

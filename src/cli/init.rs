@@ -8,6 +8,7 @@ use super::tflint;
 use crate::config::{EXAMPLE, FILE_NAME, Leveled, json_schema};
 use crate::lint::{self, Group, known_names};
 use crate::lints::renamed;
+use crate::project::{Overrides, Project};
 use crate::source::sentence;
 use crate::source::temp_file::write_whole;
 use std::io::{ErrorKind, Write};
@@ -34,8 +35,14 @@ pub(super) fn run(args: &InitArgs) -> Status {
                 }
                 Some(Err(reason)) => {
                     output.warning(&format!("cannot convert `{}`: {reason}", tflint::FILE_NAME));
+                    output.note(&format!("wrote the defaults; to try again, remove `{FILE_NAME}`"));
                 }
                 None => {}
+            }
+            if let Ok(project) = Project::open(&[], Overrides::default()) {
+                for path in tflint::unconverted(&project) {
+                    output.warning(&tflint::not_used(&path));
+                }
             }
             output.print(format!("{FILE_NAME}\n"));
             Status::Success

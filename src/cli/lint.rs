@@ -82,8 +82,11 @@ fn open(
         }
     }
     let uses_nearest = args.files.config.is_none() && !args.files.no_config;
-    if uses_nearest && matches!(input, Input::Files(_)) && tflint::is_only_config() {
-        output.note(&format!("`{}` is not used; run `rf init` to convert it", tflint::FILE_NAME));
+    if uses_nearest
+        && let Input::Files(project) = &input
+        && let Some(path) = tflint::only_config(project)
+    {
+        output.note(&tflint::not_used(&path));
     }
     Ok(input)
 }

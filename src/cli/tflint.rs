@@ -8,21 +8,43 @@ use crate::lints::{
     full_module_clone, legacy_provider_requirement, missing_description, missing_required_version,
     naming_convention, unpinned_module, unpinned_provider,
 };
+use crate::project::Project;
 use crate::schema::source::{BodyRef, Document, Item};
 use crate::source::Source;
 use crate::syntax::pattern;
-use crate::unit::ParsedFile;
+use crate::unit::{ParsedFile, parent};
 use hcl_edit::expr::{Expression, ObjectKey};
+use indexmap::IndexSet;
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 pub(super) const FILE_NAME: &str = ".tflint.hcl";
 
-/// Checks whether the current directory has a configuration for `tflint`, but none for `rf`.
-pub(super) fn is_only_config() -> bool {
+/// Returns the configurations of `tflint` that have none of `rf` next to them. They are searched in
+/// the current directory, and in the directories of the Terraform files and above them.
+pub(super) fn unconverted(project: &Project) -> impl Iterator<Item = PathBuf> {
+    let is_terraform = |path: &&Path| path.as_os_str().as_encoded_bytes().ends_with(b".tf");
+    let mut modules: Vec<_> = project.paths().filter(is_terraform).map(parent).collect();
+    modules.dedup();
+    let mut directories = IndexSet::from([Path::new("")]);
+    for module in modules {
+        module.ancestors().all(|directory| directories.insert(directory));
+    }
+    let paths = directories.into_iter().map(|directory| directory.join(FILE_NAME));
+    paths.filter(|path| path.is_file() && !path.with_file_name(config::FILE_NAME).exists())
+}
+
+/// Returns the first configuration of `tflint` in a directory to which none of `rf` applies.
+pub(super) fn only_config(project: &Project) -> Option<PathBuf> {
     let has_own =
-        |here: &Path| here.ancestors().any(|above| above.join(config::FILE_NAME).exists());
-    Path::new(FILE_NAME).is_file() && std::env::current_dir().is_ok_and(|here| !has_own(&here))
+        |path: PathBuf| path.ancestors().any(|above| above.join(config::FILE_NAME).exists());
+    unconverted(project).find(|path| !std::path::absolute(path).is_ok_and(has_own))
+}
+
+/// Returns the message that the configuration at `path` is ignored.
+pub(super) fn not_used(path: &Path) -> String {
+    let place = if path == Path::new(FILE_NAME) { "" } else { " in its directory" };
+    format!("`{}` is not used; run `rf init`{place} to convert it", path.display())
 }
 
 /// Returns the text of `rf-lint.toml`, and the names of the settings that were not converted.

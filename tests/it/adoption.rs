@@ -223,3 +223,37 @@ fn an_invalid_pattern_is_an_error() {
     let dir = TestDir::new(&[("a.tf", ""), ("rf-lint.toml", config)]);
     dir.rf(&["lint"]).status(2).err_holds(&["invalid regular expression in `pattern`"]);
 }
+
+#[test]
+fn configurations_in_subdirectories_are_named() {
+    let dir = TestDir::new(&[
+        ("a/.tflint.hcl", ""),
+        ("a/m/a.tf", ""),
+        ("b/.tflint.hcl", ""),
+        ("b/a.tf", ""),
+    ]);
+    assert_eq!(dir.rf(&["lint"]).err.matches(".tflint.hcl").count(), 1);
+    dir.rf(&["lint", "b"]).err_holds(&["`b/.tflint.hcl` is not used; run `rf init` in its"]);
+    dir.rf(&["init"]).status(0).err_holds(&["a/.tflint.hcl", "b/.tflint.hcl"]);
+    assert!(!dir.rf(&["lint"]).err.contains("tflint"));
+}
+
+#[test]
+fn a_duplicate_key_does_not_hide_unused_definitions() {
+    let text =
+        "variable \"a\" {}\nvariable \"b-c\" {}\noutput \"o\" { value = { k = var.b-c, k = 2 } }\n";
+    let out = TestDir::new(&[("a.tf", text)]).rf(&["lint", "--select", "unused-definition"]).out;
+    assert!(out.contains("unused variable `a`") && !out.contains("`b-c`"), "{out}");
+}
+
+#[test]
+fn lint_hooks_match_the_json_files_of_all_languages() {
+    let hooks = include_str!("../../.pre-commit-hooks.yaml").split("- id: rf-lint").skip(1);
+    let patterns: Vec<_> =
+        hooks.filter_map(|hook| hook.split_once("files: ")?.1.lines().next()).collect();
+    assert_eq!(patterns, [patterns[0]; 2]);
+    let pattern = regex::Regex::new(patterns[0]).unwrap();
+    for name in rf_lint::languages::ALL.iter().flat_map(|language| language.json_files) {
+        assert!(pattern.is_match(name), "{name}");
+    }
+}

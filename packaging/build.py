@@ -3,7 +3,7 @@
 
 wheel    the Python wheel; needs the programs in packaging/requirements.txt
 binary   the archive and the npm package with the program, which is static on Linux; needs npm
-common   the npm launcher, and the checksums of all files in the directory; needs npm
+common   the npm launcher and the checksums, for all packages in the directory; needs npm, bash and git
 """
 
 import argparse
@@ -83,7 +83,11 @@ def owned_by_root(entry: tarfile.TarInfo) -> tarfile.TarInfo:
 
 
 def build_common() -> None:
-    platforms = {f"rf-hcl-{system}-{cpu}": CRATE["version"] for system, cpu in PLATFORMS.values()}
+    # `npm ci` fails if an optional dependency does not exist, so only those that were built are listed.
+    version = CRATE["version"]
+    platforms = {path.name.removesuffix(f"-{version}.tgz"): version for path in sorted(OUT.glob(f"*-*-*-{version}.tgz"))}
+    if not platforms:
+        sys.exit(f"error: {OUT} contains no npm package with the program; build `binary` first")
     launcher = {"bin": {"rf": "rf.js"}, "engines": {"node": ">=18"}, "optionalDependencies": platforms}
     pack_npm(HERE / "npm/rf.js", {"name": "rf-hcl", **launcher})
     (OUT / "source-hash.txt").write_text(run("bash", "./source-hash"), newline="\n")

@@ -50,7 +50,7 @@ def install(name, *command):
 
 def install_npm(*packages):
     Path("package.json").write_text("{}")
-    install("npm", "npm", "install", "--offline", "--no-audit", "--cache", "cache", *packages)
+    install("npm", "npm", "install", "--offline", "--save-optional", "--no-audit", "--cache", "cache", *packages)
     return Path("node_modules/.bin/rf").absolute()
 
 
@@ -92,7 +92,9 @@ def test_linux_program_is_static():
 
 
 def test_npm():
-    formats_and_lints(install_npm(*OUT.glob("*.tgz")))
+    rf = install_npm(*OUT.glob("*.tgz"))
+    run("npm", "ci", "--offline", "--no-audit", "--cache", "cache")
+    formats_and_lints(rf)
     for path in OUT.glob("*.tgz"):
         with tarfile.open(path) as package:
             assert "scripts" not in json.load(package.extractfile("package/package.json"))
@@ -155,9 +157,12 @@ def test_action_downloads_and_checks_with_the_configuration(download, config, ar
     Path("ugly.hcl").write_text("a=1\n")
     Path("tidy.hcl").write_text("a = 1\n")
     Path(config).write_text('[files]\nexclude = ["ugly.hcl"]\n')
-    env = {"RUNNER_TEMP": os.getcwd(), "GITHUB_WORKSPACE": os.getcwd(), "RF_PATHS": ".", "RF_FMT": "true"}
+    env = {"RUNNER_TEMP": os.getcwd(), "GITHUB_WORKSPACE": os.getcwd(), "RF_PATHS": ".", "RF_FMT": "True"}
     log = run("bash", (ROOT / ".ci/action").as_posix(), status=status, RF_ARGS=args, **env)
     assert ("::error file=ugly.hcl," in log) == bool(status)
+    if sys.platform != "win32":
+        log = run("bash", ROOT / ".ci/action", status=status, RF_ARGS=args, **env | {"RF_PATHS": os.getcwd()})
+        assert ("::error file=ugly.hcl," in log) == bool(status)
 
 
 @pytest.mark.parametrize("name", [ARCHIVE.name, "SHA256SUMS"])

@@ -118,9 +118,10 @@ def test_npm_launcher_passes_signals_on():
 
 
 @pytest.fixture
-def download():
+def download(monkeypatch):
     """Serves a copy of the packages, and returns a function that runs the first step of the action."""
     shutil.copytree(OUT, f"v{VERSION}")
+    monkeypatch.setattr(http.server.SimpleHTTPRequestHandler, "log_message", lambda *_: None)
     handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=os.getcwd())
     server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler)
     threading.Thread(target=server.serve_forever).start()

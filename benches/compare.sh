@@ -10,8 +10,8 @@ set -euo pipefail
 directory=$([ ! -d "${1:-}" ] || realpath "$1")
 cd "$(dirname "$0")/.."
 files=${1:-8000}
-[ -n "${RF:-}" ] || cargo build --quiet --release --locked
-rf=${RF:-$PWD/target/release/rf}
+[ -n "${RF:-}" ] || cargo build --quiet --profile dist --locked
+rf=${RF:-$PWD/target/dist/rf}
 table=$PWD/benches/table.py
 tree=$(mktemp -d)
 trap 'rm -rf "$tree"' EXIT

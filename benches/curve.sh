@@ -7,5 +7,5 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 [ $# -gt 0 ] || set -- 1000 3000 10000 30000 100000
-cargo build --quiet --release --locked
-exec python3 benches/curve.py target/release/rf benches/README.md "$@"
+cargo build --quiet --profile dist --locked
+exec python3 benches/curve.py target/dist/rf benches/README.md "$@"

@@ -5,8 +5,8 @@
 # Needs hyperfine and GNU time. Set RF to measure another build.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-[ -n "${RF:-}" ] || cargo build --quiet --release --locked
-rf=${RF:-$PWD/target/release/rf}
+[ -n "${RF:-}" ] || cargo build --quiet --profile dist --locked
+rf=${RF:-$PWD/target/dist/rf}
 size=${1:-1000}
 tree=$(mktemp -d)
 trap 'rm -rf "$tree"' EXIT

@@ -11,9 +11,10 @@ use crate::lints::{
 use crate::project::Project;
 use crate::schema::source::{BodyRef, Document, Item};
 use crate::source::Source;
+use crate::syntax::parse::keys;
 use crate::syntax::pattern;
 use crate::unit::{ParsedFile, parent};
-use hcl_edit::expr::{Expression, ObjectKey};
+use hcl_edit::expr::Expression;
 use indexmap::IndexSet;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -214,9 +215,5 @@ fn naming_options(settings: &mut Settings) -> Vec<LintOption> {
 
 /// Returns the value of the key `name` in an object.
 fn field<'e>(object: &'e Expression, name: &str) -> Option<&'e Expression> {
-    let (_, value) = object.as_object()?.iter().find(|(key, _)| match key {
-        ObjectKey::Ident(key) => key.as_str() == name,
-        ObjectKey::Expression(key) => key.as_str() == Some(name),
-    })?;
-    Some(value.expr())
+    keys(object).find_map(|(key, _, value)| (key == name).then_some(value))
 }

@@ -7,10 +7,10 @@ use crate::schema::source::{Item, ValueRef};
 use crate::span::{Name, Span};
 use crate::syntax::json::{JsonString, Kind, Value};
 use crate::syntax::literal::{quoted, span_of, trimmed};
-use crate::syntax::parse::expression;
+use crate::syntax::parse::{expression, keys};
 use crate::syntax::template::JsonTemplate;
 use crate::syntax::token::{Token, TokenKind};
-use hcl_edit::expr::{Expression, ObjectKey};
+use hcl_edit::expr::Expression;
 use hcl_edit::visit::Visit;
 use std::mem;
 use std::ops::Range;
@@ -88,18 +88,16 @@ impl<'t> Indexer<'t> {
             return self.string(value).is_some();
         };
         let span = span_of(tokens);
-        let Some(Expression::Object(object)) = self.document.expression(value) else {
+        let Some(object @ Expression::Object(_)) = self.document.expression(value) else {
             return quoted(self.document.text(), trimmed(tokens)).is_some();
         };
         let mut has_version = false;
-        for (key, value) in object {
-            match key_name(key) {
-                Some("version") => has_version = true,
-                Some("source") => has_version |= value.expr().as_str().is_some_and(is_built_in),
-                Some("configuration_aliases") => {
-                    self.passed_providers(value.expr(), &|range| {
-                        Span::from(range).shifted(span.start)
-                    });
+        for (key, _, value) in keys(object) {
+            match key {
+                "version" => has_version = true,
+                "source" => has_version |= value.as_str().is_some_and(is_built_in),
+                "configuration_aliases" => {
+                    self.passed_providers(value, &|range| Span::from(range).shifted(span.start));
                 }
                 _ => {}
             }
@@ -110,8 +108,9 @@ impl<'t> Indexer<'t> {
     /// Checks whether `value` is a string, or an object without the key `name`.
     pub(super) fn lacks_key(&self, value: ValueRef<'t>, name: &str) -> bool {
         match self.document.expression(value) {
-            Some(Expression::Object(object)) => {
-                object.iter().all(|(key, _)| key_name(key).is_some_and(|key| key != name))
+            // A computed key may be any name.
+            Some(expr @ Expression::Object(object)) => {
+                keys(expr).filter(|(key, ..)| *key != name).count() == object.len()
             }
             _ => self.string(value).is_some(),
         }
@@ -277,13 +276,6 @@ pub(super) fn is_empty_string(value: ValueRef<'_>, text: &str) -> bool {
     match native(value).map(trimmed) {
         Some([_, last]) => matches!(last.kind, TokenKind::CloseQuote | TokenKind::CloseHeredoc),
         _ => &text[value.span().range()] == "\"\"",
-    }
-}
-
-fn key_name(key: &ObjectKey) -> Option<&str> {
-    match key {
-        ObjectKey::Ident(name) => Some(name.as_str()),
-        ObjectKey::Expression(key) => key.as_str(),
     }
 }
 

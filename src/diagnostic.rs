@@ -181,6 +181,9 @@ pub type Texts<'a> = &'a dyn Fn(usize) -> Arc<RelatedFile>;
 
 impl Diagnostic {
     /// Creates a diagnostic of `lint` at `span` that has only a message.
+    // Most checks find nothing. This keeps the code of their messages out of their loops.
+    #[cold]
+    #[inline(never)]
     pub fn new(lint: &'static str, span: Span, message: impl Into<String>) -> Self {
         Self {
             lint,

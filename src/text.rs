@@ -138,6 +138,12 @@ fn leaves_line(c: char) -> bool {
     c.is_control() || matches!(c, '\u{2028}' | '\u{2029}')
 }
 
+/// Like [`str::contains`], but faster if the first character of `part` is rare.
+pub(crate) fn contains_rare(text: &str, part: &str) -> bool {
+    let start = part.bytes().next().map_or(Some(0), |first| memchr::memchr(first, text.as_bytes()));
+    start.is_some_and(|start| text[start..].contains(part))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -155,6 +161,16 @@ mod tests {
     fn article_before_vowels_is_an() {
         assert_eq!(with_article("endpoint"), "an endpoint");
         assert_eq!(with_article("fact match"), "a fact match");
+    }
+
+    #[test]
+    fn search_for_rare_text_agrees_with_the_standard_library() {
+        let texts = ["", "<", "<<", "a < b <<", "< <", "é", "èé", "è"];
+        for text in texts {
+            for part in texts {
+                assert_eq!(contains_rare(text, part), text.contains(part), "{part} in {text}");
+            }
+        }
     }
 
     #[test]

@@ -21,16 +21,17 @@ const LONGEST_NAME: usize = 60;
 pub fn duplicate_attributes(text: &str, tokens: &[Token], outline: &Outline) -> Vec<Diagnostic> {
     let mut diagnostics = Vec::new();
     let blocks = (0..outline.len()).filter(|&index| outline.item(index).is_block());
-    let mut names = Vec::new();
+    let mut names = Vec::with_capacity(16);
     for body in std::iter::once(None).chain(blocks.map(Some)) {
         names.clear();
-        let attributes = outline.body(body).filter(|&index| !outline.item(index).is_block());
-        names.extend(attributes.map(|index| {
-            let span = tokens[outline.item(index).name].span;
-            (&text[span.range()], span)
-        }));
-        for_each_twice(&names, |name, first, second| {
-            diagnostics.push(duplicate_attribute::duplicate(name, first, second));
+        for item in outline.body(body).map(|index| outline.item(index)) {
+            if !item.is_block() {
+                let span = tokens[item.name].span;
+                names.push((&text.as_bytes()[span.range()], span));
+            }
+        }
+        for_each_twice(&names, |_, first, second| {
+            diagnostics.push(duplicate_attribute::duplicate(&text[first.range()], first, second));
         });
     }
     diagnostics

@@ -16,6 +16,7 @@ pub fn in_quotes(string: &str) -> String {
             '\r' => out.push_str("\\r"),
             '\n' => out.push_str("\\n"),
             '$' | '%' if chars.peek() == Some(&'{') => out.extend([c, c]),
+            ' '..='~' => out.push(c),
             // Joiners are part of the spelling of some words and emoji.
             '\u{200c}' | '\u{200d}' if !before.is_ascii() => out.push(c),
             c if c.is_control() || is_unseen(c) => {

@@ -26,11 +26,13 @@ pub fn quoted<'t>(text: &'t str, tokens: &[Token]) -> Option<Cow<'t, str>> {
 }
 
 /// Returns the value of a string without interpolations. `raw` is the text between its quotes.
+#[inline]
 pub fn unescape(raw: &str) -> Cow<'_, str> {
     // All other bytes are rare, and include those of escapes and of characters beyond ASCII.
-    if raw.bytes().all(|b| b < b'{' && b != b'\\') {
-        return Cow::Borrowed(raw);
-    }
+    if raw.bytes().all(|b| b < b'{' && b != b'\\') { Cow::Borrowed(raw) } else { decode(raw) }
+}
+
+fn decode(raw: &str) -> Cow<'_, str> {
     if !raw.bytes().any(|b| matches!(b, b'\\' | b'{')) {
         return normal(Cow::Borrowed(raw));
     }
@@ -242,6 +244,11 @@ pub fn layers(tokens: &[Token]) -> Vec<Layer> {
 /// Removes the wrappers and parentheses around a whole value. They have no meaning in the
 /// attributes of Rootform files.
 pub fn bare(tokens: &[Token]) -> &[Token] {
+    let is_plain =
+        |token: &Token| matches!(token.kind, TokenKind::OpenBracket | TokenKind::Identifier);
+    if tokens.first().is_some_and(is_plain) {
+        return trimmed(tokens);
+    }
     match layers(tokens).pop() {
         Some(layer) => &tokens[layer.inside],
         None => trimmed(tokens),
@@ -262,7 +269,7 @@ pub fn elements(text: &str, tokens: &[Token]) -> Option<Vec<Range<usize>>> {
         return None;
     }
     let offset = tokens.partition_point(|token| token.span.start <= open.span.start);
-    let mut found = Vec::new();
+    let mut found = Vec::with_capacity(4);
     let mut start = 0;
     while start < inside.len() {
         let mut end = start;

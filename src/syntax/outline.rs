@@ -50,6 +50,7 @@ impl Item {
 
     /// Returns the tokens of the value of an attribute, with the comments before it, or the tokens
     /// between the braces of a block.
+    #[inline]
     pub fn inside(&self, tokens: &[Token]) -> Range<usize> {
         if let Some(brace) = self.brace {
             return brace + 1..self.end.saturating_sub(1).max(brace + 1);

@@ -12,6 +12,7 @@ use super::lexer::lex;
 use super::literal::is_trivia;
 use super::token::TokenKind;
 use crate::span::Span;
+use crate::text::contains_rare;
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Expression, ObjectKey};
 use hcl_edit::parser::parse_expr;
@@ -69,7 +70,7 @@ pub fn parse(text: &str) -> Result<Expression, Refusal> {
     if text.len() > 4 * MAX_KEYS && has_large_object(text) {
         return Err(Refusal::Keys);
     }
-    if text.contains("<<") && has_misread_heredoc(text) {
+    if contains_rare(text, "<<") && has_misread_heredoc(text) {
         return Err(Refusal::Other);
     }
     if !has_bare_exponent(text)

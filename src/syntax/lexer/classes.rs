@@ -40,25 +40,22 @@ fn changes_in_nfkc(c: char) -> bool {
 /// Returns the end of the identifier that starts at byte `start`, or `start` if there is none.
 pub(super) fn identifier_end(text: &str, start: usize) -> usize {
     match text[start..].chars().next() {
-        Some(c) if c == '_' || is_id_start(c) => identifier_rest(text, start + c.len_utf8()),
+        Some(c) if c == '_' || is_id_start(c) => unicode_rest(text, start + c.len_utf8()),
         _ => start,
     }
 }
 
 /// Returns the end of the identifier that continues at byte `at`.
 #[inline]
-pub(super) fn identifier_rest(text: &str, mut at: usize) -> usize {
-    let bytes = text.as_bytes();
-    loop {
-        at = identifier_bytes(bytes, at);
-        if bytes.get(at).is_none_or(u8::is_ascii) {
-            return at;
-        }
-        match text[at..].chars().next() {
-            Some(c) if is_id_continue(c) => at += c.len_utf8(),
-            _ => return at,
-        }
-    }
+pub(super) fn identifier_rest(text: &str, at: usize) -> usize {
+    let end = identifier_bytes(text.as_bytes(), at);
+    if text.as_bytes().get(end).is_none_or(u8::is_ascii) { end } else { unicode_rest(text, end) }
+}
+
+/// Like [`identifier_rest`], for any characters.
+#[cold]
+fn unicode_rest(text: &str, at: usize) -> usize {
+    text[at..].find(|c| c != '-' && !is_id_continue(c)).map_or(text.len(), |length| at + length)
 }
 
 /// What a byte outside of template text starts.

@@ -54,6 +54,10 @@ impl<E: Events> Checker<'_, E> {
     pub(super) fn number(&mut self) {
         let token = self.tokens[self.at];
         let text = token.text(self.text);
+        self.at += 1;
+        if text.bytes().all(|b| b.is_ascii_digit()) {
+            return;
+        }
         let (mantissa, exponent) = match text.find(['e', 'E']) {
             Some(n) => (&text[..n], Some(&text[n + 1..])),
             None => (text, None),
@@ -67,7 +71,6 @@ impl<E: Events> Checker<'_, E> {
         {
             self.errors.push(messages::exponent_out_of_range(token.span));
         }
-        self.at += 1;
     }
 
     /// Checks a variable, a keyword, or a call of a function with or without a namespace.

@@ -89,6 +89,7 @@ impl<E: Events> Checker<'_, E> {
         }
     }
 
+    #[cold]
     fn line_break_in_text(&mut self, span: Span) {
         let text = &self.text[span.range()];
         if let Some(n) = text.find(['\n', '\r']) {
@@ -97,6 +98,7 @@ impl<E: Events> Checker<'_, E> {
         }
     }
 
+    #[cold]
     fn escapes(&mut self, span: Span) {
         let text = &self.text[span.range()];
         let mut rest = 0;

@@ -8,8 +8,10 @@ use super::source::{Attribute, Block, BodyRef, Document, Item};
 use super::{Attribute as AttributeSchema, Block as BlockSchema, Body, BodyId, Labels, Schema};
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
-use foldhash::{HashMap, HashMapExt, HashSet, HashSetExt};
+use foldhash::{HashMap, HashSet, HashSetExt};
 use std::cell::OnceCell;
+use std::collections::BTreeSet;
+use std::ptr;
 
 /// Maximum number of attributes or blocks that are searched linearly, without an index.
 const FEW: usize = 16;
@@ -25,13 +27,19 @@ pub struct BodyContents<'t, 's> {
     pub faults: Vec<Fault<'t, 's>>,
     /// Schema of the body.
     pub declared: &'s Body,
+    /// Only allocated for large bodies, because contents are moved often.
+    index: Option<Box<Index<'s>>>,
+    /// Names of misspelled or wrongly used items, computed on first use.
+    standing: OnceCell<BTreeSet<String>>,
+}
+
+#[derive(Clone, Default, Debug)]
+struct Index<'s> {
     /// Index of each attribute by name. Only filled for more than [`FEW`] attributes.
-    attribute_index: HashMap<&'s str, usize>,
+    attributes: HashMap<&'s str, usize>,
     /// Number of blocks and index of the first one by type. Only filled for more than [`FEW`]
     /// blocks.
-    block_index: HashMap<&'s str, (usize, usize)>,
-    /// Names of misspelled or wrongly used items, computed on first use.
-    standing: OnceCell<HashSet<String>>,
+    blocks: HashMap<&'s str, (usize, usize)>,
 }
 
 /// Fault in a body.
@@ -73,19 +81,33 @@ pub enum Fault<'t, 's> {
 
 impl<'t, 's> BodyContents<'t, 's> {
     /// Returns the attribute with this name.
+    #[inline]
     pub fn attribute(&self, name: &str) -> Option<&Attribute<'t>> {
         if self.attributes.len() > FEW {
-            return self.attribute_index.get(name).map(|at| &self.attributes[*at].1);
+            return self.indexed(name);
         }
         self.attributes.iter().find(|(declared, _)| declared.name == name).map(|(_, found)| found)
     }
 
+    /// Like [`Self::attribute`], for a result of [`Body::attribute`]. It does not compare names.
+    fn attribute_of(&self, declared: &AttributeSchema) -> Option<&Attribute<'t>> {
+        if self.attributes.len() > FEW {
+            return self.indexed(&declared.name);
+        }
+        self.attributes.iter().find(|(other, _)| ptr::eq(*other, declared)).map(|(_, found)| found)
+    }
+
+    #[cold]
+    fn indexed(&self, name: &str) -> Option<&Attribute<'t>> {
+        self.index.as_ref()?.attributes.get(name).map(|at| &self.attributes[*at].1)
+    }
+
     fn push_attribute(&mut self, declared: &'s AttributeSchema, attribute: Attribute<'t>) {
         self.attributes.push((declared, attribute));
-        let known = self.attribute_index.len();
         if self.attributes.len() > FEW {
-            for (at, (declared, _)) in self.attributes.iter().enumerate().skip(known) {
-                self.attribute_index.insert(declared.name.as_ref(), at);
+            let index = &mut self.index.get_or_insert_default().attributes;
+            for (at, (declared, _)) in self.attributes.iter().enumerate().skip(index.len()) {
+                index.insert(declared.name.as_ref(), at);
             }
         }
     }
@@ -93,20 +115,22 @@ impl<'t, 's> BodyContents<'t, 's> {
     fn push_block(&mut self, declared: &'s BlockSchema, block: Block<'t>) {
         self.blocks.push((declared, block));
         if self.blocks.len() > FEW {
-            let known = if self.block_index.is_empty() { 0 } else { self.blocks.len() - 1 };
+            let index = &mut self.index.get_or_insert_default().blocks;
+            let known = if index.is_empty() { 0 } else { self.blocks.len() - 1 };
             for (at, (declared, _)) in self.blocks.iter().enumerate().skip(known) {
-                self.block_index.entry(declared.block_type.as_ref()).or_insert((0, at)).0 += 1;
+                index.entry(declared.block_type.as_ref()).or_insert((0, at)).0 += 1;
             }
         }
     }
 
     /// Returns the number of blocks of this type, and the first of them.
     fn count(&self, block_type: &str) -> (usize, Option<&Block<'t>>) {
-        if self.blocks.len() > FEW {
-            let known = self.block_index.get(block_type);
+        if let Some(index) = self.index.as_ref().filter(|_| self.blocks.len() > FEW) {
+            let known = index.blocks.get(block_type);
             return known.map_or((0, None), |(count, at)| (*count, Some(&self.blocks[*at].1)));
         }
-        (self.blocks(block_type).count(), self.blocks(block_type).next())
+        self.blocks(block_type)
+            .fold((0, None), |(count, first), it| (count + 1, first.or(Some(it))))
     }
 
     /// Returns the names that must not be suggested for misspelled items: attributes that are
@@ -170,8 +194,7 @@ pub fn check<'t, 's>(
         blocks: Vec::with_capacity(blocks),
         faults: Vec::new(),
         declared,
-        attribute_index: HashMap::new(),
-        block_index: HashMap::new(),
+        index: None,
         standing: OnceCell::new(),
     };
     document.for_each_item(body, schema, declared, |item| match item {
@@ -186,7 +209,7 @@ impl<'t, 's> BodyContents<'t, 's> {
     fn add_attribute(&mut self, attribute: Attribute<'t>, body: &'s Body) {
         let name = &attribute.name.text;
         if let Some(declared) = body.attribute(name) {
-            match self.attribute(name).map(|first| first.name.span) {
+            match self.attribute_of(declared).map(|first| first.name.span) {
                 Some(first) => {
                     self.faults.push(Fault::DuplicateAttribute { first, again: attribute });
                 }
@@ -240,7 +263,10 @@ impl<'t, 's> BodyContents<'t, 's> {
         for item in &body.items {
             match item {
                 super::Item::Attribute(declared) => {
-                    if declared.required && !self.stands(&declared.name) {
+                    if declared.required
+                        && self.attribute_of(declared).is_none()
+                        && !self.stands(&declared.name)
+                    {
                         self.faults.push(Fault::MissingAttribute(declared));
                     }
                 }
@@ -266,6 +292,7 @@ impl<'t, 's> BodyContents<'t, 's> {
 
     /// Checks whether the body contains a misspelled or wrongly used item that is meant to have
     /// this name.
+    #[inline]
     pub fn is_misread(&self, name: &str) -> bool {
         !self.faults.is_empty() && self.standing.get_or_init(|| self.faulty()).contains(name)
     }
@@ -283,7 +310,7 @@ impl<'t, 's> BodyContents<'t, 's> {
 
     /// Returns the intended names of misspelled and wrongly used items. Must only be called after
     /// all items have been added.
-    fn faulty(&self) -> HashSet<String> {
+    fn faulty(&self) -> BTreeSet<String> {
         let own = [names(self.declared, false), names(self.declared, true)];
         let name = |fault: &Fault<'t, 's>| match fault {
             Fault::NotAnAttribute(attribute, _)

@@ -153,7 +153,7 @@ pub enum Value {
 }
 
 /// Maximum number of items that are searched linearly, without an index.
-const FEW: usize = 4;
+const FEW: usize = 10;
 
 impl Schema {
     /// Adds a body and returns its index.
@@ -330,6 +330,7 @@ impl Body {
         }
     }
 
+    #[inline]
     fn find(&self, block: bool, name: &str) -> Option<&Item> {
         if self.items.len() <= FEW {
             return self.items.iter().find(|item| {
@@ -337,6 +338,11 @@ impl Body {
                 is_block == block && own == name
             });
         }
+        self.find_in_index(block, name)
+    }
+
+    #[inline(never)]
+    fn find_in_index(&self, block: bool, name: &str) -> Option<&Item> {
         self.index[usize::from(block)].get(name).map(|at| &self.items[*at])
     }
 

@@ -9,9 +9,9 @@ use crate::syntax::json as tree;
 use crate::syntax::literal::{elements, quoted, span_of, trimmed, unescape, wrapped};
 use crate::syntax::outline::Outline;
 use crate::syntax::token::{Token, TokenKind};
+use crate::text::contains_rare;
 use hcl_edit::Span as _;
 use hcl_edit::expr::Expression;
-use memchr::memmem;
 use std::borrow::Cow;
 
 /// Parsed file.
@@ -176,7 +176,7 @@ impl<'t> Document<'t> {
     /// Checks quickly whether the document can contain `written`. Always returns `true` for JSON,
     /// where any character can be escaped.
     pub fn may_hold(self, written: &str) -> bool {
-        self.is_json() || memmem::find(self.text().as_bytes(), written.as_bytes()).is_some()
+        self.is_json() || contains_rare(self.text(), written)
     }
 
     /// Returns the tree of the whole value of an attribute in native syntax, which is parsed at most
@@ -275,16 +275,19 @@ impl<'t> Document<'t> {
     }
 
     /// Calls `visit` for each of [`Self::items`].
+    #[inline]
     pub(super) fn for_each_item(
         self,
         body: BodyRef<'t>,
         schema: &super::Schema,
         of: &Body,
-        visit: impl FnMut(Item<'t>),
+        mut visit: impl FnMut(Item<'t>),
     ) {
         match (self, body) {
             (Self::Native { text, tokens, outline }, BodyRef::Native(block)) => {
-                outline.body(block).map(|n| native(text, tokens, outline, n)).for_each(visit);
+                for at in outline.body(block) {
+                    visit(native(text, tokens, outline, at));
+                }
             }
             (Self::Json { text, .. }, BodyRef::Json(value)) => {
                 json::items(text, value, schema, of).into_iter().for_each(visit);
@@ -319,14 +322,16 @@ fn native<'t>(text: &'t str, tokens: &'t [Token], outline: &Outline, index: usiz
         let value = ValueRef::Native(&tokens[item.inside(tokens)]);
         return Item::Attribute(Attribute { name, span, value });
     }
-    let labels = labels(text, &tokens[item.labels()]);
+    let labels =
+        if item.labels().is_empty() { Vec::new() } else { labels(text, &tokens[item.labels()]) };
     let header = labels.last().map_or(name.span, |label| name.span.to(label.span));
     let body = BodyRef::Native(Some(index));
     Item::Block(Block { block_type: name, labels, header, span, body })
 }
 
+#[inline(never)]
 fn labels<'t>(text: &'t str, tokens: &[Token]) -> Vec<Name<'t>> {
-    let mut labels: Vec<Name> = Vec::new();
+    let mut labels: Vec<Name> = Vec::with_capacity(2);
     for token in tokens {
         match token.kind {
             TokenKind::Identifier => {

@@ -24,12 +24,17 @@ pub static LINT: Lint = Lint {
 };
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
+    if !source.document.may_hold("!") {
+        return;
+    }
     let text = source.document.text();
     for condition in source.conditions() {
         // Inner negations of chains that have been checked.
         let mut inner: Vec<*const Expr<'_>> = Vec::new();
         walk(&condition.parsed.expr, Parent::None, &mut |expr, _| {
-            if inner.iter().any(|seen| std::ptr::eq(*seen, expr)) {
+            if !matches!(expr.kind, Kind::Not(_))
+                || inner.iter().any(|seen| std::ptr::eq(*seen, expr))
+            {
                 return;
             }
             let chain = Chain::of(expr);

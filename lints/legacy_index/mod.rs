@@ -30,8 +30,8 @@ pub static LINT: Lint = Lint {
 /// Checks the constant strings of a Rootform source. In paths and references, such an index is
 /// reported by `invalid-reference`.
 fn in_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
-    let Document::Native { tokens, .. } = source.document else { return };
-    if !holds_index(tokens) {
+    let Document::Native { text, tokens, .. } = source.document else { return };
+    if !holds_index(text, tokens) {
         return;
     }
     for body in source.bodies() {
@@ -40,7 +40,7 @@ fn in_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
             if let ValueRef::Native(tokens) = attribute.value
                 && matches!(takes, Value::Static | Value::Enum(_))
             {
-                in_tokens(source.document.text(), tokens, &|span| span, out);
+                in_tokens(text, tokens, &|span| span, out);
             }
         }
     }
@@ -196,13 +196,11 @@ fn in_tokens(
 }
 
 /// Checks whether any number follows a dot. This is a fast path, as most files have no such index.
-fn holds_index(tokens: &[Token]) -> bool {
-    let mut numbers = tokens.iter().enumerate().filter(|(_, token)| token.kind == T::Number);
-    numbers.any(|(at, _)| {
-        tokens[..at]
-            .iter()
-            .rfind(|token| !is_trivia(token.kind))
-            .is_some_and(|token| token.kind == T::Dot)
+fn holds_index(text: &str, tokens: &[Token]) -> bool {
+    let bytes = text.as_bytes();
+    memchr::memchr_iter(b'.', bytes).any(|dot| {
+        let token = || tokens.partition_point(|token| (token.span.start as usize) < dot);
+        !bytes.get(dot + 1).is_some_and(u8::is_ascii_alphabetic) && index(tokens, token()).is_some()
     })
 }
 

@@ -5,6 +5,7 @@ use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
 use crate::rootform::condition::{Cases, implies};
 use crate::rootform::root::{Root, RuleRef};
 use crate::text::counted;
+use foldhash::{HashSet, HashSetExt};
 use std::collections::BTreeMap;
 
 /// The entry in the catalogue.
@@ -30,6 +31,10 @@ const MAX_COMPARED: usize = 200;
 fn check(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
     let texts = context.texts;
     let mut all: Vec<RuleRef> = root.rules().collect();
+    let mut types = HashSet::with_capacity(all.len());
+    let repeated: HashSet<_> =
+        all.iter().map(|rule| &rule.matching.of_type).filter(|name| !types.insert(*name)).collect();
+    all.retain(|rule| repeated.contains(&rule.matching.of_type));
     all.sort_by_key(|rule| (&rule.matching.of_type, &rule.matching.kind));
     let groups = all.chunk_by(|a, b| {
         a.matching.of_type == b.matching.of_type && a.matching.kind == b.matching.kind

@@ -35,10 +35,12 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let text = source.document.text();
     for condition in source.conditions() {
         walk(&condition.parsed.expr, Parent::None, &mut |expr, parent| {
-            out.extend(in_expression(text, condition.parsed.json, expr, parent));
+            if let Kind::Paren(_) = expr.kind {
+                out.extend(in_expression(text, condition.parsed.json, expr, parent));
+            }
         });
     }
-    if !may_have_other_parentheses(source.document) {
+    if !may_have_other_parentheses(source) {
         return;
     }
     for body in source.bodies() {
@@ -49,8 +51,13 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 /// Checks quickly whether a value that is not a condition can contain parentheses.
-fn may_have_other_parentheses(document: Document<'_>) -> bool {
-    let Document::Native { text, tokens, outline } = document else { return true };
+fn may_have_other_parentheses(source: &Source<'_, '_>) -> bool {
+    let Document::Native { text, tokens, outline } = source.document else { return true };
+    let count = |text: &str| memchr::memchr_iter(b'(', text.as_bytes()).count();
+    let in_conditions = source.conditions().iter().map(|it| count(&text[it.attribute.range()]));
+    if count(text) == in_conditions.sum::<usize>() {
+        return false;
+    }
     (0..outline.len()).map(|at| outline.item(at)).any(|item| {
         !item.is_block()
             && tokens[item.tokens()].iter().any(|token| token.kind == TokenKind::OpenParen)

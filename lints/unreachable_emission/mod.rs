@@ -23,8 +23,12 @@ pub static LINT: Lint = Lint {
 const MAX_SHOWN: usize = 3;
 
 fn check(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
+    let can_fail = |Emitted { link, to, .. }| link.by.is_none() && root.names.is_own(to.owner());
     // A rule that could not be parsed may have an `endpoint`.
-    if !root.names_are_known() || root.emitted().all(|emitted| emitted.link.by.is_some()) {
+    if !root.names_are_known()
+        || root.all_rules().all(|(_, rule)| rule.has_endpoint)
+        || !root.emitted().any(can_fail)
+    {
         return;
     }
     let targets = root.link_targets();

@@ -17,6 +17,7 @@ use crate::span::Span;
 use crate::syntax::json;
 use crate::syntax::native::Reader;
 use crate::terraform;
+use crate::text::contains_rare;
 use crate::unit::ParsedFile;
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -142,7 +143,8 @@ fn lint_native(text: &str, reader: &Reader, how: How<'_>, found: &mut LintedFile
     let Reader { tokens, outline } = reader;
     found.directives = Directives::native(text, tokens, outline);
     found.check(Document::Native { text, tokens, outline }, how);
-    check_text(text, &reader.heredoc_texts(), how.wanted, &mut found.diagnostics);
+    let heredocs = if contains_rare(text, "<<") { reader.heredoc_texts() } else { Vec::new() };
+    check_text(text, &heredocs, how.wanted, &mut found.diagnostics);
     if how.file_type.semantics() == Semantics::Rootform {
         one_line::choose(text, tokens, outline, &mut found.diagnostics);
     }

@@ -28,10 +28,11 @@ use crate::span::Span;
 use crate::syntax::json::Document;
 use crate::syntax::outline::Outline;
 use crate::syntax::token::Token;
-use memchr::memmem;
+use memchr::memmem::Finder;
 use parse::{Target, ToSpan, Words};
 use spans::{Around, Inside};
 use std::collections::HashMap;
+use std::sync::LazyLock;
 
 /// The suppressions in a text.
 #[derive(Clone, Default, Debug)]
@@ -242,9 +243,9 @@ enum Cover {
 /// Fast check for texts without suppressions. A JSON string with escapes in the prefix is not a
 /// suppression.
 fn may_hold_some(text: &str) -> bool {
-    let is_mark = |at: usize| [parse::MARK, MARK].iter().any(|mark| text[at..].starts_with(mark));
-    memmem::find_iter(text.as_bytes(), b"rf-").any(is_mark)
-        || memmem::find(text.as_bytes(), tflint::MARK.as_bytes()).is_some()
+    static MARKS: LazyLock<[Finder; 3]> =
+        LazyLock::new(|| [parse::MARK, MARK, tflint::MARK].map(Finder::new));
+    MARKS.iter().any(|mark| mark.find(text.as_bytes()).is_some())
 }
 
 impl Allow {

@@ -123,7 +123,7 @@ impl FileType {
 
     /// Returns the type of the file at `path`, or `None` if no language has files with this name.
     pub fn recognize(path: &Path) -> Option<Self> {
-        let name = path.file_name()?.as_encoded_bytes();
+        let name = crate::path::file_name(path)?.as_encoded_bytes();
         let matches = |pattern: &&str| match pattern.strip_prefix('*') {
             Some(end) => name.ends_with(end.as_bytes()),
             None => name == pattern.as_bytes(),

@@ -12,6 +12,9 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
+/// Number of files that are read in a row, which is faster than reading and checking in turns.
+const READ_AHEAD: usize = 64;
+
 impl Project {
     /// Returns the diagnostics of the last check, in the order of the paths. Files without any are
     /// left out.
@@ -53,18 +56,7 @@ impl Project {
         self.apply_changes();
         while !self.unchecked.is_empty() {
             let unchecked = std::mem::take(&mut self.unchecked);
-            let files = self.workspace.files();
-            self.map(&unchecked, |at| {
-                // A panic happens again below, where it is reported.
-                let _ =
-                    catch_unwind(AssertUnwindSafe(|| Linted::prepare(&self.files[*at].key, files)));
-                self.progress.fetch_add(1, Ordering::Relaxed);
-            });
-            let mut firsts: Vec<&Path> = unchecked.iter().map(|at| &*self.files[*at].key).collect();
-            firsts.dedup_by_key(|path| parent(path).as_os_str());
-            self.map(&firsts, |path| {
-                drop(catch_unwind(AssertUnwindSafe(|| Linted::prepare_unit(path, files))));
-            });
+            self.prepare(&unchecked);
             let results = self.map(&unchecked, |at| {
                 let file = &self.files[*at];
                 Problem::catch(&file.entry.path, || self.check_file(file))
@@ -87,6 +79,29 @@ impl Project {
                 self.add_unit_problems(&unit, &report);
             }
         }
+    }
+
+    /// Checks the files with these indexes by themselves, and builds their units. A panic is ignored,
+    /// because it happens again in [`Self::check_file`].
+    fn prepare(&self, indexes: &[usize]) {
+        let files = self.workspace.files();
+        let mut paths: Vec<_> =
+            indexes.iter().map(|at| &*self.files[*at].key).enumerate().collect();
+        self.map(&paths, |&(at, path)| {
+            let _ = catch_unwind(AssertUnwindSafe(|| {
+                if at % READ_AHEAD == 0 {
+                    for (_, next) in paths[at..].iter().take(READ_AHEAD) {
+                        files.get::<Text>(next);
+                    }
+                }
+                Linted::prepare(path, files);
+            }));
+            self.progress.fetch_add(1, Ordering::Relaxed);
+        });
+        paths.dedup_by_key(|(_, path)| parent(path).as_os_str());
+        self.map(&paths, |(_, path)| {
+            drop(catch_unwind(AssertUnwindSafe(|| Linted::prepare_unit(path, files))));
+        });
     }
 
     /// Marks the files whose results are outdated.

@@ -132,7 +132,10 @@ pub(super) fn discover_with(
 pub fn by_path(a: &Path, b: &Path) -> Ordering {
     let (a, b) = (a.as_os_str().as_encoded_bytes(), b.as_os_str().as_encoded_bytes());
     let rank = |byte: u8| if byte == b'/' { 0 } else { u16::from(byte) + 1 };
-    match a.iter().zip(b).find(|(a, b)| a != b) {
+    // Paths often have a long common start, which is skipped in words.
+    let words = a.as_chunks::<8>().0.iter().zip(b.as_chunks::<8>().0);
+    let same = 8 * words.take_while(|(a, b)| a == b).count();
+    match a[same..].iter().zip(&b[same..]).find(|(a, b)| a != b) {
         Some((&a, &b)) => rank(a).cmp(&rank(b)),
         None => a.len().cmp(&b.len()),
     }
@@ -344,6 +347,13 @@ mod tests {
         paths.sort_by(|a, b| by_path(a, b));
         let expected = ["/a", "a", "a/b/x", "a/b.rf", "a/y", "a-b/x", "a.rf"].map(Path::new);
         assert_eq!(paths, expected);
+        for length in 1..20 {
+            let paths = expected.map(|path| format!("{}{}", "x".repeat(length), path.display()));
+            assert!(
+                paths.is_sorted_by(|a, b| by_path(a.as_ref(), b.as_ref()).is_lt()),
+                "{paths:?}"
+            );
+        }
     }
 
     #[test]

@@ -131,6 +131,7 @@ impl Project {
         self.take_files();
         self.positions.reserve(files.len());
         self.files.reserve(files.len());
+        self.workspace.reserve(files.len());
         let invalid = self.config_errors();
         for entry in files {
             let leaves = |target: &PathBuf| !writable.iter().any(|root| target.starts_with(root));

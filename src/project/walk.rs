@@ -6,6 +6,7 @@ use super::discovery_error::{Problem, ProblemKind};
 use super::ignore_files::IgnoreFiles;
 use crate::config::Config;
 use crate::languages::FileType;
+use crate::path::file_name;
 use ignore::{DirEntry, ParallelVisitor, ParallelVisitorBuilder, WalkBuilder, WalkState};
 use memchr::memchr;
 use std::collections::HashMap;
@@ -194,7 +195,8 @@ impl Visitor<'_, '_> {
         let Some(kind) = entry.file_type() else { return WalkState::Continue };
         let root = self.root_of(entry.path(), entry.depth());
         let whole = self.shared.options.leaves_out == LeavesOut::Nothing;
-        if !whole && self.here(root, entry.path()).excludes(entry.file_name()) {
+        let name = file_name(entry.path()).unwrap_or_default();
+        if !whole && self.here(root, entry.path()).excludes(name) {
             self.harvest.excluded = true;
             return WalkState::Skip;
         }

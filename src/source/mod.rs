@@ -4,14 +4,13 @@
 
 pub mod atomic_write;
 mod documents;
-mod path;
 pub(crate) mod raw_bytes;
 mod read;
 mod signals;
 pub(crate) mod temp_file;
 pub mod text;
 
+pub use crate::path::{absolute, is_url};
 pub use documents::Documents;
-pub use path::{absolute, is_url};
 pub(crate) use read::sentence;
 pub use read::{ReadError, ReadErrorKind, Source};

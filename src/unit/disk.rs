@@ -3,7 +3,7 @@
 use super::cache::lock;
 use super::{Derived, Files, Storage, parent};
 use crate::languages::FileType;
-use crate::source::{ReadError, Source};
+use crate::source::{ReadError, Source, absolute};
 use std::cell::Cell;
 use std::fs;
 use std::io::ErrorKind;
@@ -100,7 +100,7 @@ impl Listing {
             if bytes.starts_with(b".") {
                 continue;
             }
-            let path = directory.join(name);
+            let path = absolute(directory, name.as_ref());
             let entry = match kind.is_symlink().then(|| files.follow(&path)).flatten() {
                 Some((target, kind)) => Entry::new(path, kind, Some(target)),
                 None => Entry::new(path, EntryKind::of(kind), None),

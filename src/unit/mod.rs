@@ -20,6 +20,7 @@ pub(crate) use repository::Tree;
 pub(crate) use watch::Stamps;
 
 use crate::config::{Config, ConfigFinder};
+use crate::path::split_plain;
 use crate::schema::find::Schemas;
 use crate::source::Documents;
 use cache::{Cache, Node};
@@ -112,6 +113,12 @@ impl Workspace {
     pub(crate) fn set_option<T: Any + Send + Sync>(&mut self, option: T) {
         self.options.retain(|other| !other.is::<T>());
         self.options.push(Arc::new(option));
+    }
+
+    /// Reserves memory for this number of requests.
+    pub(crate) fn reserve(&mut self, files: usize) {
+        self.requested.reserve(files);
+        self.cache.reserve(files);
     }
 
     /// Records how the file at `path` was requested, or that it no longer is.
@@ -251,18 +258,5 @@ impl<'a> Files<'a> {
 
 /// Returns the directory that contains `path`.
 pub(crate) fn parent(path: &Path) -> &Path {
-    // `Path::parent` parses the components, which is much slower.
-    #[cfg(unix)]
-    {
-        use std::os::unix::ffi::OsStrExt;
-        let bytes = path.as_os_str().as_bytes();
-        let is_plain = |part: &[u8]| !matches!(part.last(), None | Some(b'/' | b'.'));
-        if let Some(at) = memchr::memrchr(b'/', bytes)
-            && is_plain(bytes)
-            && is_plain(&bytes[..at])
-        {
-            return std::ffi::OsStr::from_bytes(&bytes[..at]).as_ref();
-        }
-    }
-    path.parent().unwrap_or(path)
+    split_plain(path).map(|(directory, _)| directory).or_else(|| path.parent()).unwrap_or(path)
 }

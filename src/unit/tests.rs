@@ -42,10 +42,11 @@ fn only_values_that_depend_on_a_change_are_discarded() {
 }
 
 #[test]
-fn parent_agrees_with_the_standard_library() {
+fn parent_and_name_agree_with_the_standard_library() {
     for number in 0..4_usize.pow(6) {
         let text: String = (0..6).map(|at| ["", "a", "/", "."][(number >> (2 * at)) % 4]).collect();
         let path = Path::new(&text);
         assert_eq!(super::parent(path).as_os_str(), path.parent().unwrap_or(path).as_os_str());
+        assert_eq!(crate::path::file_name(path), path.file_name());
     }
 }

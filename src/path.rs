@@ -1,5 +1,6 @@
-//! Absolute paths and URLs.
+//! Paths and URLs, without access to the file system.
 
+use std::ffi::OsStr;
 use std::path::{Component, Path, PathBuf};
 
 /// Returns `path`, which is relative to the directory `current`, as an absolute path without `.`
@@ -30,6 +31,28 @@ fn is_plain(path: &Path) -> bool {
         || bytes.is_empty()
         || bytes.ends_with(b".")
         || bytes.ends_with(b"/"))
+}
+
+/// Returns the parent and the name of most paths, without parsing their components, which is slow.
+#[cfg(unix)]
+pub(crate) fn split_plain(path: &Path) -> Option<(&Path, &OsStr)> {
+    use std::os::unix::ffi::OsStrExt;
+    let bytes = path.as_os_str().as_bytes();
+    let at = memchr::memrchr(b'/', bytes)?;
+    let (parent, name) = (&bytes[..at], &bytes[at + 1..]);
+    let is_plain = |part: &[u8]| !matches!(part.last(), None | Some(b'/' | b'.'));
+    (is_plain(parent) && is_plain(name))
+        .then(|| (OsStr::from_bytes(parent).as_ref(), OsStr::from_bytes(name)))
+}
+
+#[cfg(not(unix))]
+pub(crate) fn split_plain(path: &Path) -> Option<(&Path, &OsStr)> {
+    path.parent().zip(path.file_name())
+}
+
+/// Like [`Path::file_name`], but faster.
+pub(crate) fn file_name(path: &Path) -> Option<&OsStr> {
+    split_plain(path).map(|(_, name)| name).or_else(|| path.file_name())
 }
 
 /// Checks whether the name of a file is a URL and not a path.

@@ -23,7 +23,9 @@ const OPERATORS: [&str; 7] = ["=", "!=", ">", ">=", "<", "<=", "~>"];
 /// length.
 pub fn identifier_fault(text: &str) -> Option<&'static str> {
     let is_valid = |c: u8| matches!(c, b'a'..=b'z' | b'0'..=b'9' | b'-');
-    if !text.starts_with(|c: char| c.is_ascii_lowercase()) {
+    if !text.is_empty() && text.bytes().all(|c| c.is_ascii_lowercase()) {
+        None
+    } else if !text.starts_with(|c: char| c.is_ascii_lowercase()) {
         Some("it must start with a lowercase letter")
     } else if !text.bytes().all(is_valid) {
         Some("only lowercase letters, digits and hyphens are allowed")

@@ -9,13 +9,12 @@ pub(crate) use providers::Providers;
 pub(crate) use steps::type_at;
 
 use super::condition_syntax::{Parent, walk};
-use super::expression::{Expr, Kind, StepKind};
+use super::expression::{Expr, Kind, Step};
 use super::model::{Field, File, Match, Rule, Traversal};
 use super::typing::Path;
 use crate::providers::Kind as TypeKind;
 use crate::span::Span;
 use foldhash::HashMap;
-use std::fmt::Write as _;
 
 /// Types and paths in the rules of a file.
 #[derive(Clone, Default, Debug)]
@@ -86,9 +85,9 @@ impl Evidence {
     pub(super) fn of(file: &File) -> Self {
         let count = file.rules.len();
         let mut evidence = Self {
-            text: String::with_capacity(count * 64),
+            text: String::with_capacity(count * 80),
             subjects: Vec::with_capacity(count),
-            reads: Vec::with_capacity(count * 5),
+            reads: Vec::with_capacity(count * 7),
             members: Vec::new(),
         };
         for rule in &file.rules {
@@ -165,16 +164,7 @@ impl Evidence {
         for (operand, other) in [(left, right), (right, left)] {
             let Kind::Traversal(traversal) = &operand.kind else { continue };
             let start = self.text.len();
-            for (at, step) in traversal.steps.iter().enumerate() {
-                match &step.kind {
-                    StepKind::Attribute(name) => {
-                        self.text.extend([if at > 0 { "." } else { "" }, &name.text]);
-                    }
-                    StepKind::Index(index) | StepKind::LegacyIndex(index) => {
-                        let _ = write!(self.text, "[{index}]");
-                    }
-                }
-            }
+            Step::write_all(&traversal.steps, &mut self.text);
             let usage = match (&other.kind, binary.operator.is_ordering()) {
                 // Another lint reports the literal.
                 (Kind::String(_) | Kind::Bool(_), true) => Usage::Operand(None),

@@ -2,7 +2,7 @@
 //! positions in the file.
 
 use super::lower::{ExprSource, number};
-use super::{Binary, Expr, Form, Kind, Operator, Step, StepKind, Traversal};
+use super::{Binary, Expr, Form, Kind, Name, Operator, Step, StepKind, Traversal};
 use crate::diagnostic::Diagnostic;
 use crate::rootform::typing::MAX_BYTES;
 use crate::span::Span;
@@ -34,6 +34,12 @@ const MAX_WRAPPERS: usize = 64;
 /// Parses the expression in `tokens`, which were created from `text`: the value of an attribute
 /// ([`crate::syntax::outline::Item::inside`]) or an element of a list.
 pub fn parse_native<'t>(text: &'t str, tokens: &[Token]) -> ParsedExpr<'t> {
+    let name = |span: Span| Name { text: text[span.range()].into(), span };
+    if let Some(expr) = plain_path(text, tokens, name, |part| part)
+        && expr.span.len() <= MAX_BYTES
+    {
+        return ParsedExpr { bytes: expr.span.len(), expr, json: false, error: None };
+    }
     let (expr, bytes) = ExprSource { file: text, text, place: &|part| part }.field(tokens);
     ParsedExpr { expr, bytes, json: false, error: None }
 }
@@ -80,12 +86,6 @@ impl<'t> ExprSource<'t, '_> {
     /// Surrounding parentheses and wrappers are detected in the tokens, because hcl-edit limits the
     /// number of nested parentheses and Rootform does not.
     fn field(&self, tokens: &[Token]) -> (Expr<'t>, usize) {
-        let bytes = span_of(tokens).len();
-        if bytes <= MAX_BYTES
-            && let Some(expr) = self.plain_path(trimmed(tokens))
-        {
-            return (expr, bytes);
-        }
         let layers = layers(tokens);
         let inside = |layer: &Layer| &tokens[layer.inside.clone()];
         let wrappers = layers.iter().filter(|layer| layer.is_wrapper);
@@ -108,7 +108,9 @@ impl<'t> ExprSource<'t, '_> {
     /// Parses an expression without surrounding parentheses. If it has more operators than hcl-edit
     /// supports, the operands of `||` are parsed separately.
     fn joined(&self, tokens: &[Token]) -> Expr<'t> {
-        if let Some(expr) = self.plain_path(trimmed(tokens)) {
+        if let Some(expr) =
+            plain_path(self.text, trimmed(tokens), |span| self.name(span), self.place)
+        {
             return expr;
         }
         let span = span_of(tokens);
@@ -138,36 +140,38 @@ impl<'t> ExprSource<'t, '_> {
         };
         Expr { span: (self.place)(span), kind: Kind::Binary(Box::new(binary)) }
     }
+}
 
-    /// Parses a traversal that consists only of names and integer indexes. Most expressions are of
-    /// this form, and hcl-edit takes thirty times as long to parse them.
-    fn plain_path(&self, tokens: &[Token]) -> Option<Expr<'t>> {
-        use TokenKind::{CloseBracket, Dot, Identifier, Number, OpenBracket};
-        let (root, mut rest) = tokens.split_first()?;
-        if root.kind != Identifier
-            || rest.iter().any(|token| token.kind.is_binary_operator())
-            || matches!(root.text(self.text), "true" | "false" | "null")
-        {
-            return None;
-        }
-        let mut steps = Vec::with_capacity(rest.len() / 2);
-        while let Some(first) = rest.first() {
-            let (kind, last) = match rest {
-                [dot, name, ..] if (dot.kind, name.kind) == (Dot, Identifier) => {
-                    (StepKind::Attribute(self.name(name.span)), 1)
-                }
-                [open, index, close, ..]
-                    if (open.kind, index.kind, close.kind)
-                        == (OpenBracket, Number, CloseBracket) =>
-                {
-                    (StepKind::Index(index.text(self.text).parse().ok()?), 2)
-                }
-                _ => return None,
-            };
-            steps.push(Step { span: (self.place)(first.span.to(rest[last].span)), kind });
-            rest = &rest[last + 1..];
-        }
-        let kind = Kind::Traversal(Traversal { root: self.name(root.span), steps });
-        Some(Expr { span: (self.place)(span_of(tokens)), kind })
+/// Parses a traversal that consists only of names and integer indexes. Most expressions are of
+/// this form, and hcl-edit takes thirty times as long to parse them.
+fn plain_path<'t>(
+    text: &str,
+    tokens: &[Token],
+    name_at: impl Fn(Span) -> Name<'t>,
+    place: impl Fn(Span) -> Span,
+) -> Option<Expr<'t>> {
+    use TokenKind::{CloseBracket, Dot, Identifier, Number, OpenBracket};
+    let (root, mut rest) = tokens.split_first()?;
+    if root.kind != Identifier || matches!(root.text(text), "true" | "false" | "null") {
+        return None;
     }
+    let end = tokens.last().filter(|last| matches!(last.kind, Identifier | CloseBracket))?;
+    let mut steps = Vec::with_capacity(rest.len() / 2);
+    while let Some(first) = rest.first() {
+        let (kind, last) = match rest {
+            [dot, name, ..] if (dot.kind, name.kind) == (Dot, Identifier) => {
+                (StepKind::Attribute(name_at(name.span)), 1)
+            }
+            [open, index, close, ..]
+                if (open.kind, index.kind, close.kind) == (OpenBracket, Number, CloseBracket) =>
+            {
+                (StepKind::Index(index.text(text).parse().ok()?), 2)
+            }
+            _ => return None,
+        };
+        steps.push(Step { span: place(first.span.to(rest[last].span)), kind });
+        rest = &rest[last + 1..];
+    }
+    let kind = Kind::Traversal(Traversal { root: name_at(root.span), steps });
+    Some(Expr { span: place(root.span.to(end.span)), kind })
 }

@@ -131,6 +131,27 @@ pub struct Call<'t> {
     pub expanded: Option<Span>,
 }
 
+impl Step<'_> {
+    /// Writes steps without whitespace and without the first dot: `a.b[0]`.
+    pub(crate) fn write_all(steps: &[Self], out: &mut String) {
+        for (at, step) in steps.iter().enumerate() {
+            match &step.kind {
+                StepKind::Attribute(name) => {
+                    if at > 0 {
+                        out.push('.');
+                    }
+                    out.push_str(&name.text);
+                }
+                StepKind::Index(index) | StepKind::LegacyIndex(index) => {
+                    out.push('[');
+                    out.push_str(itoa::Buffer::new().format(*index));
+                    out.push(']');
+                }
+            }
+        }
+    }
+}
+
 impl Operator {
     /// Returns the operator as written in source.
     pub const fn as_str(self) -> &'static str {

@@ -47,6 +47,7 @@ impl<'a, 't> Decoder<'a, 't> {
         Report { text: self.document.text(), diagnostics: self.diagnostics }
     }
 
+    #[cold]
     pub(super) fn push(&mut self, diagnostic: Diagnostic) {
         self.diagnostics.push(diagnostic);
     }
@@ -63,11 +64,25 @@ impl<'a, 't> Decoder<'a, 't> {
         let schema = &self.structure.schema;
         let mut found = check(self.document, body, schema, id);
         let meant = self.excuse(&mut found, span);
-        let quoted = self.document.is_json();
-        let full = if found.faults.is_empty() { Vec::new() } else { found.full() };
-        let declared = schema.body(id);
+        if !found.faults.is_empty() {
+            self.report_faults(&found, &meant, (block_type, header), &mut adapt);
+        }
+        found
+    }
+
+    /// Reports the faults of a body. `meant` are the missing names that unknown ones stand for.
+    #[cold]
+    fn report_faults(
+        &mut self,
+        found: &BodyContents<'t, 'static>,
+        meant: &[(Span, &str)],
+        (block_type, header): (Option<&str>, Span),
+        adapt: &mut dyn FnMut(&Fault<'t, 'static>, Diagnostic) -> Option<Diagnostic>,
+    ) {
+        let (schema, quoted, full) =
+            (&self.structure.schema, self.document.is_json(), found.full());
         let place =
-            FaultContext { block_type, header, body: declared, schema, full: &full, quoted };
+            FaultContext { block_type, header, body: found.declared, schema, full: &full, quoted };
         // Duplicate attributes are reported by the syntax check.
         let said = |fault: &&Fault| !matches!(fault, Fault::DuplicateAttribute { .. });
         for fault in found.faults.iter().filter(said) {
@@ -87,7 +102,6 @@ impl<'a, 't> Decoder<'a, 't> {
                 self.diagnostics.extend(diagnostic);
             }
         }
-        found
     }
 
     /// Reports the blocks that exceed the maximum number of their type, and returns their spans.

@@ -19,10 +19,10 @@ use crate::syntax::token::TokenKind;
 impl<'t> Decoder<'_, 't> {
     pub(super) fn emission(
         &mut self,
+        kind: EmissionKind,
         declared: &'static schema::Block,
         block: &Block<'t>,
-    ) -> Option<Emission<'t>> {
-        let kind = EmissionKind::from_word(&declared.block_type)?;
+    ) -> Emission<'t> {
         let label = self.label(block);
         let found = self.block(declared, block, |fault, diagnostic| match missing(fault) {
             Some("to" | "via") => Some(diagnostic.under(invalid_fact::NAME, invalid_fact::CODE)),
@@ -71,7 +71,7 @@ impl<'t> Decoder<'_, 't> {
         {
             self.push(prefix_without_match::missing(prefix.name));
         }
-        Some(emission)
+        emission
     }
 
     fn null_policies(&mut self, block: &Block<'t>, found: &BodyContents<'t, 'static>) {

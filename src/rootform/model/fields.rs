@@ -9,9 +9,9 @@ use crate::rootform::expression::{ParsedExpr, parse_json, parse_native};
 use crate::rootform::typing::{
     PathPosition, Position, Static, Written, path, predicate, reference, static_json, static_native,
 };
-use crate::schema::Value;
 use crate::schema::match_body::BodyContents;
 use crate::schema::source::{Attribute, ValueRef};
+use crate::schema::{self, Value};
 use crate::suggest::similar_name;
 use crate::syntax::duplicates::for_each_twice;
 use crate::text::shorten;
@@ -46,14 +46,22 @@ impl<'t> Decoder<'_, 't> {
 
     /// Returns the static string of an attribute. If the schema lists the valid values, reports
     /// others with this lint and code.
+    #[inline]
     pub(super) fn enumerated(
         &mut self,
         found: &BodyContents<'t, 'static>,
         name: &'static str,
+        lint: (&'static str, &'static str),
+    ) -> Option<Field<Static<'t>>> {
+        self.word(found.attributes.iter().find(|(declared, _)| declared.name == name)?, lint)
+    }
+
+    fn word(
+        &mut self,
+        (declared, attribute): &(&schema::Attribute, Attribute<'t>),
         (lint, code): (&'static str, &'static str),
     ) -> Option<Field<Static<'t>>> {
-        let (declared, attribute) =
-            found.attributes.iter().find(|(declared, _)| declared.name == name)?;
+        let name = &*declared.name;
         let value = self.static_value(attribute.value, format_args!("`{name}`"))?;
         if let Value::Enum(values) = declared.value
             && !values.contains(&&*value.value)
@@ -65,6 +73,7 @@ impl<'t> Decoder<'_, 't> {
     }
 
     /// Returns the static string of an attribute.
+    #[inline]
     pub(super) fn static_field(
         &mut self,
         found: &BodyContents<'t, 'static>,

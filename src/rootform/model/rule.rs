@@ -77,8 +77,9 @@ impl<'t> Decoder<'_, 't> {
                 }
                 "match" => {}
                 _ => {
-                    let emission = self.emission(declared, block);
-                    rule.emissions.extend(emission);
+                    if let Some(kind) = EmissionKind::from_word(&declared.block_type) {
+                        rule.emissions.push(self.emission(kind, declared, block));
+                    }
                 }
             }
         }

@@ -41,6 +41,7 @@ pub struct Report<'a> {
 
 impl<'a> Report<'a> {
     /// Adds a diagnostic. If its fix would delete a comment, the fix is replaced by a description.
+    #[cold]
     pub fn push(&mut self, mut diagnostic: Diagnostic) {
         let loses = |edit: &Edit| comments(self.source(edit.span)) != comments(&edit.text);
         if diagnostic.fix.iter().flat_map(|fix| &fix.edits).any(loses) {

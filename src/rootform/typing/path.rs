@@ -11,7 +11,6 @@ use crate::rootform::value::attribute_fault;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::text::listed;
-use std::fmt::Write as _;
 
 /// Position of a path.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -95,8 +94,11 @@ pub fn path<'t>(
         return None;
     }
     let expr = parsed.expr.bare();
-    if let Kind::Traversal(_) = expr.kind {
-        return path_of(expr, position, report);
+    if let Kind::Traversal(Traversal { root, .. }) = &expr.kind {
+        let (member, rest) = path_of(expr, position, report)?;
+        let mut steps = String::with_capacity(expr.span.len());
+        Step::write_all(rest, &mut steps);
+        return Some(Path { span: expr.span, root: root.clone(), member: member.cloned(), steps });
     }
     let mut diagnostic = mismatch(expr.span, &position.expected(), &noun(expr));
     match &expr.kind {
@@ -120,12 +122,12 @@ pub fn path<'t>(
     None
 }
 
-/// Like [`path`], for an expression that is a traversal.
-pub(super) fn path_of<'t>(
-    expr: &Expr<'t>,
+/// Like [`path`], for an expression that is a traversal. Returns its member and its other steps.
+pub(super) fn path_of<'e, 't>(
+    expr: &'e Expr<'t>,
     position: PathPosition,
     report: &mut Report,
-) -> Option<Path<'t>> {
+) -> Option<(Option<&'e Name<'t>>, &'e [Step<'t>])> {
     let traversal = expr.as_traversal()?;
     let root = &traversal.root;
     if !position.roots().contains(&&*root.text) {
@@ -145,7 +147,7 @@ pub(super) fn path_of<'t>(
             report.push(short_path(expr.span, "member", "member name", example));
             return None;
         };
-        member = Some(name.clone());
+        member = Some(name);
         steps = rest;
     }
     if steps.is_empty() {
@@ -153,8 +155,8 @@ pub(super) fn path_of<'t>(
         report.push(short_path(expr.span, &source, "attribute", &format!("{source}.name")));
         return None;
     }
-    let written = steps_of(steps, report)?;
-    Some(Path { span: expr.span, root: root.clone(), member, steps: written })
+    check_steps(steps, report)?;
+    Some((member, steps))
 }
 
 /// Returns the diagnostic for a path with an invalid first name.
@@ -165,7 +167,7 @@ fn other_root(traversal: &Traversal, position: PathPosition, report: &Report) ->
         let mut others = Vec::new();
         let mut rest = Report { text: report.text, diagnostics: &mut others };
         let sound = traversal.steps.len() > usize::from(meant == "member")
-            && steps_of(&traversal.steps, &mut rest).is_some();
+            && check_steps(&traversal.steps, &mut rest).is_some();
         return misspelled(root, position.roots(), meant, sound);
     }
     let expected = listed(position.roots(), "or");
@@ -176,10 +178,8 @@ fn other_root(traversal: &Traversal, position: PathPosition, report: &Report) ->
     }
 }
 
-/// Returns the source of the steps without whitespace, or reports the first invalid step.
-fn steps_of(steps: &[Step], report: &mut Report) -> Option<String> {
-    let written = steps.iter().map(|step| step.span.len()).sum();
-    let mut out = String::with_capacity(written);
+/// Reports the first invalid step, and returns `None` if there is one.
+fn check_steps(steps: &[Step], report: &mut Report) -> Option<()> {
     for step in steps {
         match &step.kind {
             StepKind::Attribute(name) => {
@@ -187,19 +187,15 @@ fn steps_of(steps: &[Step], report: &mut Report) -> Option<String> {
                     report.push(diagnostic);
                     return None;
                 }
-                out.push_str(if out.is_empty() { "" } else { "." });
-                out.push_str(&name.text);
             }
-            StepKind::Index(index) => {
-                let _ = write!(out, "[{index}]");
-            }
+            StepKind::Index(_) => {}
             StepKind::LegacyIndex(_) => {
                 legacy_indexes(steps, report);
                 return None;
             }
         }
     }
-    Some(out)
+    Some(())
 }
 
 fn attribute(name: &Name) -> Option<Diagnostic> {

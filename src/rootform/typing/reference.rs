@@ -13,7 +13,7 @@ use crate::rootform::expression::{Expr, Kind, Name, ParsedExpr, StepKind, Traver
 use crate::rootform::value::identifier_fault;
 use crate::suggest::similar_name;
 use crate::text::{shorten, to_identifier};
-use smallvec::SmallVec;
+use smallvec::{SmallVec, smallvec};
 
 /// Position of a reference.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -130,11 +130,11 @@ pub(super) fn symbol<'t>(
     position: Position,
     report: &mut Report,
 ) -> Option<Symbol<'t>> {
-    let steps = traversal.steps.iter().map_while(|step| match &step.kind {
-        StepKind::Attribute(name) => Some(name),
-        StepKind::Index(_) | StepKind::LegacyIndex(_) => None,
-    });
-    let names: SmallVec<[&Name; 3]> = std::iter::once(&traversal.root).chain(steps).collect();
+    let mut names: SmallVec<[&Name; 3]> = smallvec![&traversal.root];
+    for step in &traversal.steps {
+        let StepKind::Attribute(name) = &step.kind else { break };
+        names.push(name);
+    }
     let source = report.source(expr.span);
     let other = |example| {
         mismatch(expr.span, &position.expected(example), &format!("`{}`", shorten(source)))

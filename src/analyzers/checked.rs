@@ -2,7 +2,6 @@
 
 use super::Registered;
 use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
-use crate::languages::FileType;
 use crate::lint::settings::Settings;
 use crate::lint::{LintedFile, lint_parsed};
 use crate::schema::find::Subject;
@@ -24,7 +23,8 @@ pub(crate) struct Linted {
 
 impl Derived for Linted {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        let (config, analyzer) = (&files.config(path), super::of(path, files));
+        let file_type = super::file_type(path, files);
+        let (config, analyzer) = (&files.config(path), super::of_type(path, file_type, files));
         let settings = Settings::of(path, config, files);
         let lint = |parsed: &ParsedFile| {
             if analyzer.is_some_and(|analyzer| analyzer.is_attachment(path)) {
@@ -41,7 +41,7 @@ impl Derived for Linted {
         if analyzer.is_some_and(|analyzer| !analyzer.needs_syntax())
             && let Some(text) = files.text(path)
         {
-            let (parsed, found) = ParsedFile::read_once(text, FileType::of(path), lint);
+            let (parsed, found) = ParsedFile::read_once(text, file_type, lint);
             return Self { parsed: Arc::new(parsed), settings, found, analyzer };
         }
         let parsed = files.get::<ParsedFile>(path);
@@ -90,6 +90,10 @@ pub(crate) struct UnitReport {
 }
 
 impl UnitReport {
+    pub(super) fn reserve(&mut self, files: usize) {
+        self.files.reserve(files);
+    }
+
     pub(super) fn add(&mut self, path: &Path, diagnostic: Diagnostic) {
         self.files.entry(path.into()).or_default().0.push(diagnostic);
     }

@@ -75,6 +75,19 @@ fn a_copy_of_the_dialect_or_an_invalid_link_can_support_a_query() {
 }
 
 #[test]
+fn a_dialect_that_the_pack_does_not_name_can_contribute() {
+    let pack = pack("rules = [shop.rule.sub]", "contributions(rf.concept.virtual-network)");
+    let config = ("rf-lint.toml", "[link]\ncomplete = true\n");
+    let dir = TestDir::new(&[("a/d.rf.hcl", SHOP), ("p/p.rf.hcl", &pack), config]);
+    assert!(lint(&dir, "undecidable-query", ".").contains("`shop.rule.sub`"));
+    let rule = "rule \"peer\" {\nmatch { type = \"mall_peer\" }\nas = rf.concept.virtual-network\n\
+                contribution {\nto = rf.concept.subnet\nvia = source.id\n\
+                on_null = \"absent\"\non_empty = \"absent\"\n}\n}\n";
+    dir.write("b/d.rf.hcl", SHOP.replace("shop", "mall") + rule);
+    assert_eq!(lint(&dir, "undecidable-query", "."), "");
+}
+
+#[test]
 fn another_dialect_can_declare_the_identity() {
     let dir = TestDir::new(&[("a/d.rf.hcl", &SHOP.replace("target.id", "target.arn"))]);
     assert!(lint(&dir, "unmatched-identity", "a").contains("`arn` is not declared"));

@@ -56,7 +56,7 @@ impl Dialects {
         if pack.targets_any_dialect() {
             Self::all(path, files)
         } else {
-            Self::find(path, pack.used_dialects(), files)
+            Self::find(path, pack.used_dialects().into_iter(), files)
         }
     }
 

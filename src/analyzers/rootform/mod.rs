@@ -11,6 +11,7 @@ use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
 use crate::languages::{FileType, Semantics};
 use crate::lint::{Context, LintSet, check_presentation, check_root};
 use crate::messages::{missing_manifest, nested_root};
+use crate::path::file_name;
 use crate::providers::{Catalog, Use};
 use crate::rootform::evidence::{self, Providers};
 use crate::rootform::grammar::STRUCTURE;
@@ -58,7 +59,7 @@ impl Analyzer for Rootform {
     }
 
     fn is_attachment(&self, path: &Path) -> bool {
-        path.file_name().is_some_and(|name| name == PRESENTATION)
+        file_name(path).is_some_and(|name| name == PRESENTATION)
     }
 
     fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
@@ -117,6 +118,7 @@ impl Analyzer for Rootform {
                 );
             }
             let by_dialects = link(&source, files, &mut found, &mut report);
+            report.reserve(paths.len());
             for (path, refuted) in paths.iter().zip(root.refuted()) {
                 report.refute(path, refuted.and(by_dialects));
             }
@@ -181,13 +183,17 @@ fn link(
     }
     let known = Dialects::of_pack(&pack.paths[0], &pack.root, files);
     report.unread.extend_from_slice(&known.missing);
-    let dialects: Vec<Arc<SourceRoot>> = known.roots.keys().map(|root| files.get(root)).collect();
+    let is_complete = files.config(&pack.paths[0]).settings.link.complete && !known.is_partial;
+    let needed = pack.root.needed_dialects(is_complete);
+    let roots = known.roots.iter().filter(|(_, name)| {
+        needed.as_ref().zip(name.as_deref()).is_none_or(|(needed, name)| needed.contains(name))
+    });
+    let dialects: Vec<Arc<SourceRoot>> = roots.map(|(root, _)| files.get(root)).collect();
     let locate = |dialect: &Root| {
         let source =
             dialects.iter().find(|source| std::ptr::eq(Arc::as_ptr(&source.root), dialect))?;
         manifest(source, files)
     };
-    let is_complete = files.config(&pack.paths[0]).settings.link.complete && !known.is_partial;
     let linked = Linked::new(dialects.iter().map(|source| &*source.root), is_complete, &locate);
     found.extend(linked.check(&pack.root));
     linked.refuted

@@ -61,7 +61,7 @@ impl Derived for SourceRoot {
         let mut search = Search { root: directory, files, paths: Vec::new(), unread: Vec::new() };
         search.directory(directory);
         let Search { mut paths, mut unread, .. } = search;
-        let is_current = |path: &PathBuf| path.extension().is_none_or(|end| end != "rf");
+        let is_current = |path: &PathBuf| !path.as_os_str().as_encoded_bytes().ends_with(b".rf");
         if !has_manifest {
             paths.retain(|path| files.named_directory(path) == Some(directory));
         } else if paths.iter().any(|path| is_current(path) && index(path, files).has_manifest()) {

@@ -71,7 +71,7 @@ impl Check<'_> {
         let root = self.root;
         let Some(owner) = root.names.owner.as_deref() else { return };
         for (file, index) in root.files.iter().enumerate() {
-            for rule in &index.rules {
+            for rule in index.rules.iter().filter(|rule| !rule.emissions.is_empty()) {
                 let mut written = HashSet::new();
                 let emissions =
                     rule.emissions.iter().filter(|(identity, _)| written.insert(identity));

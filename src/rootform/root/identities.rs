@@ -30,7 +30,10 @@ impl<'a> Check<'a> {
         for (file, index) in root.files.iter().enumerate() {
             for link in index.rules.iter().flat_map(|rule| &rule.links) {
                 let (Some(to), Some(by)) = (&link.to, &link.by) else { continue };
-                let targets = known.entry((to.kind, &to.name.name, to.owner()));
+                if !root.names.is_own(to.owner()) {
+                    continue;
+                }
+                let targets = known.entry((to.kind, &to.name.name));
                 let Some(targets) = targets.or_insert_with(|| self.targets(to)) else { continue };
                 for path in by.iter().filter(|path| !targets.declared.contains(&*path.name)) {
                     let diagnostic = self.undeclared(file, to, path, targets);
@@ -40,13 +43,10 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Returns the rules that `to` resolves to, or `None` if there are none or they are not all
-    /// known.
+    /// Returns the rules that a symbol of this dialect resolves to, or `None` if there are none or
+    /// they are not all known.
     fn targets(&self, to: &Key) -> Option<Targets<'a>> {
         let root = self.root;
-        if !root.names.is_own(to.owner()) {
-            return None;
-        }
         // A rule that could not be read may be one of them.
         if root.broken_rules {
             return None;

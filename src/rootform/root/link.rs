@@ -163,7 +163,7 @@ impl<'a> Linked<'a> {
 
 impl Root {
     /// Returns the names of the dialects that the policies refer to.
-    pub(crate) fn used_dialects(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn used_dialects(&self) -> BTreeSet<&str> {
         let targets = self.files.iter().flat_map(|index| &index.targets);
         let listed = targets.clone().flat_map(|target| target.dialects.iter().flatten());
         let keys = targets
@@ -171,8 +171,16 @@ impl Root {
         keys.filter_map(Key::owner)
             .chain(listed.map(|name| &**name))
             .filter(|owner| *owner != builtins::OWNER)
-            .collect::<BTreeSet<_>>()
-            .into_iter()
+            .collect()
+    }
+
+    /// Returns the only dialects that [`Linked::check`] reads for this pack, besides those without a
+    /// valid name. Returns `None` if it may read any, as it also does if the dialects are `complete`.
+    pub(crate) fn needed_dialects(&self, complete: bool) -> Option<BTreeSet<&str>> {
+        let used = self.used_dialects();
+        let needs_all =
+            complete || self.targets_any_dialect() || used.contains(legacy_syntax::FORMER_OWNER);
+        (!needs_all).then_some(used)
     }
 
     /// Returns the reason if a rule of this dialect does not have `concept`.

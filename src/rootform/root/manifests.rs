@@ -10,6 +10,7 @@ use crate::messages::{
 use crate::rootform::typing::SymbolKind;
 use crate::span::Span;
 use foldhash::{HashMap, HashMapExt};
+use std::collections::hash_map::Entry;
 use std::sync::Arc;
 
 /// Determines the kind of a root from its manifest or, if there is none, from its other blocks.
@@ -169,9 +170,12 @@ impl Check<'_> {
             let mut named: Vec<(_, &SpannedName, _)> = named.collect();
             named.sort_by_key(|(_, _, header)| *header);
             for (kind, name, header) in named {
-                let Some(&first) = seen.get(&(kind, &*name.name)) else {
-                    seen.insert((kind, &name.name), (file, header));
-                    continue;
+                let first = match seen.entry((kind, &name.name)) {
+                    Entry::Occupied(first) => *first.get(),
+                    Entry::Vacant(entry) => {
+                        entry.insert((file, header));
+                        continue;
+                    }
                 };
                 let word = kind.map_or("policy", SymbolKind::word);
                 let first = self.location(file, first);

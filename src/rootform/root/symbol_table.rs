@@ -15,7 +15,7 @@ pub struct Names {
     /// Whether a `dialect` block has a reserved name.
     pub(super) has_reserved_owner: bool,
     /// Defined names by kind, except those of rules.
-    defined: HashMap<SymbolKind, HashSet<Box<str>>>,
+    defined: [HashSet<Box<str>>; 4],
     /// Rules by the concept in their `as`, if the concept may belong to this root. Each is a file
     /// index and a rule index.
     establishing: HashMap<Box<str>, Vec<(usize, usize)>>,
@@ -56,8 +56,11 @@ impl Names {
                     } else {
                         &mut names.establishing_built_in
                     };
-                    let name = concept.name.name.clone();
-                    establishing.entry(name).or_default().push((file, index));
+                    if let Some(rules) = establishing.get_mut(&concept.name.name) {
+                        rules.push((file, index));
+                    } else {
+                        establishing.insert(concept.name.name.clone(), vec![(file, index)]);
+                    }
                 }
             }
             for (kind, name) in &index.introduced {
@@ -81,7 +84,7 @@ impl Names {
     }
 
     fn define(&mut self, kind: SymbolKind, name: &str) {
-        self.defined.entry(kind).or_default().insert(name.into());
+        self.defined[kind as usize].insert(name.into());
     }
 
     /// Checks whether a symbol with this owner belongs to the root. Symbols without an owner do.
@@ -101,12 +104,12 @@ impl Names {
         self.unnamed.contains(&kind)
             || self.strange.contains(name)
             || (kind == SymbolKind::Rule && self.rules.contains_key(name))
-            || self.defined.get(&kind).is_some_and(|names| names.contains(name))
+            || self.defined[kind as usize].contains(name)
     }
 
     /// Returns all names of a kind, sorted.
     pub fn of_kind(&self, kind: SymbolKind) -> Vec<&str> {
-        let names = self.defined.get(&kind).into_iter().flatten();
+        let names = self.defined[kind as usize].iter();
         let rules = self.rules.keys().filter(|_| kind == SymbolKind::Rule);
         let mut names: Vec<&str> = names.chain(rules).map(|name| &**name).collect();
         names.sort_unstable();

@@ -187,11 +187,15 @@ fn heading(path: &str) -> &str {
     if path.is_empty() { "The file" } else { path }
 }
 
+fn deprecation(reason: &str) -> String {
+    format!("**Deprecated**: {}", prose(&sentence(reason)))
+}
+
 /// Returns the description of an attribute and the rules for its value.
 pub fn description(rules: &AttributeRules) -> String {
     let mut words: Vec<String> = Vec::new();
     if let Some(said) = &rules.deprecated {
-        words.push(format!("**Deprecated**: {}.", prose(said.value.trim_end_matches('.'))));
+        words.push(deprecation(&said.value));
     }
     words.extend(rules.description.as_ref().map(|text| prose(&sentence(text))));
     if let Some(default) = &rules.default {
@@ -237,13 +241,14 @@ pub fn sentences(block: &Block) -> Vec<String> {
     let Some(rules) = block.rules.as_deref() else { return Vec::new() };
     let mut words = Vec::new();
     if let Some(said) = &rules.deprecated {
-        let said = prose(said.value.trim_end_matches('.'));
-        words.push(format!("**Deprecated**: {said}."));
+        words.push(deprecation(&said.value));
     }
     words.extend(rules.description.as_ref().map(|text| prose(&sentence(text))));
     for label in &rules.labels {
         let mut parts = Vec::new();
-        parts.extend(label.description.as_ref().map(|text| prose(text.trim_end_matches('.'))));
+        parts.extend(
+            label.description.as_ref().map(|text| prose(text.trim().trim_end_matches('.'))),
+        );
         if let Some(permitted) = &label.permitted {
             let values: Vec<String> = permitted.value.iter().map(|value| code(value)).collect();
             parts.push(format!("one of {}", values.join(", ")));

@@ -43,6 +43,18 @@ fn twice(dir: &TestDir, args: &[&str]) -> String {
 }
 
 #[test]
+fn a_deprecation_in_a_heredoc_ends_with_one_period() {
+    let reason = "deprecated = <<-END\nUse\nanother.\nEND\n";
+    let schema = ODD
+        .replace("attribute \"\" {}", &format!("attribute \"a\" {{\n{reason}}}"))
+        .replace("label_names", &format!("{reason}label_names"));
+    let docs =
+        twice(&TestDir::new(&[("s.schema.hcl", &schema)]), &["schema", "docs", "s.schema.hcl"]);
+    assert!(docs.contains("| **Deprecated**: Use another. |"), "{docs}");
+    assert!(!docs.contains(" .") && !docs.contains("\n."), "{docs}");
+}
+
+#[test]
 fn unusual_names_are_escaped() {
     let dir = TestDir::new(&[("s.schema.hcl", ODD)]);
     let docs = twice(&dir, &["schema", "docs", "s.schema.hcl"]);

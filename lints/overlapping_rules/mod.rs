@@ -2,6 +2,7 @@
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
 use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::messages::unknown_match_type::is_impossible;
 use crate::rootform::condition::{Cases, implies};
 use crate::rootform::root::{Root, RuleRef};
 use crate::text::counted;
@@ -32,8 +33,11 @@ fn check(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
     let texts = context.texts;
     let mut all: Vec<RuleRef> = root.rules().collect();
     let mut types = HashSet::with_capacity(all.len());
-    let repeated: HashSet<_> =
-        all.iter().map(|rule| &rule.matching.of_type).filter(|name| !types.insert(*name)).collect();
+    let repeated: HashSet<_> = all
+        .iter()
+        .map(|rule| &rule.matching.of_type)
+        .filter(|name| !types.insert(*name) && !is_impossible(name))
+        .collect();
     all.retain(|rule| repeated.contains(&rule.matching.of_type));
     all.sort_by_key(|rule| (&rule.matching.of_type, &rule.matching.kind));
     let groups = all.chunk_by(|a, b| {

@@ -32,7 +32,7 @@ pub(crate) fn no_attributes(span: Span, parent: &str, noun: &str) -> Diagnostic 
     wrong_step(span, parent, noun, "has no attributes")
 }
 
-/// Reports an index on a value that is not a list. `index` is its span, if that is known.
+/// Reports an index on a value that is not a list. `index` is its span, if it can be removed.
 pub(crate) fn needless_index(
     span: Span,
     parent: &str,

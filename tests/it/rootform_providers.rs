@@ -126,3 +126,27 @@ fn fixes_keep_json_valid() {
     dir.rf(&["lint", "--fix", "--unsafe-fixes"]).status(0).out("");
     assert_eq!(dir.read("r.rf.json"), rule(r#"source.on == true && source.net[0].id == \"1\""#));
 }
+
+#[test]
+fn fixes_do_not_replace_a_mistake_with_another() {
+    let rule = |test, identity, endpoint| {
+        format!(
+            "rule \"r\" {{\nmatch {{\ntype = \"shop_vm\"\nwhere = {test} || source.tags[0] == 1\n}}\n\
+             as = rf.concept.subnet\nidentity {{ attributes = [\"name\", \"{identity}\"] }}\n\
+             endpoint {{ attributes = [\"{endpoint}\"] }}\n}}\n"
+        )
+    };
+    for repeated in ["namee", "name[0]"] {
+        let dir = dialect(SHOP);
+        dir.write("r.rf.hcl", rule("source.boot[0].id == 1e2", repeated, repeated));
+        dir.rf(&["lint", "--fix", "--unsafe-fixes"]).status(0);
+        assert_eq!(dir.read("r.rf.hcl"), rule("source.boot.id == \"100\"", repeated, "name"));
+    }
+}
+
+#[test]
+fn rules_for_an_impossible_type_do_not_overlap() {
+    let dir = dialect(SHOP);
+    dir.write("a.rf.hcl", "rule \"a\" {\nmatch { type = \"shop_*\" }\nas = rf.concept.subnet\n}\n");
+    check(&dir, "shop_*", "", "", "unknown-match-type");
+}

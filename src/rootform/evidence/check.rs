@@ -10,6 +10,8 @@ use crate::rootform::root::Root;
 use crate::rootform::value::attribute_path_fault;
 use crate::span::Span;
 use crate::suggest::{Budget, similar_name};
+use crate::syntax::literal::number_as_text;
+use std::mem::discriminant;
 use std::ops::Range;
 
 /// Reports types and paths that the providers do not have, and values that a rule cannot use.
@@ -100,9 +102,34 @@ impl Check<'_> {
         };
         diagnostic.code = matches!(read.usage, Usage::Via | Usage::Provider).then_some(code);
         // The syntax of a path in a string is reported by another lint.
-        attribute_path_fault(path)
-            .is_none()
-            .then(|| unknown_path::with_schema(diagnostic, &provider.label))
+        if attribute_path_fault(path).is_some() {
+            return None;
+        }
+        if diagnostic.fix.iter().flat_map(|fix| &fix.edits).any(|edit| self.repeats(read, edit)) {
+            diagnostic.fix_in_words();
+        }
+        Some(unknown_path::with_schema(diagnostic, &provider.label))
+    }
+
+    /// Checks whether `edit` makes an item of `attributes` equal to another one, which is an error.
+    fn repeats(&self, read: &Read, edit: &Edit) -> bool {
+        // The `via` of a member is longer than its steps, because it has a first name.
+        let is_item = |it: &Read| {
+            matches!(it.usage, Usage::Identity | Usage::Reference)
+                && it.path.span.len() == it.path.text.len()
+        };
+        if !is_item(read) {
+            return false;
+        }
+        let mut fixed = self.evidence.get(read.path.text).to_owned();
+        let start = (edit.span.start - read.path.span.start) as usize;
+        fixed.replace_range(start..start + edit.span.len(), &edit.text);
+        self.evidence.reads.iter().filter(|it| it.subject == read.subject && is_item(it)).any(
+            |it| {
+                discriminant(&it.usage) == discriminant(&read.usage)
+                    && self.evidence.get(it.path.text) == fixed
+            },
+        )
     }
 
     fn step(
@@ -122,7 +149,11 @@ impl Check<'_> {
         let is_object = before.layers.is_empty() && member.body().is_some();
         Some(match (is_index, before.element().is_some()) {
             (true, true) => unknown_path::beyond(span, parent, member.max?, name),
-            (true, false) => unknown_path::needless_index(span, parent, &before.noun(), exact),
+            (true, false) => {
+                // After a map or an object, a name may be missing instead.
+                let index = exact.filter(|_| step.end < path.len() || before.scalar().is_some());
+                unknown_path::needless_index(span, parent, &before.noun(), index)
+            }
             (false, true) => {
                 let dot =
                     exact.filter(|_| member.get(name).is_some()).map(|it| it.start as usize - 1);
@@ -191,7 +222,9 @@ impl Check<'_> {
         let is_json = file.path.extension().is_some_and(|end| end == "json");
         let quote = if is_json { "\\\"" } else { "\"" };
         let literal = match place.scalar()? {
-            Scalar::String => format!("{quote}{text}{quote}"),
+            Scalar::String => {
+                [quote, number_as_text(text).as_deref().unwrap_or(text), quote].concat()
+            }
             Scalar::Number => text.parse::<u32>().ok()?.to_string(),
             Scalar::Bool => text.parse::<bool>().ok()?.to_string(),
         };

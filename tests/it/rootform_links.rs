@@ -88,6 +88,15 @@ fn a_dialect_that_the_pack_does_not_name_can_contribute() {
 }
 
 #[test]
+fn a_former_built_in_is_searched_in_dialects_that_the_pack_does_not_name() {
+    let pack = pack("rules = [shop.rule.sub]", "relations(relation.core.reads)");
+    let mall = SHOP.replace("shop", "mall") + "relation \"reads\" {}\n";
+    let dir = TestDir::new(&[("a/d.rf.hcl", SHOP), ("b/d.rf.hcl", &mall), ("p/p.rf.hcl", &pack)]);
+    let out = dir.rf(&["lint"]).status(1).out;
+    assert!(out.contains("write `mall.relation.reads`"), "{out}");
+}
+
+#[test]
 fn another_dialect_can_declare_the_identity() {
     let dir = TestDir::new(&[("a/d.rf.hcl", &SHOP.replace("target.id", "target.arn"))]);
     assert!(lint(&dir, "unmatched-identity", "a").contains("`arn` is not declared"));

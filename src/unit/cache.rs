@@ -116,14 +116,6 @@ impl Cache {
         lock(&self.0[FixedState::default().hash_one(path) as usize % SHARDS])
     }
 
-    /// Reserves memory for a total number of paths.
-    pub(super) fn reserve(&self, paths: usize) {
-        for mut shard in self.0.iter().map(lock) {
-            let missing = (paths / SHARDS).saturating_sub(shard.len());
-            shard.reserve(missing);
-        }
-    }
-
     fn node<T: Derived>(&self, path: &Path) -> Arc<Node> {
         let create = |path| {
             Arc::new(Node {

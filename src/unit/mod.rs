@@ -118,7 +118,6 @@ impl Workspace {
     /// Reserves memory for this number of requests.
     pub(crate) fn reserve(&mut self, files: usize) {
         self.requested.reserve(files);
-        self.cache.reserve(files);
     }
 
     /// Records how the file at `path` was requested, or that it no longer is.

@@ -13,6 +13,7 @@ use crate::schema::source::Document;
 use crate::span::Span;
 use crate::syntax::json::JsonString;
 use crate::text::shorten;
+use smallvec::{SmallVec, smallvec};
 use std::cell::OnceCell;
 
 /// The conditions of a source, computed on demand.
@@ -71,22 +72,20 @@ impl<'a, 't> Condition<'a, 't> {
 
     /// Calls `look` with every comparison in the condition.
     pub fn comparisons(&self, mut look: impl FnMut(&'a Expr<'t>, &'a Binary<'t>)) {
-        comparisons(&self.parsed.expr, &mut look);
-    }
-}
-
-fn comparisons<'a, 't>(expr: &'a Expr<'t>, look: &mut impl FnMut(&'a Expr<'t>, &'a Binary<'t>)) {
-    let expr = expr.bare();
-    match &expr.kind {
-        Kind::Not(inner) => comparisons(inner, look),
-        Kind::Binary(binary) => {
-            if !binary.operator.is_logical() {
-                look(expr, binary);
+        let mut left: SmallVec<[_; 8]> = smallvec![&self.parsed.expr];
+        while let Some(expr) = left.pop() {
+            let expr = expr.bare();
+            match &expr.kind {
+                Kind::Not(inner) => left.push(inner),
+                Kind::Binary(binary) => {
+                    if !binary.operator.is_logical() {
+                        look(expr, binary);
+                    }
+                    left.extend([&binary.right, &binary.left]);
+                }
+                _ => {}
             }
-            comparisons(&binary.left, look);
-            comparisons(&binary.right, look);
         }
-        _ => {}
     }
 }
 

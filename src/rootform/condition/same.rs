@@ -1,10 +1,9 @@
 //! Comparison of expressions, independent of their layout.
 
+use super::junction::sides_of;
 use super::verdict::is_literal;
-use crate::rootform::expression::{Expr, Kind, Operator, Step, StepKind, Traversal};
+use crate::rootform::expression::{Expr, Kind, Step, StepKind, Traversal};
 use crate::syntax::escape::in_quotes;
-use smallvec::SmallVec;
-use std::ops::Range;
 
 /// Checks whether `a` and `b` are the same expression, ignoring whitespace, comments, parentheses
 /// and the notation of literals. Unsupported forms are never equal, because their content is not
@@ -49,7 +48,7 @@ fn same_path(a: &Traversal, b: &Traversal) -> bool {
 /// of literals, the order of the operands of `&&` or `||`, and the order of the operands of
 /// comparisons.
 pub fn spelling(expr: &Expr) -> Option<String> {
-    let mut out = String::with_capacity(2 * expr.span.len() + 8);
+    let mut out = String::with_capacity(expr.span.len() + 8);
     spell(expr, &mut out)?;
     Some(out)
 }
@@ -68,18 +67,11 @@ fn spell(expr: &Expr, out: &mut String) -> Option<()> {
         }
         Kind::Not(inner) => out.extend(["!(", &spelling(inner)?, ")"]),
         Kind::Binary(binary) if binary.operator.is_logical() => {
-            // The operands are written as they come, copied in order, and then removed.
-            let (start, mut parts) = (out.len(), SmallVec::new());
-            spell_operands(expr, binary.operator, out, &mut parts)?;
-            let (end, written) = (out.len(), out.as_bytes());
-            parts.sort_unstable_by_key(|part| &written[part.clone()]);
-            parts.dedup_by_key(|part| &written[part.clone()]);
-            for (at, part) in parts.into_iter().enumerate() {
-                out.push_str(if at == 0 { "(" } else { binary.operator.as_str() });
-                out.extend_from_within(part);
-            }
-            out.push(')');
-            out.drain(start..end);
+            let parts: Option<Vec<String>> = sides_of(binary).into_iter().map(spelling).collect();
+            let mut parts = parts?;
+            parts.sort_unstable();
+            parts.dedup();
+            out.extend(["(", &parts.join(binary.operator.as_str()), ")"]);
         }
         Kind::Binary(binary) => {
             let (mut left, mut operator, mut right) =
@@ -108,25 +100,6 @@ fn spell(expr: &Expr, out: &mut String) -> Option<()> {
         }
         Kind::Paren(_) | Kind::Wrapper(_) | Kind::Rejected(_) => return None,
     }
-    Some(())
-}
-
-/// Writes the operands of a chain of `operator` to `out`, and adds their ranges to `parts`.
-fn spell_operands(
-    expr: &Expr,
-    operator: Operator,
-    out: &mut String,
-    parts: &mut SmallVec<[Range<usize>; 4]>,
-) -> Option<()> {
-    if let Kind::Binary(binary) = &expr.bare().kind
-        && binary.operator == operator
-    {
-        spell_operands(&binary.left, operator, out, parts)?;
-        return spell_operands(&binary.right, operator, out, parts);
-    }
-    let start = out.len();
-    spell(expr, out)?;
-    parts.push(start..out.len());
     Some(())
 }
 

@@ -174,8 +174,8 @@ impl Root {
             .collect()
     }
 
-    /// Returns the only dialects that [`Linked::check`] reads for this pack, besides those without a
-    /// valid name. Returns `None` if it may read any, as it also does if the dialects are `complete`.
+    /// Returns the names of the dialects that [`Linked::check`] needs for this pack, or `None` if it
+    /// needs all. Dialects without a valid name are always needed.
     pub(crate) fn needed_dialects(&self, complete: bool) -> Option<BTreeSet<&str>> {
         let used = self.used_dialects();
         let needs_all =

@@ -163,7 +163,7 @@ fn matched(matching: &Match) -> Option<Matched> {
                 {
                     return None;
                 }
-                None => Some(condition::spelling(expr)?.as_str().into()),
+                None => Some(condition::spelling(expr)?.into()),
             }
         }
     };

@@ -262,6 +262,21 @@ mod tests {
     }
 
     #[test]
+    fn line_endings_in_heredocs_are_part_of_the_value() {
+        let text = "a = 1 < 2\nb = <<END\nx\r\nEND\n";
+        assert_eq!(Linter::default().lint(text, FileType::HCL).diagnostics, []);
+    }
+
+    #[test]
+    fn legacy_index_is_found_after_spaces_and_comments() {
+        for gap in ["", " ", "/* a. */", "# a\n"] {
+            let text = format!("concept \"a\" {{\n  description = ([\"b\"].{gap}0)\n}}\n");
+            let found = Linter::default().lint(&text, FileType::ROOTFORM).diagnostics;
+            assert!(found.iter().any(|found| found.lint == "legacy-index"), "{text}");
+        }
+    }
+
+    #[test]
     fn disabled_lints_do_not_run() {
         let text = "a = \"${b.c}\"\r\nc = 1\n";
         let found = |wanted: LintSet| {

@@ -120,6 +120,7 @@ catalogue! {
     unpinned_module
     missing_file
     empty_collection_comparison
+    skipped_file
     // deprecated
     deprecated_block
     deprecated_attribute

@@ -113,6 +113,8 @@ pub(crate) mod reserved_owner;
 pub(crate) mod rule_without_architecture;
 #[path = "../lints/sensitive_path/messages.rs"]
 pub(crate) mod sensitive_path;
+#[path = "../lints/skipped_file/messages.rs"]
+pub(crate) mod skipped_file;
 #[path = "../lints/syntax_error/messages.rs"]
 pub(crate) mod syntax_error;
 #[path = "../lints/too_few_blocks/messages.rs"]

@@ -23,3 +23,9 @@ pub(crate) fn byte_order_mark(span: Span) -> Diagnostic {
     let message = "Terraform cannot read JSON with a byte-order mark";
     Diagnostic::new(NAME, span, message)
 }
+
+/// Reports the first marker of a merge conflict.
+pub(crate) fn merge_conflict(marker: Span) -> Diagnostic {
+    error(marker, "unresolved merge conflict")
+        .help("keep one of the two versions, and remove the lines with the markers")
+}

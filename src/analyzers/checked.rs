@@ -1,12 +1,14 @@
 //! The results of checking a file: on its own, and with its unit.
 
 use super::Registered;
+use super::skipped::{Candidate, Cause};
 use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
+use crate::languages::Semantics;
 use crate::lint::settings::Settings;
-use crate::lint::{LintedFile, lint_parsed};
+use crate::lint::{LintedFile, is_error, lint_parsed};
 use crate::schema::find::Subject;
 use crate::span::Span;
-use crate::unit::{Derived, Files, ParsedFile};
+use crate::unit::{Derived, Files, ParsedFile, Text};
 use foldhash::HashMap;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -116,6 +118,8 @@ pub(crate) struct CheckedFile {
     pub(crate) is_shared: bool,
     /// The spans of sensitive values, in order.
     pub(crate) sensitive: Vec<Span>,
+    /// Why it should be skipped, and its diagnostics dropped.
+    pub(crate) skip_cause: Option<Cause>,
 }
 
 impl Derived for CheckedFile {
@@ -127,6 +131,7 @@ impl Derived for CheckedFile {
             Some((unit, report))
         });
         let found = unit.as_ref().and_then(|(_, report)| report.files.get(path.as_os_str()));
+        let found = found.filter(|_| !linted.parsed.has_conflict());
         let (from_unit, refuted) = found.cloned().unwrap_or_default();
         let is_shared =
             unit.is_some() && !linted.found.directives.is_empty() && files.aliases(path).len() > 1;
@@ -135,6 +140,26 @@ impl Derived for CheckedFile {
             unit.iter().filter_map(|(_, report)| report.sensitive.get(path.as_os_str())).flatten(),
         );
         sensitive.sort_unstable();
-        Self { linted, unit, from_unit, refuted, is_shared, sensitive }
+        let skip_cause = skip_cause(path, &linted, &from_unit, files);
+        Self { linted, unit, from_unit, refuted, is_shared, sensitive, skip_cause }
     }
+}
+
+fn skip_cause(
+    path: &Path,
+    linted: &Linted,
+    from_unit: &[Diagnostic],
+    files: Files<'_>,
+) -> Option<Cause> {
+    let ParsedFile { file_type, text, .. } = &*linted.parsed;
+    if text.is_empty() && files.get::<Text>(path).is_git_crypt {
+        return Some(Cause::GIT_CRYPT);
+    }
+    let all = || linted.found.diagnostics.iter().chain(from_unit);
+    let errors: Vec<&Diagnostic> = all().filter(|found| is_error(found)).collect();
+    // In the other languages, the names of a template are errors.
+    let has_suspect_interpolations =
+        file_type.semantics() == Semantics::Unknown && all().next().is_some();
+    Candidate { path, file_type: *file_type, text, errors: &errors, has_suspect_interpolations }
+        .cause(files)
 }

@@ -5,6 +5,7 @@ mod affected;
 mod checked;
 pub(crate) mod editor;
 mod rootform;
+pub(crate) mod skipped;
 pub(crate) mod symbols;
 mod terraform;
 mod terragrunt;

@@ -112,7 +112,7 @@ pub(super) struct FileArgs {
     ///
     /// In directories, the files of Terraform, OpenTofu, Terragrunt, Nomad, Packer, Docker Bake and
     /// Rootform are processed, all other `*.hcl` files, and files that the configuration includes.
-    /// Files that are named can have any name.
+    /// A file that is named is skipped if its name or its `#!` line shows another format.
     #[arg(value_name = "PATH")]
     pub(super) paths: Vec<PathBuf>,
 
@@ -131,7 +131,8 @@ pub(super) struct FileArgs {
 
     /// Apply `exclude` also to files that are named on the command line
     ///
-    /// If the name of standard input is excluded, the text is returned unchanged.
+    /// Files in the directories of tools, such as `.terraform` and `.rootform`, are skipped too. If
+    /// the name of standard input is excluded, the text is returned unchanged.
     #[arg(long)]
     pub(super) force_exclude: bool,
 
@@ -207,7 +208,8 @@ pub(super) struct LintArgs {
     /// Also report errors in the files that the given ones can break
     ///
     /// These are the other files of their modules and source roots, and those of the modules and
-    /// policy packs that depend on them. They are not fixed.
+    /// policy packs that depend on them. They are not fixed. The paths can be those of a commit:
+    /// they can be removed, and need not be HCL.
     #[arg(long)]
     pub(super) affected: bool,
 

@@ -6,10 +6,9 @@ use super::progress::Progress;
 use super::status::Status;
 use crate::config::{ConfigChoice, ConfigError};
 use crate::lint::Level;
-use crate::project::{OpenError, Overrides, Problem, Project, Stdin};
+use crate::project::{OpenError, Overrides, Problem, Project, SkippedFile, Stdin};
 use crate::report::unchecked::Unchecked;
 use crate::report::{self, LabeledSpan};
-use crate::syntax::other_format::OtherFormat;
 use std::path::Path;
 
 /// Maximum number of errors in the configuration that are shown, each with its lines.
@@ -40,9 +39,19 @@ pub(super) fn overrides(args: &FileArgs) -> Overrides {
     }
 }
 
+/// What the paths on the command line are.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Paths {
+    /// Files and directories to process.
+    Requested,
+    /// The paths of a change, which can be removed and need not be HCL.
+    Changed,
+}
+
 /// Opens the files or standard input. On failure, returns the exit status.
 pub(super) fn open(
     args: &FileArgs,
+    paths: Paths,
     overrides: Overrides,
     output: &mut Output,
 ) -> Result<Input, Status> {
@@ -59,11 +68,15 @@ pub(super) fn open(
         };
     }
     let progress = Progress::start(0, &std::sync::Arc::default());
-    let opened = Project::open(&args.paths, overrides);
+    let opened = match paths {
+        Paths::Requested => Project::open(&args.paths, overrides),
+        Paths::Changed => Project::open_changed(&args.paths, overrides),
+    };
     drop(progress);
     let project = opened.map_err(|errors| report_open_error(&OpenError::Config(errors), output))?;
     report_problems(project.problems(), output);
-    if project.paths().next().is_none() && project.problems().is_empty() {
+    let is_empty = project.paths().next().is_none() && project.problems().is_empty();
+    if is_empty && paths == Paths::Requested {
         match &args.paths[..] {
             [] => output.warning("no HCL files found in the current directory"),
             [path] => output.warning(&format!("no HCL files found in `{}`", path.display())),
@@ -95,9 +108,14 @@ pub(super) fn unchecked(problem: &Problem, level: Level) -> Unchecked {
     Unchecked::failed(&problem.path, level, problem.to_string(), problem.code())
 }
 
-/// Reports a file that was skipped because it is written in another format.
-pub(super) fn report_other_format(path: &Path, format: OtherFormat, output: &mut Output) {
-    output.warning(&format!("skipped `{}`: looks like {format}", path.display()));
+/// Reports a file that was skipped because it is not HCL 2, at the level of `skipped-file`.
+pub(super) fn report_skipped(file: &SkippedFile, output: &mut Output) {
+    let message = format!("skipped `{}`: {}", file.path.display(), file.skip.cause);
+    match file.skip.level {
+        Level::Allow => {}
+        Level::Warn => output.warning(&message),
+        Level::Deny => output.error(&message),
+    }
 }
 
 /// Checks whether to read standard input: if the path is `-`, or if only a name for it is given.

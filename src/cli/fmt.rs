@@ -2,12 +2,12 @@
 
 use super::args::{Color, FmtArgs};
 use super::diff::unified;
-use super::files::{self, Input, report_other_format, report_problems, with_progress};
+use super::files::{self, Input, Paths, report_problems, report_skipped, with_progress};
 use super::output::Output;
 use super::status::Status;
 use super::terraform_flags::TerraformFlags;
 use crate::lint::Level;
-use crate::project::{FormatMode, FormatOutcome, Project};
+use crate::project::{FormatMode, FormatOutcome, Project, SkippedFile};
 use crate::report::{FileReport, Format, Reporter};
 use crate::source::raw_bytes::encode;
 use std::path::Path;
@@ -35,21 +35,26 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
         (false, true) => FormatMode::Check,
         (false, false) => FormatMode::Write,
     };
-    let status = match files::open(&args.files, files::overrides(&args.files), &mut output) {
+    let status = match files::open(
+        &args.files,
+        Paths::Requested,
+        files::overrides(&args.files),
+        &mut output,
+    ) {
         Ok(Input::Files(mut project)) => {
             let status = if project.problems().is_empty() { Status::Success } else { Status::Io };
-            let mut outcomes = with_progress(&mut project, |project| project.format(mode));
+            let mut outcomes = with_progress(&mut project, |project| project.format_files(mode));
             if diff && writes {
-                outcomes.retain(|outcome| matches!(outcome, FormatOutcome::Diff(_)));
-                let written = project.format(FormatMode::Write).into_iter();
+                outcomes.retain(|outcome| matches!(outcome, Ok(FormatOutcome::Diff(_))));
+                let written = project.format_files(FormatMode::Write).into_iter();
                 outcomes.extend(
-                    written.filter(|outcome| !matches!(outcome, FormatOutcome::Changed(_))),
+                    written.filter(|outcome| !matches!(outcome, Ok(FormatOutcome::Changed(_)))),
                 );
             }
             status.max(report(outcomes, on_change, &mut output))
         }
         Ok(Input::Stdin(project)) if check || diff => {
-            report(project.format(mode), on_change, &mut output)
+            report(project.format_files(mode), on_change, &mut output)
         }
         Ok(Input::Stdin(project)) => format_stdin(&project, &mut output),
         Ok(Input::Excluded(bytes)) => {
@@ -64,7 +69,11 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
     output.finish(status)
 }
 
-fn report(outcomes: Vec<FormatOutcome>, on_change: OnChange, output: &mut Output) -> Status {
+fn report(
+    outcomes: Vec<Result<FormatOutcome, SkippedFile>>,
+    on_change: OnChange,
+    output: &mut Output,
+) -> Status {
     let name = |output: &mut Output, path: &Path| {
         if on_change.shows_name {
             output.print(path.as_os_str().as_encoded_bytes());
@@ -75,16 +84,20 @@ fn report(outcomes: Vec<FormatOutcome>, on_change: OnChange, output: &mut Output
     let mut reporter = Reporter::new(Format::Text, output.error_style());
     for outcome in outcomes {
         status = status.max(match outcome {
-            FormatOutcome::Changed(path) => {
+            Ok(FormatOutcome::Changed(path)) => {
                 name(output, &path);
                 on_change.status
             }
-            FormatOutcome::Diff(change) => {
+            Ok(FormatOutcome::Diff(change)) => {
                 name(output, &change.path);
                 output.print(unified(&change, output.style));
                 on_change.status
             }
-            other => report_failure(other, &mut reporter, output),
+            Ok(other) => report_failure(other, &mut reporter, output),
+            Err(skipped) => {
+                warn_of_skipped(skipped, output);
+                Status::Success
+            }
         });
     }
     status
@@ -94,33 +107,40 @@ fn report(outcomes: Vec<FormatOutcome>, on_change: OnChange, output: &mut Output
 fn format_stdin(project: &Project, output: &mut Output) -> Status {
     let path = project.paths().next().map(Path::to_owned).unwrap_or_default();
     let text = project.text(&path);
-    match project.format(FormatMode::Diff).pop() {
-        Some(FormatOutcome::Diff(change)) => {
+    match project.format_files(FormatMode::Diff).pop() {
+        Some(Ok(FormatOutcome::Diff(change))) => {
             output.print(encode(&change.after.text));
             Status::Success
         }
-        Some(failure) => {
+        Some(Ok(failure)) => {
             let mut reporter = Reporter::new(Format::Text, output.error_style());
             report_failure(failure, &mut reporter, output)
         }
-        None => {
+        unchanged => {
+            if let Some(Err(skipped)) = unchanged {
+                warn_of_skipped(skipped, output);
+            }
             output.print(encode(text.as_deref().unwrap_or_default()));
             Status::Success
         }
     }
 }
 
+/// Reports a skipped file. Only `rf lint` can fail on it.
+fn warn_of_skipped(mut file: SkippedFile, output: &mut Output) {
+    file.skip.level = file.skip.level.min(Level::Warn);
+    report_skipped(&file, output);
+}
+
 fn report_failure(outcome: FormatOutcome, reporter: &mut Reporter, output: &mut Output) -> Status {
     match outcome {
-        FormatOutcome::Changed(_) | FormatOutcome::Diff(_) => Status::Success,
+        FormatOutcome::Changed(_) | FormatOutcome::Diff(_) | FormatOutcome::Skipped(..) => {
+            Status::Success
+        }
         FormatOutcome::NotRead(problem) => report_problems(&[problem], output),
         FormatOutcome::NotWritten(error) => {
             output.error(&error.to_string());
             Status::Io
-        }
-        FormatOutcome::Skipped(path, format) => {
-            report_other_format(&path, format, output);
-            Status::Success
         }
         FormatOutcome::Rejected(path, failure) => {
             output.error(&format!("cannot format `{}`: {failure}", path.display()));

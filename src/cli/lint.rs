@@ -2,7 +2,7 @@
 
 use super::args::LintArgs;
 use super::diff::unified;
-use super::files::{self, Input, report_other_format, report_problems, with_progress};
+use super::files::{self, Input, Paths, report_problems, report_skipped, with_progress};
 use super::output::Output;
 use super::reports::{self, Reports};
 use super::statistics::Statistics;
@@ -10,6 +10,7 @@ use super::status::Status;
 use super::tflint;
 use crate::edit::Safety;
 use crate::lint::{Level, LevelError, Selection, known_names};
+use crate::messages::skipped_file;
 use crate::project::{FileDiagnostics, Fixes, LintOverrides, Overrides, Project};
 use crate::report::unchecked::Unchecked;
 use crate::report::{Counts, FileReport, Format, Reporter};
@@ -67,7 +68,9 @@ fn open(
         strict_schemas: args.strict_schemas,
         ..files::overrides(&args.files)
     };
-    let mut input = args.providers.apply(files::open(&args.files, overrides, output)?, output)?;
+    let paths = if args.affected { Paths::Changed } else { Paths::Requested };
+    let input = files::open(&args.files, paths, overrides, output)?;
+    let mut input = args.providers.apply(input, output)?;
     if args.write_baseline && !matches!(input, Input::Files(_)) {
         output.error("`--write-baseline` cannot be combined with standard input");
         return Err(Status::Usage);
@@ -220,14 +223,7 @@ impl Report {
                 self.unchecked(&files::unchecked(problem, level), output);
             }
         }
-        for (path, format) in project.other_formats() {
-            report_other_format(path, format, output);
-            self.unchecked(
-                &Unchecked::skipped(path, format!("skipped: looks like {format}")),
-                output,
-            );
-            unchecked.insert(path);
-        }
+        unchecked.extend(project.other_formats().map(|(path, _)| path));
         self.checked = project.paths().filter(|path| !unchecked.contains(path)).count();
         self.all_read = self.checked > 0 && status != Status::Io;
         if args.write_baseline {
@@ -243,10 +239,32 @@ impl Report {
         }
         let comparison = project.compare_baselines();
         self.baseline = (comparison.hidden, comparison.fixed);
-        for files in project.diagnostics().collect::<Vec<_>>().chunks_mut(BATCH) {
+        status = status.max(self.skipped(project, output));
+        let is_checked = |file: &FileDiagnostics<'_>| {
+            file.diagnostics.iter().all(|(_, found)| found.lint != skipped_file::NAME)
+        };
+        for files in project.diagnostics().filter(is_checked).collect::<Vec<_>>().chunks_mut(BATCH)
+        {
             self.batch(files, project, output);
         }
         if self.counts.errors > 0 { status.max(Status::Diagnostics) } else { status }
+    }
+
+    /// Reports the files that are not HCL 2.
+    fn skipped(&mut self, project: &Project, output: &mut Output) -> Status {
+        let mut status = Status::Success;
+        for file in project.skipped_files().filter(|file| file.skip.level != Level::Allow) {
+            report_skipped(&file, output);
+            self.unchecked(
+                &Unchecked::skipped(&file.path, file.skip.level, &file.skip.cause),
+                output,
+            );
+            if file.skip.level == Level::Deny {
+                self.all_read = false;
+                status = Status::Diagnostics;
+            }
+        }
+        status
     }
 
     /// Checks whether diagnostics are printed, and not only statistics or a diff.

@@ -65,7 +65,12 @@ enum Format {
 /// Runs the command.
 pub(super) fn run(args: &ProvidersArgs) -> Status {
     let mut output = Output::new(args.files.color);
-    let input = files::open(&args.files, files::overrides(&args.files), &mut output);
+    let input = files::open(
+        &args.files,
+        files::Paths::Requested,
+        files::overrides(&args.files),
+        &mut output,
+    );
     let status = match input.and_then(|input| args.options.apply(input, &mut output)) {
         Ok(Input::Files(project) | Input::Stdin(project)) => {
             list(&project, args.format, &mut output);

@@ -9,8 +9,10 @@ mod rootform;
 mod schema;
 mod terraform;
 mod terragrunt;
+mod unrelated;
 
 pub(crate) use content::{UNNAMED, is_template, name_of_stdin, needs_content};
+pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_script};
 
 use std::path::Path;
 use std::ptr;

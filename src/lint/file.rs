@@ -130,6 +130,9 @@ pub(crate) fn lint_parsed(
         None => lint_json(&file.text, file.json.as_ref(), how, &mut found),
     }
     found.diagnostics.extend(found.directives.take_faults());
+    if file.has_conflict() {
+        found.diagnostics = file.errors().cloned().collect();
+    }
     hide(&mut found.diagnostics, &found.sensitive);
     if found.diagnostics.iter().any(|f| find(f.lint).is_some_and(|lint| lint.fixed_level)) {
         for diagnostic in &mut found.diagnostics {

@@ -31,6 +31,7 @@ pub use file::{LintedFile, Linter};
 pub use group::Group;
 pub use level::{LevelError, Levels, known_names};
 pub use options::{Options, check_options};
+pub(crate) use registry::is_error;
 pub use registry::{
     Check, Context, FixKind, Lint, Scope, Source, check_document, check_model, check_module,
     check_presentation, check_root, check_text, find, find_code,

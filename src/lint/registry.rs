@@ -170,6 +170,17 @@ pub fn find(name: &str) -> Option<&'static Lint> {
     position(name).map(|at| lints::ALL[at])
 }
 
+/// Checks whether a diagnostic is about a mistake that tools reject, for all inputs or for some.
+pub(crate) fn is_mistake(diagnostic: &Diagnostic) -> bool {
+    find(diagnostic.lint)
+        .is_some_and(|lint| matches!(lint.group, Group::Correctness | Group::Schema))
+}
+
+/// Checks whether a diagnostic is an error at the default levels.
+pub(crate) fn is_error(diagnostic: &Diagnostic) -> bool {
+    !diagnostic.mild && is_mistake(diagnostic)
+}
+
 /// Returns the index of the lint with this name in [`lints::ALL`].
 pub(super) fn position(name: &str) -> Option<usize> {
     static BY_NAME: LazyLock<HashMap<&str, usize>> =

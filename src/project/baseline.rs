@@ -1,9 +1,10 @@
 //! Finding, applying and updating the baselines of a project.
 
 use super::Project;
-use super::file::{File, FileDiagnostics};
+use super::file::{File, FileDiagnostics, Purpose, State};
 use crate::baseline::{Baseline, FILE_NAME, Key, pair};
 use crate::lint::find;
+use crate::lint::settings::Settings;
 use crate::source::temp_file::write_whole;
 use crate::source::{Source, sentence};
 use crate::unit::parent;
@@ -127,14 +128,18 @@ impl Project {
             broken.map(|(file, _)| file.unit().unwrap_or(&file.key)).collect();
         for (file, found) in self.files.iter().zip(found) {
             let Some((root, name, known)) = self.baselines.of(file) else { continue };
-            let Some(checked) = file.checked() else { continue };
+            let is_skipped = matches!(file.state, State::Skipped(_));
+            if file.checked().is_none() && !is_skipped {
+                continue;
+            }
             let is_complete = self.is_on_disk()
-                && file.purpose != super::file::Purpose::Affected
-                && checked.linted.parsed.document().is_some()
+                && file.purpose != Purpose::Affected
+                && file.checked().is_some_and(|checked| checked.linted.parsed.document().is_some())
                 && !broken.contains(file.unit().unwrap_or(&file.key));
             let remaining = pair(known, &found).1;
             result.hidden += known.len() - remaining.len();
-            let reported = &checked.linted.settings.reported;
+            let reported =
+                Settings::of(&file.key, &file.entry.config, self.workspace.files()).reported;
             let (fixed, kept): (Vec<_>, Vec<_>) = remaining.into_iter().partition(|key| {
                 is_complete && find(&key.lint).is_some_and(|lint| reported.contains(lint))
             });

@@ -120,14 +120,14 @@ impl Project {
     fn check_file(&self, file: &File) -> (State, Option<Problem>) {
         let files = self.workspace.files();
         let checked = files.get::<CheckedFile>(&file.key);
-        let parsed = &checked.linted.parsed;
-        let may_be_unread = parsed.text.is_empty() && file.is_requested();
+        let directives = &checked.linted.found.directives;
+        if let Some(skip) = checked.skip_cause.and_then(|cause| self.skip(file, cause, directives))
+        {
+            return (State::Skipped(skip), None);
+        }
+        let may_be_unread = checked.linted.parsed.text.is_empty() && file.is_requested();
         let error = may_be_unread.then(|| files.get::<Text>(&file.key).take_error()).flatten();
-        let format = file.other_format(&parsed.text, parsed.errors(), self.overrides.force_exclude);
-        (
-            format.map_or(State::Checked(AssertUnwindSafe(checked)), State::Skipped),
-            error.map(Problem::from),
-        )
+        (State::Checked(AssertUnwindSafe(checked)), error.map(Problem::from))
     }
 
     /// Adds the files of a unit that are not HCL, if their directory was searched.
@@ -155,6 +155,9 @@ impl Project {
                 continue;
             }
             let files = self.workspace.files();
+            if path.is_file() && files.get::<Text>(path).is_git_crypt {
+                continue;
+            }
             let start =
                 Path::new(".").join(files.shown(if path.starts_with(unit) { unit } else { path }));
             let found = discover(&[start], &self.discover_options(LeavesOut::Nothing)).problems;
@@ -169,10 +172,11 @@ impl Project {
     /// their units, and those of the units that depend on them.
     pub(crate) fn add_affected(&mut self) {
         let files = self.workspace.files();
-        // A file that was removed can break others too.
-        let gone: Vec<_> = self.problems.iter().map(|problem| self.key(&problem.path)).collect();
+        let unreadable: Vec<_> =
+            self.problems.iter().map(|problem| self.key(&problem.path)).collect();
+        let others = self.changed.iter().flatten().chain(&unreadable);
         let changed: Vec<&Path> =
-            self.files.iter().map(|file| &file.key).chain(&gone).map(PathBuf::as_path).collect();
+            self.files.iter().map(|file| &file.key).chain(others).map(PathBuf::as_path).collect();
         let affected = analyzers::affected(&changed, files);
         // A search applies the ignore files and the configuration.
         let mut roots: Vec<_> =

@@ -34,7 +34,8 @@ pub struct Options<'a> {
     pub threads: usize,
     /// The files that are skipped.
     pub leaves_out: LeavesOut,
-    /// Whether `exclude` also applies to paths on the command line.
+    /// Whether `exclude` also applies to paths on the command line, and those in the directories of
+    /// tools, such as `.terraform`, are skipped.
     pub force_exclude: bool,
     /// Finds configurations. After the search, it contains the errors of all configurations that
     /// apply.
@@ -89,6 +90,21 @@ pub fn discover(paths: &[PathBuf], options: &Options<'_>) -> Discovered {
 /// Function that checks whether a file may be read through a symlink that leaves the searched
 /// directory.
 pub(super) type MayLeave<'a> = &'a (dyn Fn(&Path, FileType) -> bool + Sync);
+
+/// Directories whose content a tool has downloaded or generated. Some tools refuse changes of it.
+const TOOL_DIRECTORIES: [&str; 6] = [
+    ".external_modules",
+    ".rootform",
+    ".terraform",
+    ".terragrunt-cache",
+    ".terragrunt-stack",
+    ".terraspace-cache",
+];
+
+/// Checks whether a path is in one of the [`TOOL_DIRECTORIES`].
+pub(super) fn belongs_to_tool(path: &Path) -> bool {
+    path.iter().any(|name| TOOL_DIRECTORIES.iter().any(|directory| name == *directory))
+}
 
 /// Checks whether a search skips the file at `path` because of its language.
 pub(super) fn is_skipped(path: &Path, config: &Config) -> bool {
@@ -187,7 +203,9 @@ impl<'a> Search<'a> {
         let absolute = self.options.finder.absolute(path);
         let finder = self.options.finder;
         let is_skipped = || metadata.is_file() && is_skipped(path, &finder.for_file(path));
-        if self.options.force_exclude && (finder.excludes(&absolute) || is_skipped()) {
+        let is_excluded =
+            || finder.excludes(&absolute) || belongs_to_tool(finder.relative(&absolute));
+        if self.options.force_exclude && (is_excluded() || is_skipped()) {
             self.excluded = true;
             return Ok(());
         }

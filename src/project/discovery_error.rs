@@ -1,5 +1,6 @@
 //! Errors about files and directories that could not be read, with Rootform's codes.
 
+use crate::languages::has_hcl_name;
 use crate::source::{ReadError, sentence};
 use std::fmt;
 use std::io;
@@ -74,6 +75,15 @@ impl Problem {
             let error = io::Error::other(Panic(message.unwrap_or("unknown cause").to_owned()));
             Self { path: path.to_owned(), kind: ProblemKind::Unreadable(error) }
         })
+    }
+
+    /// Checks whether it is normal for a path of a change: the path is removed, or is not that of HCL.
+    pub(super) fn is_expected_in_change(&self) -> bool {
+        match self.kind {
+            ProblemKind::NotFound => true,
+            ProblemKind::Dangling => !has_hcl_name(&self.path),
+            _ => false,
+        }
     }
 
     /// Checks whether the cause is a bug in `rf`.

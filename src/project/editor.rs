@@ -155,8 +155,10 @@ impl Project {
     ) -> Option<String> {
         let file = &self.files[self.position(path)?];
         let options = settings.unwrap_or(file.format_options());
-        match Formatter::default().format(text, file.entry.file_type, options) {
-            Formatted::Changed(text) => Some(text),
+        let result = Formatter::default().format(text, file.entry.file_type, options);
+        let is_skipped = self.skip_cause(file, text, &result).is_some();
+        match result {
+            Formatted::Changed(text) if !is_skipped => Some(text),
             _ => None,
         }
     }

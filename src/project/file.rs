@@ -1,14 +1,14 @@
 //! A requested file, with the results of its checks.
 
 use super::discover::FileEntry;
+use super::skipped::Skip;
 use crate::analyzers::{CheckedFile, Linted};
 use crate::diagnostic::Diagnostic;
 use crate::fmt::canonical;
-use crate::languages::{FileType, is_template};
-use crate::lint::{Group, Level, find};
+use crate::lint::{Level, is_error};
+use crate::messages::skipped_file;
 use crate::schema::find::{Schemas, Subject};
 use crate::span::Span;
-use crate::syntax::other_format::OtherFormat;
 use std::panic::AssertUnwindSafe;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -40,8 +40,8 @@ pub(super) enum Purpose {
 pub(super) enum State {
     Unchecked,
     Checked(AssertUnwindSafe<Arc<CheckedFile>>),
-    /// It is not HCL.
-    Skipped(OtherFormat),
+    /// It is not HCL 2.
+    Skipped(Skip),
     /// The check has panicked.
     Failed,
 }
@@ -67,25 +67,6 @@ impl File {
     pub(super) fn subject<'a>(&'a self, schemas: &'a Schemas) -> Subject<'a> {
         let FileEntry { path, file_type, config, .. } = &self.entry;
         Subject { schemas, path, file_type: *file_type, config }
-    }
-
-    /// Returns the format of `text` if the file is skipped because it is not HCL. `errors` are its
-    /// syntax errors. A named file is only skipped for them with `force_exclude`.
-    pub(super) fn other_format<'d>(
-        &self,
-        text: &str,
-        errors: impl Iterator<Item = &'d Diagnostic>,
-        force_exclude: bool,
-    ) -> Option<OtherFormat> {
-        if is_template(&self.entry.path) {
-            return Some(OtherFormat::Template);
-        }
-        let mut errors = errors.map(|error| error.span).peekable();
-        let first = *errors.peek().filter(|_| force_exclude || !self.entry.named)?;
-        if OtherFormat::is_template_statement(text, first) {
-            return Some(OtherFormat::Template);
-        }
-        OtherFormat::detect(text, errors).filter(|_| self.entry.file_type == FileType::HCL)
     }
 
     pub(super) fn format_options(&self) -> canonical::Options {
@@ -118,6 +99,9 @@ impl File {
     /// `with_unit` is whether the whole unit was checked. If not, unused suppressions of lints that
     /// check units are not reported.
     pub(super) fn diagnostics(&self, with_unit: bool) -> Option<FileDiagnostics<'_>> {
+        if let State::Skipped(skip) = self.state {
+            return self.skip_diagnostic(skip);
+        }
         let checked = self.checked()?;
         let Linted { parsed, settings, found: own, .. } = &*checked.linted;
         if own.is_empty() && checked.from_unit.is_empty() {
@@ -145,6 +129,15 @@ impl File {
         })
     }
 
+    fn skip_diagnostic(&self, Skip { cause, level }: Skip) -> Option<FileDiagnostics<'_>> {
+        (self.is_requested() && level != Level::Allow).then(|| FileDiagnostics {
+            path: &self.entry.path,
+            text: "",
+            diagnostics: vec![(level, skipped_file::skipped(&cause))],
+            sensitive: &[],
+        })
+    }
+
     /// Returns the errors that the file has on its own, at any level. Fixes must not increase their
     /// number.
     pub(super) fn errors(&self) -> impl Iterator<Item = &Diagnostic> {
@@ -161,9 +154,4 @@ impl File {
             .flat_map(|checked| &checked.from_unit)
             .filter(|found| is_error(found))
     }
-}
-
-fn is_error(diagnostic: &Diagnostic) -> bool {
-    let group = find(diagnostic.lint).map(|lint| lint.group);
-    !diagnostic.mild && matches!(group, Some(Group::Correctness | Group::Schema))
 }

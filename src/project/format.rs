@@ -1,18 +1,20 @@
 //! Formatting the files of a project.
 
 use super::discovery_error::ProblemKind;
-use super::file::{File, Purpose};
+use super::file::{File, Purpose, State};
+use super::skipped::{Skip, SkippedFile};
 use super::{Change, Problem, Project, Text};
+use crate::analyzers::skipped::{Candidate, Cause};
 use crate::diagnostic::Diagnostic;
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
-use crate::languages::is_template;
-use crate::lint::{LintSet, Linter, Options};
+use crate::lint::{Directives, LintSet, Linter, Options};
 use crate::schema::redact::hide;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::span::Span;
 use crate::syntax::other_format::OtherFormat;
+use std::mem;
 use std::path::PathBuf;
 use std::sync::atomic::Ordering;
 
@@ -57,29 +59,71 @@ impl Project {
     /// Formats every requested file. Returns the files that were not formatted already and those
     /// with errors, in the order of their paths.
     pub fn format(&self, mode: FormatMode) -> Vec<FormatOutcome> {
+        let skipped =
+            |file: SkippedFile| FormatOutcome::Skipped(file.path, file.skip.cause.format());
+        self.format_files(mode).into_iter().map(|outcome| outcome.unwrap_or_else(skipped)).collect()
+    }
+
+    /// Like [`Project::format`], with the causes of skipped files.
+    pub(crate) fn format_files(&self, mode: FormatMode) -> Vec<Result<FormatOutcome, SkippedFile>> {
         let replacer = Replacer::default();
         let files: Vec<&File> = self.files.iter().filter(|file| file.is_requested()).collect();
-        let outcomes =
-            self.map_with(&files, |(formatter, buffer): &mut (Formatter, String), file| {
-                let path = &file.entry.path;
-                self.progress.fetch_add(1, Ordering::Relaxed);
-                if is_template(path) {
-                    return Some(FormatOutcome::Skipped(path.clone(), OtherFormat::Template));
-                }
-                let source =
-                    match self.workspace.documents.read_regular(path, std::mem::take(buffer)) {
-                        Ok(source) => source,
-                        Err(error) => return Some(FormatOutcome::NotRead(error.into())),
-                    };
-                let outcome = Problem::catch(path, || {
-                    let result =
-                        formatter.format(&source.text, file.entry.file_type, file.format_options());
-                    self.outcome(file, &source, result, (mode, &replacer))
-                });
-                *buffer = source.text;
-                outcome.unwrap_or_else(|problem| Some(FormatOutcome::NotRead(problem)))
-            });
+        let outcomes = self.map_with(&files, |buffers, file| {
+            self.progress.fetch_add(1, Ordering::Relaxed);
+            let path = &file.entry.path;
+            Problem::catch(path, || self.format_file(file, buffers, (mode, &replacer)))
+                .unwrap_or_else(|problem| Ok(Some(FormatOutcome::NotRead(problem))))
+                .map_err(|skip| SkippedFile { path: path.clone(), skip })
+                .transpose()
+        });
         outcomes.into_iter().flatten().collect()
+    }
+
+    fn format_file(
+        &self,
+        file: &File,
+        (formatter, buffer): &mut (Formatter, String),
+        writing: (FormatMode, &Replacer),
+    ) -> Result<Option<FormatOutcome>, Skip> {
+        if let State::Skipped(skip @ Skip { cause: Cause::Unrelated, .. }) = file.state {
+            return Err(skip);
+        }
+        let skip_for = |cause: Option<Cause>| {
+            cause
+                .and_then(|cause| self.skip(file, cause, &Directives::default()))
+                .map_or(Ok(()), Err)
+        };
+        let source =
+            match self.workspace.documents.read_regular(&file.entry.path, mem::take(buffer)) {
+                Ok(source) => source,
+                Err(error) => {
+                    skip_for(error.is_git_crypt().then_some(Cause::GIT_CRYPT))?;
+                    return Ok(Some(FormatOutcome::NotRead(error.into())));
+                }
+            };
+        let result = formatter.format(&source.text, file.entry.file_type, file.format_options());
+        skip_for(self.skip_cause(file, &source.text, &result))?;
+        let outcome = self.outcome(file, &source, result, writing);
+        *buffer = source.text;
+        Ok(outcome)
+    }
+
+    /// Returns why a file with `text` should be left alone, given the `result` of formatting it.
+    pub(super) fn skip_cause(&self, file: &File, text: &str, result: &Formatted) -> Option<Cause> {
+        let errors: Vec<&Diagnostic> = match result {
+            Formatted::Invalid(errors) => errors.iter().collect(),
+            _ => Vec::new(),
+        };
+        let interpolations = |text: &str| text.matches("${").count();
+        let unwraps = matches!(result, Formatted::Changed(new) if interpolations(new) != interpolations(text));
+        let candidate = Candidate {
+            path: &file.key,
+            file_type: file.entry.file_type,
+            text,
+            errors: &errors,
+            has_suspect_interpolations: unwraps,
+        };
+        candidate.cause(self.workspace.files())
     }
 
     fn outcome(
@@ -114,11 +158,6 @@ impl Project {
             },
             Formatted::Rejected(failure) => FormatOutcome::Rejected(path, failure),
             Formatted::Invalid(mut errors) => {
-                if let Some(format) =
-                    file.other_format(&source.text, errors.iter(), self.overrides.force_exclude)
-                {
-                    return Some(FormatOutcome::Skipped(path, format));
-                }
                 let text = with_places(source.text.clone());
                 hide(&mut errors, &text.sensitive);
                 FormatOutcome::Invalid { path, text, errors }

@@ -16,7 +16,9 @@ mod migrate;
 mod open;
 mod providers;
 pub mod schemas;
+mod skipped;
 mod symbols;
+mod unrelated;
 mod walk;
 
 pub use crate::lint::settings::LintOverrides;
@@ -25,6 +27,7 @@ pub use file::FileDiagnostics;
 pub use fix::{Change, Fixes, Text};
 pub use format::{FormatMode, FormatOutcome};
 pub use migrate::{Conflict, Migrated, Migration};
+pub(crate) use skipped::SkippedFile;
 pub(crate) use symbols::FileEdits;
 pub use symbols::FileOccurrences;
 
@@ -85,6 +88,8 @@ pub struct Project {
     opened_as: HashMap<PathBuf, PathBuf>,
     /// The directories that were searched: as they were given, and their absolute paths.
     walked: Vec<(PathBuf, PathBuf)>,
+    /// The keys of the named files, if the paths are those of a change. Some of them are not in `files`.
+    changed: Option<Vec<PathBuf>>,
     problems: Vec<Problem>,
     root_problems: Vec<Problem>,
     progress: Arc<AtomicU64>,
@@ -143,7 +148,7 @@ impl Project {
     pub fn other_formats(&self) -> impl Iterator<Item = (&Path, OtherFormat)> {
         let files = self.files.iter().filter(|file| file.is_requested());
         files.filter_map(|file| match file.state {
-            State::Skipped(format) => Some((&*file.entry.path, format)),
+            State::Skipped(skip) => Some((&*file.entry.path, skip.cause.format())),
             _ => None,
         })
     }

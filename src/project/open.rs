@@ -23,6 +23,19 @@ impl Project {
         Ok(project)
     }
 
+    /// Like [`Project::open`] for the paths of a change, as `git diff --name-only` lists them. They
+    /// can be removed, and need not be HCL.
+    pub(crate) fn open_changed(
+        paths: &[PathBuf],
+        overrides: Overrides,
+    ) -> Result<Self, Vec<ConfigError>> {
+        let mut project = Self::empty(paths, overrides);
+        project.changed = Some(Vec::new());
+        project.search();
+        project.check_config()?;
+        Ok(project)
+    }
+
     /// Opens texts as the files at these paths. They are the whole project: no other files of their
     /// units are read from the disk.
     pub fn in_memory(
@@ -39,7 +52,9 @@ impl Project {
         let project = Self::empty(&[name.to_owned()], overrides);
         let finder = &project.workspace.finder;
         let is_excluded = || {
-            finder.excludes(&finder.absolute(name))
+            let absolute = finder.absolute(name);
+            finder.excludes(&absolute)
+                || discover::belongs_to_tool(finder.relative(&absolute))
                 || path.is_some_and(|path| discover::is_skipped(path, &finder.for_file(path)))
         };
         if is_template(name) || (project.overrides.force_exclude && is_excluded()) {
@@ -51,7 +66,16 @@ impl Project {
             Some(path) => (path.to_owned(), Storage::Disk),
             None => (name_of_stdin(&text).into(), Storage::Excerpt),
         };
-        Ok(Stdin::Project(Box::new(project.with_texts(vec![(name, text)], storage)?)))
+        let mut project = project.with_texts(vec![(name, text)], storage)?;
+        // Unlike a list of files, a name for JSON is chosen on purpose.
+        let is_unrelated = |file: &File| {
+            (!file.entry.file_type.is_json || project.is_list_of_changes())
+                && project.is_unrelated(&file.entry)
+        };
+        if project.files.first().is_some_and(is_unrelated) {
+            project.skip_last_as_unrelated();
+        }
+        Ok(Stdin::Project(Box::new(project)))
     }
 
     fn with_texts(
@@ -103,6 +127,7 @@ impl Project {
             rechecked: Default::default(),
             opened_as: Default::default(),
             walked: Vec::new(),
+            changed: None,
             problems: Vec::new(),
             baselines: super::baseline::Baselines::default(),
             root_problems: Vec::new(),
@@ -127,7 +152,13 @@ impl Project {
             self.workspace.named_directories =
                 self.walked.iter().map(|(_, real)| real.clone()).collect();
         }
-        let (Discovered { files, problems, .. }, links) = self.discover(&self.paths);
+        let (Discovered { files, mut problems, .. }, links) = self.discover(&self.paths);
+        if self.changed.is_some() {
+            problems.retain(|problem| !problem.is_expected_in_change());
+            // These include the paths that are excluded, such as a vendored file.
+            let named = self.paths.iter().filter(|path| !path.is_dir());
+            self.changed = Some(named.map(|path| self.key(path)).collect());
+        }
         self.take_files();
         self.positions.reserve(files.len());
         self.files.reserve(files.len());
@@ -137,6 +168,7 @@ impl Project {
             let leaves = |target: &PathBuf| !writable.iter().any(|root| target.starts_with(root));
             match &entry.target {
                 _ if self.has_invalid_config(&entry, &invalid) => {}
+                _ if entry.named && self.is_unrelated(&entry) => self.add_unrelated(entry),
                 Some(target) if !entry.named && leaves(target) => {
                     self.add(entry, Purpose::ReadOnly);
                 }

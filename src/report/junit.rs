@@ -2,8 +2,9 @@
 //! suite, with a failed test for each diagnostic. A run without diagnostics is reported as one
 //! passed test, because some services reject reports without tests.
 
-use super::unchecked::SKIPPED;
 use super::{FileReport, Root};
+use crate::lint::Level;
+use crate::messages::skipped_file::NAME as SKIPPED;
 use crate::source::text::LineIndex;
 use std::fmt::Write as _;
 
@@ -25,7 +26,7 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
     let path = escaped(&plain);
     let count = report.diagnostics().len();
     // Writing to a string cannot fail.
-    if let [(_, diagnostic)] = report.diagnostics()
+    if let [(Level::Warn, diagnostic)] = report.diagnostics()
         && diagnostic.lint == SKIPPED
     {
         let _ = writeln!(

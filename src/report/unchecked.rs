@@ -1,30 +1,25 @@
 //! Files that were not checked. Each is reported like a diagnostic at its start, so that it does not
-//! look clean. These are not lints: they have no level that can be set.
+//! look clean. Unlike `skipped-file`, `unchecked-file` is not a lint, and its level cannot be set.
 
 use super::FileReport;
 use crate::diagnostic::Diagnostic;
 use crate::lint::{Group, Level};
+use crate::messages::skipped_file;
 use crate::span::Span;
+use std::fmt::Display;
 use std::path::Path;
 
 /// Name for a file or directory that could not be checked.
 const FAILED: &str = "unchecked-file";
 
-/// Name for a file that is in another format.
-pub(super) const SKIPPED: &str = "skipped-file";
-
-/// Returns the name of the group for one of these names.
+/// Returns the name of the group for this name.
 pub(super) fn group(name: &str) -> Option<&'static str> {
-    match name {
-        FAILED => Some(Group::Correctness.name()),
-        SKIPPED => Some(Group::Suspicious.name()),
-        _ => None,
-    }
+    (name == FAILED).then_some(Group::Correctness.name())
 }
 
-/// Returns the documentation for one of these names.
+/// Returns the documentation for this name.
 pub(crate) fn page(name: &str) -> Option<&'static str> {
-    group(name).map(|_| include_str!("unchecked.md"))
+    (name == FAILED).then_some(include_str!("unchecked.md"))
 }
 
 /// A file or directory that was not checked, with the cause.
@@ -47,9 +42,8 @@ impl Unchecked {
     }
 
     /// Creates the entry for a file in another format.
-    pub(crate) fn skipped(path: &Path, cause: String) -> Self {
-        let diagnostic = Diagnostic::new(SKIPPED, Span::default(), cause);
-        Self { path: path.display().to_string(), level: Level::Warn, diagnostic }
+    pub(crate) fn skipped(path: &Path, level: Level, cause: &dyn Display) -> Self {
+        Self { path: path.display().to_string(), level, diagnostic: skipped_file::skipped(cause) }
     }
 
     pub(crate) fn report(&self) -> FileReport<'_> {

@@ -171,6 +171,11 @@ impl Subject<'_> {
         }
     }
 
+    /// Checks whether the command line or the configuration gives the file a schema.
+    pub(crate) fn has_given_schema(&self) -> bool {
+        self.given().next().is_some()
+    }
+
     /// Returns the path of the schema that the document itself refers to, and the span of the
     /// reference.
     pub fn schema_link(&self, document: Document<'_>) -> Option<(Span, PathBuf)> {

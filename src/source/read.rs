@@ -80,8 +80,7 @@ impl Source {
     /// Decodes `bytes`, which must be UTF-8, except in comments if the file `allows` that.
     fn decode(path: PathBuf, bytes: Vec<u8>, allows: fn(&Path) -> bool) -> Result<Self, ReadError> {
         if bytes.starts_with(b"\0GITCRYPT\0") {
-            let error = io::Error::other("it is encrypted with git-crypt; unlock or exclude it");
-            return Err(ReadError { path, kind: ReadErrorKind::Io(error) });
+            return Err(ReadError { path, kind: ReadErrorKind::Io(io::Error::other(GitCrypt)) });
         }
         let (refused, bytes) = match String::from_utf8(bytes) {
             // Without a byte order mark, UTF-16 can be valid UTF-8, and even a single comment.
@@ -237,7 +236,25 @@ pub enum ReadErrorKind {
     Io(io::Error),
 }
 
+/// The error for a file that git-crypt has not decrypted.
+#[derive(Debug)]
+struct GitCrypt;
+
+impl fmt::Display for GitCrypt {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("it is encrypted with git-crypt; unlock or exclude it")
+    }
+}
+
+impl std::error::Error for GitCrypt {}
+
 impl ReadError {
+    /// Checks whether the file is encrypted with git-crypt.
+    pub(crate) fn is_git_crypt(&self) -> bool {
+        let ReadErrorKind::Io(error) = &self.kind else { return false };
+        error.get_ref().is_some_and(<dyn std::error::Error + Send + Sync>::is::<GitCrypt>)
+    }
+
     /// Converts an error of the operating system.
     fn from_io(path: PathBuf, error: io::Error) -> Self {
         let kind = match error.kind() {

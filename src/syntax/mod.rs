@@ -2,8 +2,10 @@
 
 pub(crate) mod byte_scan;
 pub mod comments;
+pub(crate) mod conflict;
 pub mod duplicates;
 pub mod escape;
+pub(crate) mod hcl1;
 pub mod invisible_chars;
 pub mod json;
 pub mod lexer;
@@ -13,6 +15,7 @@ pub mod other_format;
 pub mod outline;
 pub mod parse;
 pub(crate) mod pattern;
+pub(crate) mod tags;
 pub mod template;
 pub mod token;
 pub mod validator;

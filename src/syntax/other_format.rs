@@ -1,5 +1,6 @@
-//! Detects files that are named like HCL but are written in a similar format.
+//! Formats of files that are named like HCL.
 
+use super::{hcl1, tags};
 use crate::span::Span;
 use std::fmt;
 
@@ -8,47 +9,21 @@ use std::fmt;
 pub enum OtherFormat {
     /// HCL 1, in which names can be quoted.
     Hcl1,
-    /// A template that is not rendered yet.
+    /// A template that is not rendered yet, or another file that is not HCL as it is.
     Template,
 }
 
 impl OtherFormat {
-    /// Returns the format that `text` has if that explains all syntax errors, whose spans are
+    /// Returns the format that `text` has if that explains its syntax errors, whose spans are
     /// `errors`.
+    #[deprecated(note = "use `Project::other_formats`, which also looks at the files around it")]
     pub fn detect(text: &str, errors: impl IntoIterator<Item = Span>) -> Option<Self> {
-        let mut formats = errors.into_iter().map(|error| Self::at(text, error));
-        let first = formats.next()??;
-        formats.all(|other| other == Some(first)).then_some(first)
-    }
-
-    /// Checks whether the first syntax error, at `error`, is in a statement of Jinja or ERB. No
-    /// typing mistake in HCL looks like that.
-    pub(crate) fn is_template_statement(text: &str, error: Span) -> bool {
-        let start =
-            text.get(..error.start as usize).and_then(|before| before.rfind('\n')).unwrap_or(0);
-        let line = text[start..].trim_start().lines().next().unwrap_or_default();
-        [("{%", "%}"), ("<%", "%>")]
-            .iter()
-            .any(|(open, close)| line.starts_with(open) && line.contains(close))
-    }
-
-    /// Returns the format in which the text at a syntax error is valid.
-    fn at(text: &str, error: Span) -> Option<Self> {
-        let (before, after) = text.split_at_checked(error.start as usize)?;
-        // Vault reads policies as HCL 1, where a block can open on the next line.
-        let is_policy = after.starts_with('{')
-            && before.rsplit('\n').nth(1).is_some_and(|line| line.starts_with("path \""));
-        let before = before.rsplit('\n').next().unwrap_or_default();
-        let after = after.lines().next().unwrap_or_default();
-        let is_in_line = |opening| before.contains(opening) || after.contains(opening);
-        let is_hcl_template = after.starts_with("${") || after.starts_with("%{");
-        if is_hcl_template || ["{{", "{%", "<%"].into_iter().any(is_in_line) {
-            Some(Self::Template)
-        } else if (after.starts_with('"') || is_policy) && before.trim().is_empty() {
-            Some(Self::Hcl1)
-        } else {
-            None
+        let errors: Vec<Span> = errors.into_iter().collect();
+        let has_tag = errors.iter().any(|error| tags::at_error(text, *error).is_some());
+        if has_tag || tags::are_hcl_sequences(text, &errors) {
+            return Some(Self::Template);
         }
+        hcl1::explains(text, &errors).then_some(Self::Hcl1)
     }
 }
 
@@ -67,6 +42,7 @@ mod tests {
     use crate::syntax::native::Reader;
 
     #[test]
+    #[expect(deprecated, reason = "it has to keep working")]
     fn all_errors_must_fit_the_format() {
         for (text, format) in [
             ("a {\n  \"b\" = 1\n}\n", Some(OtherFormat::Hcl1)),

@@ -131,6 +131,7 @@ impl Listing {
 pub(crate) struct Text {
     /// The text, unless the file cannot or must not be read.
     pub(crate) text: Option<Arc<str>>,
+    pub(crate) is_git_crypt: bool,
     error: Mutex<Option<ReadError>>,
 }
 
@@ -139,7 +140,8 @@ thread_local! {
 }
 
 impl Derived for Text {
-    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(|old, new| old.text == new.text);
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> =
+        Some(|old, new| old.text == new.text && old.is_git_crypt == new.is_git_crypt);
 
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let found = |text| Self { text, ..Self::default() };
@@ -166,7 +168,11 @@ impl Derived for Text {
                 BUFFER.set(text);
                 found(Some(shared))
             }
-            Err(error) => Self { text: None, error: Mutex::new(Some(error)) },
+            Err(error) => Self {
+                text: None,
+                is_git_crypt: error.is_git_crypt(),
+                error: Mutex::new(Some(error)),
+            },
         }
     }
 }

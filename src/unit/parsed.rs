@@ -5,8 +5,8 @@ use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
 use crate::messages::{nesting_too_deep, syntax_error};
 use crate::schema::source::Document;
-use crate::syntax::json;
 use crate::syntax::native::Reader;
+use crate::syntax::{conflict, json};
 use std::cell::Cell;
 use std::mem;
 use std::path::Path;
@@ -98,6 +98,11 @@ impl ParsedFile {
     pub(crate) fn errors(&self) -> impl Iterator<Item = &Diagnostic> {
         let lints = [syntax_error::NAME, nesting_too_deep::NAME];
         self.diagnostics.iter().filter(move |found| lints.contains(&found.lint))
+    }
+
+    /// Checks whether its syntax errors are merge conflicts. It then contains two versions at once.
+    pub(crate) fn has_conflict(&self) -> bool {
+        self.errors().next().is_some() && !conflict::find(&self.text).is_empty()
     }
 
     /// Returns the attributes and blocks if all of them could be read.

@@ -10,6 +10,7 @@
 mod cases;
 mod lint_sources;
 mod program;
+mod skipped_files;
 mod snapshot;
 mod to_json;
 mod tools;

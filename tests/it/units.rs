@@ -139,7 +139,7 @@ fn affected_files_report_their_errors() {
         "m/main.tf unknown local value `gone`",
     ];
     assert_eq!(found(&dir, &["--affected", "m/variables.tf"]), expected);
-    assert_eq!(found(&dir, &["--affected", "m/removed.tf"])[1..], expected);
+    assert_eq!(found(&dir, &["--affected", "m/removed.tf"]), expected);
     assert_eq!(
         found(&terragrunt("\"../../parts/app\"", "\"\""), &["--affected", "live/root.hcl"]).len(),
         2

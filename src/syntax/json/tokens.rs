@@ -4,6 +4,7 @@ use super::{MAX_DEPTH, error};
 use crate::diagnostic::Diagnostic;
 use crate::messages::nesting_too_deep;
 use crate::span::Span;
+use crate::syntax::conflict;
 use crate::syntax::lexer::BYTE_ORDER_MARK;
 use memchr::memchr2;
 use serde::de::IgnoredAny;
@@ -14,7 +15,7 @@ pub(crate) fn visit_tokens(text: &str, mut visit: impl FnMut(Span)) -> Result<()
     let json = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text);
     let mark = text.len() - json.len();
     if let Err(error) = serde_json::from_str::<IgnoredAny>(json) {
-        return Err(vec![error::diagnostic(text, mark, &error)]);
+        return Err(conflict::explain(text, vec![error::diagnostic(text, mark, &error)]));
     }
     let bytes = text.as_bytes();
     let mut start = mark;

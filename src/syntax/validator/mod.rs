@@ -97,7 +97,7 @@ impl<A: Events, B: Events> Events for (A, B) {
 /// `tokens` must be the result of [`super::lexer::lex`] for `text`. The diagnostics are of the
 /// lints `syntax-error` and `nesting-too-deep`.
 pub fn check(text: &str, tokens: &[Token], events: &mut impl Events) -> Vec<Diagnostic> {
-    Checker::new(text, tokens, events).run(State::Item)
+    super::conflict::explain(text, Checker::new(text, tokens, events).run(State::Item))
 }
 
 /// Like [`check`], but for the tokens of the value of an attribute instead of a document.

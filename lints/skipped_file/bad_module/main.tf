@@ -1,0 +1,5 @@
+resource "terraform_data" "job" {
+{% if verbose %}
+  input = "verbose"
+{% endif %}
+}

@@ -1,0 +1,92 @@
+//! Files that Terraform, Terragrunt or Packer render as templates.
+
+use crate::source::absolute;
+use crate::syntax::literal::{group, is_trivia};
+use crate::syntax::token::{Token, TokenKind as T};
+use crate::unit::{Derived, Files, ParsedFile, parent};
+use globset::{GlobBuilder, GlobSet};
+use std::path::{MAIN_SEPARATOR, Path};
+
+/// Expressions for the directory of the calling file, as far as a search for templates is concerned.
+const OWN_DIRECTORY: [&str; 4] = ["path.module", "path.root", "path.cwd", "get_terragrunt_dir()"];
+
+/// Checks whether a file of the repository renders the file at `path`. Searches the repository.
+pub(super) fn is_rendered(path: &Path, files: Files<'_>) -> bool {
+    files.get::<Templates>(&files.repository(parent(path))).paths.is_match(path)
+}
+
+/// The templates of a repository.
+struct Templates {
+    globs: Vec<String>,
+    paths: GlobSet,
+}
+
+impl Derived for Templates {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(|old, new| old.globs == new.globs);
+
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let mut globs = Vec::new();
+        for caller in files.tree(root).files().map(|entry| &entry.path) {
+            if !files.may_contain(caller, "templatefile")
+                && !files.may_contain(caller, "template_file")
+            {
+                continue;
+            }
+            let file = files.get::<ParsedFile>(caller);
+            let tokens = file.native.iter().flat_map(|reader| &reader.tokens).copied();
+            let tokens: Vec<Token> = tokens.filter(|token| !is_trivia(token.kind)).collect();
+            let paths = (0..tokens.len()).filter_map(|at| template_path(&file.text, &tokens[at..]));
+            globs.extend(paths.filter_map(|path| glob(parent(caller), &file.text, path)));
+        }
+        globs.sort();
+        globs.dedup();
+        let parsed =
+            globs.iter().flat_map(|glob| GlobBuilder::new(glob).literal_separator(true).build());
+        Self { paths: GlobSet::new(parsed).unwrap_or_default(), globs }
+    }
+}
+
+/// Returns the tokens in the quotes of the path, if `tokens` start with `templatefile("…"`, or with
+/// `template = file("…"` as in the data source `template_file`.
+fn template_path<'t>(text: &str, tokens: &'t [Token]) -> Option<&'t [Token]> {
+    let starts_with = |words: &&[&str]| {
+        tokens.iter().take(words.len()).map(|token| token.text(text)).eq(words.iter().copied())
+    };
+    let calls: [&[&str]; 3] = [
+        &["templatefile", "("],
+        &["template", "=", "file", "("],
+        &["template", "=", "\"", "${", "file", "("],
+    ];
+    let argument = &tokens[calls.into_iter().find(starts_with)?.len()..];
+    argument.first().filter(|first| first.kind == T::OpenQuote)?;
+    argument.get(1..group(argument)? - 1)
+}
+
+/// Returns a glob for the absolute paths that a string can stand for, unless even their extension is
+/// not known.
+fn glob(directory: &Path, text: &str, mut parts: &[Token]) -> Option<String> {
+    parts.last().filter(|last| last.kind == T::QuotedText && last.text(text).contains('.'))?;
+    let mut pattern = String::new();
+    while let Some(first) = parts.first() {
+        let length = if first.kind == T::QuotedText { 1 } else { group(parts)? };
+        let (part, rest) = parts.split_at(length);
+        let source: String = part.iter().map(|token| token.text(text)).collect();
+        if first.kind == T::QuotedText {
+            pattern.push_str(&globset::escape(&source));
+        } else if pattern.is_empty()
+            && OWN_DIRECTORY.contains(&source.trim_matches(['$', '{', '}']))
+        {
+            pattern.push('.');
+        } else if !pattern.ends_with('*') {
+            pattern.push('*');
+        }
+        parts = rest;
+    }
+    // The directory is not known, so only an exact name is evidence.
+    if pattern.starts_with("*/") && !pattern[1..].contains('*') {
+        return Some(format!("*{pattern}"));
+    }
+    let directory = globset::escape(&directory.to_string_lossy().replace(MAIN_SEPARATOR, "/"));
+    let whole = absolute(directory.as_ref(), pattern.as_ref());
+    Some(whole.to_string_lossy().replace(MAIN_SEPARATOR, "/"))
+}

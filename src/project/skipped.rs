@@ -1,0 +1,57 @@
+//! Requested files that are neither checked nor formatted.
+
+use super::Project;
+use super::file::{File, State};
+use crate::analyzers::skipped::Cause;
+use crate::lint::settings::Settings;
+use crate::lint::{Directives, Level};
+use crate::lints::skipped_file::LINT;
+use crate::messages::skipped_file;
+use std::path::PathBuf;
+
+/// Why a file is skipped, and how that is reported.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Skip {
+    pub(crate) cause: Cause,
+    /// The level of `skipped-file`; [`Level::Allow`] if it is not reported.
+    pub(crate) level: Level,
+}
+
+/// A file that is skipped.
+#[derive(Debug)]
+pub(crate) struct SkippedFile {
+    /// The path, as it is shown.
+    pub(crate) path: PathBuf,
+    pub(crate) skip: Skip,
+}
+
+impl Project {
+    /// Returns the requested files that the last check has skipped.
+    pub(crate) fn skipped_files(&self) -> impl Iterator<Item = SkippedFile> {
+        self.files.iter().filter(|file| file.is_requested()).filter_map(|file| {
+            let State::Skipped(mut skip) = file.state else { return None };
+            if self.new_diagnostics(file).is_none_or(|found| found.diagnostics.is_empty()) {
+                skip.level = Level::Allow;
+            }
+            Some(SkippedFile { path: file.entry.path.clone(), skip })
+        })
+    }
+
+    /// Decides whether a file is skipped for `cause`. It is not if the cause is a guess, and the user
+    /// has asked for this very file. `directives` are the suppressions in it.
+    pub(super) fn skip(&self, file: &File, cause: Cause, directives: &Directives) -> Option<Skip> {
+        if cause.is_guess() && file.entry.named && !self.is_list_of_changes() {
+            return None;
+        }
+        let settings = Settings::of(&file.key, &file.entry.config, self.workspace.files());
+        let (unsuppressed, _) = directives.apply(vec![skipped_file::skipped(&cause)], |_| false);
+        let is_reported = settings.reported.contains(&LINT) && !unsuppressed.is_empty();
+        let level = if is_reported { settings.levels.level(LINT.name) } else { Level::Allow };
+        Some(Skip { cause, level })
+    }
+
+    /// Checks whether a program has chosen the paths, such as `git diff` or pre-commit.
+    pub(super) fn is_list_of_changes(&self) -> bool {
+        self.changed.is_some() || self.overrides.force_exclude
+    }
+}

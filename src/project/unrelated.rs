@@ -1,0 +1,80 @@
+//! Files that are given by name and have nothing to do with HCL, as in the output of `git diff`.
+
+use super::Project;
+use super::discover::FileEntry;
+use super::file::{Purpose, State};
+use crate::analyzers::{self, skipped::Cause};
+use crate::languages::{self, FileType};
+use crate::lint::Directives;
+use crate::schema::find::Subject;
+use crate::syntax::token::TokenKind;
+use crate::unit::ParsedFile;
+
+impl Project {
+    /// Checks whether a named file is not read as HCL.
+    pub(super) fn is_unrelated(&self, entry: &FileEntry) -> bool {
+        let FileEntry { path, config, .. } = entry;
+        let is_included = || {
+            let absolute = self.workspace.finder.absolute(path);
+            config.below(&absolute).is_some_and(|below| config.takes(below))
+        };
+        if languages::is_template(path) {
+            return self.is_list_of_changes();
+        }
+        if FileType::recognize(path).is_some() || is_included() {
+            return false;
+        }
+        let parsed = || self.workspace.files().get::<ParsedFile>(&self.key(path));
+        if languages::has_unrelated_name(path) {
+            return !(entry.file_type.is_json && self.is_json_for_hcl(entry, &parsed()));
+        }
+        let is_in_doubt = self.is_list_of_changes() && !languages::has_hcl_name(path);
+        languages::is_script(&parsed().text) || (is_in_doubt && !may_be_hcl(&parsed()))
+    }
+
+    /// Adds an unrelated file as skipped. In a list of changes, it is expected and left out.
+    pub(super) fn add_unrelated(&mut self, entry: FileEntry) {
+        if !self.is_list_of_changes() {
+            self.add(entry, Purpose::Requested);
+            self.skip_last_as_unrelated();
+        }
+    }
+
+    /// Skips the file that was added last, which is not checked yet.
+    pub(super) fn skip_last_as_unrelated(&mut self) {
+        let Some(at) = self.unchecked.pop() else { return };
+        if let Some(skip) = self.skip(&self.files[at], Cause::Unrelated, &Directives::default()) {
+            self.files[at].state = State::Skipped(skip);
+        }
+    }
+
+    /// Checks whether a file that is only named `*.json` has a schema or belongs to a unit.
+    fn is_json_for_hcl(&self, entry: &FileEntry, parsed: &ParsedFile) -> bool {
+        let FileEntry { path, file_type, config, .. } = entry;
+        let subject =
+            Subject { schemas: &self.workspace.schemas, path, file_type: *file_type, config };
+        // `$schema` usually refers to a JSON Schema.
+        let has_own_schema = parsed.document().and_then(|document| subject.schema_link(document));
+        subject.has_given_schema()
+            || has_own_schema.is_some_and(|(_, schema)| FileType::recognize(&schema).is_some())
+            || analyzers::of(&self.key(path), self.workspace.files()).is_some()
+    }
+}
+
+/// Checks whether a file is valid HCL, or starts like it.
+fn may_be_hcl(file: &ParsedFile) -> bool {
+    let tokens = file.native.iter().flat_map(|reader| &reader.tokens).map(|token| token.kind);
+    let is_comment =
+        |kind: &TokenKind| matches!(kind, TokenKind::LineComment | TokenKind::BlockComment);
+    let first_line: Vec<TokenKind> = tokens
+        .filter(|kind| !is_comment(kind))
+        .skip_while(|kind| *kind == TokenKind::Newline)
+        .take_while(|kind| *kind != TokenKind::Newline)
+        .collect();
+    file.valid_document().is_some()
+        || matches!(
+            first_line[..],
+            [TokenKind::Identifier, TokenKind::Equal, ..]
+                | [TokenKind::Identifier, .., TokenKind::OpenBrace]
+        )
+}

@@ -1,5 +1,6 @@
 # Hooks for https://pre-commit.com. They accept any number of files, and process them in one run. Files
-# that `exclude` in rf-lint.toml names are skipped.
+# that `exclude` in rf-lint.toml names are skipped. The lint hooks also get templates and data files,
+# and check the modules that read them.
 
 # These install the wheel that pyproject.toml requires.
 - id: rf-fmt-wheel
@@ -15,7 +16,7 @@
   description: Check HCL files
   entry: rf lint --affected --force-exclude
   language: python
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf)$|\.(hcl|rf|pkr|pkrvars|tf|tofu|tfvars|tftest|tofutest|tfmock|tfquery|tfcomponent|tfdeploy|tfstack)\.json$|(^|/)docker-bake(\.override)?\.json$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt)$
   types: [text]
   require_serial: true
 
@@ -33,6 +34,6 @@
   description: Check HCL files
   entry: rf lint --affected --force-exclude
   language: rust
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf)$|\.(hcl|rf|pkr|pkrvars|tf|tofu|tfvars|tftest|tofutest|tfmock|tfquery|tfcomponent|tfdeploy|tfstack)\.json$|(^|/)docker-bake(\.override)?\.json$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt)$
   types: [text]
   require_serial: true

@@ -95,6 +95,8 @@ impl Assumptions {
     pub const UNKNOWN_DIALECT: Self = Self(16);
     /// The policies in the file are not checked against dialects.
     pub(crate) const UNLINKED: Self = Self(32);
+    /// The module is run with Terraform, and not with OpenTofu.
+    pub(crate) const TERRAFORM: Self = Self(64);
 
     /// Returns the union of both sets.
     #[must_use]

@@ -32,6 +32,7 @@ pub mod lint;
 #[path = "../lints/mod.rs"]
 pub mod lints;
 mod messages;
+mod omission;
 mod path;
 pub mod project;
 mod providers;

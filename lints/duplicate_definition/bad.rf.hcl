@@ -17,14 +17,6 @@ rule "queue" {
   context "placement" {
     to       = rf.concept.subnet
     via      = source . subnet_id
-    on_null  = "indeterminate"
-    on_empty = "absent"
-  }
-
-  relation {
-    as       = relation.reads-from
-    to       = rule.topic
-    via      = source.topics[0]
     on_null  = "absent"
     on_empty = "absent"
   }
@@ -35,11 +27,14 @@ rule "queue" {
     via      = source.topics[0]
     on_null  = "absent"
     on_empty = "absent"
+  }
 
-    match {
-      by       = target.arn
-      strategy = "exact"
-    }
+  relation {
+    as       = relation.reads-from
+    to       = rule.topic
+    via      = source.topics[0]
+    on_null  = "absent"
+    on_empty = "absent"
   }
 
   contribution {

@@ -27,7 +27,7 @@ pub(crate) fn duplicate(
 
 /// Reports a `context`, `relation` or `contribution` block that is the same as the one at `first`.
 pub(crate) fn emission(span: Span, block_type: &str, first: Span) -> Diagnostic {
-    let message = format!("another `{block_type}` block has the same name, `to` and `via`");
+    let message = format!("another `{block_type}` block has the same name and settings");
     Diagnostic::new(NAME, span, message)
         .code(CODE)
         .related(first, "first defined here")

@@ -19,6 +19,12 @@ pub(crate) fn never_equal(operand: Span, noun: &str, literal: Span, empty: &str)
         .fix(Fix::risky("compare the length with 0", edits))
 }
 
+/// Removes the fix from a diagnostic of [`never_equal`], because `length` fails for `null`.
+pub(crate) fn may_be_null(diagnostic: &mut Diagnostic) {
+    diagnostic.fix = None;
+    diagnostic.help = Some("compare the length with 0, after a test for `null`".to_owned());
+}
+
 /// Reports a comparison of a tuple literal with `[]`.
 pub(crate) fn constant(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "this comparison with `[]` always has the same result")

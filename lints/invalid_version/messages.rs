@@ -26,3 +26,9 @@ pub(crate) fn without_registry(span: Span, source: Span) -> Diagnostic {
         .related(source, "not the address of a registry module")
         .help("remove `version`; for Git, add `?ref=` to the source")
 }
+
+/// Reports a value in a lock file that is not a version.
+pub(crate) fn not_exact(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "expected an exact version, such as `\"1.2.3\"`")
+        .help("remove this block, and run `terraform init`")
+}

@@ -31,7 +31,11 @@ fn check(
         return;
     }
     for call in module.symbols(SymbolKind::Module) {
-        let called = call.path().and_then(local).filter(|called| called.is_complete);
+        // A file that is not there yet can add variables, but only a broken one can hide a default.
+        let is_read = |called: &&Module<'_>| {
+            called.files.iter().all(|file| !file.incomplete || !file.role.is_configuration())
+        };
+        let called = call.path().and_then(local).filter(is_read);
         let Some(called) = called else { continue };
         let arguments = call.calls().flat_map(|call| &call.arguments);
         let set: HashSet<&str> = arguments.map(|argument| &*argument.name).collect();

@@ -19,3 +19,8 @@ pub(crate) fn cycle(span: Span, addresses: &[String]) -> Diagnostic {
     path.extend(path.first().cloned());
     Diagnostic::new(NAME, span, format!("reference cycle: {}", path.join(" -> ")))
 }
+
+/// Reports a dependency of `from` on `to` that leads back through too many others to list them.
+pub(crate) fn long_cycle(span: Span, from: &str, to: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("reference cycle: `{from}` -> `{to}` -> … -> `{from}`"))
+}

@@ -3,8 +3,9 @@
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::edit::Fix;
 use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::Budget;
-use crate::terraform::{LocalModules, Module, Place, SymbolKind};
+use crate::terraform::{Absence, LocalModules, Module, Place, SymbolKind};
 
 /// The entry in the catalogue.
 pub static LINT: Lint = Lint {
@@ -28,8 +29,7 @@ fn check(
 ) {
     let mut budget = Budget::default();
     for (file, call, merged) in module.merged_calls() {
-        let called = merged.path().and_then(local).filter(|called| called.is_complete);
-        let Some(called) = called else { continue };
+        let Some(called) = merged.path().and_then(local) else { continue };
         let arguments = call.arguments.iter();
         let unknown = arguments.filter_map(|argument| {
             let path = merged.path().unwrap_or_default();
@@ -37,9 +37,6 @@ fn check(
             unknown(called, argument, message, &mut budget)
         });
         out.extend(unknown.map(|diagnostic| FileDiagnostic { file, diagnostic }));
-    }
-    if !module.is_complete {
-        return;
     }
     for (file, index) in module.files.iter().enumerate() {
         // Terraform only warns about these.
@@ -64,6 +61,16 @@ fn unknown(
     }
     let known = module.symbols(SymbolKind::Variable).map(|known| known.first.symbol.name());
     let diagnostic = Diagnostic::new(LINT.name, argument.span, message());
+    match module.absence(name) {
+        Absence::Certain | Absence::Probable => {}
+        Absence::Possible if budget.spend() => {
+            return Some(probable_typo(
+                diagnostic,
+                module.misspelled_name(SymbolKind::Variable, name)?,
+            ));
+        }
+        _ => return None,
+    }
     Some(match budget.similar_name(name, known) {
         Some(meant) => diagnostic.fix(Fix::rename(argument.span, meant)),
         None => diagnostic.help(format!("define `variable \"{name}\"` in the module")),

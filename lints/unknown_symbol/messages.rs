@@ -61,6 +61,15 @@ pub(crate) fn fragment(span: Span) -> Diagnostic {
     .mild()
 }
 
+/// Completes the diagnostic of a name that is close to `meant`, but that an unknown part of the module
+/// may define. It has no fix, which would then break the module.
+pub(crate) fn probable_typo(diagnostic: Diagnostic, meant: &str) -> Diagnostic {
+    diagnostic
+        .label("not defined in the files that could be read")
+        .help(crate::suggest::did_you_mean(meant))
+        .mild()
+}
+
 /// Reports a definition that is only in override files.
 pub(crate) fn nothing_to_override(span: Span, noun: &str, name: &str) -> Diagnostic {
     let message = format!("there is no {noun} `{name}` to override");

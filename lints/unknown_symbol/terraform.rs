@@ -4,8 +4,12 @@ use super::NAME;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::edit::Fix;
 use crate::lint::Context;
+use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::{Budget, did_you_mean, similar_name};
-use crate::terraform::{LocalModules, Module, Place, Reference, Symbol, SymbolKind as Kind, Usage};
+use crate::terraform::{
+    Absence, LocalModules, Module, Place, Reference, Symbol, SymbolKind as Kind, Usage,
+};
+use foldhash::HashMap;
 
 pub(super) fn check(
     module: &Module<'_>,
@@ -13,13 +17,29 @@ pub(super) fn check(
     _context: &Context<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
-    if !module.is_complete {
-        return;
-    }
     let mut report = |file, diagnostic| out.push(FileDiagnostic { file, diagnostic });
     let mut budget = Budget::default();
+    // A module with gaps can use the same undefined name many times.
+    let mut verdicts = HashMap::default();
     for (file, reference) in module.undefined() {
-        report(file, unknown(module, reference, &mut budget));
+        let symbol = &reference.symbol;
+        let verdict = verdicts.entry(symbol).or_insert_with(|| {
+            let absence = module.absence(symbol.name());
+            let is_searched =
+                matches!(absence, Absence::Probable | Absence::Possible) && budget.spend();
+            (absence, is_searched.then(|| module.misspelled(symbol)).flatten())
+        });
+        match *verdict {
+            (Absence::Certain, _) | (Absence::Probable, Some(_)) => {
+                report(file, unknown(module, reference, &mut budget));
+            }
+            (Absence::Probable, None) => {
+                let label = "not defined, unless an ignored file is generated here";
+                report(file, undefined(reference).label(label).help(definition(symbol)).mild());
+            }
+            (_, Some(meant)) => report(file, probable_typo(undefined(reference), &meant.address)),
+            _ => {}
+        }
     }
     for (file, reference) in module.references() {
         if reference.symbol.kind == Kind::Data
@@ -31,27 +51,30 @@ pub(super) fn check(
             report(file, out_of_scope(reference));
         }
     }
-    for (file, call, output) in module.required_outputs() {
-        let called =
-            module.symbol(&format!("module.{call}")).and_then(|known| local(known.path()?));
-        if let Some(found) =
-            called.and_then(|called| unknown_output(called, call, output, &mut budget))
+    for required in module.required_outputs() {
+        let call = module.symbol(&format!("module.{}", required.call));
+        let called = call.and_then(|call| local(call.path()?));
+        if let Some(mut found) = called
+            .and_then(|called| unknown_output(called, required.call, required.output, &mut budget))
         {
-            report(file, found);
+            found.mild |= required.is_dependency;
+            report(required.file, found);
         }
     }
 }
 
+fn undefined(Reference { symbol, span, .. }: &Reference) -> Diagnostic {
+    Diagnostic::new(NAME, *span, format!("unknown {} `{}`", symbol.kind.noun(), symbol.full_name()))
+}
+
 fn unknown(module: &Module<'_>, reference: &Reference, budget: &mut Budget) -> Diagnostic {
     let symbol = &reference.symbol;
-    let (kind, name) = (symbol.kind, symbol.full_name());
-    let message = format!("unknown {} `{name}`", kind.noun());
-    let diagnostic = Diagnostic::new(NAME, reference.span, message);
+    let diagnostic = undefined(reference);
     if !budget.spend() {
         return diagnostic.help(definition(symbol));
     }
     match module.intended(symbol) {
-        Some(meant) if (meant.kind, meant.type_name()) == (kind, symbol.type_name()) => {
+        Some(meant) if (meant.kind, meant.type_name()) == (symbol.kind, symbol.type_name()) => {
             diagnostic.fix(Fix::rename(reference.name, meant.name()))
         }
         Some(meant) => diagnostic.help(did_you_mean(&meant.address)),
@@ -111,12 +134,19 @@ fn unknown_output(
     budget: &mut Budget,
 ) -> Option<Diagnostic> {
     let address = format!("output.{}", output.name);
-    if !called.is_complete || called.symbol(&address).is_some() {
+    if called.symbol(&address).is_some() {
         return None;
     }
     let name = &output.name;
     let message = format!("module `{module}` has no output `{name}`");
     let diagnostic = Diagnostic::new(NAME, output.span, message);
+    match called.absence(name) {
+        Absence::Certain | Absence::Probable => {}
+        Absence::Possible if budget.spend() => {
+            return Some(probable_typo(diagnostic, called.misspelled_name(Kind::Output, name)?));
+        }
+        _ => return None,
+    }
     let known = called.symbols(Kind::Output).map(|known| known.first.symbol.name());
     Some(match budget.similar_name(name, known) {
         Some(meant) => diagnostic.fix(Fix::rename(output.span, meant)),

@@ -4,7 +4,9 @@ use super::LINT;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::lint::Context;
 use crate::suggest::Budget;
-use crate::terraform::{Definition, Details, LocalModules, Module, Reference, Role, SymbolKind};
+use crate::terraform::{
+    Absence, Definition, Details, LocalModules, Module, Reference, Role, SymbolKind,
+};
 use foldhash::HashSet;
 
 pub(super) fn check(
@@ -13,7 +15,7 @@ pub(super) fn check(
     context: &Context<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
-    if !module.is_complete || module.files.iter().any(|file| file.incomplete) {
+    if module.files.iter().any(|file| file.incomplete) {
         return;
     }
     let Some(unread) = unread_words(module, context) else { return };
@@ -38,12 +40,15 @@ pub(super) fn check(
         for definition in &index.definitions {
             let symbol = &definition.symbol;
             // A test passes its variables and providers to the module.
-            let is_passed = index.role == Role::Test
-                && (used_by_tests.contains(symbol) || module.symbol(&symbol.address).is_some());
+            let is_passed = index.role == Role::Test && module.symbol(&symbol.address).is_some();
+            // A test can read the default of a variable.
+            let is_read_by_test = used_by_tests.contains(symbol);
             if !can_be_unused(definition)
+                || is_read_by_test
                 || used.contains(symbol)
                 || is_passed
                 || unread.contains(symbol.name())
+                || matches!(module.absence(symbol.name()), Absence::Possible | Absence::Unlikely)
             {
                 continue;
             }

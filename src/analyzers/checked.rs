@@ -6,6 +6,8 @@ use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
 use crate::languages::Semantics;
 use crate::lint::settings::Settings;
 use crate::lint::{LintedFile, is_error, lint_parsed};
+use crate::messages::syntax_error;
+use crate::omission::Omissions;
 use crate::schema::find::Subject;
 use crate::span::Span;
 use crate::unit::{Derived, Files, ParsedFile, Text};
@@ -89,6 +91,7 @@ pub(crate) struct UnitReport {
     pub(super) sensitive: HashMap<OsString, Vec<Span>>,
     /// Members that a search for HCL files does not find.
     pub(crate) attachments: Vec<PathBuf>,
+    pub(crate) omissions: Omissions,
 }
 
 impl UnitReport {
@@ -131,8 +134,10 @@ impl Derived for CheckedFile {
             Some((unit, report))
         });
         let found = unit.as_ref().and_then(|(_, report)| report.files.get(path.as_os_str()));
-        let found = found.filter(|_| !linted.parsed.has_conflict());
-        let (from_unit, refuted) = found.cloned().unwrap_or_default();
+        let (mut from_unit, refuted) = found.cloned().unwrap_or_default();
+        if linted.parsed.has_conflict() {
+            from_unit.retain(|found| found.lint == syntax_error::NAME);
+        }
         let is_shared =
             unit.is_some() && !linted.found.directives.is_empty() && files.aliases(path).len() > 1;
         let mut sensitive = linted.found.sensitive.clone();

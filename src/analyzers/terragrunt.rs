@@ -7,12 +7,13 @@ use super::tools::Tools;
 use super::tools::symbols::{check_unit, find_word};
 use super::{Analyzer, UnitReport};
 use crate::languages::FileType;
+use crate::omission::OmissionKind;
 use crate::schema::{self, BodyId, Item, Schema};
 use crate::span::Span;
 use crate::symbol::{Occurrence, Symbol};
 use crate::terragrunt::{Readers, Reads, Unit, occurrences};
 use crate::tools::terragrunt::{
-    Dependencies, imported_locals, is_configuration, outputs, unresolved_use,
+    Dependencies, imported_locals, is_configuration, outputs, unchecked_inputs, unresolved_use,
 };
 use crate::tools::{LOCAL, object};
 use crate::types::{Functions, Type};
@@ -55,7 +56,14 @@ impl Analyzer for Terragrunt {
     }
 
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
-        Tools.check(unit, files)
+        let mut report = Tools.check(unit, files);
+        if files.get::<Unit>(parent(unit)).configs.first().is_some_and(|own| own == unit) {
+            super::terraform::attach_broken_lock_file(parent(unit), files, &mut report);
+            if let Some(reason) = unchecked_inputs(unit, files) {
+                report.omissions.add(OmissionKind::ModuleCall, reason, None);
+            }
+        }
+        report
     }
 }
 

@@ -1,7 +1,7 @@
 //! Unified diffs of changes, which `patch` and `git apply` accept.
 
 use crate::project::Change;
-use crate::report::{Style, masked};
+use crate::report::{logs, masked};
 use crate::source::raw_bytes::Escapes;
 use similar::{ChangeTag, TextDiff};
 use std::fmt::Write as _;
@@ -15,31 +15,50 @@ const RED: &str = "\x1b[31m";
 const GREEN: &str = "\x1b[32m";
 const CYAN: &str = "\x1b[36m";
 
+/// How a diff is written.
+#[derive(Clone, Copy, Default)]
+pub(super) struct DiffStyle {
+    pub(super) color: bool,
+    /// Whether control characters are shown as symbols. Otherwise the diff can be applied.
+    pub(super) is_terminal: bool,
+}
+
 /// Returns a change as a unified diff, without its sensitive values.
-pub(super) fn unified(change: &Change, style: Style) -> Vec<u8> {
+pub(super) fn unified(change: &Change, style: DiffStyle) -> Vec<u8> {
     let [before, after] =
         [&change.before, &change.after].map(|text| masked(&text.text, &text.sensitive));
     let diff = diff([&change.path; 2], &before, &after, style);
-    Escapes::of(&change.before.text).encode(&diff).into_owned()
+    encoded(diff, change, style)
 }
 
 /// Returns the renaming of a file `from` another path as a diff that `git apply` accepts.
-pub(super) fn renamed(from: &Path, change: &Change, style: Style) -> Vec<u8> {
+pub(super) fn renamed(from: &Path, change: &Change, style: DiffStyle) -> Vec<u8> {
     let [old, new] = [from, &change.path].map(header_name);
     let content = diff([from, &change.path], &change.before.text, &change.after.text, style);
     let diff = format!("diff --git {old} {new}\nrename from {old}\nrename to {new}\n{content}");
-    Escapes::of(&change.before.text).encode(&diff).into_owned()
+    encoded(diff, change, style)
+}
+
+/// Restores the bytes of a file that are not UTF-8. A terminal can take them for control characters.
+fn encoded(diff: String, change: &Change, style: DiffStyle) -> Vec<u8> {
+    let escapes = Escapes::of(&change.before.text);
+    if style.is_terminal {
+        escapes.display(diff).into_bytes()
+    } else {
+        escapes.encode(&diff).into_owned()
+    }
 }
 
 /// Returns the diff from `old` to `new`; empty if they are equal. `paths` are the old and the new
 /// path.
-fn diff(paths: [&Path; 2], old: &str, new: &str, style: Style) -> String {
+fn diff(paths: [&Path; 2], old: &str, new: &str, style: DiffStyle) -> String {
     // Lines end with `\n` in a diff, and a `\r` before it is part of the line.
     let [old, new] = [old, new].map(|text| text.split_inclusive('\n').collect::<Vec<_>>());
     let changes = TextDiff::configure().diff_slices(&old, &new);
     let mut out = String::new();
     let mut line = |color: &str, text: &str| {
-        let content = text.strip_suffix('\n').unwrap_or(text);
+        let text = if style.is_terminal { logs::for_terminal(text) } else { text.into() };
+        let content = text.strip_suffix('\n').unwrap_or(&text);
         if style.color && !color.is_empty() {
             let _ = write!(out, "{color}{content}\x1b[0m");
         } else {
@@ -73,13 +92,32 @@ fn diff(paths: [&Path; 2], old: &str, new: &str, style: Style) -> String {
 /// Returns the name of a file as `git diff` writes it: quoted and escaped if necessary, and with a
 /// tab at the end if `patch` would otherwise end the name at a space.
 fn header_name(path: &Path) -> String {
-    let bytes = path.as_os_str().as_encoded_bytes();
-    let plain = |byte: &u8| !byte.is_ascii_control() && !matches!(byte, b'"' | b'\\');
-    if let Ok(name) = str::from_utf8(bytes)
-        && bytes.iter().all(plain)
-    {
-        return if name.contains(' ') { format!("{name}\t") } else { name.to_owned() };
+    match path.to_str().filter(|name| !is_unsafe(name) && !name.contains(['"', '\\'])) {
+        Some(name) if name.contains(' ') => format!("{name}\t"),
+        Some(name) => name.to_owned(),
+        None => quoted(path.as_os_str().as_encoded_bytes()),
     }
+}
+
+/// Returns the name of a file for a line of its own. It is only changed if a terminal or a CI service
+/// would act on it.
+pub(super) fn listed_name(path: &Path) -> Vec<u8> {
+    let (bytes, name) = (path.as_os_str().as_encoded_bytes(), path.to_string_lossy());
+    if is_unsafe(&name) {
+        quoted(bytes).into_bytes()
+    } else if logs::starts_command(&name) {
+        [b"./", bytes].concat()
+    } else {
+        bytes.to_vec()
+    }
+}
+
+fn is_unsafe(name: &str) -> bool {
+    name.contains(char::is_control) || name.contains(logs::INLINE_COMMAND)
+}
+
+/// Returns a name in quotes, with the escapes of Git.
+fn quoted(bytes: &[u8]) -> String {
     let mut name = String::from("\"");
     for chunk in bytes.utf8_chunks() {
         for c in chunk.valid().chars() {
@@ -88,7 +126,10 @@ fn header_name(path: &Path) -> String {
                 '\n' => name.push_str("\\n"),
                 '\r' => name.push_str("\\r"),
                 '"' | '\\' => name.extend(['\\', c]),
-                c if c.is_ascii_control() => octal(c as u8, &mut name),
+                '[' if name.ends_with("##") => octal(b'[', &mut name),
+                c if c.is_control() => {
+                    c.to_string().bytes().for_each(|byte| octal(byte, &mut name));
+                }
                 c => name.push(c),
             }
         }
@@ -107,7 +148,7 @@ mod tests {
     use super::*;
 
     fn plain(path: &str, old: &str, new: &str) -> String {
-        diff([Path::new(path); 2], old, new, Style { color: false, width: 80 })
+        diff([Path::new(path); 2], old, new, DiffStyle { color: false, is_terminal: false })
     }
 
     #[test]
@@ -134,7 +175,7 @@ mod tests {
 
     #[test]
     fn only_headers_are_bold() {
-        let style = Style { color: true, width: 80 };
+        let style = DiffStyle { color: true, is_terminal: false };
         let diff = diff([Path::new("a"); 2], "-- b\n", "++ b\n", style);
         assert!(diff.ends_with("\x1b[31m--- b\x1b[0m\n\x1b[32m+++ b\x1b[0m\n"), "{diff:?}");
     }

@@ -1,7 +1,7 @@
 //! `rf fmt`: formats files, or shows what would change.
 
 use super::args::{Color, FmtArgs};
-use super::diff::unified;
+use super::diff::{listed_name, unified};
 use super::files::{self, Input, Paths, report_problems, report_skipped, with_progress};
 use super::output::Output;
 use super::status::Status;
@@ -59,7 +59,7 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
         Ok(Input::Stdin(project)) => format_stdin(&project, &mut output),
         Ok(Input::Excluded(bytes)) => {
             if !check && !diff {
-                output.print(bytes);
+                output.print_content(&bytes);
             }
             Status::Success
         }
@@ -76,7 +76,7 @@ fn report(
 ) -> Status {
     let name = |output: &mut Output, path: &Path| {
         if on_change.shows_name {
-            output.print(path.as_os_str().as_encoded_bytes());
+            output.print(listed_name(path));
             output.print("\n");
         }
     };
@@ -90,7 +90,7 @@ fn report(
             }
             Ok(FormatOutcome::Diff(change)) => {
                 name(output, &change.path);
-                output.print(unified(&change, output.style));
+                output.print(unified(&change, output.diff_style()));
                 on_change.status
             }
             Ok(other) => report_failure(other, &mut reporter, output),
@@ -109,7 +109,7 @@ fn format_stdin(project: &Project, output: &mut Output) -> Status {
     let text = project.text(&path);
     match project.format_files(FormatMode::Diff).pop() {
         Some(Ok(FormatOutcome::Diff(change))) => {
-            output.print(encode(&change.after.text));
+            output.print_content(&encode(&change.after.text));
             Status::Success
         }
         Some(Ok(failure)) => {
@@ -120,7 +120,7 @@ fn format_stdin(project: &Project, output: &mut Output) -> Status {
             if let Some(Err(skipped)) = unchanged {
                 warn_of_skipped(skipped, output);
             }
-            output.print(encode(text.as_deref().unwrap_or_default()));
+            output.print_content(&encode(text.as_deref().unwrap_or_default()));
             Status::Success
         }
     }

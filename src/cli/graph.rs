@@ -81,10 +81,11 @@ fn graph(project: &mut Project, args: &GraphArgs, output: &mut Output) -> Status
     if !root.is_whole() {
         output.warning("the dialect has errors, so parts of it may be missing; run `rf lint`");
     }
-    output.print(match args.format {
+    let text = match args.format {
         GraphFormat::Dot => dot(&graph),
         GraphFormat::Mermaid => mermaid(&graph),
-    });
+    };
+    output.print_content(text.as_bytes());
     status
 }
 

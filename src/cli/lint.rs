@@ -4,21 +4,22 @@ use super::args::LintArgs;
 use super::diff::unified;
 use super::files::{self, Input, Paths, report_problems, report_skipped, with_progress};
 use super::output::Output;
-use super::reports::{self, Reports};
+use super::reports::Reports;
 use super::statistics::Statistics;
 use super::status::Status;
-use super::tflint;
+use super::{checkout, tflint};
 use crate::edit::Safety;
 use crate::lint::{Level, LevelError, Selection, known_names};
 use crate::messages::skipped_file;
+use crate::omission::Omission;
 use crate::project::{FileDiagnostics, Fixes, LintOverrides, Overrides, Project};
 use crate::report::unchecked::Unchecked;
-use crate::report::{Counts, FileReport, Format, Reporter};
+use crate::report::{Counts, FileReport, Format, Reporter, Root, omissions};
 use crate::source::raw_bytes::encode;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{counted, grouped, quoted};
 use std::collections::HashSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// Number of files whose diagnostics are rendered in parallel before they are printed.
 const BATCH: usize = 512;
@@ -103,7 +104,7 @@ fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
         }
         Input::Excluded(bytes) => {
             if args.fix && !args.diff {
-                output.print(bytes);
+                output.print_content(&bytes);
             }
             (Mode::Report, None)
         }
@@ -112,9 +113,12 @@ fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
         Input::Files(project) | Input::Stdin(project) => (Mode::Report, Some(project)),
     };
     let mode = if args.diff { Mode::Diff } else { mode };
-    let paths = project.iter().flat_map(|project| project.paths());
-    let mut report = match Reports::begin(&args.report, paths, output) {
-        Ok(files) => Report::new(args, mode, files, output),
+    let paths = || project.iter().flat_map(|project| project.paths());
+    let formats = args.report.iter().map(|report| report.format).chain([args.format]);
+    let root =
+        checkout::root(formats, paths().chain(args.files.paths.iter().map(PathBuf::as_path)));
+    let mut report = match Reports::begin(&args.report, paths(), &root, output) {
+        Ok(files) => Report::new(args, mode, files, root, output),
         Err(status) => return status,
     };
     if report.shows_diagnostics() {
@@ -161,6 +165,7 @@ struct Report {
     counts: Counts,
     /// The entries for files that were not checked, which `--max-warnings` does not count.
     unchecked: Counts,
+    omissions: Vec<(PathBuf, Omission)>,
     fixed: usize,
     /// The numbers of hidden diagnostics and of fixed entries of the baseline.
     baseline: (usize, usize),
@@ -171,17 +176,18 @@ struct Report {
 }
 
 impl Report {
-    fn new(args: &LintArgs, mode: Mode, files: Reports, output: &Output) -> Self {
+    fn new(args: &LintArgs, mode: Mode, files: Reports, root: Root, output: &Output) -> Self {
         // Standard output only contains the fixed text.
         let style = if mode == Mode::Print { output.error_style() } else { output.style };
         Self {
-            reporter: Reporter::new(args.format, style).rooted(reports::root()),
+            reporter: Reporter::new(args.format, style).rooted(root),
             files,
             mode,
             statistics: args.statistics.then(Statistics::default),
             counts: Counts::default(),
             unchecked: Counts::default(),
             format: args.format,
+            omissions: Vec::new(),
             fixed: 0,
             baseline: (0, 0),
             checked: 0,
@@ -206,7 +212,7 @@ impl Report {
         }
         if self.mode == Mode::Print {
             let path = project.paths().next().map(Path::to_owned).unwrap_or_default();
-            output.print(encode(project.text(&path).as_deref().unwrap_or_default()));
+            output.print_content(&encode(project.text(&path).as_deref().unwrap_or_default()));
         }
         with_progress(project, Project::check);
         // Problems of the search for files were reported before.
@@ -239,6 +245,7 @@ impl Report {
         }
         let comparison = project.compare_baselines();
         self.baseline = (comparison.hidden, comparison.fixed);
+        self.omissions = project.omissions();
         status = status.max(self.skipped(project, output));
         let is_checked = |file: &FileDiagnostics<'_>| {
             file.diagnostics.iter().all(|(_, found)| found.lint != skipped_file::NAME)
@@ -293,7 +300,7 @@ impl Report {
             return Status::Success;
         }
         for change in &fixes.changes {
-            output.print(unified(change, output.style));
+            output.print(unified(change, output.diff_style()));
         }
         Status::Diagnostics
     }
@@ -345,7 +352,7 @@ impl Report {
         match &self.statistics {
             Some(statistics) => self.write(output, &statistics.table()),
             None if self.shows_diagnostics() => {
-                self.write(output, &self.reporter.end(&total));
+                self.write(output, &self.reporter.end_with(&total, &self.omissions));
             }
             None => {}
         }
@@ -358,7 +365,10 @@ impl Report {
                 grouped(MAX_SARIF_RESULTS)
             ));
         }
-        let written = std::mem::take(&mut self.files).end(&total, output);
+        let written = std::mem::take(&mut self.files).end(&total, &self.omissions, output);
+        if let Some(not_checked) = omissions::summary(&self.omissions) {
+            output.print_error(&format!("{not_checked}\n"));
+        }
         if let Some(summary) = self.summary() {
             output.print_error(&format!("{summary}\n"));
         }

@@ -1,7 +1,7 @@
 //! `rf migrate`: updates Rootform sources from before language 0.1.0.
 
 use super::args::Color;
-use super::diff::{renamed, unified};
+use super::diff::{listed_name, renamed, unified};
 use super::files::{report_open_error, report_problems, with_progress};
 use super::output::Output;
 use super::status::Status;
@@ -57,8 +57,8 @@ fn migrate(project: &mut Project, args: &MigrateArgs, output: &mut Output) -> St
         if args.diff {
             status = status.max(Status::Diagnostics);
             output.print(match renamed_from {
-                Some(from) => renamed(from, change, output.style),
-                None => unified(change, output.style),
+                Some(from) => renamed(from, change, output.diff_style()),
+                None => unified(change, output.diff_style()),
             });
             continue;
         }
@@ -68,11 +68,12 @@ fn migrate(project: &mut Project, args: &MigrateArgs, output: &mut Output) -> St
             continue;
         }
         migrated += 1;
-        let path = change.path.display();
-        output.print(match renamed_from {
-            Some(from) => format!("{} -> {path}\n", from.display()),
-            None => format!("{path}\n"),
-        });
+        if let Some(from) = renamed_from {
+            output.print(listed_name(from));
+            output.print(" -> ");
+        }
+        output.print(listed_name(&change.path));
+        output.print("\n");
     }
     for Conflict { from, existing } in &migration.conflicts {
         let reason = match existing {

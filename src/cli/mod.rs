@@ -2,6 +2,7 @@
 //! [`crate::project`].
 
 mod args;
+mod checkout;
 mod diff;
 mod explain;
 mod files;

@@ -4,9 +4,10 @@
 //! message.
 
 use super::args::Color;
+use super::diff::DiffStyle;
 use super::status::Status;
 use crate::lint::Level;
-use crate::report::{self, Style};
+use crate::report::{self, Style, logs};
 use crate::source::sentence;
 use std::io::{self, ErrorKind, IsTerminal, Write};
 
@@ -17,6 +18,7 @@ pub(super) struct Output {
     pub(super) style: Style,
     /// The style of standard error.
     error_style: Style,
+    is_terminal: bool,
     /// The first error of writing to standard output.
     failure: Option<io::Error>,
 }
@@ -30,6 +32,7 @@ impl Output {
             stdout: io::BufWriter::new(io::stdout()),
             style: style(io::stdout().is_terminal()),
             error_style: style(io::stderr().is_terminal()),
+            is_terminal: io::stdout().is_terminal(),
             failure: None,
         }
     }
@@ -38,6 +41,20 @@ impl Output {
     pub(super) fn print(&mut self, text: impl AsRef<[u8]>) {
         let written = self.stdout.write_all(text.as_ref());
         self.note_failure(written);
+    }
+
+    /// Writes the content of a file to standard output: exactly, unless that is a terminal.
+    pub(super) fn print_content(&mut self, content: &[u8]) {
+        if self.is_terminal {
+            self.print(logs::for_terminal(&String::from_utf8_lossy(content)).as_bytes());
+        } else {
+            self.print(content);
+        }
+    }
+
+    /// Returns how diffs are written to standard output.
+    pub(super) fn diff_style(&self) -> DiffStyle {
+        DiffStyle { color: self.style.color, is_terminal: self.is_terminal }
     }
 
     /// Writes to standard error, after flushing standard output.
@@ -59,7 +76,7 @@ impl Output {
 
     /// Writes `note: SENTENCE` to standard error.
     pub(super) fn note(&mut self, sentence: &str) {
-        self.print_error(&format!("note: {sentence}\n"));
+        self.print_error(&format!("note: {}\n", logs::line(sentence)));
     }
 
     /// Returns the style of standard error.

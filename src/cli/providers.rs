@@ -6,6 +6,7 @@ use super::output::Output;
 use super::status::Status;
 use crate::project::Project;
 use crate::providers::{CORE, Fit, Options, Upgrade, Use};
+use crate::report::logs;
 use crate::text::on_one_line;
 use crate::version::{Clause, Constraint, Operator};
 use clap::{Args, ValueEnum};
@@ -105,7 +106,7 @@ fn list(project: &Project, format: Format, output: &mut Output) {
         let rows = groups.into_iter().map(|((provider, versions, schema, note), units)| {
             json!({"provider": provider, "versions": versions, "schema": schema, "note": note, "directories": units})
         });
-        return output.print(format!("{:#}\n", rows.collect::<Value>()));
+        return output.print(logs::json(format!("{:#}\n", rows.collect::<Value>())));
     }
     if groups.is_empty() {
         return output.note("no providers found");
@@ -118,7 +119,8 @@ fn list(project: &Project, format: Format, output: &mut Output) {
     }));
     let [a, b] = [0, 1].map(|at| rows.iter().map(|row| row[at].chars().count()).max().unwrap_or(0));
     for [address, versions, count, schema] in rows {
-        output.print(format!("{address:a$}  {versions:b$}  {count:>7}  {schema}\n"));
+        let row = format!("{address:a$}  {versions:b$}  {count:>7}  {schema}");
+        output.print(logs::line(&row) + "\n");
     }
 }
 

@@ -5,6 +5,7 @@
 
 use super::output::Output;
 use super::status::Status;
+use crate::omission::Omission;
 use crate::report::{Counts, FileReport, Format, Reporter, Root, Style};
 use crate::source::sentence;
 use crate::source::temp_file::{directory_of, write_whole};
@@ -16,7 +17,7 @@ use std::path::{Path, PathBuf};
 /// A value of `--report`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Wanted {
-    format: Format,
+    pub(super) format: Format,
     path: PathBuf,
 }
 
@@ -67,6 +68,7 @@ impl Reports {
     pub(super) fn begin<'p>(
         wanted: &[Wanted],
         inputs: impl Iterator<Item = &'p Path>,
+        root: &Root,
         output: &mut Output,
     ) -> Result<Self, Status> {
         if let Some(path) = named_twice(wanted) {
@@ -83,7 +85,7 @@ impl Reports {
         let mut reports = Self::default();
         for Wanted { format, path } in wanted {
             reports.has_sarif |= *format == Format::Sarif;
-            let reporter = Reporter::new(*format, Style::default()).rooted(root());
+            let reporter = Reporter::new(*format, Style::default()).rooted(root.clone());
             let target = Target::open(path).and_then(|mut target| {
                 target.write(&reporter.begin())?;
                 Ok(target)
@@ -112,10 +114,15 @@ impl Reports {
     }
 
     /// Writes the end of each report, and returns the exit status.
-    pub(super) fn end(self, counts: &Counts, output: &mut Output) -> Status {
+    pub(super) fn end(
+        self,
+        counts: &Counts,
+        omissions: &[(PathBuf, Omission)],
+        output: &mut Output,
+    ) -> Status {
         let mut failed = self.failed;
         for mut file in self.files {
-            let text = file.reporter.end(counts);
+            let text = file.reporter.end_with(counts, omissions);
             let target = std::mem::replace(&mut file.target, Target::Failed);
             if let Err(error) = target.finish(&text) {
                 failed |= file.fail(&error, output);
@@ -216,18 +223,6 @@ fn place(path: &Path) -> PathBuf {
         (Ok(parent), Some(name)) => parent.join(name),
         _ => path.to_owned(),
     })
-}
-
-/// Returns the root for paths in reports: the checkout directory of the CI service, if it is known,
-/// otherwise the current directory.
-pub(super) fn root() -> Root {
-    let Ok(here) = std::env::current_dir() else { return Root::default() };
-    let checkout = ["GITHUB_WORKSPACE", "CI_PROJECT_DIR"]
-        .into_iter()
-        .filter_map(std::env::var_os)
-        .map(PathBuf::from)
-        .find(|directory| directory.is_absolute() && here.starts_with(directory));
-    Root::new(here.clone(), checkout.unwrap_or(here))
 }
 
 #[cfg(test)]

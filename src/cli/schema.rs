@@ -116,7 +116,7 @@ fn print(
     let missing = loaded.faults.iter().any(|(_, fault)| fault.lint == unresolved_schema::NAME);
     let text = if broken || missing { None } else { write(&document) };
     if let Some(text) = text {
-        output.print(text);
+        output.print_content(text.as_bytes());
         return Status::Success;
     }
     report_errors(&document.source, document.errors(), loaded.secrets(), output);
@@ -127,7 +127,7 @@ fn print(
 fn infer(paths: &[PathBuf], required: bool, output: &mut Output) -> Status {
     match infer_schema(paths, required) {
         Ok(schema) => {
-            output.print(schema);
+            output.print_content(schema.as_bytes());
             Status::Success
         }
         Err(InferError::Read(problem)) => report_open_error(&problem.into(), output),

@@ -106,6 +106,9 @@ impl Number {
         if self.is_zero() {
             return Some(format!("{sign}0"));
         }
+        if let Some(small) = self.as_index() {
+            return Some(small.to_string());
+        }
         if !self.has_text() {
             return None;
         }

@@ -8,7 +8,7 @@ use super::{
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::{FileType, Semantics};
 use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
-use crate::rootform::model::decode;
+use crate::rootform::model::decode_with_keywords;
 use crate::rootform::root::FileIndex;
 use crate::schema::find::Subject;
 use crate::schema::redact::hide;
@@ -235,7 +235,7 @@ impl LintedFile {
         }
         if file_type.semantics() == Semantics::Rootform {
             let from = self.diagnostics.len();
-            let file = decode(document, &errors, &mut self.diagnostics);
+            let (file, keywords) = decode_with_keywords(document, &errors, &mut self.diagnostics);
             let conditions = Conditions::default();
             let bodies = std::cell::OnceCell::new();
             let source = Source { document, file_type, file: &file, options, conditions, bodies };
@@ -243,7 +243,7 @@ impl LintedFile {
             check_model(&source, wanted, &mut self.diagnostics);
             keep_outside(&file.refused, decoded, &mut self.diagnostics);
             rest_on_root(&file, from, &mut self.diagnostics);
-            self.index = Some(Arc::new(FileIndex::of(&file)));
+            self.index = Some(Arc::new(FileIndex::with_keywords(&file, &keywords)));
         }
     }
 }

@@ -170,15 +170,10 @@ pub fn find(name: &str) -> Option<&'static Lint> {
     position(name).map(|at| lints::ALL[at])
 }
 
-/// Checks whether a diagnostic is about a mistake that tools reject, for all inputs or for some.
-pub(crate) fn is_mistake(diagnostic: &Diagnostic) -> bool {
-    find(diagnostic.lint)
-        .is_some_and(|lint| matches!(lint.group, Group::Correctness | Group::Schema))
-}
-
 /// Checks whether a diagnostic is an error at the default levels.
 pub(crate) fn is_error(diagnostic: &Diagnostic) -> bool {
-    !diagnostic.mild && is_mistake(diagnostic)
+    let group = find(diagnostic.lint).map(|lint| lint.group);
+    !diagnostic.mild && matches!(group, Some(Group::Correctness | Group::Schema))
 }
 
 /// Returns the index of the lint with this name in [`lints::ALL`].

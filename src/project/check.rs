@@ -130,19 +130,25 @@ impl Project {
         (State::Checked(AssertUnwindSafe(checked)), error.map(Problem::from))
     }
 
-    /// Adds the files of a unit that are not HCL, if their directory was searched.
+    /// Adds the files of a unit that a search does not find, if their directory was searched or the
+    /// unit is part of a change.
     fn add_attachments(&mut self, report: &UnitReport) {
         for path in &report.attachments {
-            let shown = self
+            if self.workspace.finder.excludes(path) {
+                continue;
+            }
+            let searched = self
                 .walked
                 .iter()
                 .find_map(|(given, walked)| Some(given.join(path.strip_prefix(walked).ok()?)));
-            if let Some(shown) = shown
-                && !self.workspace.finder.excludes(path)
-            {
-                let entry = FileEntry { named: false, ..self.entry(super::walk::shown(&shown)) };
-                self.add(entry, Purpose::Requested);
-            }
+            let (shown, purpose) = match searched {
+                Some(shown) => (super::walk::shown(&shown), Purpose::Requested),
+                None if self.changed.is_some() => {
+                    (self.workspace.files().shown(path).to_owned(), Purpose::Affected)
+                }
+                None => continue,
+            };
+            self.add(FileEntry { named: false, ..self.entry(shown) }, purpose);
         }
     }
 

@@ -6,7 +6,7 @@ use crate::analyzers::{CheckedFile, Linted};
 use crate::diagnostic::Diagnostic;
 use crate::fmt::canonical;
 use crate::lint::{Level, is_error};
-use crate::messages::skipped_file;
+use crate::messages::{invalid_index, invalid_repetition, skipped_file, wrong_type};
 use crate::schema::find::{Schemas, Subject};
 use crate::span::Span;
 use std::panic::AssertUnwindSafe;
@@ -145,6 +145,13 @@ impl File {
             let found = checked.linted.found.diagnostics.iter();
             found.filter(|found| is_error(found) && !found.assumptions.meet(checked.refuted))
         })
+    }
+
+    /// Returns the number of values whose type is wrong for some inputs or versions.
+    pub(super) fn type_warnings(&self) -> usize {
+        let lints = [invalid_index::NAME, invalid_repetition::NAME, wrong_type::NAME];
+        let found = self.checked().into_iter().flat_map(|checked| &checked.from_unit);
+        found.filter(|found| found.mild && lints.contains(&found.lint)).count()
     }
 
     /// Returns the errors of the check of the unit in this file.

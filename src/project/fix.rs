@@ -191,19 +191,31 @@ struct Errors {
     files: Vec<usize>,
     /// The errors that depend on the whole source root, by root and lint.
     roots: HashMap<(PathBuf, &'static str), usize>,
+    /// The warnings about wrong types, by root. A similar name can have another type.
+    type_warnings: HashMap<PathBuf, usize>,
 }
 
 impl Errors {
     fn of(files: &[File]) -> Self {
         let mut roots = HashMap::new();
+        let mut type_warnings = HashMap::new();
         for file in files {
+            if let Some(root) = file.unit()
+                && let count @ 1.. = file.type_warnings()
+            {
+                *type_warnings.entry(root.to_owned()).or_default() += count;
+            }
             for error in file.unit_errors() {
                 *roots
                     .entry((file.unit().unwrap_or(&file.key).to_owned(), error.lint))
                     .or_default() += 1;
             }
         }
-        Self { files: files.iter().map(|file| file.errors().count()).collect(), roots }
+        Self {
+            files: files.iter().map(|file| file.errors().count()).collect(),
+            roots,
+            type_warnings,
+        }
     }
 
     /// Checks for each of `rounds` whether it has to be undone. `after` are the errors after them.
@@ -211,8 +223,16 @@ impl Errors {
         let before = |key| self.roots.get(key).copied().unwrap_or(0);
         let worse = after.roots.iter().filter(|(key, count)| **count > before(key));
         let worse: HashSet<_> = worse.map(|((root, _), _)| root.as_path()).collect();
+        let has_wrong_guess = |round: &Round| {
+            let count = |errors: &Self| {
+                files[round.file].unit().and_then(|root| errors.type_warnings.get(root)).copied()
+            };
+            round.lints.keys().any(|(_, safety)| *safety == Safety::Unsafe)
+                && count(after) > count(self)
+        };
         let is_worse = |round: &Round| {
             files[round.file].checked().is_none()
+                || has_wrong_guess(round)
                 || after.files[round.file] > self.files[round.file]
                 || files[round.file].unit().is_some_and(|root| worse.contains(&root))
         };

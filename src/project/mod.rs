@@ -13,6 +13,7 @@ mod fix;
 mod format;
 mod ignore_files;
 mod migrate;
+mod omissions;
 mod open;
 mod providers;
 pub mod schemas;

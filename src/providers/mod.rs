@@ -148,6 +148,22 @@ impl Provider {
         Some((self.releases[0].version.major, Arc::clone(member)))
     }
 
+    /// Checks whether the name at `path` is known to exist from the version `oldest` on. That is
+    /// assumed if no release of the provider is built in.
+    pub(crate) fn exists_since(&self, oldest: &Version, kind: Kind, path: &[&str]) -> bool {
+        let releases: Vec<&Release> =
+            builtin::majors(self.address()).into_iter().flatten().collect();
+        // Releases add names and only a new major version removes them, so an earlier one is proof.
+        let earlier = releases.iter().rfind(|release| release.version <= *oldest);
+        let has_path = |release: &&Release| {
+            let (first, rest) = path.split_first()?;
+            rest.iter()
+                .try_fold(&release.get(kind, first)?, |member, name| member.get(name))
+                .map(drop)
+        };
+        releases.is_empty() || earlier.and_then(has_path).is_some()
+    }
+
     /// Returns the URL of the documentation of a definition, if the provider is a public one.
     pub(crate) fn documentation(&self, kind: Kind, name: &str) -> Option<String> {
         let (address, version) = (self.address(), &self.releases.last()?.version);

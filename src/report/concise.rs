@@ -1,6 +1,6 @@
 //! The concise format, with one line per diagnostic: `path:line:col: level[name] message (CODE)`.
 
-use super::{FileReport, Style, escape};
+use super::{FileReport, Style, escape, logs};
 use crate::lint::Level;
 use crate::source::text::LineIndex;
 use std::fmt::Write as _;
@@ -8,7 +8,8 @@ use std::fmt::Write as _;
 /// Appends the diagnostics of `report`.
 pub(super) fn render(report: &FileReport<'_>, style: Style, out: &mut String) {
     let index = LineIndex::new(report.text);
-    let path = escape::line(report.path);
+    let start = if logs::starts_command(report.path) { "./" } else { "" };
+    let path = format!("{start}{}", escape::line(report.path));
     for (level, diagnostic) in report.diagnostics() {
         let at = index.position(diagnostic.span.start);
         let (on, off) = match level {

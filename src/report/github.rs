@@ -1,6 +1,6 @@
 //! Workflow commands of GitHub Actions, one per diagnostic. GitHub shows them next to the lines.
 
-use super::{FileReport, Root, escape};
+use super::{FileReport, Root, escape, logs};
 use crate::source::text::LineIndex;
 use std::fmt::Write as _;
 
@@ -44,7 +44,7 @@ fn data(text: &str) -> String {
 
 /// Escapes `text` for the value of a property.
 fn property(text: &str) -> String {
-    data(text).replace(':', "%3A").replace(',', "%2C")
+    logs::for_terminal(&data(text)).replace(':', "%3A").replace(',', "%2C")
 }
 
 #[cfg(test)]

@@ -5,20 +5,24 @@ use super::{Counts, FileReport, unchecked};
 use crate::diagnostic::{Diagnostic, Related};
 use crate::edit::{Fix, Safety};
 use crate::lint::{Level, find};
+use crate::omission::Omission;
 use crate::source::text::LineIndex;
 use crate::span::Span;
 use serde::Serialize;
 use std::borrow::Cow;
+use std::path::PathBuf;
 
 /// The start of the report.
 pub(super) const BEGIN: &str = "{\"version\": 1, \"diagnostics\": [";
 
 /// Returns the end of the report. `any` is whether there were diagnostics.
-pub(super) fn end(counts: &Counts, any: bool) -> String {
+pub(super) fn end(counts: &Counts, omissions: &[(PathBuf, Omission)], any: bool) -> String {
     let Counts { errors, warnings, fixable, unsafely_fixable } = counts;
     let before = if any { "\n" } else { "" };
+    let not_checked = super::omissions::json(omissions);
     format!(
-        "{before}], \"summary\": {{\"errors\": {errors}, \"warnings\": {warnings}, \
+        "{before}], \"not_checked\": {not_checked}, \
+         \"summary\": {{\"errors\": {errors}, \"warnings\": {warnings}, \
          \"fixable\": {fixable}, \"unsafely_fixable\": {unsafely_fixable}}}}}\n"
     )
 }

@@ -2,10 +2,11 @@
 //! suite, with a failed test for each diagnostic. A run without diagnostics is reported as one
 //! passed test, because some services reject reports without tests.
 
-use super::{FileReport, Root};
+use super::{FileReport, Root, logs};
 use crate::lint::Level;
 use crate::messages::skipped_file::NAME as SKIPPED;
 use crate::source::text::LineIndex;
+use foldhash::HashMap;
 use std::fmt::Write as _;
 
 /// The start of the report.
@@ -32,7 +33,7 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
         let _ = writeln!(
             out,
             "  <testsuite name=\"{path}\" tests=\"1\" failures=\"0\" errors=\"0\" skipped=\"1\">\n    \
-             <testcase name=\"{SKIPPED}\" classname=\"{path}\" file=\"{path}\">\n      \
+             <testcase name=\"{SKIPPED} ({path})\" classname=\"{path}\" file=\"{path}\">\n      \
              <skipped message=\"{}\"/>\n    </testcase>\n  </testsuite>",
             escaped(&diagnostic.message),
         );
@@ -42,16 +43,21 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
         out,
         "  <testsuite name=\"{path}\" tests=\"{count}\" failures=\"{count}\" errors=\"0\">"
     );
+    let mut names: HashMap<String, usize> = HashMap::default();
     for (level, diagnostic) in report.diagnostics() {
         let at = index.position(diagnostic.span.start);
         let code = diagnostic.code.map(|code| format!(" ({code})")).unwrap_or_default();
         let word = level.word();
+        let mut name = format!("{} ({path}:{}:{})", escaped(diagnostic.lint), at.line, at.column);
+        // GitLab only shows the first of several tests with one name.
+        let repeats = names.entry(name.clone()).or_default();
+        *repeats += 1;
+        if *repeats > 1 {
+            let _ = write!(name, " #{repeats}");
+        }
         let _ = writeln!(
             out,
-            "    <testcase name=\"{} ({}:{})\" classname=\"{path}\" file=\"{path}\" line=\"{}\">",
-            escaped(diagnostic.lint),
-            at.line,
-            at.column,
+            "    <testcase name=\"{name}\" classname=\"{path}\" file=\"{path}\" line=\"{}\">",
             at.line,
         );
         let mut body = format!(
@@ -86,10 +92,14 @@ fn escaped(text: &str) -> String {
             '\r' => out.push_str("&#13;"),
             '\t' => out.push_str("&#9;"),
             '\0'..='\u{1f}' | '\u{fffe}' | '\u{ffff}' => out.push('\u{fffd}'),
+            '\u{7f}'..='\u{9f}' => {
+                let _ = write!(out, "&#{};", c as u32);
+            }
             _ => out.push(c),
         }
     }
-    out
+    // These would start commands in the log of a CI service.
+    out.replace(logs::INLINE_COMMAND, "##&#91;").replace("::", ":&#58;")
 }
 
 #[cfg(test)]

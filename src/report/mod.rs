@@ -11,6 +11,8 @@ mod gitlab;
 mod json;
 mod junit;
 mod line_hash;
+pub(crate) mod logs;
+pub(crate) mod omissions;
 mod plain;
 mod redact;
 mod related;
@@ -31,11 +33,13 @@ pub use summary::Counts;
 use crate::diagnostic::Diagnostic;
 use crate::edit::Safety;
 use crate::lint::Level;
+use crate::omission::Omission;
 use crate::source::raw_bytes::Escapes;
 use crate::span::Span;
 use clap::ValueEnum;
 use std::borrow::Cow;
 use std::collections::HashSet;
+use std::path::PathBuf;
 
 /// Output format for diagnostics. The descriptions are those of the command line.
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum, Debug)]
@@ -215,7 +219,13 @@ impl Reporter {
             Format::Junit => junit::render(report, root, &mut out),
         }
         self.any = true;
-        Escapes::of(report.text).display(out)
+        let out = Escapes::of(report.text).display(out);
+        match self.format {
+            Format::Text | Format::Concise => logs::without_commands(out),
+            Format::Github => logs::without_inline_commands(out),
+            Format::Json | Format::Sarif | Format::Gitlab => logs::json(out),
+            Format::Junit => out,
+        }
     }
 
     /// Returns a reporter that can write `report` in another thread, and continues after it.
@@ -228,9 +238,14 @@ impl Reporter {
 
     /// Returns the end of the report, with the total `counts` of all files.
     pub fn end(&self, counts: &Counts) -> String {
+        self.end_with(counts, &[])
+    }
+
+    /// Like [`Reporter::end`], with what was not checked.
+    pub(crate) fn end_with(&self, counts: &Counts, omissions: &[(PathBuf, Omission)]) -> String {
         match self.format {
             Format::Text | Format::Concise | Format::Github => String::new(),
-            Format::Json => json::end(counts, self.any),
+            Format::Json => logs::json(json::end(counts, omissions, self.any)),
             Format::Sarif => sarif::end(self.any),
             Format::Gitlab => gitlab::end(self.any),
             Format::Junit => junit::end(self.any),

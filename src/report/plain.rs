@@ -2,7 +2,7 @@
 //! cannot be written. They have the same format as diagnostics, but without the name of a lint.
 
 use super::snippet::{Origins, Spot};
-use super::{Style, escape};
+use super::{Style, escape, logs};
 use crate::lint::Level;
 use crate::source::text::LineIndex;
 use crate::span::Span;
@@ -61,5 +61,5 @@ fn render(
     }
     let mut out = String::new();
     origins.render(&[group], &mut out);
-    out
+    logs::without_commands(out)
 }

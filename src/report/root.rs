@@ -10,7 +10,9 @@ use std::path::{Component, Path, PathBuf};
 #[derive(Clone, Default, Debug)]
 pub struct Root {
     here: PathBuf,
-    root: PathBuf,
+    base: PathBuf,
+    /// The roots of repositories, which replace `base` for the files in them.
+    repositories: Vec<PathBuf>,
 }
 
 /// A path as a percent-encoded URI reference.
@@ -26,7 +28,14 @@ impl Root {
     /// `root`. Both must be absolute. If `here` is not inside of `root`, `here` is used for both.
     pub fn new(here: PathBuf, root: PathBuf) -> Self {
         let root = if here.starts_with(&root) { root } else { here.clone() };
-        Self { here, root }
+        Self { here, base: root, repositories: Vec::new() }
+    }
+
+    /// Makes the paths in these directories relative to the innermost one.
+    pub(crate) fn with_repositories(mut self, mut repositories: Vec<PathBuf>) -> Self {
+        repositories.sort();
+        self.repositories = repositories;
+        self
     }
 
     /// Returns `shown` relative to the root if it is inside of it. Other paths are only normalized.
@@ -52,7 +61,8 @@ impl Root {
     fn relative(&self, shown: &str) -> Option<PathBuf> {
         let path = clean(&self.here.join(shown));
         // Every path is inside of an empty root.
-        let root = Some(&self.root).filter(|root| !root.as_os_str().is_empty())?;
+        let repository = self.repositories.iter().rfind(|repository| path.starts_with(repository));
+        let root = repository.or(Some(&self.base)).filter(|root| !root.as_os_str().is_empty())?;
         path.strip_prefix(root).ok().map(Path::to_owned)
     }
 }

@@ -11,11 +11,16 @@ const MAX_COUNT: u32 = 1000;
 
 /// Maximum size of a compiled pattern in bytes. A schema can contain many patterns, and large ones
 /// are slow to compile.
-const MAX_SIZE: usize = 2 << 20;
+pub(crate) const MAX_SIZE: usize = 2 << 20;
 
 /// Compiles the pattern `source`, or returns a short description of the error.
 pub(crate) fn compile(source: &str) -> Result<Regex, String> {
-    build(&Translation::of(source)?.out, MAX_SIZE)
+    compile_within(source, MAX_SIZE)
+}
+
+/// Like [`compile`], and fails if the result needs more than `size` bytes.
+pub(crate) fn compile_within(source: &str, size: usize) -> Result<Regex, String> {
+    build(&Translation::of(source)?.out, size)
 }
 
 /// Capture groups of a pattern.

@@ -69,6 +69,8 @@ pub(crate) struct CallUse {
     pub(crate) escapes: bool,
     /// Whether it is written as `module.NAME`, and not reached through an iterator or a function.
     pub(crate) is_direct: bool,
+    /// Whether it is in `depends_on`.
+    pub(crate) is_dependency: bool,
 }
 
 impl CallUse {

@@ -135,7 +135,16 @@ impl<'t> Indexer<'t> {
             "terraform" => self.settings(block),
             "check" => self.check(block),
             "moved" | "removed" | "import" => self.refactoring(block),
-            "action" | "list" => self.body(block.body, 1),
+            "action" => {
+                // The resource that triggers it.
+                self.iterators.push(Binding {
+                    name: "caller".to_owned(),
+                    is_iterator: false,
+                    element: None,
+                });
+                self.body(block.body, 1);
+            }
+            "list" => self.body(block.body, 1),
             "run" if self.index.role == Role::Test => self.run(block),
             "variables" | "override_module" if self.index.role == Role::Test => {
                 self.test_block(block);
@@ -350,7 +359,10 @@ impl<'t> Indexer<'t> {
         match item {
             Item::Attribute(attribute) => {
                 self.value(attribute.value, meaning);
-                self.connections.uses[first..].iter_mut().for_each(|found| found.escapes = false);
+                for found in &mut self.connections.uses[first..] {
+                    found.escapes = false;
+                    found.is_dependency = attribute.name.text == "depends_on";
+                }
             }
             Item::Block(block) => {
                 for item in self.items(block.body, false) {

@@ -7,6 +7,7 @@ mod address;
 mod connections;
 mod expression;
 mod file_index;
+mod gaps;
 pub(crate) mod grammar;
 mod index;
 mod module;
@@ -24,7 +25,9 @@ pub use file_index::{
     Call, Definition, Details, EmptyComparison, FileIndex, Place, Reference, Requirement, Symbol,
     SymbolKind, Usage, Variable,
 };
+pub(crate) use gaps::Gap;
 pub use grammar::check_blocks;
+pub(crate) use module::Absence;
 pub use module::{Defined, LocalModules, Module};
 pub use role::Role;
 pub(crate) use symbols::all_occurrences;

@@ -1,5 +1,10 @@
 //! Modules: the files of a directory, and the symbols that they define.
 
+mod absence;
+
+pub(crate) use absence::Absence;
+
+use super::Gap;
 use super::connections::{CallUse, Connections, Repetition, Selector};
 use super::file_index::{
     Call, Definition, Details, FileIndex, Place, Reference, Symbol, SymbolKind, Usage, Variable,
@@ -21,6 +26,10 @@ pub struct Module<'a> {
     pub(crate) connections: Vec<&'a Connections>,
     /// The number of files at the end that Terragrunt generates.
     pub(super) generated: usize,
+    /// The reasons why it is not complete, as far as they are known.
+    pub(crate) gaps: Vec<Gap>,
+    /// Whether its files are a small part of a module, so that most names are defined elsewhere.
+    pub(crate) is_fragment: bool,
 }
 
 /// Function that returns the module in a directory, whose path is relative to the calling module.
@@ -37,6 +46,16 @@ pub struct Defined<'a> {
     overrides: Vec<&'a Definition>,
     /// Definitions that take its place for OpenTofu or in a Terragrunt unit.
     alternatives: Vec<&'a Definition>,
+}
+
+/// A reference to an output of a called module.
+pub(crate) struct RequiredOutput<'a> {
+    pub(crate) file: usize,
+    /// The name of the call.
+    pub(crate) call: &'a str,
+    pub(crate) output: &'a Place,
+    /// Whether it is in `depends_on`, where Terraform accepts an output that does not exist.
+    pub(crate) is_dependency: bool,
 }
 
 impl<'a> Module<'a> {
@@ -59,6 +78,8 @@ impl<'a> Module<'a> {
             is_complete: true,
             connections: Vec::new(),
             generated: 0,
+            gaps: Vec::new(),
+            is_fragment: false,
         };
         for is_override in [false, true] {
             for (file, index) in module.files.iter().enumerate() {
@@ -117,19 +138,21 @@ impl<'a> Module<'a> {
             .collect()
     }
 
-    /// Returns the outputs that called modules must have, each after the index of the file and the
-    /// name of the call.
-    pub(crate) fn required_outputs(&self) -> Vec<(usize, &'a str, &'a Place)> {
+    /// Returns the outputs that called modules must have.
+    pub(crate) fn required_outputs(&self) -> Vec<RequiredOutput<'a>> {
         if self.connections.is_empty() {
             let references = self.references().filter(|(_, found)| found.usage == Usage::Value);
-            return references
-                .filter_map(|(at, found)| Some((at, found.symbol.name(), found.output.as_ref()?)))
-                .collect();
+            let required = references.filter_map(|(file, found)| {
+                let (call, output) = (found.symbol.name(), found.output.as_ref()?);
+                Some(RequiredOutput { file, call, output, is_dependency: false })
+            });
+            return required.collect();
         }
         let required =
-            self.call_uses().into_iter().filter_map(|(at, found, output)| match output? {
+            self.call_uses().into_iter().filter_map(|(file, found, output)| match output? {
                 Selector::Name(output) if found.is_direct && found.usage == Usage::Value => {
-                    Some((at, &*found.call.name, output))
+                    let (call, is_dependency) = (&*found.call.name, found.is_dependency);
+                    Some(RequiredOutput { file, call, output, is_dependency })
                 }
                 _ => None,
             });

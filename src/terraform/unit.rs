@@ -1,6 +1,6 @@
 //! The files of a module, and the calls between the modules of a repository.
 
-use super::{Details, Index, Module, Role};
+use super::{Details, FileIndex, Gap, Index, Module, Role, gaps};
 use crate::languages::{FileType, Semantics};
 use crate::terragrunt::Generated;
 use crate::unit::{Derived, Entry, EntryKind, Files, Listing, ParsedFile, Storage, parent};
@@ -15,8 +15,10 @@ pub(crate) struct ModuleFiles {
     pub(crate) directory: PathBuf,
     /// The files in the order of their paths, then the tests in `tests`, then generated files.
     pub(crate) files: Vec<ModuleFile>,
-    /// Whether the module may have further files.
-    pub(crate) is_partial: bool,
+    /// Further files that the module may have.
+    pub(crate) gaps: Vec<Gap>,
+    /// Whether it is one text without a path, so that nothing is known about the other files.
+    is_excerpt: bool,
     /// Whether Terragrunt is known to run it.
     pub(crate) has_terragrunt_unit: bool,
 }
@@ -46,6 +48,17 @@ impl Derived for GeneratedFiles {
 }
 
 impl ModuleFile {
+    /// Returns the gap that a file with syntax errors leaves.
+    fn gap(&self) -> Gap {
+        let name = self.path.file_name().unwrap_or_default().to_string_lossy();
+        let reason = if self.is_generated {
+            format!("the contents of a file that `{name}` generates are not known")
+        } else {
+            format!("`{name}` cannot be read as HCL")
+        };
+        Gap { text: Some(Arc::clone(&self.parsed.text)), ..Gap::unknown(reason) }
+    }
+
     /// Parses and indexes a file that Terragrunt generates.
     pub(crate) fn generated(
         Generated { origin, name, text }: &Generated,
@@ -89,11 +102,19 @@ impl Derived for ModuleFiles {
             path,
             is_generated: false,
         };
+        let is_excerpt = files.storage() == Storage::Excerpt;
+        let gaps = if is_excerpt {
+            vec![Gap::unknown("standard input has no path; set `--stdin-filename`")]
+        } else if files.get::<Listing>(directory).is_unreadable {
+            vec![Gap::unknown("the directory cannot be read")]
+        } else {
+            gaps::missing_files(directory, files)
+        };
         Self {
             directory: directory.to_owned(),
             files: Self::paths(directory, files).into_iter().map(read).collect(),
-            is_partial: files.storage() == Storage::Excerpt
-                || files.get::<Listing>(directory).is_unreadable,
+            gaps,
+            is_excerpt,
             has_terragrunt_unit: false,
         }
     }
@@ -119,8 +140,27 @@ impl ModuleFiles {
             Module::assemble(self.files.iter().map(|file| &file.index.names).collect());
         module.connections = self.files.iter().map(|file| &file.index.connections).collect();
         module.generated = self.files.iter().filter(|file| file.is_generated).count();
-        module.is_complete &= !self.is_partial;
+        module.is_complete &= !self.is_partial();
+        module.is_fragment = self.is_excerpt;
+        let broken = self
+            .files
+            .iter()
+            .filter(|file| file.index.names.incomplete && file.index.names.role.is_configuration());
+        module.gaps = self.gaps.iter().cloned().chain(broken.map(ModuleFile::gap)).collect();
         module
+    }
+
+    /// Checks whether the module may have further files.
+    pub(crate) fn is_partial(&self) -> bool {
+        !self.gaps.iter().all(Gap::is_doubtful)
+    }
+
+    /// Returns the names in the files that are neither tests nor values.
+    pub(crate) fn configuration(&self) -> impl Iterator<Item = &FileIndex> {
+        self.files
+            .iter()
+            .map(|file| &file.index.names)
+            .filter(|names| names.role.is_configuration())
     }
 
     /// Returns the local module that this one calls with `source`. For a caller with `*.tofu` files,

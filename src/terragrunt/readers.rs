@@ -2,7 +2,7 @@
 
 use super::strings::{Scope, State, UNKNOWN, attribute, blocks};
 use super::unit::config_in;
-use super::{Unit, Units};
+use super::{STACK_FILE, Stacks, Unit, Units};
 use crate::schema::source::Item;
 use crate::unit::{Derived, Files, ParsedFile, parent};
 use foldhash::{HashMap, HashSet};
@@ -13,7 +13,6 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 pub(crate) const READ: &str = "read_terragrunt_config";
-pub(crate) const STACK_FILE: &str = "terragrunt.stack.hcl";
 
 /// The files whose values the unit or stack in a directory can see, each with the file that reads it.
 #[derive(Default, PartialEq, Eq)]
@@ -111,7 +110,6 @@ pub(crate) struct Readers {
     includers: HashMap<PathBuf, Vec<PathBuf>>,
     known: HashMap<PathBuf, BTreeSet<PathBuf>>,
     vague: HashMap<String, BTreeSet<PathBuf>>,
-    stacks: Vec<PathBuf>,
 }
 
 impl Derived for Readers {
@@ -119,16 +117,15 @@ impl Derived for Readers {
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let (units, tree) = (files.get::<Units>(root), files.tree(root));
-        let stacks =
-            tree.files().filter(|it| it.path.ends_with(STACK_FILE)).map(|it| it.path.clone());
-        let mut all = Self { stacks: stacks.collect(), ..Self::default() };
+        let stacks = tree.files().filter(|entry| entry.path.ends_with(STACK_FILE));
+        let mut all = Self::default();
         for unit in &units.all {
             for file in &unit.configs[1..] {
                 all.includers.entry(file.clone()).or_default().push(unit.directory.clone());
             }
         }
         for directory in
-            units.all.iter().map(|it| &*it.directory).chain(all.stacks.iter().map(|it| parent(it)))
+            units.all.iter().map(|it| &*it.directory).chain(stacks.map(|entry| parent(&entry.path)))
         {
             let reads = files.get::<Reads>(directory);
             for (file, reader) in reads.known.iter().cloned() {
@@ -177,12 +174,6 @@ impl Readers {
         }
         all
     }
-
-    /// Checks whether a stack may copy or create a directory.
-    pub(crate) fn is_in_stack(&self, directory: &Path, files: Files<'_>) -> bool {
-        let name = directory.file_name().unwrap_or_default().to_string_lossy();
-        self.stacks.iter().any(|stack| files.may_contain(stack, &name))
-    }
 }
 
 /// Returns the unit whose own configuration is at `path`.
@@ -202,7 +193,7 @@ pub(crate) fn is_template(path: &Path, files: Files<'_>) -> bool {
         || ["terragrunt.autoinclude.hcl", "boilerplate.yml"]
             .iter()
             .any(|name| files.file(directory, name).is_some())
-        || Readers::around(path, files).is_in_stack(directory, files)
+        || Stacks::may_copy(directory, files)
         || matches!(&files.aliases(path)[..], [real, _, ..] if real == path)
 }
 

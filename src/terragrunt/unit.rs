@@ -103,6 +103,20 @@ fn source_of<'t>(document: Document<'t>, block: &Block<'t>, scope: Scope<'_>) ->
     Some(texts.or_else(|| Some(scope.texts(&in_json()?))).unwrap_or(vec![UNKNOWN.to_owned()]))
 }
 
+/// Returns whether a source is remote, and its local path or its path in the remote repository.
+pub(super) fn local_or_subdirectory(source: &str) -> Option<(bool, &str)> {
+    let source = source.split('?').next().unwrap_or(source).trim_start_matches("git::");
+    let source = source.trim_start_matches("file://");
+    let first = source.split('/').next().unwrap_or_default();
+    let is_remote =
+        !Path::new(source).is_absolute() && !first.starts_with('.') && first.contains([':', '.']);
+    if !is_remote {
+        return Some((false, source));
+    }
+    let address = source.split_once("://").map_or(source, |(_, address)| address);
+    Some((true, address.split_once("//")?.1))
+}
+
 impl Unit {
     /// Returns the directory of the local module that it certainly runs.
     pub(crate) fn module(&self) -> Option<&Path> {
@@ -110,19 +124,9 @@ impl Unit {
     }
 
     fn add_source(&mut self, source: &str, files: Files<'_>) {
-        let source = source.split('?').next().unwrap_or(source).trim_start_matches("git::");
-        let source = source.trim_start_matches("file://");
-        let first = source.split('/').next().unwrap_or_default();
-        let is_remote = !Path::new(source).is_absolute()
-            && !first.starts_with('.')
-            && first.contains([':', '.']);
-        let (start, path) = if is_remote {
-            let address = source.split_once("://").map_or(source, |(_, address)| address);
-            let Some((_, subdirectory)) = address.split_once("//") else { return };
-            (files.repository(&self.directory), subdirectory)
-        } else {
-            (self.directory.clone(), source)
-        };
+        let Some((is_remote, path)) = local_or_subdirectory(source) else { return };
+        let start =
+            if is_remote { files.repository(&self.directory) } else { self.directory.clone() };
         if let Some(((before, _), (_, after))) =
             path.split_once(UNKNOWN).zip(path.rsplit_once(UNKNOWN))
         {

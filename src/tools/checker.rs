@@ -9,9 +9,10 @@ use crate::schema::Labels;
 use crate::schema::find::Subject;
 use crate::span::Span;
 use crate::suggest::Budget;
-use crate::types::Type;
+use crate::types::{StepBudget, Type};
 use crate::unit::Files;
 use foldhash::{HashMap, HashSet};
+use std::rc::Rc;
 
 /// Starts of placeholders that Levant, Jinja, ERB or `envsubst` replace before the tool reads a file.
 const PLACEHOLDERS: [&str; 4] = ["[[", "{{", "<%", "$"];
@@ -36,6 +37,7 @@ pub(crate) struct Checker<'a> {
     /// The names that misspelled references probably mean.
     pub(super) intended: Vec<Mention>,
     pub(crate) budget: Budget,
+    pub(super) steps: Rc<StepBudget>,
     /// The attributes that compute the names of definitions, once they are needed.
     pub(crate) name_templates: Option<Vec<Node<'a>>>,
 }
@@ -61,6 +63,9 @@ impl<'a> Checker<'a> {
             edges: vec![Vec::new(); names.definitions.len()],
             intended: Vec::new(),
             budget: Budget::default(),
+            steps: Rc::new(StepBudget::for_size(
+                tree.parsed.iter().map(|file| file.text.len()).sum(),
+            )),
             name_templates: None,
             names,
         }

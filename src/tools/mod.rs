@@ -21,12 +21,14 @@ pub(crate) use tree::{Node, Tree};
 pub(crate) use values::mismatches;
 
 use crate::diagnostic::FileDiagnostic;
+use crate::omission::{OmissionKind, Omissions};
 use crate::schema::built_in::BuiltIn;
 use crate::span::Span;
-use crate::types::{Functions, Problem, Reference, Type};
+use crate::types::{Functions, Problem, Reference, StepBudget, Type};
 use crate::unit::{Files, ParsedFile};
 use hcl_edit::expr::FuncCall;
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
 use std::sync::{Arc, LazyLock};
 
 /// The tools that need no analyzer of their own.
@@ -103,6 +105,7 @@ pub(crate) struct Analysis {
     pub(crate) paths: Vec<PathBuf>,
     pub(crate) names: Names,
     pub(crate) diagnostics: Vec<FileDiagnostic>,
+    pub(crate) omissions: Omissions,
 }
 
 impl Tool {
@@ -114,7 +117,16 @@ impl Tool {
     pub(crate) fn analyze(&'static self, paths: Vec<PathBuf>, files: Files<'_>) -> Analysis {
         let parsed: Vec<Arc<ParsedFile>> = paths.iter().map(|path| files.get(path)).collect();
         let tree = Tree::new(self, &paths, &parsed);
-        let (names, diagnostics) = Checker::new(self, &tree, files).run();
-        Analysis { paths, names, diagnostics }
+        let checker = Checker::new(self, &tree, files);
+        let steps = Rc::clone(&checker.steps);
+        let (names, diagnostics) = checker.run();
+        let mut omissions = Omissions::default();
+        if steps.is_exhausted() {
+            omissions.add(OmissionKind::Values, StepBudget::REASON, None);
+        }
+        if !tree.is_complete {
+            omissions.add(OmissionKind::Names, "one of its files cannot be read as HCL", None);
+        }
+        Analysis { paths, names, diagnostics, omissions }
     }
 }

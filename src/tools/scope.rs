@@ -5,9 +5,12 @@ use super::{Checker, Kind, Mention, Node};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{non_constant_value, unknown_symbol};
 use crate::span::Span;
-use crate::types::{Access, Certainty, Field, File, Functions, Problem, Reference, Scope, Type};
+use crate::types::{
+    Access, Certainty, Field, File, Functions, Problem, Reference, Scope, StepBudget, Type,
+};
 use crate::unit::EntryKind;
 use hcl_edit::expr::FuncCall;
+use std::rc::Rc;
 
 /// The scope of the value of an attribute.
 pub(super) struct InAttribute<'c, 'a> {
@@ -74,6 +77,10 @@ impl Scope for InAttribute<'_, '_> {
         (Type::UNKNOWN, 0)
     }
 
+    fn budget(&self) -> Option<Rc<StepBudget>> {
+        Some(Rc::clone(&self.checker.steps))
+    }
+
     fn functions(&self) -> Option<&'static Functions> {
         Some(&self.checker.tool.functions)
     }
@@ -89,9 +96,7 @@ impl Scope for InAttribute<'_, '_> {
         };
         match files.locate(base, path.as_ref()) {
             None => File::Missing,
-            Some((path, EntryKind::File)) if read => {
-                files.text(&path).map_or(File::Unknown, File::Text)
-            }
+            Some((path, EntryKind::File)) if read => File::Template(files.get(&path)),
             Some(_) => File::Unknown,
         }
     }

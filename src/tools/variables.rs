@@ -3,22 +3,32 @@
 use super::values::infer_value;
 use super::{Checker, Node};
 use crate::messages::{failed_validation, invalid_value};
-use crate::types::{Functions, Problem, Reference, Scope, Type, convert};
+use crate::types::{Functions, Problem, Reference, Scope, StepBudget, Type, convert};
+use std::rc::Rc;
 
 /// Scope in which only one variable is known.
-struct Validated<'a>(&'a str, &'a Type, &'static Functions);
+struct Validated<'a> {
+    name: &'a str,
+    value: &'a Type,
+    functions: &'static Functions,
+    budget: Rc<StepBudget>,
+}
 
 impl Scope for Validated<'_> {
     fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
         match reference.root {
-            "var" if reference.name(0) == Some(self.0) => (self.1.clone(), 1),
-            root if root == self.0 => (self.1.clone(), 0),
+            "var" if reference.name(0) == Some(self.name) => (self.value.clone(), 1),
+            root if root == self.name => (self.value.clone(), 0),
             _ => (Type::UNKNOWN, 0),
         }
     }
 
+    fn budget(&self) -> Option<Rc<StepBudget>> {
+        Some(Rc::clone(&self.budget))
+    }
+
     fn functions(&self) -> Option<&'static Functions> {
-        Some(self.2)
+        Some(self.functions)
     }
 }
 
@@ -31,7 +41,12 @@ impl<'a> Checker<'a> {
             value.filter(|it| it.is_present() && it.as_str() != Some("") && it.length() != Some(0));
         let Some((name, value)) = variable.label().zip(value) else { return };
         for rule in variable.select("validation") {
-            let mut scope = Validated(name, &value, &self.tool.functions);
+            let mut scope = Validated {
+                name,
+                value: &value,
+                functions: &self.tool.functions,
+                budget: Rc::clone(&self.steps),
+            };
             let result = rule
                 .attribute("condition")
                 .and_then(|it| infer_value(&mut scope, it.document, it.value()?));

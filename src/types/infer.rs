@@ -1,5 +1,6 @@
 //! State of the inference of one value, and inference of literals and objects.
 
+use super::StepBudget;
 use super::convert::{Key, convert};
 use super::scope::{Certainty, Problem, Scope};
 use super::unify::common;
@@ -10,6 +11,7 @@ use crate::messages::{invalid_index, wrong_type};
 use crate::span::Span;
 use hcl_edit::expr::{Expression, Object, ObjectKey, TraversalOperator};
 use std::fmt::Display;
+use std::rc::Rc;
 
 /// Work for one value after which loops are no longer evaluated element by element: the total size
 /// of the types of the visited expressions.
@@ -51,12 +53,35 @@ pub(super) struct Inference<'a> {
     /// Number of visited expressions that are not constant, and can therefore fail unnoticed.
     pub(super) unknowns: usize,
     pub(super) fuel: usize,
+    pub(super) budget: Option<Rc<StepBudget>>,
 }
 
 impl<'a> Inference<'a> {
     pub(super) fn new(scope: &'a mut dyn Scope, text: &'a str, place: Place<'a>) -> Self {
-        let (bound, problems) = (Vec::new(), Vec::new());
-        Self { scope, text, place, bound, problems, unknowns: 0, fuel: FUEL }
+        let budget = scope.budget();
+        Self {
+            scope,
+            text,
+            place,
+            bound: Vec::new(),
+            problems: Vec::new(),
+            unknowns: 0,
+            fuel: FUEL,
+            budget,
+        }
+    }
+
+    /// Pays for a value. Returns it, or an unknown one if it exceeds a limit.
+    pub(super) fn pay(&mut self, value: Type) -> Type {
+        self.fuel = self.fuel.saturating_sub(value.weight());
+        let Some(budget) = &self.budget else { return value.bounded() };
+        budget.spend_on_value(&value);
+        if !budget.is_exhausted() {
+            return value.bounded();
+        }
+        self.fuel = 0;
+        // As a condition, the real value may show that a failure is intended.
+        Type::UNKNOWN.marked(Marks::GUARD)
     }
 
     pub(super) fn span(&self, node: &impl hcl_edit::Span) -> Span {
@@ -154,8 +179,7 @@ impl<'a> Inference<'a> {
             Expression::BinaryOp(operation) => self.binary(operation),
             Expression::ForExpr(expr) => self.for_expression(expr),
         };
-        self.fuel = self.fuel.saturating_sub(of.weight());
-        let of = of.bounded();
+        let of = self.pay(of);
         self.unknowns += usize::from(!of.is_constant());
         self.scope.observe(span, &of);
         of

@@ -6,6 +6,7 @@
 //!
 //! This module knows no language. Names, functions and files come from a [`Scope`].
 
+mod budget;
 mod constant;
 mod constraint;
 mod convert;
@@ -17,14 +18,17 @@ mod operators;
 mod scope;
 mod source;
 mod template;
+mod template_file;
 mod traversal;
 mod unify;
 mod value;
 
+pub(crate) use budget::StepBudget;
 pub(crate) use constraint::constraint;
 pub(crate) use convert::{Key, Mismatch, convert, misspelled_attributes};
 pub(crate) use functions::Functions;
 pub(crate) use functions::Signature;
 pub(crate) use scope::{Access, Certainty, File, NoScope, Problem, Reference, Scope};
 pub(crate) use source::{Inferred, infer, infer_json, infer_tokens};
+pub(crate) use template_file::TemplateFile;
 pub(crate) use value::{Collection, Field, Marks, Shape, Type};

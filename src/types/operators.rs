@@ -26,6 +26,29 @@ fn is_assertion(expr: &Expression) -> bool {
     })
 }
 
+/// Checks whether an expression builds a new collection, and does not pass on a value.
+fn is_never_null(expr: &Expression) -> bool {
+    const BUILDERS: [&str; 16] = [
+        "chunklist",
+        "compact",
+        "concat",
+        "distinct",
+        "flatten",
+        "keys",
+        "range",
+        "regexall",
+        "setintersection",
+        "setproduct",
+        "setsubtract",
+        "setunion",
+        "slice",
+        "sort",
+        "split",
+        "values",
+    ];
+    unwrapped(expr).as_func_call().is_some_and(|call| BUILDERS.contains(&call.name.name.as_str()))
+}
+
 impl<'a> Inference<'a> {
     fn operand(&mut self, expr: &'a Expression, target: &Type, operator: &str) -> Type {
         self.converted(
@@ -67,9 +90,12 @@ impl<'a> Inference<'a> {
                 _ => continue,
             };
             if value.kind().is_some_and(Collection::is_exact) {
-                let (operand, literal) = (self.span(operand), self.span(literal));
-                let diagnostic =
-                    empty_collection_comparison::never_equal(operand, value.noun(), literal, empty);
+                let (span, literal) = (self.span(operand), self.span(literal));
+                let mut diagnostic =
+                    empty_collection_comparison::never_equal(span, value.noun(), literal, empty);
+                if !value.is_present() && !is_never_null(operand) {
+                    empty_collection_comparison::may_be_null(&mut diagnostic);
+                }
                 self.report(Certainty::Possible, diagnostic);
             } else if operand.is_array() && literal.is_array() {
                 let span = self.span(operand).to(self.span(literal));

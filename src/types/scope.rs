@@ -1,10 +1,13 @@
 //! What a language provides for inference, and the problems that it gets back.
 
+use super::StepBudget;
 use super::functions::Functions;
+use super::template_file::TemplateFile;
 use super::value::{Marks, Type};
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use hcl_edit::expr::{Expression, FuncCall};
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// Names, functions and files that an expression can use.
@@ -14,6 +17,11 @@ pub(crate) trait Scope {
     /// and can be called for it more than once. The scope reports invalid names itself, and
     /// adds failures that `try` can catch to `problems`.
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize);
+
+    /// Returns the budget of the unit, if values can depend on each other.
+    fn budget(&self) -> Option<Rc<StepBudget>> {
+        None
+    }
 
     /// Returns the functions, or `None` if calls are not checked.
     fn functions(&self) -> Option<&'static Functions> {
@@ -36,8 +44,8 @@ pub(crate) trait Scope {
         false
     }
 
-    /// Looks for the file that `path` names, which is a constant or a [`Type::path`]. Its text is
-    /// only needed if `read` is set.
+    /// Looks for the file that `path` names, which is a constant or a [`Type::path`]. It is only
+    /// parsed as a template if `read` is set.
     fn file(&mut self, _path: &Type, _read: bool) -> File {
         File::Unknown
     }
@@ -64,7 +72,7 @@ pub(crate) enum File {
     /// The file was not read, or cannot be located.
     Unknown,
     Missing,
-    Text(Arc<str>),
+    Template(Arc<TemplateFile>),
 }
 
 /// Name that no `for` defines, with the steps after it.

@@ -61,7 +61,8 @@ pub(crate) fn infer_tokens(
                 |it: &Token| Step { access: Access::Attribute(it.text(text)), span: it.span };
             let steps: Vec<Step<'_>> = rest.iter().skip(1).step_by(2).map(step).collect();
             let mut inference = Inference::new(scope, text, &|span| span);
-            let of = inference.reference(root, first.span, &steps).bounded();
+            let of = inference.reference(root, first.span, &steps);
+            let of = inference.pay(of);
             return Some(Inferred { of, problems: inference.problems });
         }
         (TokenKind::Number, digits, []) => Type::number(Number::parse(digits)?),

@@ -1,15 +1,15 @@
 //! Values that are computed on demand and kept until something that they have read changes.
 
 use super::{Files, Workspace};
-use foldhash::HashMap;
 use foldhash::fast::FixedState;
+use foldhash::{HashMap, HashSet};
 use smallvec::SmallVec;
 use std::any::{Any, TypeId};
 use std::ffi::OsStr;
 use std::hash::BuildHasher;
 use std::mem;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak};
 
 /// A value that is computed for a path, such as the index of a file or the module in a directory.
@@ -103,6 +103,24 @@ impl Files<'_> {
         node.value.get().is_some().then(|| self.read(&node))
     }
 
+    /// Returns the paths of the values of type `T` that have read something at one of `paths`, also
+    /// through other values.
+    pub(crate) fn readers<T: Derived>(self, paths: &[&Path]) -> HashSet<PathBuf> {
+        let mut left: Vec<Arc<Node>> =
+            paths.iter().flat_map(|path| self.workspace.cache.nodes_at(path)).collect();
+        let mut seen = HashSet::default();
+        let mut found = HashSet::default();
+        while let Some(node) = left.pop() {
+            if node.is::<T>() {
+                found.insert(node.path().to_owned());
+            }
+            let readers = lock(&node.readers);
+            let new = readers.iter().filter(|reader| seen.insert(reader.as_ptr()));
+            left.extend(new.filter_map(Weak::upgrade));
+        }
+        found
+    }
+
     fn read<T: Derived>(self, node: &Arc<Node>) -> Arc<T> {
         if let Some(reader) = self.reader {
             node.add_reader(reader);
@@ -148,6 +166,16 @@ impl Cache {
         let (_, node) =
             shard.get(path.as_os_str())?.iter().find(|(kind, _)| *kind == TypeId::of::<T>())?;
         Some(Arc::clone(node))
+    }
+
+    fn nodes_at(&self, path: &Path) -> Vec<Arc<Node>> {
+        let shard = self.shard(path.as_os_str());
+        shard
+            .get(path.as_os_str())
+            .into_iter()
+            .flatten()
+            .map(|(_, node)| Arc::clone(node))
+            .collect()
     }
 
     /// Returns all nodes that `is_wanted` accepts.

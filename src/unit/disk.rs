@@ -10,7 +10,8 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 
-/// The subdirectories and HCL files of a directory, without hidden ones.
+/// The subdirectories and HCL files of a directory, and files such as `main.tf.j2`. Hidden ones are left
+/// out.
 #[derive(Default, PartialEq, Eq)]
 pub(crate) struct Listing {
     /// The entries, sorted by name.
@@ -55,6 +56,16 @@ impl Entry {
     fn new(path: PathBuf, kind: EntryKind, target: Option<PathBuf>) -> Self {
         let file_type = FileType::recognize(&path).filter(|_| kind != EntryKind::Directory);
         Self { path, kind, file_type, target }
+    }
+
+    /// Checks whether it is a file whose name is that of an HCL file with a further extension.
+    pub(crate) fn is_derived_name(&self) -> bool {
+        self.kind == EntryKind::File
+            && self.file_type.is_none()
+            && self
+                .path
+                .file_stem()
+                .is_some_and(|stem| FileType::recognize(stem.as_ref()).is_some())
     }
 }
 
@@ -106,7 +117,7 @@ impl Listing {
                 None => Entry::new(path, EntryKind::of(kind), None),
             };
             let is_directory = kind.is_dir() || (kind.is_symlink() && entry.path.is_dir());
-            if is_directory || entry.file_type.is_some() {
+            if is_directory || entry.file_type.is_some() || entry.is_derived_name() {
                 self.entries.push(entry);
             }
         }
@@ -128,6 +139,7 @@ impl Listing {
 
 /// The text of a file.
 #[derive(Default)]
+#[expect(clippy::struct_field_names, reason = "the other fields say why there is no text")]
 pub(crate) struct Text {
     /// The text, unless the file cannot or must not be read.
     pub(crate) text: Option<Arc<str>>,

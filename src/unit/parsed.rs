@@ -7,6 +7,7 @@ use crate::messages::{nesting_too_deep, syntax_error};
 use crate::schema::source::Document;
 use crate::syntax::native::Reader;
 use crate::syntax::{conflict, json};
+use crate::types::TemplateFile;
 use std::cell::Cell;
 use std::mem;
 use std::path::Path;
@@ -37,6 +38,12 @@ impl Derived for ParsedFile {
             Some(text) => Self::new(text, file_type),
             None => Self::unparsed(Arc::default(), file_type),
         }
+    }
+}
+
+impl Derived for TemplateFile {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        Self::new(files.text(path))
     }
 }
 

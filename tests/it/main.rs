@@ -74,6 +74,7 @@ mod schemas;
 // Output.
 mod report_files;
 mod report_formats;
+mod report_logs;
 mod report_sarif;
 mod report_text;
 mod sensitive_values;
@@ -83,6 +84,7 @@ mod unchecked_files;
 mod dependencies;
 mod fuzz;
 mod fuzz_corpus;
+mod not_checked;
 mod other_commands;
 mod plain_english;
 mod properties;

@@ -152,12 +152,16 @@ pub(crate) fn finish(command: &mut Command, input: &[u8]) -> Run {
 }
 
 /// Removes `checked 3 files: ` from the summary line, or the whole line if no problems were found.
+/// Also removes the line about what was not checked.
 fn without_summary(err: &str) -> String {
     let without = |line: &str| {
         let found = line.strip_prefix("checked ").and_then(|rest| rest.split_once(": "));
         found.map_or(line, |(_, found)| found).replace("no problems found\n", "")
     };
-    err.split_inclusive('\n').map(without).collect()
+    err.split_inclusive('\n')
+        .filter(|line| !line.starts_with("not checked: "))
+        .map(without)
+        .collect()
 }
 
 /// Environment variable with the path for tests that run again in a separate process.

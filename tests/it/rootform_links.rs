@@ -166,3 +166,30 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn links_that_differ_in_any_setting_are_not_duplicates() {
+    let link = "contribution {\nto = rule.a\nvia = source.a\non_null = \"absent\"\non_empty = \"absent\"\n\
+                prefix = \"a:\"\nmatch {\nby = target.id\nstrategy = \"exact\"\n}\n}\n";
+    for (old, new, is_duplicate) in [
+        ("source.a", "source . a", true),
+        ("prefix", "external = \"deny\"\nprefix", true),
+        ("a:", "b:", false),
+        ("target.id", "target.name", false),
+        ("exact", "dot-ancestor", false),
+        ("on_null = \"absent\"", "on_null = \"indeterminate\"", false),
+        ("on_empty = \"absent\"", "on_empty = \"indeterminate\"", false),
+        ("prefix", "external = \"allow\"\nprefix", false),
+    ] {
+        // A name with its own dialect is only compared in the check of the whole root.
+        for target in ["rule.a", "shop.rule.a"] {
+            let other = link.replace(old, new).replace("rule.a", target);
+            let text = format!(
+                "dialect \"shop\" {{\nversion = \"1.0.0\"\n}}\nrule \"a\" {{\nmatch {{\ntype = \"a\"\n}}\n{link}{other}}}\n"
+            );
+            let dir = TestDir::new(&[("a.rf.hcl", &text)]);
+            let found = dir.rf(&["lint", "--select", "duplicate-definition"]).out;
+            assert_eq!(!found.is_empty(), is_duplicate, "{text}{found}");
+        }
+    }
+}

@@ -226,7 +226,7 @@ fn named_files_of_other_formats_are_not_changed() {
         dir.rf(&["fmt", name]).status(0).err_holds(&["is not an HCL file"]);
         dir.rf(&["lint", "--fix", name]).status(0).err_holds(&["is not an HCL file"]);
         dir.rf(&["lint", "-D", "warnings", "--force-exclude", name]).status(0);
-        dir.pipe(&["fmt", "--stdin-filename", name], text).status(0).out(text);
+        dir.pipe(&["fmt", "--force-exclude", "--stdin-filename", name], text).status(0).out(text);
         assert_eq!(dir.read(name), text);
     }
     for name in ["a.conf", "a.cfg", "a.config", "Settings", "README.hcl", ".terraformrc", "a.txt"] {

@@ -41,7 +41,7 @@ rule "queue" {
     as       = aws.context.placement
     to       = concept.queue
     via      = source.zone
-    on_null  = "indeterminate"
+    on_null  = "absent"
     on_empty = "absent"
   }
 }

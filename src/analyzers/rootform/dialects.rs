@@ -60,6 +60,10 @@ impl Dialects {
         }
     }
 
+    pub(super) fn contains(&self, name: &str) -> bool {
+        self.names.contains(name)
+    }
+
     fn insert(&mut self, root: &Path, name: Option<&String>) {
         self.roots.insert(root.to_owned(), name.cloned());
         self.names.extend(name.cloned());

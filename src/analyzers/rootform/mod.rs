@@ -11,6 +11,7 @@ use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
 use crate::languages::{FileType, Semantics};
 use crate::lint::{Context, LintSet, check_presentation, check_root};
 use crate::messages::{missing_manifest, nested_root};
+use crate::omission::OmissionKind;
 use crate::path::file_name;
 use crate::providers::{Catalog, Use};
 use crate::rootform::evidence::{self, Providers};
@@ -115,6 +116,7 @@ impl Analyzer for Rootform {
                     &Providers::new(self.providers(unit, files)),
                     &texts,
                     &mut found,
+                    &mut report.omissions,
                 );
             }
             let by_dialects = link(&source, files, &mut found, &mut report);
@@ -184,6 +186,12 @@ fn link(
     let known = Dialects::of_pack(&pack.paths[0], &pack.root, files);
     report.unread.extend_from_slice(&known.missing);
     let is_complete = files.config(&pack.paths[0]).settings.link.complete && !known.is_partial;
+    for name in
+        pack.root.used_dialects().into_iter().filter(|name| !is_complete && !known.contains(name))
+    {
+        let reason = "it is not in the repository; add its directory to `[link] dialects`";
+        report.omissions.add(OmissionKind::Dialect, reason, [name.to_owned()]);
+    }
     let needed = pack.root.needed_dialects(is_complete);
     let roots = known.roots.iter().filter(|(_, name)| {
         needed.as_ref().zip(name.as_deref()).is_none_or(|(needed, name)| needed.contains(name))

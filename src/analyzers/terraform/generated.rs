@@ -1,10 +1,11 @@
 //! The files that Terragrunt adds to a module.
 
 use crate::diagnostic::RelatedFile;
-use crate::terraform::{ModuleFile, ModuleFiles};
+use crate::terraform::{Gap, ModuleFile, ModuleFiles};
 use crate::terragrunt::{UNKNOWN_NAME, Unit, Units};
 use crate::unit::Files;
 use foldhash::HashSet;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Returns a module with the files of all units that run it, or `None` if Terragrunt does not affect
@@ -18,25 +19,32 @@ pub(super) fn with_generated(module: &ModuleFiles, files: Files<'_>) -> Option<M
         return None;
     }
     let mut whole = module.clone();
-    whole.is_partial |= is_copied;
+    let mut reasons = BTreeSet::new();
+    if is_copied {
+        reasons.insert("Terragrunt copies its files into another module");
+    }
     let mut seen = HashSet::default();
+    let mut seen_gaps = HashSet::default();
     for unit in units.running(directory) {
-        whole.is_partial |= unit.is_partial;
+        if unit.is_partial {
+            reasons.insert("a Terragrunt unit may add files that are not known");
+        }
         whole.has_terragrunt_unit |= unit.modules.contains(directory);
         for generated in unit.generated.iter().filter(|generated| seen.insert(&generated.text)) {
             let file = ModuleFile::generated(generated, files);
             if file.index.names.role.is_configuration() {
-                whole.is_partial |= file
-                    .index
-                    .names
-                    .definitions
-                    .iter()
-                    .any(|found| found.symbol.address.contains(UNKNOWN_NAME));
+                let mut definitions = file.index.names.definitions.iter();
+                if definitions.any(|found| found.symbol.address.contains(UNKNOWN_NAME)) {
+                    reasons.insert("a Terragrunt unit generates names that are not known");
+                }
                 whole.files.push(file);
             }
         }
         if unit.directory != *directory {
             let copied = files.get::<ModuleFiles>(&unit.directory);
+            whole.gaps.extend(
+                copied.gaps.iter().filter(|gap| seen_gaps.insert(gap.reason.clone())).cloned(),
+            );
             let copied =
                 copied.files.iter().filter(|file| file.index.names.role.is_configuration());
             whole
@@ -44,6 +52,7 @@ pub(super) fn with_generated(module: &ModuleFiles, files: Files<'_>) -> Option<M
                 .extend(copied.map(|file| ModuleFile { is_generated: true, ..file.clone() }));
         }
     }
+    whole.gaps.extend(reasons.into_iter().map(Gap::unknown));
     Some(whole)
 }
 

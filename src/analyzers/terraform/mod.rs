@@ -6,6 +6,8 @@
 pub(super) mod editor;
 mod generated;
 mod moved;
+mod omissions;
+mod opentofu;
 mod providers;
 mod rename;
 mod shared;
@@ -14,14 +16,19 @@ mod types;
 
 use super::editor::Editor;
 use super::{Analyzer, UnitReport};
-use crate::diagnostic::FileDiagnostic;
+use crate::diagnostic::{Assumptions, FileDiagnostic};
 use crate::languages::{FileType, Semantics};
 use crate::lint::settings::Settings;
 use crate::lint::{Context, LintSet, check_module};
 use crate::lints;
 use crate::messages::unknown_symbol;
+use crate::omission::{OmissionKind, Omissions};
+use crate::path::file_name;
 use crate::schema::{BodyId, Schema};
-use crate::terraform::{Callers, Calls, Index, ModuleFiles, grammar, module_directory, structure};
+use crate::terraform::providers::{LOCK_FILE, Locks};
+use crate::terraform::{
+    Callers, Calls, Gap, Index, ModuleFiles, grammar, module_directory, structure,
+};
 use crate::terragrunt::Units;
 use crate::unit::{Derived, Files};
 use foldhash::HashMap;
@@ -32,12 +39,18 @@ use std::sync::Arc;
 pub(super) struct Terraform;
 
 impl Analyzer for Terraform {
-    fn handles(&self, _: &Path, file_type: FileType, _: Files<'_>) -> bool {
-        file_type.semantics() == Semantics::Terraform
+    fn handles(&self, path: &Path, file_type: FileType, _: Files<'_>) -> bool {
+        file_type.semantics() == Semantics::Terraform || self.is_attachment(path)
+    }
+
+    fn is_attachment(&self, path: &Path) -> bool {
+        file_name(path).is_some_and(|name| name == LOCK_FILE)
     }
 
     fn index(&self, path: &Path, files: Files<'_>) {
-        files.get::<Index>(path);
+        if !self.is_attachment(path) {
+            files.get::<Index>(path);
+        }
     }
 
     fn build(&self, unit: &Path, files: Files<'_>) {
@@ -79,6 +92,16 @@ impl Analyzer for Terraform {
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
         let checked = files.get::<CheckedModule>(unit);
         let mut report = UnitReport::default();
+        report.omissions.extend(&checked.omissions);
+        attach_broken_lock_file(unit, files, &mut report);
+        for error in &files.get::<Locks>(unit).errors {
+            report.add(&unit.join(LOCK_FILE), error.clone());
+        }
+        if opentofu::is_for_opentofu(&checked.module, files) {
+            for file in &checked.module.files {
+                report.refute(&file.path, Assumptions::TERRAFORM);
+            }
+        }
         let own = checked
             .module
             .files
@@ -108,6 +131,16 @@ impl Analyzer for Terraform {
     }
 }
 
+/// Makes the lock file in `directory` a part of the run if it is broken. A search skips hidden files.
+pub(super) fn attach_broken_lock_file(directory: &Path, files: Files<'_>, report: &mut UnitReport) {
+    if files.get::<Locks>(directory).is_broken {
+        report.attachments.push(directory.join(LOCK_FILE));
+        let reason =
+            format!("`{LOCK_FILE}` is broken, so the versions of the providers are not known");
+        report.omissions.add(OmissionKind::Resources, &reason, None);
+    }
+}
+
 /// Checks whether files outside of the module can show that a diagnostic is wrong.
 fn is_refutable(found: &FileDiagnostic) -> bool {
     let local = [
@@ -124,28 +157,37 @@ struct CheckedModule {
     module: Arc<ModuleFiles>,
     /// The diagnostics, sorted by file and span.
     found: Vec<FileDiagnostic>,
+    omissions: Omissions,
 }
 
 impl Derived for CheckedModule {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let mut module = files.get::<ModuleFiles>(directory);
+        let own = files.get::<ModuleFiles>(directory);
         // An undefined name needs the search in any case.
-        let is_closed = module.module().undefined().next().is_none();
-        let mut found = is_closed.then(|| check(&module, files));
-        if found.as_ref().is_none_or(|found| found.iter().any(is_refutable))
-            && let Some(whole) = generated::with_generated(&module, files)
-        {
-            (module, found) = (Arc::new(whole), None);
+        let is_closed = own.module().undefined().next().is_none();
+        let alone = is_closed.then(|| check(Arc::clone(&own), files));
+        let needs_search = alone.as_ref().is_none_or(|alone| alone.found.iter().any(is_refutable));
+        match needs_search.then(|| generated::with_generated(&own, files)).flatten() {
+            Some(whole) => check(Arc::new(whole), files),
+            None => alone.unwrap_or_else(|| check(own, files)),
         }
-        let mut found = found.unwrap_or_else(|| check(&module, files));
-        found.retain(|found| !module.files[found.file].is_generated);
-        found.sort_by_key(|found| (found.file, found.diagnostic.span));
-        Self { module, found }
     }
 }
 
+fn check(module: Arc<ModuleFiles>, files: Files<'_>) -> CheckedModule {
+    let mut omissions = Omissions::default();
+    let mut found = run_lints(&module, files, &mut omissions);
+    found.retain(|found| !module.files[found.file].is_generated);
+    found.sort_by_key(|found| (found.file, found.diagnostic.span));
+    CheckedModule { module, found, omissions }
+}
+
 /// Runs the lints of modules.
-fn check(unit: &ModuleFiles, files: Files<'_>) -> Vec<FileDiagnostic> {
+fn run_lints(
+    unit: &ModuleFiles,
+    files: Files<'_>,
+    omissions: &mut Omissions,
+) -> Vec<FileDiagnostic> {
     let Some(first) = unit.files.first() else { return Vec::new() };
     let settings = |path| Settings::of(path, &files.config(path), files);
     // Without a configuration, all files have the same settings.
@@ -155,13 +197,19 @@ fn check(unit: &ModuleFiles, files: Files<'_>) -> Vec<FileDiagnostic> {
         own.take(count).map(|file| settings(&file.path).reported).fold(LintSet::NONE, LintSet::or);
     let mut module = unit.module();
     let mut found = Vec::new();
-    if module.is_complete
-        && !unit.has_terragrunt_unit
+    if !unit.has_terragrunt_unit
         && let Some((file, reference)) = module.fragment_reference()
         && files.get::<Callers>(&unit.directory).0.is_empty()
     {
+        if module.is_complete {
+            found.push(FileDiagnostic {
+                file,
+                diagnostic: unknown_symbol::fragment(reference.span),
+            });
+            module.gaps.push(Gap::unknown("it uses variables but defines none"));
+        }
+        module.is_fragment = true;
         module.is_complete = false;
-        found.push(FileDiagnostic { file, diagnostic: unknown_symbol::fragment(reference.span) });
     }
     let sources = module.calls().filter_map(|(_, call)| call.path());
     let called: HashMap<_, _> =
@@ -171,7 +219,9 @@ fn check(unit: &ModuleFiles, files: Files<'_>) -> Vec<FileDiagnostic> {
     let texts = |at: usize| generated::related(&unit.files[at], files);
     let context = Context { texts: &texts, options: &settings(&first.path).options };
     found.extend(check_module(&module, &|source| called.get(source), &context, wanted));
-    types::check(unit, files, &mut found);
+    types::check(unit, files, &mut found, omissions);
+    omissions::add_names(unit, &module, omissions);
+    omissions::add_calls(&module, &|source| called.get(source), omissions);
     found.extend(structure::check(unit, &module, &texts, files));
     found
 }

@@ -66,10 +66,10 @@ impl Derived for Sharing {
         paths.retain(|path| FileType::of(path).semantics() == Semantics::Terraform);
         let (mut sharing, mut is_first) = (Self::default(), true);
         for path in &paths {
-            let CheckedModule { module, found } = &*files.get(module_directory(path));
+            let CheckedModule { module, found, .. } = &*files.get(module_directory(path));
             let names = || module.files.iter().map(|file| &file.index.names);
-            let is_partial =
-                module.is_partial || names().any(|file| file.incomplete || file.has_unread_values);
+            let is_partial = module.is_partial()
+                || names().any(|file| file.incomplete || file.has_unread_values);
             let used: HashSet<&Symbol> =
                 names().flat_map(|file| &file.references).map(|found| &found.symbol).collect();
             let index = files.get::<Index>(path);

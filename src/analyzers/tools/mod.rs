@@ -94,6 +94,7 @@ impl Analyzer for Tools {
 
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
         let (analysis, mut report) = (files.get::<Analysis>(unit), UnitReport::default());
+        report.omissions.extend(&analysis.omissions);
         for found in &analysis.diagnostics {
             report.add(&analysis.paths[found.file], found.diagnostic.clone());
         }

@@ -5,6 +5,7 @@ use super::{Evidence, Providers, Read, Scalar, Subject, Usage, Written};
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Texts};
 use crate::edit::Edit;
 use crate::messages::{sensitive_path, unknown_match_type, unknown_path, wrong_path_type};
+use crate::omission::{OmissionKind, Omissions};
 use crate::providers::{Kind, Member, Provider, is_misspelled};
 use crate::rootform::root::Root;
 use crate::rootform::value::attribute_path_fault;
@@ -20,10 +21,8 @@ pub(crate) fn check(
     providers: &Providers,
     texts: Texts<'_>,
     out: &mut Vec<FileDiagnostic>,
+    omissions: &mut Omissions,
 ) {
-    if providers.known.is_empty() {
-        return;
-    }
     let mut budget = Budget::default();
     for (file, index) in root.files.iter().enumerate() {
         let evidence = &index.evidence;
@@ -33,9 +32,16 @@ pub(crate) fn check(
         };
         let mut definitions = Vec::with_capacity(evidence.subjects.len());
         for subject in &evidence.subjects {
-            let found = providers.definitions(subject.kind, evidence.get(subject.name.text));
+            let name = evidence.get(subject.name.text);
+            let found = providers.definitions(subject.kind, name);
             if found.is_empty() {
-                report(check.unknown_type(subject, &mut budget));
+                let unknown = check.unknown_type(subject, &mut budget);
+                if unknown.is_none()
+                    && let Some(reason) = providers.missing_schema(name)
+                {
+                    omissions.add(OmissionKind::Rules, &reason, [name.to_owned()]);
+                }
+                report(unknown);
             }
             definitions.push(found);
         }
@@ -70,7 +76,11 @@ impl Check<'_> {
         budget: &mut Budget,
     ) -> Option<Diagnostic> {
         let (providers, name) = (self.providers, self.evidence.get(written.text));
-        if name.is_empty() || unknown_match_type::is_impossible(name) || providers.may_lack(name) {
+        if providers.known.is_empty()
+            || name.is_empty()
+            || unknown_match_type::is_impossible(name)
+            || providers.may_lack(name)
+        {
             return None;
         }
         let labels: Vec<_> = providers.known.iter().map(|provider| &*provider.label).collect();

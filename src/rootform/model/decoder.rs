@@ -1,6 +1,7 @@
 //! Shared state of the decoder, and checks of bodies against the schema.
 
 use super::Broken;
+use super::EmissionKeywords;
 use super::misplaced_items::Enclosing;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{missing_attribute, unknown_attribute};
@@ -19,6 +20,7 @@ pub(super) struct Decoder<'a, 't> {
     pub(super) misread: Vec<Broken<'t>>,
     /// Whether a reference may have been missed, such as in an attribute with a misspelled name.
     pub(super) unread_reference: bool,
+    pub(super) keywords: EmissionKeywords<'t>,
     /// Enclosing bodies that contain misplaced items.
     pub(super) enclosing: Vec<Enclosing>,
     /// Blocks that exceed the maximum number of their type, each with its diagnostic.
@@ -34,6 +36,7 @@ impl<'a, 't> Decoder<'a, 't> {
             diagnostics,
             misread,
             unread_reference: false,
+            keywords: EmissionKeywords::default(),
             enclosing: Vec::new(),
             refused: Vec::new(),
         }

@@ -8,6 +8,7 @@ use crate::messages::{
     disclosure_without_external, invalid_fact, invalid_reference, missing_null_policy,
     prefix_without_match,
 };
+use crate::rootform::typing::Static;
 use crate::rootform::typing::{PathPosition, Position};
 use crate::schema;
 use crate::schema::match_body::BodyContents;
@@ -44,14 +45,18 @@ impl<'t> Decoder<'_, 't> {
         };
         let to = self.reference_field(&found, "to", Position::To);
         let via = self.path_field(&found, "via", PathPosition::Via { matched });
-        self.static_field(&found, "on_null");
-        self.static_field(&found, "on_empty");
+        let on_null = self.static_field(&found, "on_null");
+        let on_empty = self.static_field(&found, "on_empty");
         let external = self.static_field(&found, "external");
         let disclose = self.static_field(&found, "disclose");
         let prefix = self.static_field(&found, "prefix");
         // A misspelled `match` block is one without paths.
         let misread = self.may_stand(&found, "match", true).then_some(FactMatch { by: None });
-        let matching = self.facts(&found).or(misread);
+        let (matching, strategy) = self.facts(&found).unzip();
+        let matching = matching.or(misread);
+        let keywords =
+            [on_null, on_empty, strategy.flatten()].map(|field| Some(field?.value.value));
+        self.keywords.0.insert(block.span, keywords);
         let emission = Emission {
             kind,
             header: block.header,
@@ -150,13 +155,17 @@ impl<'t> Decoder<'_, 't> {
         self.push(disclosure_without_external::missing(span, value, external));
     }
 
-    fn facts(&mut self, found: &BodyContents<'t, 'static>) -> Option<FactMatch<'t>> {
+    /// Returns the first `match` block, and its `strategy`.
+    fn facts(
+        &mut self,
+        found: &BodyContents<'t, 'static>,
+    ) -> Option<(FactMatch<'t>, Option<Field<Static<'t>>>)> {
         let mut first = None;
         for (declared, block) in &found.blocks {
             let found = self.block(declared, block, as_is);
             let by = self.by(&found);
-            self.static_field(&found, "strategy");
-            first.get_or_insert(FactMatch { by });
+            let strategy = self.static_field(&found, "strategy");
+            first.get_or_insert((FactMatch { by }, strategy));
         }
         first
     }
@@ -183,8 +192,9 @@ impl<'t> Decoder<'_, 't> {
         if emissions.len() < 2 {
             return;
         }
-        let identified =
-            emissions.iter().filter_map(|e| Some((EmissionIdentity::of(e)?, e.header)));
+        let identified = emissions.iter().filter_map(|emission| {
+            Some((EmissionIdentity::with_keywords(emission, &self.keywords)?, emission.header))
+        });
         for_each_twice(&identified.collect::<Vec<_>>(), |identity, first, again| {
             self.diagnostics.push(identity.twice(first, again));
         });

@@ -1,13 +1,15 @@
 //! Identity of emissions, used to detect duplicates.
 
-use super::{Emission, EmissionKind};
+use super::{Emission, EmissionKind, Field};
 use crate::diagnostic::Diagnostic;
 use crate::messages::duplicate_definition;
-use crate::rootform::typing::{Symbol, SymbolKind};
+use crate::rootform::typing::{Static, Symbol, SymbolKind};
 use crate::span::Span;
+use foldhash::HashMap;
 use std::borrow::Cow;
 
-/// Parts of an emission that must be unique in a rule: its kind, its name, its target and its path.
+/// Parts of an emission that must be unique in a rule: its kind, its name, its target, its path
+/// and its settings.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct EmissionIdentity<'e> {
     kind: EmissionKind,
@@ -15,7 +17,16 @@ pub struct EmissionIdentity<'e> {
     to: (SymbolKind, Owned<'e>),
     /// Root and steps of the path.
     via: (Cow<'e, str>, Cow<'e, str>),
+    /// The values of `external`, `disclose` and `prefix`, the paths in `by`, and the [`Keywords`].
+    settings: Vec<Option<Cow<'e, str>>>,
 }
+
+/// The values of `on_null`, `on_empty` and `strategy`, which [`Emission`] does not contain.
+pub(super) type Keywords<'t> = [Option<Cow<'t, str>>; 3];
+
+/// The keywords of the emissions of a file, with the spans of their blocks.
+#[derive(Default)]
+pub(crate) struct EmissionKeywords<'t>(pub(super) HashMap<Span, Keywords<'t>>);
 
 /// Name with its owner, if that is specified.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -56,7 +67,27 @@ impl<'e> EmissionIdentity<'e> {
         let to = emission.to.as_ref()?.value.symbol.as_ref()?;
         let via = emission.via.as_ref()?.value.path.as_ref()?;
         let via = (Cow::Borrowed(&*via.root.text), Cow::Borrowed(&*via.steps));
-        Some(Self { kind: emission.kind, name, to: (to.kind, Owned::of(to)), via })
+        let text = |field: &'e Option<Field<Static<'_>>>| {
+            field.as_ref().map(|field| Cow::Borrowed(&*field.value.value))
+        };
+        let external = text(&emission.external).or(Some(Cow::Borrowed("deny")));
+        let mut settings = vec![external, text(&emission.disclose), text(&emission.prefix)];
+        let by = emission.matching.iter().filter_map(|matching| matching.by.as_ref());
+        for path in by.flat_map(|by| &by.value) {
+            settings.push(Some(Cow::Borrowed(&*path.path.as_ref()?.steps)));
+        }
+        Some(Self { kind: emission.kind, name, to: (to.kind, Owned::of(to)), via, settings })
+    }
+
+    /// Like [`Self::of`], and also distinguishes emissions by their keywords.
+    pub(crate) fn with_keywords(
+        emission: &'e Emission<'_>,
+        keywords: &'e EmissionKeywords<'_>,
+    ) -> Option<Self> {
+        let mut identity = Self::of(emission)?;
+        let own = keywords.0.get(&emission.span).into_iter().flatten();
+        identity.settings.extend(own.map(|keyword| keyword.as_deref().map(Cow::Borrowed)));
+        Some(identity)
     }
 
     /// Removes `owner` from the names, because the owner is optional inside its own dialect.
@@ -74,6 +105,7 @@ impl<'e> EmissionIdentity<'e> {
             name: self.name.map(Owned::into_owned),
             to: (self.to.0, self.to.1.into_owned()),
             via: (owned(root), owned(steps)),
+            settings: self.settings.into_iter().map(|setting| setting.map(owned)).collect(),
         }
     }
 

@@ -1,5 +1,6 @@
 //! Decoding of the top level of a file, including recovery from syntax errors.
 
+use super::EmissionKeywords;
 use super::decoder::Decoder;
 use super::{Broken, Definition, EmissionKind, File};
 use crate::diagnostic::Diagnostic;
@@ -22,6 +23,15 @@ pub fn decode<'t>(
     errors: &[Diagnostic],
     diagnostics: &mut Vec<Diagnostic>,
 ) -> File<'t> {
+    decode_with_keywords(document, errors, diagnostics).0
+}
+
+/// Like [`decode`], and also returns what the model does not contain of the emissions.
+pub(crate) fn decode_with_keywords<'t>(
+    document: Document<'t>,
+    errors: &[Diagnostic],
+    diagnostics: &mut Vec<Diagnostic>,
+) -> (File<'t>, EmissionKeywords<'t>) {
     let mut decoder = Decoder::new(document, diagnostics);
     let start = decoder.diagnostics.len();
     let mut file = File::default();
@@ -31,7 +41,7 @@ pub fn decode<'t>(
     {
         decoder.push(syntax_error::not_a_body(value.span, value.noun()));
         file.incomplete = true;
-        return file;
+        return (file, decoder.keywords);
     }
     let (root, id) = (document.root(), decoder.structure.file);
     let end = document.text().len();
@@ -58,7 +68,7 @@ pub fn decode<'t>(
     file.unread_reference = decoder.unread_reference;
     file.refused = decoder.refuse(start);
     decoder.diagnostics[start..].sort_by_key(|diagnostic| diagnostic.span);
-    file
+    (file, decoder.keywords)
 }
 
 fn span_of(item: &Item) -> Span {

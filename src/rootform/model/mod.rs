@@ -21,7 +21,9 @@ mod rule;
 mod tests;
 
 pub use emission_identity::EmissionIdentity;
+pub(crate) use emission_identity::EmissionKeywords;
 pub use file::decode;
+pub(crate) use file::decode_with_keywords;
 
 use crate::rootform::expression::{ParsedExpr, Size};
 use crate::rootform::typing::{Assertion, Path, Static, Symbol, SymbolKind};

@@ -6,6 +6,7 @@ use super::rule_index::{Link, RuleIndex};
 use crate::messages::legacy_syntax;
 use crate::rootform::evidence::Evidence;
 use crate::rootform::grammar::STRUCTURE;
+use crate::rootform::model::EmissionKeywords;
 use crate::rootform::typing::{Symbol, SymbolKind};
 use crate::span::{Name, Span};
 use std::borrow::Cow;
@@ -171,6 +172,11 @@ impl FileIndex {
 
     /// Creates the index of `file`.
     pub fn of(file: &File) -> Self {
+        Self::with_keywords(file, &EmissionKeywords::default())
+    }
+
+    /// Like [`Self::of`], with the keywords that can distinguish two emissions.
+    pub(crate) fn with_keywords(file: &File, keywords: &EmissionKeywords<'_>) -> Self {
         // Many indexes are in memory at once, so the lists are allocated with the exact capacity.
         let mut index = Self {
             dialects: file.dialects.iter().map(unit).collect(),
@@ -191,7 +197,7 @@ impl FileIndex {
             index.definitions.push((definition.kind, name, definition.header));
         }
         for rule in &file.rules {
-            index.add_rule(rule);
+            index.add_rule(rule, keywords);
         }
         for policy in &file.policies {
             index.policies.push((policy.name.as_ref().map(SpannedName::of), policy.header));
@@ -216,7 +222,7 @@ impl FileIndex {
         self.introduced.extend(kind.map(|kind| (kind, name.text.as_ref().into())));
     }
 
-    fn add_rule(&mut self, rule: &Rule) {
+    fn add_rule(&mut self, rule: &Rule, keywords: &EmissionKeywords<'_>) {
         let concept = self.read(rule.concept.as_ref()).filter(|_| !rule.unread.concept);
         let mut links = Vec::with_capacity(rule.emissions.len());
         for emission in &rule.emissions {
@@ -230,7 +236,7 @@ impl FileIndex {
             links.push(Link::new(emission, symbol, to));
         }
         self.unnamed.extend(rule.name.is_none().then_some(SymbolKind::Rule));
-        self.rules.push(RuleIndex::new(rule, concept, links));
+        self.rules.push(RuleIndex::new(rule, concept, links, keywords));
     }
 
     fn add_targets(&mut self, file: &File) {

@@ -5,7 +5,7 @@ use crate::rootform::builtins;
 use crate::rootform::condition::{self, verdict};
 use crate::rootform::expression::{ParsedExpr, parse_native};
 use crate::rootform::model::{
-    Emission, EmissionIdentity, EmissionKind, Field, Match, Reference, Rule,
+    Emission, EmissionIdentity, EmissionKeywords, EmissionKind, Field, Match, Reference, Rule,
 };
 use crate::span::Span;
 use crate::syntax::lexer::lex;
@@ -69,7 +69,12 @@ pub struct Matched {
 }
 
 impl RuleIndex {
-    pub(super) fn new(rule: &Rule, concept: Option<Key>, links: Vec<Link>) -> Self {
+    pub(super) fn new(
+        rule: &Rule,
+        concept: Option<Key>,
+        links: Vec<Link>,
+        keywords: &EmissionKeywords<'_>,
+    ) -> Self {
         let identity = rule.identity.as_ref().map(|identity| {
             let attributes = identity.attributes.as_ref().filter(|_| !rule.unread.identity);
             let attributes = attributes.map(|field| &field.value);
@@ -77,7 +82,10 @@ impl RuleIndex {
             (identity.header, names.map(Iterator::collect))
         });
         let identity_of = |emission: &Emission| {
-            Some((EmissionIdentity::of(emission)?.into_owned(), emission.header))
+            Some((
+                EmissionIdentity::with_keywords(emission, keywords)?.into_owned(),
+                emission.header,
+            ))
         };
         let emissions = if names_owner(&rule.emissions) {
             rule.emissions.iter().filter_map(identity_of).collect()

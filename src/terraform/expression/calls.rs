@@ -30,7 +30,14 @@ impl References<'_> {
             return None;
         }
         let selectors = steps.iter().map(|step| step.selector()).collect();
-        let found = CallUse { call, selectors, usage: self.usage, escapes: true, is_direct: true };
+        let found = CallUse {
+            call,
+            selectors,
+            usage: self.usage,
+            escapes: true,
+            is_direct: true,
+            is_dependency: false,
+        };
         self.connections.uses.push(found);
         names.into_iter().next()
     }

@@ -6,12 +6,13 @@ mod names;
 mod requirements;
 
 use super::Role;
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{
     conflicting_attributes, invalid_label, missing_attribute, syntax_error, unknown_attribute,
     unknown_block,
 };
 use crate::schema::built_in::{BuiltIn, Visited};
+use crate::schema::match_body::Fault;
 use crate::schema::source::{Attribute, Block, BodyRef, Document, Item};
 use crate::span::Span;
 use crate::suggest::similar_name;
@@ -94,6 +95,7 @@ impl<'t> Rules<'_, 't> {
     fn body(&mut self, body: &Visited<'_, 't>) {
         let (Some(block), Some(&block_type)) = (body.block, body.path.last()) else { return };
         self.labels(block);
+        self.allow_attribute_named_dynamic(body);
         for (_, attribute) in &body.contents.attributes {
             self.attribute(block_type, attribute);
         }
@@ -143,8 +145,11 @@ impl<'t> Rules<'_, 't> {
             (_, "depends_on") => self.depends_on(attribute),
             // OpenTofu 1.12 evaluates it.
             (_, "prevent_destroy") if self.is_tofu => {}
-            ("variable" | "output", _)
-            | (_, "create_before_destroy" | "prevent_destroy" | "destroy") => {
+            (_, "prevent_destroy") => {
+                let found = non_constant(self.document, &attribute.name.text, attribute.value);
+                self.out.extend(found.map(|found| found.given(Assumptions::TERRAFORM)));
+            }
+            ("variable" | "output", _) | (_, "create_before_destroy" | "destroy") => {
                 self.constant(attribute);
             }
             (_, "alias") => self.alias(attribute),
@@ -168,6 +173,17 @@ impl<'t> Rules<'_, 't> {
                 if let Some(words) = keywords(block_type, name) {
                     self.keyword(attribute, words);
                 }
+            }
+        }
+    }
+
+    /// Withdraws the diagnostic of an attribute with the name of this block. A provider can define one.
+    fn allow_attribute_named_dynamic(&mut self, body: &Visited<'_, 't>) {
+        for fault in &body.contents.faults {
+            if let Fault::NotAnAttribute(attribute, _) = fault
+                && attribute.name.text == "dynamic"
+            {
+                self.out.retain(|found| found.span != attribute.name.span);
             }
         }
     }

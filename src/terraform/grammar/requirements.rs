@@ -39,7 +39,8 @@ fn is_registry_source(source: &str) -> bool {
 /// Returns why the source of a provider is invalid.
 fn provider_source_error(source: &str) -> Option<&'static str> {
     let parts: Vec<&str> = source.rsplit('/').collect();
-    let has_namespace = parts.get(1).is_none_or(|name| *name == "-" || is_provider_name(name));
+    let has_namespace =
+        parts.get(1).is_none_or(|name| *name == "-" || is_provider_name(&name.replace('_', "-")));
     if parts.len() > 3 || parts.contains(&"") || !has_namespace || !is_provider_name(parts[0]) {
         return Some("expected `NAMESPACE/TYPE` or `HOST/NAMESPACE/TYPE`");
     }

@@ -2,9 +2,10 @@
 
 use super::structure::Walk;
 use super::versions::local_name;
-use super::{Origin, Providers, attribute, blocks, unquoted};
+use super::{Origin, Providers, blocks, is_used, unquoted};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::messages::{unknown_block, unresolved_schema};
+use crate::omission::{OmissionKind, Omissions};
 use crate::providers::{Kind, Member};
 use crate::schema::source::{Block, Document};
 use crate::span::Span;
@@ -26,6 +27,14 @@ pub(in crate::terraform) struct Binding {
     pub(super) origin: usize,
 }
 
+/// The similar name that the fix of an unknown argument suggests.
+#[derive(Clone)]
+pub(in crate::terraform) struct Suggestion {
+    pub(in crate::terraform) member: Arc<Member>,
+    /// Index in [`Bindings::diagnostics`].
+    pub(in crate::terraform) diagnostic: usize,
+}
+
 /// The result of matching the blocks of a module with the schemas of its providers.
 pub(in crate::terraform) struct Bindings<'m> {
     pub(in crate::terraform) providers: Providers<'m>,
@@ -34,11 +43,14 @@ pub(in crate::terraform) struct Bindings<'m> {
     pub(in crate::terraform) sensitive: Vec<(usize, Span)>,
     /// Number of visited references whose type can differ in the version in use.
     pub(in crate::terraform) guesses: usize,
+    pub(in crate::terraform) omissions: Omissions,
     pub(super) names: HashMap<Position, Binding>,
+    pub(super) suggestions: HashMap<Position, Suggestion>,
     /// The diagnostics in `dynamic` blocks, by the positions of their labels.
     pub(super) in_dynamic: HashMap<Position, Range<usize>>,
     origins: Vec<Origin>,
     module: &'m ModuleFiles,
+    files: Files<'m>,
     /// The providers that override files select, by the addresses of all resources in them.
     overrides: HashMap<&'m str, Option<&'m str>>,
     searches: Budget,
@@ -51,10 +63,13 @@ impl<'m> Bindings<'m> {
             diagnostics: Vec::new(),
             sensitive: Vec::new(),
             guesses: 0,
+            omissions: Omissions::default(),
             names: HashMap::default(),
+            suggestions: HashMap::default(),
             in_dynamic: HashMap::default(),
             origins: Vec::new(),
             module,
+            files,
             overrides: HashMap::default(),
             searches: Budget::default(),
         };
@@ -112,6 +127,11 @@ impl<'m> Bindings<'m> {
         Some((&self.origins[binding.origin], &binding.member))
     }
 
+    /// Returns the suggestion for the unknown argument with this name.
+    pub(in crate::terraform) fn suggestion(&self, file: usize, name: Span) -> Option<Suggestion> {
+        self.suggestions.get(&(file, name.start)).cloned()
+    }
+
     /// Returns the certainty of a mistake with the type of a value, which may be that of an attribute
     /// in another version of its provider.
     pub(in crate::terraform) fn certainty(&self, value: &Type) -> Certainty {
@@ -144,13 +164,24 @@ impl<'m> Bindings<'m> {
         let kind = Kind::of_block(&block.block_type.text)?;
         let overridden = self.overrides.get(&*definition.symbol.address).copied();
         let local = overridden.flatten().or(local_name(definition))?;
-        let origin = Origin { provider: self.providers.get(local)?, kind };
+        let provider = match self.providers.schema(local) {
+            Ok(provider) => provider,
+            Err(reason) => {
+                let address = self.providers.requirements.address(local);
+                let name = if address.is_empty() { local } else { &address };
+                self.omit(definition, &format!("{name}: {reason}"));
+                return None;
+            }
+        };
+        let origin = Origin { provider, kind, oldest: self.providers.oldest(local) };
         let label = block.labels.first()?;
         let (name, span) = (&*label.text, unquoted(document.text(), label));
         let key = if kind == Kind::Configuration { "" } else { name };
         let Some(member) = origin.provider.get(kind, key) else {
-            let diagnostic = self.unknown_type(&origin, key, span)?;
-            self.report(file, diagnostic);
+            match self.unknown_type(&origin, key, span) {
+                Some(diagnostic) => self.report(file, diagnostic),
+                None => self.omit(definition, &origin.may_be_newer()),
+            }
             return None;
         };
         if let Some(diagnostic) = origin.deprecated_type(span, &member) {
@@ -169,6 +200,7 @@ impl<'m> Bindings<'m> {
             document,
             origin: (&origin, index),
             path: Vec::new(),
+            address: &definition.symbol.address,
             is_override,
             is_merged: overridden.is_some(),
         };
@@ -176,23 +208,26 @@ impl<'m> Bindings<'m> {
         // Terraform only checks the configurations that it uses.
         if kind == Kind::Configuration
             && self.diagnostics.len() > first
-            && (attribute(document, block.body, "alias").is_some() || !self.has_resources(local))
+            && !is_used(definition, self.module, self.files)
         {
             self.soften(first..self.diagnostics.len());
         }
         Some(())
     }
 
-    /// Checks whether a resource uses the default configuration of a provider.
-    fn has_resources(&self, local: &str) -> bool {
-        self.module.files.iter().flat_map(|file| &file.index.names.definitions).any(|it| {
-            matches!(it.details, Details::Resource { provider: None, .. })
-                && local_name(it) == Some(local)
-        })
+    /// Records that a resource is not checked.
+    fn omit(&mut self, definition: &Definition, reason: &str) {
+        if matches!(definition.details, Details::Resource { .. }) {
+            self.omissions.add(
+                OmissionKind::Resources,
+                reason,
+                [definition.symbol.address.to_string()],
+            );
+        }
     }
 
     fn unknown_type(&mut self, origin: &Origin, name: &str, span: Span) -> Option<Diagnostic> {
-        let Origin { provider, kind } = origin;
+        let Origin { provider, kind, .. } = origin;
         if *kind == Kind::Configuration {
             return None;
         }

@@ -25,9 +25,15 @@ impl Origin {
         (!names.is_empty()).then(|| self.named(deprecated_attribute::in_output(span, &names)))
     }
 
-    /// Reports the use of a deprecated attribute.
-    pub(in crate::terraform) fn deprecated(&self, span: Span, member: &Member) -> Diagnostic {
-        let other = member.replacement.as_deref();
-        self.named(deprecated_attribute::of_provider(span, &member.name, other, member.new_name()))
+    /// Reports the use of a deprecated attribute. Its new name is only a fix if `can_rename`.
+    pub(in crate::terraform) fn deprecated(
+        &self,
+        span: Span,
+        member: &Member,
+        can_rename: bool,
+    ) -> Diagnostic {
+        let (other, new_name) =
+            (member.replacement.as_deref(), member.new_name().filter(|_| can_rename));
+        self.named(deprecated_attribute::of_provider(span, &member.name, other, new_name))
     }
 }

@@ -17,7 +17,8 @@ pub(in crate::terraform) fn call(
 ) -> Option<Type> {
     let [prefix, local, ..] = &call.name.namespace[..] else { return None };
     let provider = (prefix.as_str() == "provider").then(|| providers.get(local.as_str()))??;
-    let (origin, name) = (Origin { provider, kind: Kind::Function }, call.name.name.as_str());
+    let (origin, name) =
+        (Origin { provider, kind: Kind::Function, oldest: None }, call.name.name.as_str());
     let mistake =
         |diagnostic| Problem { diagnostic, certainty: Certainty::Always, is_static: true };
     let Some(function) = origin.provider.get(Kind::Function, name) else {

@@ -6,13 +6,17 @@
 mod bindings;
 mod deprecations;
 mod functions;
+mod lock_file;
 mod paths;
 mod requirements;
 mod structure;
+mod usage;
 mod versions;
 
 pub(super) use bindings::Bindings;
 pub(super) use functions::call;
+pub(crate) use lock_file::{LOCK_FILE, Locks};
+pub(super) use usage::is_used;
 pub(crate) use versions::{Providers, local_name, usage};
 
 use crate::diagnostic::Diagnostic;
@@ -21,6 +25,7 @@ use crate::providers::{CORE, Fit, Kind, Provider, is_misspelled};
 use crate::schema::source::{Attribute, Block, BodyRef, Document, Item};
 use crate::schema::{self, BodyId, Labels, Schema};
 use crate::span::{Name, Span};
+use crate::version::Version;
 use std::sync::{Arc, LazyLock};
 
 /// The numbers of labels of the blocks that are read here, which JSON does not show.
@@ -68,11 +73,16 @@ fn unquoted(text: &str, name: &Name<'_>) -> Span {
     Span { start: name.span.start + quotes, end: name.span.end - quotes }
 }
 
+/// Paths of names that Terraform has added to its own provider after the built-in schema.
+const NEWER_IN_CORE: [&[&str]; 1] = [&["terraform_data", "store"]];
+
 /// The provider and the kind of a definition, which determine how mistakes with it are reported.
 #[derive(Clone)]
 pub(super) struct Origin {
     provider: Arc<Provider>,
     kind: Kind,
+    /// The oldest version that the constraints of the module itself allow, if they have a lower bound.
+    oldest: Option<Version>,
 }
 
 impl Origin {
@@ -80,6 +90,20 @@ impl Origin {
     /// only add names to its own provider.
     pub(super) fn is_uncertain(&self) -> bool {
         self.provider.fit == Fit::Uncertain && self.provider.address() != CORE
+    }
+
+    /// Checks whether every version that the module allows has the member `name` below `parents`.
+    fn is_in_all_versions(&self, parents: &[&str], name: &str) -> bool {
+        let path = [parents, &[name]].concat();
+        self.oldest
+            .as_ref()
+            .is_none_or(|oldest| self.provider.exists_since(oldest, self.kind, &path))
+    }
+
+    /// Returns why a name that the schema lacks is accepted.
+    fn may_be_newer(&self) -> String {
+        let label = self.provider.label.replace(CORE, "Terraform");
+        format!("it is not in {label}, but a newer version may be in use")
     }
 
     /// Names the schema in a diagnostic that may not apply to older versions.
@@ -102,6 +126,9 @@ impl Origin {
         known: &[&str],
     ) -> Option<Diagnostic> {
         let name = path.last()?;
+        if self.provider.address() == CORE && NEWER_IN_CORE.contains(&path) {
+            return None;
+        }
         if let Some((major, former)) = self.provider.removed(self.kind, path) {
             diagnostic =
                 unknown_attribute::removed(diagnostic, major, former.replacement.as_deref());

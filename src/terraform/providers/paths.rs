@@ -62,7 +62,11 @@ impl Origin {
                     (member, layers) = (inner, &inner.layers);
                     marks = marks | Marks::SENSITIVE.when(member.is(flag::SENSITIVE));
                     if member.is(flag::DEPRECATED) && result.deprecation.is_none() {
-                        result.deprecation = Some(self.deprecated(span, member));
+                        let parents = &path[..path.len() - 1];
+                        let can_rename = member
+                            .new_name()
+                            .is_some_and(|new| self.is_in_all_versions(parents, new));
+                        result.deprecation = Some(self.deprecated(span, member, can_rename));
                     }
                 }
                 (Access::Attribute(_), Some(Collection::Map), _) => layers = &layers[1..],

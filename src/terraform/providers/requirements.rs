@@ -150,23 +150,3 @@ fn replaced<'t>(document: Document<'t>, call: BodyRef<'t>) -> Option<Vec<String>
     let pairs = pairs.filter_map(|(key, value)| name(key).zip(name(value.expr())));
     Some(pairs.filter(|(key, value)| key != value).map(|(key, _)| key.to_owned()).collect())
 }
-
-/// The addresses and versions in the lock file of a directory.
-#[derive(PartialEq, Eq)]
-pub(super) struct Locks(pub(super) Vec<(String, Constraint)>);
-
-impl Derived for Locks {
-    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
-
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let file =
-            files.file(directory, ".terraform.lock.hcl").map(|it| files.get::<ParsedFile>(&it));
-        let Some(document) = file.as_ref().and_then(|file| file.valid_document()) else {
-            return Self(Vec::new());
-        };
-        let locks = blocks(document, document.root()).filter_map(|block| {
-            Some((address(&block.labels.first()?.text), version(document, block.body, "version")?))
-        });
-        Self(locks.collect())
-    }
-}

@@ -1,10 +1,11 @@
 //! Check of the names and numbers of the arguments and blocks in a resource.
 
-use super::bindings::{Binding, Bindings};
+use super::bindings::{Binding, Bindings, Suggestion};
 use super::{Origin, blocks, unquoted};
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
 use crate::messages::{deprecated_block, too_few_blocks, too_many_blocks, unknown_attribute};
+use crate::omission::OmissionKind;
 use crate::providers::{Kind, Member, flag, is_misspelled};
 use crate::schema::Schema;
 use crate::schema::match_body::{self, BodyContents, Fault, FaultContext};
@@ -56,6 +57,8 @@ pub(super) struct Walk<'a, 'm> {
     pub(super) origin: (&'a Origin, usize),
     /// Names of the definition and of the blocks around the current body.
     pub(super) path: Vec<&'a str>,
+    /// Address of the resource.
+    pub(super) address: &'a str,
     pub(super) is_override: bool,
     /// Whether the block overrides another one or is overridden.
     pub(super) is_merged: bool,
@@ -77,6 +80,34 @@ impl<'a, 'm> Walk<'a, 'm> {
         self.bindings.report(self.file, diagnostic);
     }
 
+    /// Reports a fault in a body of `parent`, and records the argument that its fix suggests.
+    fn report_fault(&mut self, fault: &Fault<'m, '_>, diagnostic: Diagnostic, parent: &Member) {
+        if let Fault::UnknownAttribute(attribute) = fault
+            && let Some([edit]) = diagnostic.fix.as_ref().map(|fix| &fix.edits[..])
+            && let Some(member) = parent.get(edit.text.trim_matches('"'))
+        {
+            let name = unquoted(self.document.text(), &attribute.name);
+            let suggestion = Suggestion {
+                member: Arc::clone(member),
+                diagnostic: self.bindings.diagnostics.len(),
+            };
+            self.bindings.suggestions.insert((self.file, name.start), suggestion);
+        }
+        self.report(diagnostic);
+    }
+
+    /// Records an unknown name that is not reported.
+    fn omit(&mut self, fault: &Fault<'m, '_>) {
+        if let Some((name, _)) = fault.unknown_name() {
+            let path = [&[self.address], &self.path[1..], &[&*name.text]].concat().join(".");
+            self.bindings.omissions.add(
+                OmissionKind::Arguments,
+                &self.origin.0.may_be_newer(),
+                [path],
+            );
+        }
+    }
+
     fn is_meta(&self, name: &str) -> bool {
         self.path.len() == 1 && meta_arguments(self.origin.0.kind).contains(&name)
     }
@@ -92,8 +123,9 @@ impl<'a, 'm> Walk<'a, 'm> {
         if !matched.found.faults.is_empty() {
             let full = matched.found.full();
             for fault in &matched.found.faults {
-                if let Some(diagnostic) = self.fault(fault, &matched, &full) {
-                    self.report(diagnostic);
+                match self.fault(fault, &matched, &full) {
+                    Some(diagnostic) => self.report_fault(fault, diagnostic, member),
+                    None => self.omit(fault),
                 }
                 if let Fault::UnknownAttribute(attribute) = fault
                     && body.members.iter().any(|it| {
@@ -277,13 +309,14 @@ impl<'a, 'm> Walk<'a, 'm> {
             return;
         }
         let mut member = Arc::clone(member);
-        let is_taken = |other: &str| {
+        let is_unusable = |other: &str| {
             let others = found.attributes.iter().filter_map(|(it, _)| parent.get(&it.name));
             self.is_merged
+                || !self.origin.0.is_in_all_versions(&self.path, other)
                 || parent.get(other).is_none_or(|it| it.is(flag::READ_ONLY))
                 || others.filter(|it| it.new_name().unwrap_or(&it.name) == other).count() > 1
         };
-        if member.new_name().is_some_and(is_taken) {
+        if member.new_name().is_some_and(is_unusable) {
             Arc::make_mut(&mut member).clear(flag::RENAMED);
         }
         self.bindings

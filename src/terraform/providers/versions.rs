@@ -3,13 +3,14 @@
 //! Terraform selects one version for a root module and everything that it calls. A module therefore
 //! has a version for each root module and Terragrunt unit that reaches it.
 
-use super::requirements::{Locks, Requirements};
+use super::Locks;
+use super::requirements::Requirements;
 use crate::config::FILE_NAME;
-use crate::providers::{CORE, Catalog, Provider, Use};
+use crate::providers::{CORE, Catalog, NoSchema, Provider, Use};
 use crate::terraform::{Callers, Calls, Definition, Details, ModuleFile, ModuleFiles};
 use crate::terragrunt::Units;
 use crate::unit::{Derived, Files};
-use crate::version::{Constraint, Operator};
+use crate::version::{Constraint, Operator, Version};
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -29,7 +30,8 @@ impl Run {
         for module in &self.modules {
             module.constrain(address, &mut allowed);
         }
-        let locked = self.locks.0.iter().filter(|lock| lock.0 == address).map(|lock| &lock.1);
+        let locked =
+            self.locks.versions.iter().filter(|lock| lock.0 == address).map(|lock| &lock.1);
         let is_locked =
             locked.clone().flat_map(|it| &it.clauses).any(|it| allowed.allows(&it.version));
         for version in locked.chain((!is_locked).then_some(&allowed)) {
@@ -41,7 +43,7 @@ impl Run {
 }
 
 /// Returns `start`, followed by the directories that `next` leads to from it.
-fn reachable(start: &Path, next: impl Fn(&Path) -> Vec<PathBuf>) -> Vec<PathBuf> {
+pub(super) fn reachable(start: &Path, next: impl Fn(&Path) -> Vec<PathBuf>) -> Vec<PathBuf> {
     let (mut all, mut seen, mut at) = (vec![start.to_owned()], HashSet::default(), 0);
     while let Some(directory) = all.get(at) {
         all.extend(next(directory).into_iter().filter(|it| it != start && seen.insert(it.clone())));
@@ -61,7 +63,7 @@ impl Derived for Runs {
         let (units, locks) = (Units::around(directory, files), files.get::<Locks>(directory));
         let mut units = units.running(directory).peekable();
         if units.peek().is_none()
-            && locks.0.is_empty()
+            && locks.versions.is_empty()
             && !files.get::<Callers>(directory).0.is_empty()
         {
             return Self(Vec::new());
@@ -79,7 +81,7 @@ impl Derived for Runs {
                 root.add(&ModuleFile::generated(file, files).parsed);
             }
             let own = files.get::<Locks>(&unit.directory);
-            Run { modules, locks: if own.0.is_empty() { Arc::clone(&locks) } else { own } }
+            Run { modules, locks: if own.versions.is_empty() { Arc::clone(&locks) } else { own } }
         });
         Self(runs.collect())
     }
@@ -91,7 +93,7 @@ pub(crate) struct Providers<'m> {
     files: Files<'m>,
     pub(super) requirements: Arc<Requirements>,
     pub(super) catalog: Arc<Catalog>,
-    chosen: HashMap<String, Option<Arc<Provider>>>,
+    chosen: HashMap<String, Result<Arc<Provider>, NoSchema>>,
 }
 
 impl<'m> Providers<'m> {
@@ -105,12 +107,29 @@ impl<'m> Providers<'m> {
     }
 
     pub(crate) fn get(&mut self, name: &str) -> Option<Arc<Provider>> {
+        self.schema(name).ok()
+    }
+
+    /// Returns the schema of the provider with a local name, or why there is none.
+    pub(super) fn schema(&mut self, name: &str) -> Result<Arc<Provider>, NoSchema> {
         if !self.chosen.contains_key(name) {
             let provider =
                 self.catalog.choose(&self.requirements.address(name), || self.versions(name));
-            self.chosen.insert(name.to_owned(), provider.ok());
+            self.chosen.insert(name.to_owned(), provider);
         }
         self.chosen[name].clone()
+    }
+
+    /// Returns the lower bound of the constraints that the module itself has for a provider.
+    pub(super) fn oldest(&self, name: &str) -> Option<Version> {
+        let mut own = Constraint::default();
+        self.requirements.constrain(&self.requirements.address(name), &mut own);
+        let is_upper_bound = |operator| {
+            matches!(operator, Operator::Less | Operator::LessOrEqual | Operator::NotEqual)
+        };
+        let lower_bounds =
+            own.clauses.into_iter().filter(|clause| !is_upper_bound(clause.operator));
+        lower_bounds.map(|clause| clause.version).max()
     }
 
     /// Returns the local names that the module declares or uses.
@@ -131,7 +150,7 @@ impl<'m> Providers<'m> {
         let is_exact =
             own.iter().all(|it| it.clauses.iter().any(|it| it.operator == Operator::Equal));
         // The lock file of a module has no effect on its callers.
-        let is_final = run.locks.0.is_empty()
+        let is_final = run.locks.versions.is_empty()
             || self.module.files.iter().any(|file| file.index.names.backend.is_some());
         if address == CORE || (is_exact && is_final && !self.module.has_terragrunt_unit) {
             return own;

@@ -6,6 +6,7 @@ use crate::diagnostic::FileDiagnostic;
 use crate::messages::{exposed_value, invalid_reference::terraform as reference, wrong_type};
 use crate::schema::source::ValueRef;
 use crate::syntax::token::TokenKind;
+use crate::terraform::providers;
 use crate::types::{Certainty, Marks, Type, convert};
 
 /// Maximum depth of nested blocks that are checked.
@@ -21,6 +22,7 @@ impl Checker<'_> {
         if self.provided_argument(entry) {
             return;
         }
+        self.check_suggested_name(entry);
         if !self.entries.is_block(entry) {
             return self.argument(entry);
         }
@@ -35,9 +37,11 @@ impl Checker<'_> {
         }
     }
 
-    /// Records a value if it is in a `dynamic` block that may have no elements.
+    /// Records a value if it is in a `dynamic` block that may have no elements, or in an unused provider.
     fn mark_optional(&mut self, entry: Entry) {
-        if !self.context.iterators.is_empty() && self.context.evaluation >= Evaluation::Sometimes {
+        let may_have_no_elements =
+            !self.context.iterators.is_empty() && self.context.evaluation >= Evaluation::Sometimes;
+        if may_have_no_elements || self.context.is_in_unused_provider {
             self.optional.push((entry.file, self.entries.span(entry)));
         }
     }
@@ -212,30 +216,26 @@ impl Checker<'_> {
                 }
                 self.entries_except(&body, &["for_each", "to", "provider", "id"]);
             }
-            _ => {
-                // A provider is only evaluated if something uses it.
-                let reported = self.diagnostics.len();
+            block_type => {
+                self.context.is_in_action = block_type == "action";
+                if block_type == "provider" && !self.is_used_provider(block) {
+                    self.context.is_in_unused_provider = true;
+                    self.context.limit(Evaluation::Sometimes);
+                }
                 self.repetition(&body);
                 self.entries_except(&body, &["count", "for_each", "alias", "version", "provider"]);
-                if self.diagnostics.len() > reported && !self.is_used_provider(block, &body) {
-                    self.diagnostics[reported..]
-                        .iter_mut()
-                        .for_each(|it| it.diagnostic.mild = true);
-                }
             }
         }
     }
 
-    /// Checks whether a block is the default configuration of the provider of a resource.
-    fn is_used_provider(&self, block: Entry, body: &[Entry]) -> bool {
-        let entries = self.entries;
-        let Some((_, [_, label])) = entries.blocks(block, 1).pop() else { return false };
-        let name = &entries.text(block.file)[label.range()];
-        entries.find(body, "alias").is_none()
-            && self.declarations.all.iter().any(|resource| {
-                resource.names(entries).0.split('_').next() == Some(name)
-                    && entries.find(&resource.body, "provider").is_none()
-            })
+    fn is_used_provider(&self, block: Entry) -> bool {
+        let module = self.entries.0;
+        let start =
+            self.entries.body(block).first().map_or(block.name.start, |first| first.name.start);
+        let mut definitions = module.files[block.file].index.names.definitions.iter();
+        let definition =
+            definitions.find(|found| (found.span.start..found.span.end).contains(&start));
+        definition.is_some_and(|definition| providers::is_used(definition, module, self.files))
     }
 
     /// Checks the calls and operators in a test. Only `terraform test` evaluates them.

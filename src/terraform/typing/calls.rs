@@ -7,6 +7,7 @@ use super::resources::open_object;
 use super::{Analysis, installed};
 use crate::diagnostic::FileDiagnostic;
 use crate::messages::{exposed_value, invalid_index, unknown_attribute};
+use crate::omission::OmissionKind;
 use crate::terraform::{ModuleFiles, SymbolKind as Kind};
 use crate::types::{Certainty, Field, Marks, Type};
 use crate::unit::{Derived, Files};
@@ -17,16 +18,25 @@ use std::sync::Arc;
 /// Maximum depth of nested module calls through which types flow.
 const MAX_DEPTH: usize = 32;
 
-/// Returns the directory of the module that `call` calls, if it is local or installed.
-fn called_directory(entries: Entries<'_>, call: &Declaration, files: Files<'_>) -> Option<PathBuf> {
+/// Returns the directory of the module that `call` calls, or why it is not known.
+fn called_directory(
+    entries: Entries<'_>,
+    call: &Declaration,
+    files: Files<'_>,
+) -> Result<PathBuf, &'static str> {
     let constant = |name| entries.find(&call.body, name).map(|entry| entries.constant(entry).of);
-    let (directory, source) = (&entries.0.directory, constant("source")?);
-    let source = source.as_str().filter(|source| !source.contains("${"))?;
+    let (directory, source) = (&entries.0.directory, constant("source"));
+    let source = source.as_ref().and_then(Type::as_str).filter(|source| !source.contains("${"));
+    let source = source.ok_or("the source is not a constant")?;
     if source.starts_with("./") || source.starts_with("../") {
-        return files.directory(directory, source);
+        return files
+            .directory(directory, source)
+            .ok_or("the source is not a directory of the repository");
     }
     let version = constant("version").unwrap_or_else(|| Type::string(""));
-    installed::find(directory, call.names(entries).1, source, version.as_str()?, files)
+    let version = version.as_str().ok_or("the version is not a constant")?;
+    installed::find(directory, call.names(entries).1, source, version, files)
+        .ok_or("the module is not installed; run `terraform get`")
 }
 
 /// Directories of the modules that a module calls.
@@ -41,7 +51,9 @@ impl Derived for Children {
         let declarations = files.get::<Declarations>(directory);
         let calls = declarations.of_kind(Kind::Module);
         Self(
-            calls.filter_map(|(_, call)| called_directory(Entries(&module), call, files)).collect(),
+            calls
+                .filter_map(|(_, call)| called_directory(Entries(&module), call, files).ok())
+                .collect(),
         )
     }
 }
@@ -96,8 +108,10 @@ impl Analysis {
                 .and_then(crate::terraform::Defined::path)
                 .is_some()
         };
-        let outputs = module.required_outputs().into_iter().filter(|(_, call, _)| is_local(*call));
-        let starts: BTreeSet<_> = outputs.map(|(file, _, name)| (file, name.span.start)).collect();
+        let outputs =
+            module.required_outputs().into_iter().filter(|required| is_local(required.call));
+        let starts: BTreeSet<_> =
+            outputs.map(|required| (required.file, required.output.span.start)).collect();
         found.retain(|it| {
             let span = it.diagnostic.span;
             !is_access(it)
@@ -108,9 +122,16 @@ impl Analysis {
 
 impl Checker<'_> {
     pub(super) fn declare_call(&mut self, id: usize) {
-        let directory = called_directory(self.entries, &self.declarations.all[id], self.files);
-        let directory = directory.filter(|directory| self.files.get::<IsFinite>(directory).0);
-        self.symbols[id].called = directory.map(|directory| self.files.get(&directory));
+        let call = &self.declarations.all[id];
+        let reason = match called_directory(self.entries, call, self.files) {
+            Ok(directory) if self.files.get::<IsFinite>(&directory).0 => {
+                self.symbols[id].called = Some(self.files.get(&directory));
+                return;
+            }
+            Ok(_) => "the calls below the module do not end",
+            Err(reason) => reason,
+        };
+        self.omissions.add(OmissionKind::ModuleCall, reason, [call.address(self.entries)]);
     }
 
     /// Returns the type of one instance of a module call.

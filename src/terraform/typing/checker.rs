@@ -5,12 +5,14 @@ use super::entry::{Entries, Entry};
 use super::query::Query;
 use super::{Lookups, Symbol};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::omission::{OmissionKind, Omissions};
 use crate::span::Span;
 use crate::terraform::providers::Bindings;
 use crate::terraform::{ModuleFiles, Role, SymbolKind as Kind};
-use crate::types::{Certainty, Inferred, Problem, Type};
+use crate::types::{Certainty, Inferred, Problem, StepBudget, Type};
 use crate::unit::Files;
 use std::mem;
+use std::rc::Rc;
 
 pub(super) struct Checker<'m> {
     pub(super) entries: Entries<'m>,
@@ -22,6 +24,8 @@ pub(super) struct Checker<'m> {
     pub(super) in_root: Vec<FileDiagnostic>,
     pub(super) optional: Vec<(usize, Span)>,
     pub(super) lookups: Lookups,
+    pub(super) omissions: Omissions,
+    pub(super) budget: Rc<StepBudget>,
     pub(super) context: Context<'m>,
     /// File of the current value.
     pub(super) file: usize,
@@ -43,6 +47,10 @@ pub(super) struct Context<'m> {
     pub(super) evaluation: Evaluation,
     pub(super) each: Option<Type>,
     pub(super) has_count: bool,
+    /// Whether it is in an action, which can refer to its `caller`.
+    pub(super) is_in_action: bool,
+    /// Whether it is in a `provider` block that nothing uses.
+    pub(super) is_in_unused_provider: bool,
     /// Iterators of the `dynamic` blocks around it.
     pub(super) iterators: Vec<(&'m str, Type)>,
     /// Number of nested blocks around it.
@@ -106,6 +114,10 @@ impl<'m> Checker<'m> {
             in_root: Vec::new(),
             optional: Vec::new(),
             lookups: Lookups::new(),
+            omissions: Omissions::default(),
+            budget: Rc::new(StepBudget::for_size(
+                module.files.iter().map(|file| file.parsed.text.len()).sum(),
+            )),
             context: Context::default(),
             file: 0,
             pending: Vec::new(),
@@ -146,6 +158,9 @@ impl<'m> Checker<'m> {
                 Role::Test => self.test_file(index),
                 _ => {}
             }
+        }
+        if self.budget.is_exhausted() {
+            self.omissions.add(OmissionKind::Values, StepBudget::REASON, None);
         }
     }
 

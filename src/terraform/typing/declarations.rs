@@ -67,7 +67,7 @@ impl Declarations {
             (0..module.files.len()).filter(|file| role(*file).is_configuration()).collect();
         order.sort_by_key(|file| role(*file) == Role::Override);
         let mut this =
-            Self { is_partial: module.is_partial || order.is_empty(), ..Self::default() };
+            Self { is_partial: module.is_partial() || order.is_empty(), ..Self::default() };
         for file in order {
             let first = this.all.len();
             for entry in entries.top_level(file) {

@@ -11,6 +11,7 @@ mod declarations;
 mod entry;
 mod installed;
 mod legacy;
+mod nulls;
 mod provided;
 mod query;
 mod references;
@@ -21,6 +22,7 @@ mod variables;
 use super::{Callers, ModuleFiles};
 use crate::diagnostic::FileDiagnostic;
 use crate::messages::unknown_symbol;
+use crate::omission::Omissions;
 use crate::span::Span;
 use crate::types::{Functions, Type};
 use crate::unit::{Derived, Files};
@@ -49,11 +51,13 @@ pub(crate) struct Analysis {
     diagnostics: Vec<FileDiagnostic>,
     /// Diagnostics that only apply if this is a root module.
     in_root: Vec<FileDiagnostic>,
-    /// The values in `dynamic` blocks that may have no elements, with their files, in order.
+    /// The values that Terraform may never look at, with their files, in order: those in `dynamic`
+    /// blocks that may have no elements, and in unused providers.
     optional: Vec<(usize, Span)>,
     /// The values of arguments that providers mark as sensitive, with their files.
     pub(crate) sensitive: Vec<(usize, Span)>,
     lookups: Lookups,
+    pub(crate) omissions: Omissions,
 }
 
 /// For each first argument of a `lookup` without a default, by its file and span, whether it is
@@ -84,10 +88,19 @@ impl Analysis {
     fn new(module: &ModuleFiles, declarations: Arc<Declarations>, files: Files<'_>) -> Self {
         let mut checker = Checker::new(module, &declarations, files);
         checker.run();
-        let Checker { symbols, mut diagnostics, in_root, mut optional, lookups, bindings, .. } =
-            checker;
+        let Checker {
+            symbols,
+            mut diagnostics,
+            in_root,
+            mut optional,
+            lookups,
+            bindings,
+            mut omissions,
+            ..
+        } = checker;
         optional.sort_unstable();
         diagnostics.extend(bindings.diagnostics);
+        omissions.extend(&bindings.omissions);
         let sensitive = bindings.sensitive;
         let (module, outputs) = (module.clone(), OnceLock::new());
         let mut analysis = Self {
@@ -100,6 +113,7 @@ impl Analysis {
             optional,
             sensitive,
             lookups,
+            omissions,
         };
         analysis.diagnostics.extend(analysis.cycles());
         analysis
@@ -128,7 +142,7 @@ pub(crate) fn report(
     files: Files<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
-    // Terraform only resolves these names if the block has an element.
+    // Terraform only resolves the names in values that it looks at.
     for FileDiagnostic { file, diagnostic } in
         out.iter_mut().filter(|it| it.diagnostic.lint == unknown_symbol::NAME)
     {

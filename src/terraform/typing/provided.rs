@@ -11,7 +11,9 @@ use crate::span::Span;
 use crate::syntax::parse::expression;
 use crate::terraform::providers::Origin;
 use crate::terraform::{Callers, SymbolKind as Kind};
-use crate::types::{Access, Certainty, Collection, Marks, Problem, Reference, Scope, Type, infer};
+use crate::types::{
+    Access, Certainty, Collection, Marks, Problem, Reference, Scope, Type, convert, infer,
+};
 
 impl Checker<'_> {
     /// Checks the value of an attribute, and returns whether a provider defines it.
@@ -46,9 +48,21 @@ impl Checker<'_> {
             self.report(origin.mistake(found.diagnostic));
         }
         if member.is(flag::DEPRECATED) && !value.is_null() {
-            self.report(origin.deprecated(entry.name, &member));
+            self.report(origin.deprecated(entry.name, &member, true));
         }
         true
+    }
+
+    /// Withdraws the fix of an unknown argument if its value does not fit the suggested name.
+    pub(super) fn check_suggested_name(&mut self, entry: Entry) {
+        let Some(suggestion) = self.bindings.suggestion(entry.file, entry.name) else { return };
+        let reported = self.diagnostics.len();
+        let value = self.value(entry);
+        // The caller infers the value again.
+        self.diagnostics.truncate(reported);
+        if convert(&value, &suggestion.member.constraint()).is_err() {
+            self.bindings.diagnostics[suggestion.diagnostic].diagnostic.fix_in_words();
+        }
     }
 
     /// Checks whether the value is certainly valid if it only consists of literals.

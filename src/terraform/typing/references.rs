@@ -7,17 +7,17 @@ use crate::messages::{invalid_reference::terraform as message, unknown_attribute
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::terraform::{Callers, SymbolKind as Kind, providers};
-use crate::types::{Collection, File, Functions, Marks, Problem, Reference, Scope, Type};
+use crate::types::{
+    Collection, File, Functions, Marks, Problem, Reference, Scope, StepBudget, Type,
+};
 use crate::unit::EntryKind;
 use hcl_edit::expr::FuncCall;
 use std::path::Path;
+use std::rc::Rc;
 
 /// Stand-ins for `path.module` and `path.root` in a [`Type::path`].
 const MODULE: &str = "<module>";
 const ROOT: &str = "<root>";
-
-/// Maximum size in bytes of a template that is checked.
-const MAX_TEMPLATE: usize = 1 << 20;
 
 impl Scope for Checker<'_> {
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
@@ -34,6 +34,7 @@ impl Scope for Checker<'_> {
             "data" => (Kind::Data, 2),
             "ephemeral" => (Kind::Ephemeral, 2),
             "resource" => (Kind::Resource, 2),
+            "caller" | "self" if self.context.is_in_action => return (Type::UNKNOWN, 0),
             "self" => return (self.own_instance(reference, problems), 0),
             "each" | "count" | "path" | "terraform" | "tofu" => {
                 return (self.built_in(reference), 1);
@@ -69,6 +70,10 @@ impl Scope for Checker<'_> {
             _ => self.instances(id, (reference, steps), problems),
         };
         (value, steps)
+    }
+
+    fn budget(&self) -> Option<Rc<StepBudget>> {
+        Some(Rc::clone(&self.budget))
     }
 
     fn functions(&self) -> Option<&'static Functions> {
@@ -184,7 +189,7 @@ impl Checker<'_> {
         match self.files.locate(directory, Path::new(relative.trim_start_matches('/'))) {
             None => is_here().then_some(File::Missing),
             Some((path, EntryKind::File)) if read && is_here() => {
-                self.files.text(&path).filter(|text| text.len() <= MAX_TEMPLATE).map(File::Text)
+                Some(File::Template(self.files.get(&path)))
             }
             Some(_) => None,
         }

@@ -12,9 +12,10 @@ use crate::syntax::parse::expression;
 use crate::terraform::{Role, SymbolKind as Kind};
 use crate::text::shorten;
 use crate::types::{
-    Certainty, Collection, Functions, Key, Marks, Problem, Reference, Scope, Type, constraint,
-    convert, misspelled_attributes,
+    Certainty, Collection, Functions, Key, Marks, Problem, Reference, Scope, StepBudget, Type,
+    constraint, convert, misspelled_attributes,
 };
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// Maximum number of variables of further modules against which a value is checked.
@@ -59,12 +60,20 @@ impl Analysis {
 }
 
 /// Scope of a validation, in which only the validated variable is known.
-struct Validated<'a>(&'a str, &'a Type);
+struct Validated<'a> {
+    name: &'a str,
+    value: &'a Type,
+    budget: &'a Rc<StepBudget>,
+}
 
 impl Scope for Validated<'_> {
     fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
-        let is_own = reference.root == "var" && reference.name(0) == Some(self.0);
-        if is_own { (self.1.clone(), 1) } else { (Type::UNKNOWN, 0) }
+        let is_own = reference.root == "var" && reference.name(0) == Some(self.name);
+        if is_own { (self.value.clone(), 1) } else { (Type::UNKNOWN, 0) }
+    }
+
+    fn budget(&self) -> Option<Rc<StepBudget>> {
+        Some(Rc::clone(self.budget))
     }
 
     fn functions(&self) -> Option<&'static Functions> {
@@ -74,14 +83,16 @@ impl Scope for Validated<'_> {
 
 impl Input<'_> {
     /// Returns the message of the first validation that rejects a value of the right type.
-    fn rejection(self, value: &Type) -> Option<String> {
+    fn rejection(self, value: &Type, budget: &Rc<StepBudget>) -> Option<String> {
         let entries = self.entries;
-        let is_known = value.is_present() || value.is_null();
+        let is_known = (value.is_present() || value.is_null()) && !budget.is_exhausted();
         let blocks = self.body.iter().filter(|it| is_known && entries.name(**it) == "validation");
         blocks.flat_map(|entry| entries.blocks(*entry, 0)).find_map(|(block, _)| {
             let body = entries.body(block);
             let condition = entries.find(&body, "condition")?;
-            let infer = |value: &Type| entries.infer(condition, &mut Validated(self.name, value));
+            let infer = |value: &Type| {
+                entries.infer(condition, &mut Validated { name: self.name, value, budget })
+            };
             let result = infer(value)?;
             // A condition that fails for any value is reported where it is written.
             if result.problems.iter().any(|it| it.certainty == Certainty::Always)
@@ -170,7 +181,7 @@ impl Checker<'_> {
             let is_empty =
                 given.is_null() || given.as_str() == Some("") || given.length() == Some(0);
             let value = self.assign(entry, &given, &variable.constraint).filter(|_| !is_empty);
-            if let Some(message) = value.and_then(|value| input.rejection(&value)) {
+            if let Some(message) = value.and_then(|value| input.rejection(&value, &self.budget)) {
                 self.report(failed_validation::failed(span, name, &message).mild());
             }
         }
@@ -253,7 +264,7 @@ impl Checker<'_> {
             return None;
         }
         let value = self.assign(entry, &value.clone().marked(*marks), constraint)?.bounded();
-        let Some(message) = input.rejection(&value) else { return Some(value) };
+        let Some(message) = input.rejection(&value, &self.budget) else { return Some(value) };
         let is_known = value.is_constant() && !value.all_marks().has(Marks::DEFERRED);
         let certainty = if is_known { Certainty::Always } else { Certainty::Evaluated };
         let (span, name) = (self.entries.span(entry), self.entries.name(entry));

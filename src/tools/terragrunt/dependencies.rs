@@ -1,19 +1,17 @@
-//! Dependencies between units: their outputs, and cycles.
+//! Dependencies between units: which they are, and their outputs.
 
 use super::DEPENDENCY;
 use super::inputs::Interface;
 use super::paths::text;
-use crate::messages::{reference_cycle, unknown_attribute};
+use crate::messages::unknown_attribute;
 use crate::span::Span;
 use crate::terragrunt::Unit;
 use crate::terragrunt::readers::{config_at, own_unit, runs_in_place};
-use crate::terragrunt::strings::{attribute, blocks, relative, shown};
+use crate::terragrunt::strings::{attribute, blocks};
 use crate::tools::{Checker, Node, failure, step, unknown_name};
 use crate::types::{Problem, Reference, Type};
 use crate::unit::{Derived, Files, ParsedFile, parent};
-use foldhash::{HashMap, HashSet};
-use std::collections::VecDeque;
-use std::iter::successors;
+use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
 /// The units that the unit in a directory certainly depends on.
@@ -25,7 +23,7 @@ pub(crate) struct Dependency {
     pub(crate) directory: PathBuf,
     label: Option<String>,
     /// The header of the block, if it is in the unit's own configuration.
-    header: Option<Span>,
+    pub(super) header: Option<Span>,
 }
 
 impl Derived for Dependencies {
@@ -66,32 +64,6 @@ impl Derived for Dependencies {
             }
         }
         Self(all)
-    }
-}
-
-/// Reports the shortest cycle that starts at a block of the unit's own configuration.
-pub(super) fn cycle(checker: &mut Checker<'_>, unit: &Unit) {
-    let (files, start) = (checker.files, &unit.directory);
-    let mut before: HashMap<PathBuf, PathBuf> = HashMap::default();
-    let mut left = VecDeque::from([(start.clone(), None)]);
-    while let Some((from, first)) = left.pop_front() {
-        for Dependency { directory, header, .. } in &files.get::<Dependencies>(&from).0 {
-            let Some(span) = first.or(*header) else { continue };
-            if directory == start {
-                let root = files.repository(start);
-                let mut names: Vec<_> = successors(Some(&from), |it| before.get(*it))
-                    .map(|it| shown(&relative(&root, it)))
-                    .collect();
-                names.reverse();
-                let is_run = runs_in_place(&checker.tree.paths[0], files);
-                return checker.found[0]
-                    .extend(is_run.then(|| reference_cycle::cycle(span, &names)));
-            }
-            if !before.contains_key(directory) {
-                before.insert(directory.clone(), from.clone());
-                left.push_back((directory.clone(), Some(span)));
-            }
-        }
     }
 }
 

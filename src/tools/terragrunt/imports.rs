@@ -139,8 +139,8 @@ pub(super) struct Exported(Option<HashSet<String>>);
 impl Derived for Exported {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let readers = Readers::around(path, files);
-        let is_shared = own_unit(path, files).is_none()
-            && !path.ends_with(crate::terragrunt::readers::STACK_FILE);
+        let is_shared =
+            own_unit(path, files).is_none() && !path.ends_with(crate::terragrunt::STACK_FILE);
         if (is_shared && !readers.is_used(path)) || files.aliases(path).len() > 1 {
             return Self(None);
         }

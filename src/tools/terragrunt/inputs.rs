@@ -5,12 +5,12 @@ use crate::messages::{missing_argument, unknown_argument};
 use crate::terraform::typing::Analysis;
 use crate::terraform::{Module, ModuleFile, ModuleFiles, SymbolKind};
 use crate::terragrunt::inputs;
-use crate::terragrunt::readers::runs_in_place;
+use crate::terragrunt::readers::{is_template, runs_in_place};
 use crate::terragrunt::strings::blocks;
 use crate::terragrunt::{Readers, UNKNOWN_NAME, Unit};
 use crate::tools::{Checker, Node, mismatches, object};
 use crate::types::{Type, convert};
-use crate::unit::{Derived, Files, ParsedFile};
+use crate::unit::{Derived, Files, ParsedFile, parent};
 use foldhash::HashSet;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -45,7 +45,7 @@ impl Derived for Interface {
             Module::new(generated.iter().map(|it| &**it).chain(written).map(|it| &it.names));
         let names = |kind| module.symbols(kind).map(|it| (it.first.symbol.name(), it));
         let is_known = parts[1].files.iter().any(|it| it.index.names.role.is_configuration())
-            && !parts[1].is_partial
+            && !parts[1].is_partial()
             && module.files.iter().all(|it| !it.incomplete)
             && names(SymbolKind::Variable)
                 .chain(names(SymbolKind::Output))
@@ -68,6 +68,24 @@ impl Derived for Interface {
                 .collect(),
         }
     }
+}
+
+/// Returns why the inputs of the unit with the configuration at `path` are not checked, if they are not.
+pub(crate) fn unchecked_inputs(path: &Path, files: Files<'_>) -> Option<&'static str> {
+    let unit = files.get::<Unit>(parent(path));
+    let reason = if files.get::<ParsedFile>(path).file_type.is_json {
+        "the content of `terragrunt.hcl.json` is not checked"
+    } else if unit.module().is_none() {
+        "the source of the unit is not one local module"
+    } else if files.get::<Interface>(&unit.directory).outputs.is_none() {
+        "a part of the module of the unit is not known"
+    } else if is_template(path, files) {
+        "the unit is copied to the place where it is run"
+    } else {
+        return None;
+    };
+    // A file that others include is not a unit.
+    (!Readers::around(path, files).is_included(path)).then_some(reason)
 }
 
 pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {

@@ -1,5 +1,6 @@
 //! Configurations and stacks of Terragrunt.
 
+mod cycles;
 mod dependencies;
 mod imports;
 mod inputs;
@@ -7,6 +8,7 @@ mod paths;
 
 pub(crate) use dependencies::{Dependencies, outputs};
 pub(crate) use imports::{imported_locals, unresolved_use};
+pub(crate) use inputs::unchecked_inputs;
 
 use crate::languages::{FileType, Semantics};
 use crate::messages::{
@@ -15,9 +17,9 @@ use crate::messages::{
 };
 use crate::schema::built_in::BuiltIn;
 use crate::span::Span;
-use crate::terragrunt::Readers;
-use crate::terragrunt::readers::{STACK_FILE, is_template, own_unit};
+use crate::terragrunt::readers::{is_template, own_unit};
 use crate::terragrunt::strings::{attribute, blocks};
+use crate::terragrunt::{Readers, STACK_FILE};
 use crate::tools::{Checker, Definer, Kind, LOCAL, Node, Rules, Tool, failure, functions, object};
 use crate::types::{Problem, Reference, Type};
 use crate::unit::{Files, ParsedFile};
@@ -201,15 +203,27 @@ impl Rules for Terragrunt {
         checker.soften(&tree.select("dependency.mock_outputs_merge_strategy_with_state"), |it| {
             it.lint == value_not_permitted::NAME
         });
+        ignored_in_stacks(checker);
         removed_in_1_0(checker);
         merged_blocks(checker);
         paths::check(checker);
         if let Some(unit) =
             own_unit(path, files).filter(|_| tree.parsed[0].valid_document().is_some())
         {
-            dependencies::cycle(checker, &unit);
+            cycles::check(checker, &unit);
             inputs::check(checker, &unit);
         }
+    }
+}
+
+/// Makes unknown items directly in a `unit` or `stack` block warnings, since Terragrunt ignores them.
+fn ignored_in_stacks(checker: &mut Checker<'_>) {
+    let blocks = checker.tree.top_level().filter(|block| matches!(block.name(), "unit" | "stack"));
+    let names: foldhash::HashSet<Span> =
+        blocks.flat_map(Node::children).map(|item| item.key().span).collect();
+    for found in &mut checker.found[0] {
+        let is_unknown = [unknown_attribute::NAME, unknown_block::NAME].contains(&found.lint);
+        found.mild |= is_unknown && names.contains(&found.span);
     }
 }
 

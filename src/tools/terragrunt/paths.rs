@@ -4,9 +4,9 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_source;
 use crate::source::absolute;
 use crate::span::Span;
-use crate::terragrunt::Readers;
 use crate::terragrunt::readers::{READ, is_template, own_unit, runs_in_place};
 use crate::terragrunt::strings::{Scope, State, UNKNOWN};
+use crate::terragrunt::{Readers, Stacks};
 use crate::tools::{Checker, Node, has_placeholder};
 use crate::unit::{Files, Listing, parent};
 use hcl_edit::expr::{Expression, FuncCall};
@@ -40,7 +40,7 @@ fn is_missing(unit: &Path, path: &str, files: Files<'_>) -> bool {
     files.locate(unit, &whole).is_none()
         && !path.contains(".terragrunt-stack")
         && !files.is_skipped(&whole)
-        && !Readers::around(&unit.join("terragrunt.hcl"), files).is_in_stack(&whole, files)
+        && !Stacks::may_create(unit, &whole, files)
         && !is_in_submodule()
 }
 

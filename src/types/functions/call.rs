@@ -1,6 +1,8 @@
 //! Inference of calls: the name, the number and types of the arguments, and `try` and `can`.
 
+use super::patterns::Pattern;
 use super::rule::{self, Failure};
+use super::strings::pattern_to_match;
 use super::{Functions, Signature};
 use crate::messages::{invalid_call, unknown_function, wrong_type};
 use crate::span::Span;
@@ -119,6 +121,11 @@ impl<'a> Inference<'a> {
             if self.problems.len() > start {
                 return Type::UNKNOWN;
             }
+        }
+        if let Some((budget, source)) =
+            self.budget.as_ref().zip(pattern_to_match(signature.rule, &arguments))
+        {
+            budget.spend_on_pattern(source, || Pattern::get(source).steps());
         }
         let are_constant = arguments.iter().all(Type::is_constant);
         // The tool does not look at a call with an argument of unknown type.

@@ -3,15 +3,14 @@
 use super::Functions;
 use crate::messages::{invalid_template, missing_file};
 use crate::span::Span;
-use crate::syntax::duplicates::ObjectKeys;
-use crate::syntax::parse::expression;
-use crate::syntax::template::JsonTemplate;
-use crate::syntax::validator::check_value;
+use crate::types::StepBudget;
 use crate::types::infer::Inference;
 use crate::types::scope::{Certainty, File, Problem, Reference, Scope};
 use crate::types::source::infer;
+use crate::types::template_file::TemplateFile;
 use crate::types::value::{Marks, Type};
 use hcl_edit::expr::FuncCall;
+use std::rc::Rc;
 
 /// Maximum number of problems of each kind that are reported for a template.
 const MAX_PROBLEMS: usize = 10;
@@ -20,6 +19,7 @@ const MAX_PROBLEMS: usize = 10;
 struct Variables<'a> {
     values: &'a Type,
     functions: Option<&'static Functions>,
+    budget: Option<Rc<StepBudget>>,
     /// First use of each name that is not defined.
     missing: Vec<(String, Span)>,
 }
@@ -35,6 +35,10 @@ impl Scope for Variables<'_> {
             self.missing.push((reference.root.to_owned(), reference.span));
         }
         (value.cloned().unwrap_or(Type::UNKNOWN), 0)
+    }
+
+    fn budget(&self) -> Option<Rc<StepBudget>> {
+        self.budget.clone()
     }
 
     fn functions(&self) -> Option<&'static Functions> {
@@ -64,10 +68,10 @@ impl Inference<'_> {
                 self.fail(Certainty::Possible, missing_file::missing(self.argument(call, 0), name));
                 None
             }
-            File::Text(text) => {
-                self.fuel = self.fuel.saturating_sub(text.len());
+            File::Template(template) => {
+                self.fuel = self.fuel.saturating_sub(template.source().len());
                 let values = values?.clone().marked(path.marks());
-                self.check_template(call, name, &text, &values)
+                self.check_template(call, name, &template, &values)
             }
         }
     }
@@ -76,32 +80,25 @@ impl Inference<'_> {
         &mut self,
         call: &FuncCall,
         name: &str,
-        text: &str,
+        template: &TemplateFile,
         values: &Type,
     ) -> Option<Type> {
-        let template = JsonTemplate::of(text);
-        let position = |span: Span| {
-            let before = text.get(..template.range(span).start).unwrap_or(text);
-            let column = before.chars().rev().take_while(|c| *c != '\n').count() + 1;
-            format!("{name}:{}:{column}", before.matches('\n').count() + 1)
-        };
+        let position = |span: Span| format!("{name}:{}", template.position(span));
         let (path, variables) = (self.argument(call, 0), self.argument(call, 1));
         let late = if values.is_present() { Certainty::Always } else { Certainty::Evaluated };
         let certainty = Certainty::of(values).min(late);
-        let mut events = ObjectKeys::new(&template.text, &template.tokens);
-        if let Some(error) = check_value(&template.text, &template.tokens, &mut events).first() {
-            return Some(
-                self.fail(certainty, invalid_template::syntax(path, &position(error.span))),
-            );
-        }
-        // The result of a single interpolation is its value.
-        let inside = template.interpolation().ok().map(crate::syntax::literal::span_of);
-        let part = inside.unwrap_or(Span::new(0, template.text.len()));
-        let source = &template.text[part.range()];
+        let tree = match &template.tree {
+            Ok(tree) => tree.as_ref()?,
+            Err(error) => {
+                return Some(
+                    self.fail(certainty, invalid_template::syntax(path, &position(*error))),
+                );
+            }
+        };
+        let functions = self.scope.functions();
         let mut scope =
-            Variables { values, functions: self.scope.functions(), missing: Vec::new() };
-        let inferred =
-            infer(&mut scope, &expression(source)?, source, &|it| it.shifted(part.start));
+            Variables { values, functions, budget: self.budget.clone(), missing: Vec::new() };
+        let inferred = infer(&mut scope, tree, template.source(), &|span| template.place(span));
         for (_, span) in scope.missing {
             self.fail(certainty, invalid_template::missing_variable(variables, &position(span)));
         }
@@ -110,6 +107,6 @@ impl Inference<'_> {
             let (lint, at) = (problem.diagnostic.lint, position(problem.diagnostic.span));
             self.fail(certainty.min(problem.certainty), invalid_template::fails(path, &at, lint));
         }
-        inside.is_none().then(|| Type::STRING.marked(inferred.of.marks()))
+        template.only_interpolation.is_none().then(|| Type::STRING.marked(inferred.of.marks()))
     }
 }

@@ -21,6 +21,7 @@ mod format;
 mod maps;
 mod network;
 mod numbers;
+mod patterns;
 mod rule;
 mod sequences;
 mod strings;

@@ -1,16 +1,13 @@
 //! Rules of the functions on strings.
 
+use super::patterns::{GroupNames, Pattern};
 use super::rule::{Failure, Outcome, invalid, list, whole};
-use crate::syntax::pattern::{self, Groups};
 use crate::types::template::MAX_LENGTH;
 use crate::types::value::{Collection, Field, Type};
-use foldhash::HashMap;
-use regex::{Captures, Regex};
-use std::cell::RefCell;
-use std::rc::Rc;
+use regex::Captures;
 
-/// Maximum number of compiled patterns that each thread keeps.
-const MAX_PATTERNS: usize = 64;
+/// Maximum length in bytes of a text that is matched with a pattern.
+const MAX_MATCHED: usize = 256;
 
 pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
     match (rule, arguments) {
@@ -31,8 +28,8 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
         ("indent", [spaces, _]) => whole(0, spaces).map(|_| None),
         ("replace", [_, search, _]) if search.as_str().is_some_and(|it| it.starts_with('/')) => {
             let source = search.as_str().and_then(|text| text[1..].strip_suffix('/'));
-            match source.map(pattern::groups) {
-                Some(Err(reason)) => invalid(1, &reason),
+            match source.map(Pattern::get).as_ref().map(|pattern| &pattern.groups) {
+                Some(Err(reason)) => invalid(1, reason),
                 _ => Ok(None),
             }
         }
@@ -79,8 +76,9 @@ fn substring(text: &Type, offset: Option<i64>, length: Option<i64>) -> Option<&s
 
 fn regex(pattern: &Type, text: &Type, is_all: bool) -> Outcome {
     let Some(source) = pattern.as_str() else { return Ok(None) };
-    let groups = pattern::groups(source).map_err(|reason| Failure::Argument(0, reason))?;
-    let Some(Groups { named, unnamed }) = groups else { return Ok(None) };
+    let pattern = Pattern::get(source);
+    let groups = pattern.groups.as_ref().map_err(|reason| Failure::Argument(0, reason.clone()))?;
+    let Some(&GroupNames { ref named, unnamed }) = groups.as_ref() else { return Ok(None) };
     if unnamed > 0 && !named.is_empty() {
         return Err(Failure::Argument(0, "named and unnamed groups cannot be mixed".into()));
     }
@@ -93,14 +91,13 @@ fn regex(pattern: &Type, text: &Type, is_all: bool) -> Outcome {
         match (unnamed, &named[..]) {
             (0, []) => group(0),
             (0, _) => {
-                Type::object(named.iter().zip(1..).map(|(it, at)| Field::new(*it, group(at))))
+                Type::object(named.iter().zip(1..).map(|(name, at)| Field::new(&**name, group(at))))
             }
             _ => Type::tuple((1..=unnamed).map(group)),
         }
     };
     let of = result(None).erased();
-    let short = text.as_str().filter(|text| text.len() <= 256);
-    Ok(Some(match short.and_then(|text| Some((text, compiled(source)?))) {
+    Ok(Some(match short_text(text).and_then(|text| Some((text, pattern.regex()?))) {
         None if is_all => Type::collection(Collection::List, of),
         None => of,
         Some((text, regex)) if is_all => list(of, regex.captures_iter(text).map(Some).map(result)),
@@ -111,15 +108,12 @@ fn regex(pattern: &Type, text: &Type, is_all: bool) -> Outcome {
     }))
 }
 
-fn compiled(source: &str) -> Option<Rc<Regex>> {
-    thread_local! {
-        static PATTERNS: RefCell<HashMap<String, Option<Rc<Regex>>>> = RefCell::default();
-    }
-    PATTERNS.with_borrow_mut(|patterns| {
-        if patterns.len() > MAX_PATTERNS {
-            patterns.clear();
-        }
-        let compile = || pattern::compile(source).ok().map(Rc::new);
-        patterns.entry(source.to_owned()).or_insert_with(compile).clone()
-    })
+/// Returns the pattern that a call is going to match a text with.
+pub(super) fn pattern_to_match<'a>(rule: &str, arguments: &'a [Type]) -> Option<&'a str> {
+    let ("regex" | "regexall", [pattern, text]) = (rule, arguments) else { return None };
+    short_text(text).and(pattern.as_str())
+}
+
+fn short_text(text: &Type) -> Option<&str> {
+    text.as_str().filter(|text| text.len() <= MAX_MATCHED)
 }

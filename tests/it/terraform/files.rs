@@ -32,7 +32,7 @@ fn a_file_is_checked_with_the_rest_of_its_module_and_called_modules() {
 #[test]
 fn ignored_files_define_names() {
     let dir = TestDir::new(&[
-        (".gitignore", "generated.tf\n"),
+        (".ignore", "generated.tf\n"),
         ("main.tf", "variable \"v\" {}\n\noutput \"o\" {\n  value = [var.v, local.x]\n}\n"),
     ]);
     assert!(errors(&dir, ".").contains("unknown local value `x`"));

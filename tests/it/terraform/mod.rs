@@ -6,6 +6,7 @@ mod providers;
 mod references;
 pub(crate) mod structure;
 pub(crate) mod types;
+mod working_code;
 
 use crate::lint_sources::{Sources, lint};
 use std::path::PathBuf;

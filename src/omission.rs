@@ -1,0 +1,105 @@
+//! What a run could not check, and why. Unknown code is accepted, so a run has to say where it is.
+
+use crate::text::counted;
+
+/// Kind of code that was not checked.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum OmissionKind {
+    /// A file that is not HCL 2.
+    File,
+    /// The names in a module that can have definitions which are not known.
+    Names,
+    /// The arguments and outputs of a call whose module is not known.
+    ModuleCall,
+    /// Resources without a schema.
+    Resources,
+    /// Arguments that a newer version of a provider may have.
+    Arguments,
+    /// Rootform rules without a schema.
+    Rules,
+    /// The references of a policy pack to a dialect that is not known.
+    Dialect,
+    /// Values whose types were not inferred.
+    Values,
+}
+
+impl OmissionKind {
+    /// Returns the name in the JSON output.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::File => "file",
+            Self::Names => "names",
+            Self::ModuleCall => "module-call",
+            Self::Resources => "resources",
+            Self::Arguments => "arguments",
+            Self::Rules => "rules",
+            Self::Dialect => "dialect",
+            Self::Values => "values",
+        }
+    }
+
+    /// Describes `count` omissions of this kind for the summary.
+    pub(crate) fn describe(self, count: usize) -> String {
+        match self {
+            Self::File => counted(count, "skipped file"),
+            Self::Names => format!("names in {}", counted(count, "module")),
+            Self::ModuleCall => counted(count, "module call"),
+            Self::Resources => format!("{} without a schema", counted(count, "resource")),
+            Self::Arguments => format!("{} without a schema", counted(count, "argument")),
+            Self::Rules => format!("{} without a schema", counted(count, "rule")),
+            Self::Dialect => counted(count, "missing dialect"),
+            Self::Values => format!("values in {}", counted(count, "module")),
+        }
+    }
+}
+
+/// Something in a unit that was not checked.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) struct Omission {
+    pub(crate) kind: OmissionKind,
+    pub(crate) reason: String,
+    /// What it is about, such as `module.vpc`. Empty if it is about the whole file or unit.
+    pub(crate) names: Vec<String>,
+}
+
+impl Omission {
+    /// Returns the number that it adds to the summary.
+    pub(crate) fn count(&self) -> usize {
+        match self.kind {
+            OmissionKind::File | OmissionKind::Names | OmissionKind::Values => 1,
+            _ => self.names.len().max(1),
+        }
+    }
+}
+
+/// The omissions of a unit, with one entry for each kind and reason.
+#[derive(Clone, Default, Debug)]
+pub(crate) struct Omissions(Vec<Omission>);
+
+impl Omissions {
+    pub(crate) fn add(
+        &mut self,
+        kind: OmissionKind,
+        reason: &str,
+        names: impl IntoIterator<Item = String>,
+    ) {
+        match self.0.iter_mut().find(|known| known.kind == kind && known.reason == reason) {
+            Some(known) => known.names.extend(names),
+            None => self.0.push(Omission {
+                kind,
+                reason: reason.to_owned(),
+                names: Vec::from_iter(names),
+            }),
+        }
+    }
+
+    pub(crate) fn extend(&mut self, others: &Self) {
+        for Omission { kind, reason, names } in others.iter() {
+            self.add(*kind, reason, names.iter().cloned());
+        }
+    }
+
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &Omission> {
+        self.0.iter()
+    }
+}

@@ -1,0 +1,71 @@
+//! Output that is safe in a terminal and in the log of a CI service, whatever files contain.
+//!
+//! GitHub Actions runs `##[COMMAND]` anywhere in a line of output, and `::COMMAND::` at its start.
+
+use super::escape;
+use std::borrow::Cow;
+use std::fmt::Write as _;
+
+/// The start of a command that can stand anywhere in a line.
+pub(crate) const INLINE_COMMAND: &str = "##[";
+
+/// Checks whether a line would start a command.
+pub(crate) fn starts_command(line: &str) -> bool {
+    line.trim_start().starts_with("::")
+}
+
+/// Replaces the bracket of each inline command with a similar character of the same width.
+pub(super) fn without_inline_commands(text: String) -> String {
+    if text.contains(INLINE_COMMAND) { text.replace(INLINE_COMMAND, "##⟦") } else { text }
+}
+
+/// Replaces a character of each command in a text for people.
+pub(super) fn without_commands(text: String) -> String {
+    let text = without_inline_commands(text);
+    // This is how an excerpt of another file begins, and no command is named `:`.
+    let is_command = |line: &str| starts_command(line) && !line.trim_start().starts_with("::: ");
+    if !text.contains("::") || !text.lines().any(is_command) {
+        return text;
+    }
+    let harmless =
+        |line: &str| if is_command(line) { line.replacen(':', "∶", 1) } else { line.to_owned() };
+    text.split_inclusive('\n').map(harmless).collect()
+}
+
+/// Returns a text for people on one line, without control characters and commands.
+pub(crate) fn line(text: &str) -> String {
+    without_commands(escape::line(text))
+}
+
+/// Returns the same JSON with escapes for commands, and for the control characters that JSON allows.
+pub(crate) fn json(text: String) -> String {
+    let is_control = |c: char| c >= '\u{7f}' && c.is_control();
+    if !text.contains(INLINE_COMMAND) && !text.contains(is_control) {
+        return text;
+    }
+    let mut out = String::with_capacity(text.len());
+    for c in text.replace(INLINE_COMMAND, "##\\u005b").chars() {
+        if is_control(c) {
+            // Writing to a string cannot fail.
+            let _ = write!(out, "\\u{:04x}", c as u32);
+        } else {
+            out.push(c);
+        }
+    }
+    out
+}
+
+/// Returns the content of a file for a terminal: with symbols for its control characters, other than
+/// tabs and line breaks.
+pub(crate) fn for_terminal(text: &str) -> Cow<'_, str> {
+    if !text.contains(|c: char| c.is_control() && !matches!(c, '\n' | '\t')) {
+        return text.into();
+    }
+    let mut out = String::with_capacity(text.len());
+    for line in text.split_inclusive('\n') {
+        let content = line.strip_suffix("\r\n").or(line.strip_suffix('\n')).unwrap_or(line);
+        escape::push(content, &mut out);
+        out.push_str(&line[content.len()..]);
+    }
+    out.into()
+}

@@ -1,0 +1,92 @@
+//! The directories that the stacks of a repository copy and create.
+
+use super::strings::{Scope, State, UNKNOWN, attribute, blocks};
+use super::unit::local_or_subdirectory;
+use crate::source::absolute;
+use crate::unit::{Derived, Files, ParsedFile, parent};
+use std::path::{Path, PathBuf};
+
+pub(crate) const STACK_FILE: &str = "terragrunt.stack.hcl";
+
+/// A path of which the start may not be known.
+#[derive(PartialEq, Eq)]
+enum Location {
+    Exact(PathBuf),
+    /// The last components.
+    End(PathBuf),
+}
+
+impl Location {
+    fn new(start: &Path, path: &str) -> Option<Self> {
+        let Some((_, after)) = path.rsplit_once(UNKNOWN) else {
+            return Some(Self::Exact(absolute(start, path.as_ref())));
+        };
+        // The first component is only known in part.
+        let names = after.split('/').skip(1).filter(|name| !matches!(*name, "" | "." | ".."));
+        let end: PathBuf = names.collect();
+        (!end.as_os_str().is_empty()).then_some(Self::End(end))
+    }
+
+    /// Checks whether `path` is at this location or below it.
+    fn contains(&self, path: &Path) -> bool {
+        match self {
+            Self::Exact(directory) => path.starts_with(directory),
+            Self::End(end) => path.ancestors().any(|above| above.ends_with(end)),
+        }
+    }
+}
+
+/// The `unit` and `stack` blocks of all stacks in a repository.
+#[derive(Default, PartialEq, Eq)]
+pub(crate) struct Stacks {
+    sources: Vec<Location>,
+    /// The paths that are generated next to a stack, and not in `.terragrunt-stack`.
+    targets: Vec<Location>,
+}
+
+impl Derived for Stacks {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let mut stacks = Self::default();
+        for entry in files.tree(root).files().filter(|entry| entry.path.ends_with(STACK_FILE)) {
+            stacks.add(root, &entry.path, files);
+        }
+        stacks
+    }
+}
+
+impl Stacks {
+    fn add(&mut self, root: &Path, file: &Path, files: Files<'_>) {
+        let parsed = files.get::<ParsedFile>(file);
+        let Some(document) = parsed.document() else { return };
+        let directory = parent(file);
+        for block in blocks(document, "unit").chain(blocks(document, "stack")) {
+            let state = &State::default();
+            let scope = Scope { files, unit: directory, file, state, depth: 0 };
+            let value = |name| attribute(document, Some(&block), name).map(|(value, _)| value);
+            let texts = |name| value(name).map(|value| scope.texts(value)).unwrap_or_default();
+            for source in texts("source") {
+                let Some((is_remote, path)) = local_or_subdirectory(&source) else { continue };
+                // A remote source is often this repository.
+                self.sources.extend(Location::new(if is_remote { root } else { directory }, path));
+            }
+            if value("no_dot_terragrunt_stack").is_some() {
+                self.targets
+                    .extend(texts("path").iter().filter_map(|path| Location::new(directory, path)));
+            }
+        }
+    }
+
+    /// Checks whether a stack may copy the directory to another place.
+    pub(crate) fn may_copy(directory: &Path, files: Files<'_>) -> bool {
+        let stacks = files.get::<Self>(&files.repository(directory));
+        stacks.sources.iter().any(|source| source.contains(directory))
+    }
+
+    /// Checks whether a stack may create `path`, which the unit in the directory `unit` refers to.
+    pub(crate) fn may_create(unit: &Path, path: &Path, files: Files<'_>) -> bool {
+        let stacks = files.get::<Self>(&files.repository(unit));
+        stacks.targets.iter().any(|target| target.contains(path))
+    }
+}

@@ -1,0 +1,53 @@
+//! The work that inference may do for one unit. It is counted in steps, so that results do not depend
+//! on the speed of the machine.
+
+use super::value::Type;
+use foldhash::HashSet;
+use std::cell::{Cell, RefCell};
+
+/// Steps that every unit has. One step is the work of copying a part of a value.
+const BASE: usize = 2_000_000;
+
+/// Further steps for each byte of source, so that a unit is not limited for its size alone.
+const PER_BYTE: usize = 1;
+
+/// Steps for an expression, besides one for each part of its value.
+const PER_EXPRESSION: usize = 8;
+
+/// The steps that are left for a unit. Without any, all values are unknown.
+pub(crate) struct StepBudget {
+    left: Cell<usize>,
+    /// The patterns that were paid for.
+    patterns: RefCell<HashSet<String>>,
+}
+
+impl StepBudget {
+    /// Why values are not checked once the budget is exhausted.
+    pub(crate) const REASON: &str = "they need more steps than the budget for their inference has";
+
+    /// Returns the budget for a unit with this number of bytes.
+    pub(crate) fn for_size(bytes: usize) -> Self {
+        Self { left: Cell::new(BASE + PER_BYTE * bytes), patterns: RefCell::default() }
+    }
+
+    pub(crate) fn is_exhausted(&self) -> bool {
+        self.left.get() == 0
+    }
+
+    fn spend(&self, steps: usize) {
+        self.left.set(self.left.get().saturating_sub(steps));
+    }
+
+    /// Pays for an expression with this value.
+    pub(super) fn spend_on_value(&self, value: &Type) {
+        self.spend(PER_EXPRESSION + value.weight());
+    }
+
+    /// Pays for compiling a pattern, unless the unit has used it before.
+    pub(super) fn spend_on_pattern(&self, source: &str, steps: impl FnOnce() -> usize) {
+        if !self.patterns.borrow().contains(source) {
+            self.patterns.borrow_mut().insert(source.to_owned());
+            self.spend(steps());
+        }
+    }
+}

@@ -13,10 +13,11 @@ import tempfile
 from dataclasses import dataclass
 from pathlib import Path
 
-# A reference at the start of a value, where it is neither in a comment nor plain text.
+# A reference at the start of a value, where it is neither in a comment nor plain text. The addresses in
+# `from` and `to` need not exist.
 REFERENCE = re.compile(
-    r'^[ \t]*[\w-]+[ \t]*=[ \t]*(?:"\$\{|\[)?'
-    r"(?:var|local|module|(?:data\.)?[a-z0-9]+_\w+)\.(?P<name>[A-Za-z_][\w-]*)",
+    r'^[ \t]*(?!from |to )[\w-]+[ \t]*=[ \t]*(?:"\$\{|\[)?'
+    r"(?:var|local|module|(?:data\.)?(?P<type>[a-z0-9]+_\w+))\.(?P<name>[A-Za-z_][\w-]*)",
     re.MULTILINE,
 )
 # Text in which a line that looks like an attribute is none.
@@ -53,10 +54,14 @@ def plant(module: Path, rng: random.Random) -> Typo | None:
     paths = [path for path in sorted(module.glob("*.tf")) if path.is_file() and not path.is_symlink()]
     texts = {path: read(path) for path in paths}
     places = [(path, found) for path, text in texts.items() for found in references(text)]
+    whole = "\n".join(texts.values())
     rng.shuffle(places)
     for path, found in places:
         name = misspell(found["name"], rng)
-        if any(re.search(rf"\b{name}\b", text) for text in texts.values()):
+        is_taken = re.search(rf"\b{name}\b", whole)
+        # The variable of a loop looks like the type of a resource.
+        is_iterator = found["type"] and f'"{found["type"]}" "{found["name"]}"' not in whole
+        if is_taken or is_iterator:
             continue
         before, after = texts[path][: found.start("name")], texts[path][found.end("name") :]
         path.write_bytes((before + name + after).encode("utf-8", "surrogateescape"))

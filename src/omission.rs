@@ -48,7 +48,7 @@ impl OmissionKind {
             Self::Arguments => format!("{} without a schema", counted(count, "argument")),
             Self::Rules => format!("{} without a schema", counted(count, "rule")),
             Self::Dialect => counted(count, "missing dialect"),
-            Self::Values => format!("values in {}", counted(count, "module")),
+            Self::Values => format!("values in {}", counted(count, "place")),
         }
     }
 }

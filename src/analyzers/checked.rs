@@ -125,6 +125,13 @@ pub(crate) struct CheckedFile {
     pub(crate) skip_cause: Option<Cause>,
 }
 
+impl CheckedFile {
+    /// Checks whether its language has units, and that of this file is not known.
+    pub(crate) fn lacks_unit(&self) -> bool {
+        self.linted.analyzer.is_some() && self.unit.is_none()
+    }
+}
+
 impl Derived for CheckedFile {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let linted = files.get::<Linted>(path);

@@ -3,6 +3,7 @@
 use super::Project;
 use super::discover::by_path;
 use super::file::State;
+use crate::analyzers::CheckedFile;
 use crate::omission::{Omission, OmissionKind};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
@@ -17,6 +18,11 @@ impl Project {
             if let State::Skipped(skip) = file.state {
                 let reason = format!("it {}", skip.cause);
                 let omission = Omission { kind: OmissionKind::File, reason, names: Vec::new() };
+                all.push((file.entry.path.clone(), omission));
+            } else if file.checked().is_some_and(CheckedFile::lacks_unit) {
+                let reason =
+                    "the other files of its source root or template are not known".to_owned();
+                let omission = Omission { kind: OmissionKind::Names, reason, names: Vec::new() };
                 all.push((file.entry.path.clone(), omission));
             } else if let Some((unit, report)) =
                 file.checked().and_then(|checked| checked.unit.as_ref())

@@ -28,8 +28,8 @@ pub struct Module<'a> {
     pub(super) generated: usize,
     /// The reasons why it is not complete, as far as they are known.
     pub(crate) gaps: Vec<Gap>,
-    /// Whether its files are a small part of a module, so that most names are defined elsewhere.
-    pub(crate) is_fragment: bool,
+    /// Whether it is one file of a module, so that most names are defined elsewhere.
+    pub(crate) is_excerpt: bool,
 }
 
 /// Function that returns the module in a directory, whose path is relative to the calling module.
@@ -79,7 +79,7 @@ impl<'a> Module<'a> {
             connections: Vec::new(),
             generated: 0,
             gaps: Vec::new(),
-            is_fragment: false,
+            is_excerpt: false,
         };
         for is_override in [false, true] {
             for (file, index) in module.files.iter().enumerate() {
@@ -259,7 +259,9 @@ impl<'a> Module<'a> {
             let is_passed = [known.first, found]
                 .iter()
                 .any(|found| matches!(found.details, Details::Provider { is_passed: true, .. }));
-            (is_other && !is_passed && !self.are_alternatives(at, known.file))
+            // If the first file is a template, it may only have the definition under a condition.
+            let is_uncertain = known.file != at && self.files[known.file].incomplete;
+            (is_other && !is_passed && !is_uncertain && !self.are_alternatives(at, known.file))
                 .then_some((at, found, known))
         })
     }

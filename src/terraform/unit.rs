@@ -141,7 +141,7 @@ impl ModuleFiles {
         module.connections = self.files.iter().map(|file| &file.index.connections).collect();
         module.generated = self.files.iter().filter(|file| file.is_generated).count();
         module.is_complete &= !self.is_partial();
-        module.is_fragment = self.is_excerpt;
+        module.is_excerpt = self.is_excerpt;
         let broken = self
             .files
             .iter()

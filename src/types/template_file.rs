@@ -41,6 +41,11 @@ impl TemplateFile {
         file
     }
 
+    /// Checks whether it has neither a tree nor a syntax error.
+    pub(crate) fn is_unread(&self) -> bool {
+        matches!(self.tree, Ok(None))
+    }
+
     /// Returns the text that the tree is parsed from. The result of a single interpolation is its value.
     pub(super) fn source(&self) -> &str {
         self.only_interpolation.map_or(&self.wrapped.text, |span| &self.wrapped.text[span.range()])

@@ -101,6 +101,44 @@ fn a_name_that_is_ignored_everywhere_only_makes_errors_warnings() {
 }
 
 #[test]
+fn parts_of_modules_are_listed() {
+    let fragment = [("m/main.tf", &*module("var.team, local.prefx"))];
+    assert_eq!(diagnostics(&fragment, &[])[1], "m/main.tf warning unknown local value `prefx`");
+    assert!(not_checked(&fragment)[0].ends_with("it uses variables but defines none"));
+
+    let unit = GENERATE.replace("run_cmd(\"a\")", "file(\"../shared/a.tf\")");
+    let shared = "provider \"a\" {\n  b = var.c\n}\nlocals {\n  d = var.c\n}\n";
+    let files = [("shared/a.tf", shared), ("u/terragrunt.hcl", &unit), ("u/main.tf", "")];
+    assert_eq!(
+        not_checked(&files),
+        [r#"names shared ["var.c"] Terragrunt copies its files into other modules"#]
+    );
+}
+
+#[test]
+fn files_without_their_unit_are_listed() {
+    assert!(
+        not_checked(&[("env/a.tfvars", "a = 1\n")])[0].starts_with(r#"values env ["a.tfvars"]"#)
+    );
+    let dir = TestDir::new(&[("a.rf.hcl", "concept \"a\" {}\n")]);
+    assert_eq!(
+        lines(&report(&dir, &["a.rf.hcl"])["not_checked"], &["kind", "path"]),
+        ["names a.rf.hcl"]
+    );
+
+    let dir = TestDir::new(&[("a.tf", "output \"a\" {\n  value = templatefile(\"b\", {})\n}\n")]);
+    dir.write("b", b"\xff\xfea\0");
+    assert_eq!(lines(&report(&dir, &[])["not_checked"], &["kind", "path"]), ["values ."]);
+}
+
+#[test]
+fn a_definition_in_a_template_is_not_a_duplicate() {
+    let template = "{% if a %}\nvariable \"a\" {}\n{% endif %}\n";
+    let found = diagnostics(&[("a.tf", template), ("b.tf", "variable \"a\" {}\n")], &[]);
+    assert_eq!(found, ["a.tf warning skipped: looks like a template"]);
+}
+
+#[test]
 fn terraspace_adds_its_shared_files_to_stacks() {
     let files = [
         ("app/stacks/a/main.tf", &*module("local.team, local.other")),

@@ -151,6 +151,9 @@ fn files_that_templatefile_renders_are_skipped() {
     for value in ["file(\"jobs/a.nomad\")", "templatefile(\"jobs/b.nomad\", {})"] {
         assert_syntax_error(&[("jobs/a.nomad", &template), ("main.tf", &caller(value))]);
     }
+    let reader =
+        caller("templatestring(local.a, {})") + "locals {\n  a = file(\"jobs/a.nomad\")\n}\n";
+    assert_skipped(&[("jobs/a.nomad", &template), ("main.tf", &reader)], cause);
     // The canonical form would remove the placeholder.
     let caller = caller("templatefile(\"parts/a.tf\", { b = 1 })");
     assert_skipped(&[("parts/a.tf", "locals {\n  a = \"${b}\"\n}\n"), ("main.tf", &caller)], cause);

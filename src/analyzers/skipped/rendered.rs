@@ -5,7 +5,7 @@ use crate::syntax::literal::{group, is_trivia};
 use crate::syntax::token::{Token, TokenKind as T};
 use crate::unit::{Derived, Files, ParsedFile, parent};
 use globset::{GlobBuilder, GlobSet};
-use std::path::{MAIN_SEPARATOR, Path};
+use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
 /// Expressions for the directory of the calling file, as far as a search for templates is concerned.
 const OWN_DIRECTORY: [&str; 4] = ["path.module", "path.root", "path.cwd", "get_terragrunt_dir()"];
@@ -26,17 +26,32 @@ impl Derived for Templates {
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let mut globs = Vec::new();
-        for caller in files.tree(root).files().map(|entry| &entry.path) {
-            if !files.may_contain(caller, "templatefile")
-                && !files.may_contain(caller, "template_file")
+        for (directory, listing) in &files.tree(root).directories {
+            let sources = listing
+                .entries
+                .iter()
+                .filter(|entry| entry.file_type.is_some())
+                .map(|entry| &entry.path);
+            // These take the text of a template, which often passes through a local value.
+            let renders_text = |path: &PathBuf| {
+                files.may_contain(path, "\"template_file\"")
+                    || files.may_contain(path, "templatestring(")
+            };
+            let functions: &[&str] = if sources.clone().any(renders_text) {
+                &["templatefile", "file"]
+            } else {
+                &["templatefile"]
+            };
+            for path in
+                sources.filter(|path| functions.iter().any(|name| files.may_contain(path, name)))
             {
-                continue;
+                let file = files.get::<ParsedFile>(path);
+                let tokens = file.native.iter().flat_map(|reader| &reader.tokens).copied();
+                let tokens: Vec<Token> = tokens.filter(|token| !is_trivia(token.kind)).collect();
+                let paths = (0..tokens.len())
+                    .filter_map(|at| quoted_argument(&file.text, &tokens[at..], functions));
+                globs.extend(paths.filter_map(|path| glob(directory, &file.text, path)));
             }
-            let file = files.get::<ParsedFile>(caller);
-            let tokens = file.native.iter().flat_map(|reader| &reader.tokens).copied();
-            let tokens: Vec<Token> = tokens.filter(|token| !is_trivia(token.kind)).collect();
-            let paths = (0..tokens.len()).filter_map(|at| template_path(&file.text, &tokens[at..]));
-            globs.extend(paths.filter_map(|path| glob(parent(caller), &file.text, path)));
         }
         globs.sort();
         globs.dedup();
@@ -46,19 +61,14 @@ impl Derived for Templates {
     }
 }
 
-/// Returns the tokens in the quotes of the path, if `tokens` start with `templatefile("…"`, or with
-/// `template = file("…"` as in the data source `template_file`.
-fn template_path<'t>(text: &str, tokens: &'t [Token]) -> Option<&'t [Token]> {
-    let starts_with = |words: &&[&str]| {
-        tokens.iter().take(words.len()).map(|token| token.text(text)).eq(words.iter().copied())
-    };
-    let calls: [&[&str]; 3] = [
-        &["templatefile", "("],
-        &["template", "=", "file", "("],
-        &["template", "=", "\"", "${", "file", "("],
-    ];
-    let argument = &tokens[calls.into_iter().find(starts_with)?.len()..];
-    argument.first().filter(|first| first.kind == T::OpenQuote)?;
+/// Returns the tokens in the quotes of the first argument, if `tokens` start with a call of one of
+/// `functions`.
+fn quoted_argument<'t>(text: &str, tokens: &'t [Token], functions: &[&str]) -> Option<&'t [Token]> {
+    let (name, argument) = (tokens.first()?, tokens.get(2..)?);
+    let is_call = tokens[1].kind == T::OpenParen && argument.first()?.kind == T::OpenQuote;
+    if !is_call || !functions.contains(&name.text(text)) {
+        return None;
+    }
     argument.get(1..group(argument)? - 1)
 }
 

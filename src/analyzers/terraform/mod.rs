@@ -121,7 +121,13 @@ impl Analyzer for Terraform {
             let file = &checked.module.files[found[0].file];
             let mut diagnostics = found.iter().map(|found| found.diagnostic.clone()).collect();
             if found.iter().any(is_refutable) {
-                shared::reconcile(&checked.module, file, &mut diagnostics, files);
+                shared::reconcile(
+                    &checked.module,
+                    file,
+                    &mut diagnostics,
+                    &mut report.omissions,
+                    files,
+                );
             }
             for diagnostic in diagnostics {
                 report.add(&file.path, diagnostic);
@@ -206,9 +212,8 @@ fn run_lints(
                 file,
                 diagnostic: unknown_symbol::fragment(reference.span),
             });
-            module.gaps.push(Gap::unknown("it uses variables but defines none"));
         }
-        module.is_fragment = true;
+        module.gaps.push(Gap::unknown("it uses variables but defines none"));
         module.is_complete = false;
     }
     let sources = module.calls().filter_map(|(_, call)| call.path());
@@ -221,6 +226,7 @@ fn run_lints(
     found.extend(check_module(&module, &|source| called.get(source), &context, wanted));
     types::check(unit, files, &mut found, omissions);
     omissions::add_names(unit, &module, omissions);
+    omissions::add_values(unit, omissions);
     omissions::add_calls(&module, &|source| called.get(source), omissions);
     found.extend(structure::check(unit, &module, &texts, files));
     found

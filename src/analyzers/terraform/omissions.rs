@@ -1,4 +1,4 @@
-//! The names of a module that could not be checked.
+//! The names, values and calls of a module that could not be checked.
 
 use crate::omission::{OmissionKind, Omissions};
 use crate::terraform::{Absence, LocalModules, Module, ModuleFiles, SymbolKind};
@@ -20,15 +20,23 @@ pub(super) fn add_names(unit: &ModuleFiles, module: &Module<'_>, omissions: &mut
             open.map(|(address, _)| address.to_owned()),
         );
     }
-    let unread =
-        unit.files.iter().filter(|file| file.index.names.has_unread_values && !file.is_generated);
-    for file in unread.filter(|file| !file.index.names.incomplete) {
+}
+
+/// Adds the files with values that the parser rejects, or that set the variables of an unknown module.
+pub(super) fn add_values(unit: &ModuleFiles, omissions: &mut Omissions) {
+    let is_module = unit.configuration().next().is_some();
+    for file in unit.files.iter().filter(|file| !file.is_generated && !file.index.names.incomplete)
+    {
+        let names = &file.index.names;
+        let reason = if names.has_unread_values {
+            "the parser rejects a value, such as an object with a repeated key"
+        } else if !is_module && !names.values.is_empty() {
+            "there is no module in this directory whose variables they could be compared with"
+        } else {
+            continue;
+        };
         let name = file.path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        omissions.add(
-            OmissionKind::Values,
-            "the parser rejects a value, such as an object with a repeated key",
-            [name],
-        );
+        omissions.add(OmissionKind::Values, reason, [name]);
     }
 }
 

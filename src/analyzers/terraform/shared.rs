@@ -3,12 +3,14 @@
 use super::CheckedModule;
 use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Semantics};
-use crate::lints::{unknown_argument, unused_definition};
+use crate::lints::{unknown_argument, unknown_symbol, unused_definition};
+use crate::omission::{OmissionKind, Omissions};
 use crate::span::Span;
 use crate::terraform::{Index, ModuleFile, ModuleFiles, Role, Symbol, module_directory};
 use crate::terragrunt::Units;
 use crate::unit::{Derived, Files};
 use foldhash::{HashMap, HashSet};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 /// Removes the diagnostics of a file of `module` that other modules with this file refute.
@@ -16,6 +18,7 @@ pub(super) fn reconcile(
     module: &ModuleFiles,
     file: &ModuleFile,
     found: &mut Vec<Diagnostic>,
+    omissions: &mut Omissions,
     files: Files<'_>,
 ) {
     let aliases = files.aliases(&file.path);
@@ -32,6 +35,20 @@ pub(super) fn reconcile(
         !module.has_terragrunt_unit
             && !module.files.iter().filter(is_own).any(|own| own.index.names.backend.is_some())
     };
+    if is_template && is_storage {
+        let unknown =
+            found.iter().filter(|diagnostic| diagnostic.lint == unknown_symbol::LINT.name);
+        let names: BTreeSet<_> = unknown
+            .map(|diagnostic| file.parsed.text[diagnostic.span.range()].to_owned())
+            .collect();
+        if !names.is_empty() {
+            omissions.add(
+                OmissionKind::Names,
+                "Terragrunt copies its files into other modules",
+                names,
+            );
+        }
+    }
     let sharing = files.get::<Sharing>(&aliases[0]);
     let is_values = file.index.names.role == Role::Values;
     found.retain_mut(|diagnostic| {

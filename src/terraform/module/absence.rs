@@ -24,7 +24,7 @@ impl<'a> Module<'a> {
     /// Judges a name that the files of the module do not define, or do not use.
     pub(crate) fn absence(&self, name: &str) -> Absence {
         let is_unexplained = !self.is_complete && self.gaps.iter().all(Gap::is_doubtful);
-        if self.is_fragment || is_unexplained || self.gaps.iter().any(|gap| gap.mentions(name)) {
+        if self.is_excerpt || is_unexplained || self.gaps.iter().any(|gap| gap.mentions(name)) {
             return Absence::Unlikely;
         }
         match self.gaps.iter().map(|gap| gap.extent).max() {

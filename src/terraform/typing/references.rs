@@ -4,6 +4,7 @@ use super::FUNCTIONS;
 use super::checker::{Checker, Section};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_reference::terraform as message, unknown_attribute};
+use crate::omission::OmissionKind;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::terraform::{Callers, SymbolKind as Kind, providers};
@@ -90,7 +91,15 @@ impl Scope for Checker<'_> {
     }
 
     fn file(&mut self, path: &Type, read: bool) -> File {
-        self.find_file(path, read).unwrap_or(File::Unknown)
+        let file = self.find_file(path, read).unwrap_or(File::Unknown);
+        if matches!(&file, File::Template(template) if template.is_unread()) {
+            self.omissions.add(
+                OmissionKind::Values,
+                "a template is too large, or cannot be read",
+                None,
+            );
+        }
+        file
     }
 
     fn observe_call(&mut self, name: &str, first: Span, arguments: &[Type]) {

@@ -169,9 +169,12 @@ fn skip_cause(
     }
     let all = || linted.found.diagnostics.iter().chain(from_unit);
     let errors: Vec<&Diagnostic> = all().filter(|found| is_error(found)).collect();
-    // In the other languages, the names of a template are errors.
-    let has_suspect_interpolations =
-        file_type.semantics() == Semantics::Unknown && all().next().is_some();
+    let has_suspect_interpolations = match file_type.semantics() {
+        Semantics::Unknown => all().next().is_some(),
+        // The names of a template are errors here, but fixes also have to fit the version.
+        Semantics::Terraform => all().any(|found| found.fix.is_some()),
+        _ => false,
+    };
     Candidate { path, file_type: *file_type, text, errors: &errors, has_suspect_interpolations }
         .cause(files)
 }

@@ -12,7 +12,7 @@ mod terragrunt;
 mod unrelated;
 
 pub(crate) use content::{UNNAMED, is_template, name_of_stdin, needs_content};
-pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_script};
+pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_environment, is_script};
 
 use std::path::Path;
 use std::ptr;

@@ -8,6 +8,7 @@ use crate::analyzers::skipped::{Candidate, Cause};
 use crate::diagnostic::Diagnostic;
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
+use crate::languages::Form;
 use crate::lint::{Directives, LintSet, Linter, Options};
 use crate::schema::redact::hide;
 use crate::source::Source;
@@ -114,8 +115,10 @@ impl Project {
             Formatted::Invalid(errors) => errors.iter().collect(),
             _ => Vec::new(),
         };
-        let interpolations = |text: &str| text.matches("${").count();
-        let unwraps = matches!(result, Formatted::Changed(new) if interpolations(new) != interpolations(text));
+        // The canonical form of Terraform removes the quotes around interpolations and types.
+        let quotes = |text: &str| memchr::memchr_iter(b'"', text.as_bytes()).count();
+        let unwraps = file.entry.file_type.language.form == Form::Terraform
+            && matches!(result, Formatted::Changed(new) if quotes(new) != quotes(text));
         let candidate = Candidate {
             path: &file.key,
             file_type: file.entry.file_type,

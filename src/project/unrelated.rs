@@ -28,8 +28,10 @@ impl Project {
         if languages::has_unrelated_name(path) {
             return !(entry.file_type.is_json && self.is_json_for_hcl(entry, &parsed()));
         }
-        let is_in_doubt = self.is_list_of_changes() && !languages::has_hcl_name(path);
-        languages::is_script(&parsed().text) || (is_in_doubt && !may_be_hcl(&parsed()))
+        let parsed = parsed();
+        languages::is_script(&parsed.text)
+            || (!languages::has_hcl_name(path) && languages::is_environment(&parsed.text))
+            || (self.is_list_of_changes() && !may_be_hcl(&parsed))
     }
 
     /// Adds an unrelated file as skipped. In a list of changes, it is expected and left out.
@@ -61,7 +63,7 @@ impl Project {
     }
 }
 
-/// Checks whether a file is valid HCL, or starts like it.
+/// Checks whether a file is valid HCL, or starts like it and is not in the style of nginx.
 fn may_be_hcl(file: &ParsedFile) -> bool {
     let tokens = file.native.iter().flat_map(|reader| &reader.tokens).map(|token| token.kind);
     let is_comment =
@@ -71,10 +73,12 @@ fn may_be_hcl(file: &ParsedFile) -> bool {
         .skip_while(|kind| *kind == TokenKind::Newline)
         .take_while(|kind| *kind != TokenKind::Newline)
         .collect();
-    file.valid_document().is_some()
-        || matches!(
-            first_line[..],
-            [TokenKind::Identifier, TokenKind::Equal, ..]
-                | [TokenKind::Identifier, .., TokenKind::OpenBrace]
-        )
+    let ends_statements =
+        file.text.lines().filter(|line| line.trim_end().ends_with(';')).count() > 1;
+    let starts_like_hcl = matches!(
+        first_line[..],
+        [TokenKind::Identifier, TokenKind::Equal, ..]
+            | [TokenKind::Identifier, .., TokenKind::OpenBrace]
+    );
+    file.valid_document().is_some() || (starts_like_hcl && !ends_statements)
 }

@@ -28,22 +28,25 @@ pub(crate) enum Syntax {
     Braces,
     /// `[[ .name ]]`, as in Levant and Nomad Pack
     Brackets,
+    /// `<CLUSTER_NAME>`, which a script replaces
+    Token,
 }
 
 /// The delimiters of each syntax. The first that matches applies.
-const DELIMITERS: [(Syntax, &str, &str); 5] = [
+const DELIMITERS: [(Syntax, &str, &str); 6] = [
     (Syntax::Backstage, "${{", "}}"),
     (Syntax::Erb, "<%", "%>"),
     (Syntax::Jinja, "{%", "%}"),
     (Syntax::Braces, "{{", "}}"),
     (Syntax::Brackets, "[[", "]]"),
+    (Syntax::Token, "<", ">"),
 ];
 
 /// A tag in a text.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Tag {
     pub(crate) syntax: Syntax,
-    /// Whether a string starts before it in its line and is not closed yet.
+    /// Whether it is in a string, or between two quotes that are meant to be in one.
     pub(crate) is_quoted: bool,
 }
 
@@ -69,7 +72,9 @@ pub(crate) fn at_error(text: &str, error: Span) -> Option<Tag> {
         };
         if at + length > start {
             let quotes = text[line_start..at].replace("\\\"", "").matches('"').count();
-            return Some(Tag { syntax, is_quoted: quotes % 2 == 1 });
+            let is_between_quotes =
+                text[..at].ends_with('"') && text[at + length..].starts_with('"');
+            return Some(Tag { syntax, is_quoted: quotes % 2 == 1 || is_between_quotes });
         }
         at += length;
     }
@@ -93,6 +98,11 @@ fn parse(text: &str) -> Option<(Syntax, usize)> {
         Syntax::Erb | Syntax::Jinja => true,
         Syntax::Braces => is_go_action(content) || is_jinja_expression(content),
         Syntax::Brackets => is_go_action(content),
+        Syntax::Token => {
+            length == content.len() + 2
+                && content.contains('_')
+                && content.chars().all(|c| is_name_part(c) && !c.is_lowercase())
+        }
     };
     is_tag.then_some((syntax, length))
 }

@@ -8,9 +8,9 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// Extensions that follow `.tf` in the name of a template, or of a file that users copy.
-const TEMPLATE_EXTENSIONS: [&str; 17] = [
-    "dist", "ejs", "erb", "example", "gotmpl", "hbs", "in", "j2", "jinja", "jinja2", "liquid",
-    "mustache", "sample", "template", "tftpl", "tmpl", "tpl",
+const TEMPLATE_EXTENSIONS: [&str; 18] = [
+    "dist", "ejs", "envsubst", "erb", "example", "gotmpl", "hbs", "in", "j2", "jinja", "jinja2",
+    "liquid", "mustache", "sample", "template", "tftpl", "tmpl", "tpl",
 ];
 
 /// Extensions that follow `.tf` in the name of an encrypted file.
@@ -92,8 +92,7 @@ pub(super) fn missing_files(directory: &Path, files: Files<'_>) -> Vec<Gap> {
         let is_ignored = |path: &Path| rule.matched(path, false).is_ignore();
         let is_missing = || !listing.entries.iter().any(|entry| is_ignored(&entry.path));
         if is_ignored(&directory.join(name.replace('*', "x"))) && is_missing() {
-            let is_doubtful =
-                *is_for_all_directories && rule.path() != directory && !name.contains("gen");
+            let is_doubtful = *is_for_all_directories && rule.path() != directory;
             let extent = if is_doubtful { Extent::Doubtful } else { Extent::Anything };
             let reason = format!("`{name}` is in `.gitignore`, so it may be generated");
             gaps.push(Gap { reason, text: None, extent });
@@ -120,6 +119,15 @@ fn can_define_names(name: &str) -> bool {
     matches!(Role::of(Path::new(name)).0, Role::Terraform | Role::OpenTofu)
 }
 
+/// Checks whether a pattern for names can be meant for generated files. Others, such as `*.local.tf`, are
+/// for personal settings, which no committed file needs.
+fn may_be_generated(pattern: &str) -> bool {
+    let mut words = pattern.split(|c: char| !c.is_alphabetic());
+    !pattern.contains('*')
+        || pattern.starts_with('_')
+        || words.any(|word| matches!(word, "autogen" | "gen" | "generated" | "json"))
+}
+
 /// A line of a `.gitignore` that names a file of a module.
 #[derive(Clone)]
 struct IgnoredFile {
@@ -140,10 +148,8 @@ impl Derived for IgnoredFiles {
         let text = files.file(directory, ".gitignore").and_then(|path| files.text(&path));
         for line in text.iter().flat_map(|text| text.lines()).map(str::trim_end) {
             let name = line.rsplit('/').next().unwrap_or(line);
-            // Patterns such as `*.local.tf` are for personal settings, which no committed file needs.
-            let is_generated = !name.contains('*') || name.contains("gen");
             if can_define_names(name)
-                && is_generated
+                && may_be_generated(name)
                 && !name.starts_with("backend.")
                 && !line.starts_with(['#', '!'])
                 && let Ok(builder) = GitignoreBuilder::new(directory).add_line(None, line)

@@ -41,7 +41,7 @@ fn a_module_with_a_gap_gets_a_warning_for_a_typo_and_is_listed() {
         (("m/a.tf.j2", "{% include 'b' %}"), "`a.tf.j2` is a template"),
         (("m/a.tf.enc", "?"), "`a.tf.enc` is encrypted"),
         ((".gitignore", "m/made.tf\n"), "`made.tf` is in `.gitignore`, so it may be generated"),
-        ((".gitignore", "*.gen.tf\n"), "`*.gen.tf` is in `.gitignore`, so it may be generated"),
+        (("m/.gitignore", "*.gen.tf\n"), "`*.gen.tf` is in `.gitignore`, so it may be generated"),
         (
             ("m/terragrunt.hcl", GENERATE),
             "the contents of a file that `terragrunt.hcl` generates are not known",
@@ -71,7 +71,7 @@ fn files_that_cannot_define_a_name_leave_it_an_error() {
         &[("m/a.tf.j2", "{% include 'b' %}"), ("m/a.tf", "")],
         &[(
             ".gitignore",
-            "override.tf\n*_override.tf\n*.local.tf\nbackend.tf\nn/a.tf\n!b.tf\n*.tfvars\n",
+            "override.tf\n*_override.tf\n*.local.tf\nagent*.tf\nbackend.tf\nn/a.tf\n!b.tf\n*.tfvars\n",
         )],
         &[(".gitignore", "made.tf\n"), ("m/made.tf", "")],
     ] {
@@ -89,8 +89,10 @@ fn files_that_cannot_define_a_name_leave_it_an_error() {
 
 #[test]
 fn a_name_that_is_ignored_everywhere_only_makes_errors_warnings() {
-    let files =
-        [("m/main.tf", &*module("local.team, local.prefx")), (".gitignore", "personal.tf\n")];
+    let files = [
+        ("m/main.tf", &*module("local.team, local.prefx")),
+        (".gitignore", "personal.tf\ngenerated-*.tf\n"),
+    ];
     assert_eq!(
         diagnostics(&files, &[]),
         [
@@ -296,6 +298,7 @@ fn a_change_of_data_affects_the_units_that_read_it() {
         ("db/README.md", ""),
         ("old/main.tf", &caller.replace("../m", "../removed")),
         ("old/rf-lint.toml", ""),
+        ("image/a.pkr.hcl", "build {\n  sources = [\"source.null.a\"]\n}\n"),
     ];
     for (changed, broken) in [
         ("app/.terraform.lock.hcl", &["m/main.tf"][..]),
@@ -303,6 +306,7 @@ fn a_change_of_data_affects_the_units_that_read_it() {
         ("db/files/a.yaml", &["db/main.tf"]),
         ("removed/main.tf", &["old/main.tf"]),
         ("old/rf-lint.toml", &["old/main.tf"]),
+        ("image/removed.pkr.hcl", &["image/a.pkr.hcl"]),
         ("db/README.md", &[]),
     ] {
         let report = report(&TestDir::new(&files), &["--affected", "--force-exclude", changed]);

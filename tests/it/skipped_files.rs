@@ -57,6 +57,7 @@ fn tags_that_cause_errors_make_a_template() {
         ("a.nomad", &job("count = [[ var \"count\" . ]]")),
         ("a.nomad", &job("[[ range $port := .ports ]]\n[[ end ]]")),
         ("agent.hcl", "address = ${address}\r\n"),
+        ("main.tf", "locals {\n  a = tonumber(\"<NODE_COUNT>\")\n}\n"),
     ] {
         assert_skipped(&[(path, text)], "looks like a template");
     }
@@ -80,6 +81,9 @@ fn typos_that_resemble_other_formats_stay_errors() {
         ("a.nomad", &job("meta {\n a = \"if [[ -z \"b\" ]]\"\n}")),
         ("a.nomad", &job("meta {\n a = \"if [[ $b == \"c\" ]]\"\n}")),
         ("a.nomad", &job("count = 1,")),
+        ("main.tf", "locals {\n  a = <EOT\n{{ .Release.Name }}\n{% if b %}\nEOT\n}\n"),
+        ("a.pkr.hcl", "locals {\n  a = \"{{ .Vars }} sh \"{{ .Path }}\"\"\n}\n"),
+        ("prod.hcl", "locals {\n  a = 1,\n}\n"),
         ("agent.hcl", "name \"a\"\nports {\n}\n"),
         ("agent.hcl", "tags = [\"a\" \"b\"]\n"),
         ("agent.hcl", "name = \"a\nport = \"b\"\n"),
@@ -101,7 +105,7 @@ fn hcl_1_is_only_assumed_without_a_reader_of_hcl_2() {
     ] {
         assert_skipped(&[("agent.hcl", text)], "looks like HCL 1");
     }
-    let file = ("env.hcl", "locals {\n  a = 1,\n}\n");
+    let file = ("env.hcl", "inputs = {\n  a = 1\n},\n");
     let reader = "inputs = read_terragrunt_config(\"env.hcl\").locals\n";
     assert_syntax_error(&[file, ("terragrunt.hcl", reader)]);
     let config = "[[schema]]\nfiles = [\"env.hcl\"]\npath = \"a.schema.hcl\"\n";
@@ -109,7 +113,12 @@ fn hcl_1_is_only_assumed_without_a_reader_of_hcl_2() {
 
     let file = ("main.tf", "resource \"a_b\" \"c\" {\n  tags {\n    \"Name\" = \"d\"\n  }\n}\n");
     let versions = |allowed| format!("terraform {{\n  required_version = \"{allowed}\"\n}}\n");
-    assert_skipped(&[file, ("versions.tf", &versions("~> 0.11.14"))], "looks like HCL 1");
+    let cause = "is HCL 1 for Terraform 0.11 or older";
+    assert_skipped(&[file, ("versions.tf", &versions("~> 0.11.14"))], cause);
+    // This is valid in both, but only HCL 2 has the result of the fix.
+    let wrapped = ("main.tf", "output \"a\" {\n  value = \"${path.module}\"\n}\n");
+    assert_skipped(&[wrapped, (".terraform-version", "0.11.15\n")], cause);
+    assert_syntax_error(&[("main.tf", "locals {\n"), (".terraform-version", "0.11.15\n")]);
     assert_syntax_error(&[file, ("versions.tf", &versions(">= 0.11"))]);
 }
 
@@ -219,12 +228,26 @@ fn a_merge_conflict_is_one_error() {
 
 #[test]
 fn named_files_of_other_formats_are_not_changed() {
-    let (untidy, tidy) = ("A=\"b\"\n", "A = \"b\"\n");
+    let (untidy, tidy) = ("a=\"b\"\n", "a = \"b\"\n");
     let script = "#!/bin/sh\nA=\"b\"\n";
-    let others = ["a.sh", "a.toml", "a.ini", ".env", "prod.env", "Makefile", "a.tf.j2"];
+    let others = [
+        "a.sh",
+        "a.toml",
+        "a.ini",
+        ".env",
+        "prod.env",
+        "Makefile",
+        "a.tf.j2",
+        "A.SH",
+        "a.sh.in",
+        "env.example",
+    ];
     let files = others.map(|name| (name, untidy));
-    for (name, text) in files.into_iter().chain([("deploy", script), ("package.json", "{\"a\":1}")])
-    {
+    for (name, text) in files.into_iter().chain([
+        ("deploy", script),
+        ("release", "# a\nB=\"c\"\n"),
+        ("package.json", "{\"a\":1}"),
+    ]) {
         let dir = TestDir::new(&[(name, text)]);
         dir.rf(&["fmt", name]).status(0).err_holds(&["is not an HCL file"]);
         dir.rf(&["lint", "--fix", name]).status(0).err_holds(&["is not an HCL file"]);
@@ -232,7 +255,17 @@ fn named_files_of_other_formats_are_not_changed() {
         dir.pipe(&["fmt", "--force-exclude", "--stdin-filename", name], text).status(0).out(text);
         assert_eq!(dir.read(name), text);
     }
-    for name in ["a.conf", "a.cfg", "a.config", "Settings", "README.hcl", ".terraformrc", "a.txt"] {
+    for name in [
+        "a.conf",
+        "a.cfg",
+        "a.config",
+        "Settings",
+        "README.hcl",
+        "env.hcl",
+        "a.tfvars.example",
+        ".terraformrc",
+        "a.txt",
+    ] {
         let dir =
             TestDir::new(&[(name, untidy), ("rf-lint.toml", "[files]\ninclude = [\"*.txt\"]\n")]);
         dir.rf(&["fmt", "--force-exclude", name]).status(0);
@@ -245,7 +278,17 @@ fn a_list_of_changes_can_contain_anything() {
     let files = [("README.md", "# a\n\n* b\n"), ("OWNERSHIP", "* @team\n"), ("a.tf", "")];
     let dir = TestDir::new(&files);
     dir.write("logo.unknown", b"\x89\xff\0");
-    let paths = ["README.md", "OWNERSHIP", "logo.unknown", "gone.tf", "gone/a.md"];
+    dir.write("setup.cfg", "[a]\nb=c\n");
+    dir.write("nginx.conf", "server {\n  listen 80;\n  root /a;\n}\n");
+    let paths = [
+        "setup.cfg",
+        "nginx.conf",
+        "README.md",
+        "OWNERSHIP",
+        "logo.unknown",
+        "gone.tf",
+        "gone/a.md",
+    ];
     dir.rf(&[&["lint", "--affected", "-D", "warnings"][..], &paths].concat()).status(0).out("");
     dir.write("Settings", "# a\nb = [\n");
     dir.rf(&["lint", "--affected", "Settings"]).status(1);

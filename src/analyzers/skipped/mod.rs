@@ -13,12 +13,13 @@ use crate::span::Span;
 use crate::syntax::other_format::OtherFormat;
 use crate::syntax::tags::{self, Syntax};
 use crate::syntax::{conflict, hcl1, json};
-use crate::terraform::ModuleFiles;
+use crate::terraform::{Index, ModuleFiles, Place, pinned_version};
 use crate::terragrunt::Readers;
 use crate::unit::{Files, ParsedFile, parent};
 use crate::version::Constraint;
+use memchr::memmem;
 use std::fmt;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// The starts of files whose content is kept elsewhere or encrypted.
 const HEADERS: [(&str, Cause); 5] = [
@@ -37,6 +38,8 @@ const SOPS_VALUE: &str = "ENC[AES256_GCM,";
 pub(crate) enum Cause {
     /// It is valid HCL 1.
     Hcl1,
+    /// Its module is for a version of Terraform that reads HCL 1, where fixes and formatting break it.
+    OldTerraform,
     /// It has errors in the tags of a template engine.
     Tags,
     /// Its name is that of a text template.
@@ -59,7 +62,11 @@ impl Cause {
     }
 
     pub(crate) const fn format(self) -> OtherFormat {
-        if matches!(self, Self::Hcl1) { OtherFormat::Hcl1 } else { OtherFormat::Template }
+        if matches!(self, Self::Hcl1 | Self::OldTerraform) {
+            OtherFormat::Hcl1
+        } else {
+            OtherFormat::Template
+        }
     }
 }
 
@@ -69,6 +76,7 @@ impl fmt::Display for Cause {
             Self::Hcl1 | Self::Tags | Self::TemplateName => {
                 write!(f, "looks like {}", self.format())
             }
+            Self::OldTerraform => f.write_str("is HCL 1 for Terraform 0.11 or older"),
             Self::RenderedBy(program) => write!(f, "is a template that {program} renders"),
             Self::Encrypted(program) => write!(f, "is encrypted with {program}"),
             Self::LfsPointer => f.write_str("is a Git LFS pointer; run `git lfs pull`"),
@@ -85,7 +93,7 @@ pub(crate) struct Candidate<'a> {
     pub(crate) text: &'a str,
     /// Its errors, of any lint.
     pub(crate) errors: &'a [&'a Diagnostic],
-    /// Whether a change or a warning is about to assume that its interpolations are its own.
+    /// Whether a change or a warning is about to assume that its interpolations are those of HCL 2.
     pub(crate) has_suspect_interpolations: bool,
 }
 
@@ -107,6 +115,9 @@ impl Candidate<'_> {
         if has_sequences && rendered::is_rendered(self.path, files) {
             return Some(Cause::RenderedBy("`templatefile`"));
         }
+        if self.is_old_terraform(files) {
+            return Some(Cause::OldTerraform);
+        }
         if !has_errors {
             return None;
         }
@@ -127,7 +138,8 @@ impl Candidate<'_> {
                 let properties = document.value.as_object().unwrap_or_default();
                 properties.iter().any(|property| property.name.raw(text) == "sops")
             };
-            return text.contains(SOPS_VALUE) && json::parse(text).is_ok_and(has_metadata);
+            return memmem::find(text.as_bytes(), SOPS_VALUE.as_bytes()).is_some()
+                && json::parse(text).is_ok_and(has_metadata);
         }
         let is_metadata = |line: &str| line == "sops:" || line.starts_with("sops_mac=");
         !self.errors.is_empty()
@@ -136,28 +148,43 @@ impl Candidate<'_> {
             && text.lines().any(is_metadata)
     }
 
+    fn syntax_errors(&self) -> Vec<Span> {
+        let errors = self.errors.iter().filter(|error| error.lint == syntax_error::NAME);
+        errors.map(|error| error.span).collect()
+    }
+
+    fn is_old_terraform(&self, files: Files<'_>) -> bool {
+        let errors = self.syntax_errors();
+        self.file_type.semantics() == Semantics::Terraform
+            && (errors.is_empty() || hcl1::explains(self.text, &errors))
+            && is_for_terraform_0_11(parent(self.path), files)
+    }
+
     fn by_syntax(&self, files: Files<'_>) -> Option<Cause> {
-        let is_plain = self.file_type == FileType::HCL;
-        if self.errors.iter().any(|error| self.is_in_tag(error)) {
-            return Some(Cause::Tags);
-        }
-        let syntax_errors = self.errors.iter().filter(|error| error.lint == syntax_error::NAME);
-        let spans: Vec<Span> = syntax_errors.map(|error| error.span).collect();
-        if is_plain && tags::are_hcl_sequences(self.text, &spans) && !self.has_known_reader(files) {
-            return Some(Cause::Tags);
-        }
-        let may_be_hcl1 = || match self.file_type.semantics() {
-            Semantics::Terraform => is_for_terraform_0_11(parent(self.path), files),
-            _ => is_plain && !self.has_known_reader(files),
+        // After a typo such as `<EOT`, the tags in a text for another program cause errors too.
+        let is_in_tag = match self.errors.iter().find(|error| error.lint == syntax_error::NAME) {
+            Some(first) => self.is_in_tag(first),
+            None => self.errors.iter().any(|error| self.is_in_tag(error)),
         };
-        (hcl1::explains(self.text, &spans) && may_be_hcl1()).then_some(Cause::Hcl1)
+        if is_in_tag {
+            return Some(Cause::Tags);
+        }
+        let errors = self.syntax_errors();
+        let cause = if self.file_type != FileType::HCL {
+            None
+        } else if tags::are_hcl_sequences(self.text, &errors) {
+            Some(Cause::Tags)
+        } else {
+            hcl1::explains(self.text, &errors).then_some(Cause::Hcl1)
+        };
+        cause.filter(|_| !self.has_known_reader(files))
     }
 
     /// Checks whether a tag causes an error.
     fn is_in_tag(&self, error: &Diagnostic) -> bool {
         let Some(tag) = tags::at_error(self.text, error.span) else { return false };
         match (error.lint, tag.syntax) {
-            (_, Syntax::Erb) => true,
+            (_, Syntax::Erb | Syntax::Token) => true,
             // A string for consul-template or Helm whose quotes are not escaped looks the same.
             (syntax_error::NAME, Syntax::Braces) if tag.is_quoted => {
                 self.file_type == FileType::HCL
@@ -172,8 +199,8 @@ impl Candidate<'_> {
         }
     }
 
-    /// Checks whether a file without a language is known to be read as HCL 2: it has a schema, or
-    /// belongs to Terragrunt.
+    /// Checks whether a file without a language is known to be read as HCL 2: it has a schema or
+    /// local values, or belongs to Terragrunt.
     fn has_known_reader(&self, files: Files<'_>) -> bool {
         let config = &files.config(self.path);
         let path = files.shown(self.path);
@@ -181,17 +208,22 @@ impl Candidate<'_> {
         let parsed = files.get::<ParsedFile>(self.path);
         subject.has_given_schema()
             || parsed.document().is_some_and(|document| subject.schema_link(document).is_some())
+            || self.text.lines().any(|line| line.trim_end() == "locals {")
             || Readers::around(self.path, files).is_used(self.path)
     }
 }
 
-/// Checks whether the `required_version` of a module excludes all versions that read HCL 2.
+/// Checks whether a module is run with a version before 0.12, or excludes all others.
 fn is_for_terraform_0_11(directory: &Path, files: Files<'_>) -> bool {
-    let module = files.get::<ModuleFiles>(directory);
-    let mut required =
-        module.files.iter().flat_map(|file| &file.index.connections.required_versions);
-    required.any(|versions| {
-        let newer = format!("{}, >= 0.12", versions.name);
-        Constraint::parse(&newer).is_ok_and(|newer| newer.is_contradictory())
-    })
+    let only_allows_old = |path: &PathBuf| {
+        let excludes_new = |versions: &Place| {
+            let newer = format!("{}, >= 0.12", versions.name);
+            Constraint::parse(&newer).is_ok_and(|newer| newer.is_contradictory())
+                && Constraint::parse(&versions.name).is_ok_and(|own| !own.is_contradictory())
+        };
+        files.may_contain(path, "required_version")
+            && files.get::<Index>(path).connections.required_versions.iter().any(excludes_new)
+    };
+    pinned_version(directory, files).is_some_and(|pinned| (pinned.major, pinned.minor) < (0, 12))
+        || ModuleFiles::paths(directory, files).iter().any(only_allows_old)
 }

@@ -1,9 +1,10 @@
 //! Files that Terraform, Terragrunt or Packer render as templates.
 
+use crate::languages::FileType;
 use crate::source::absolute;
 use crate::syntax::literal::{group, is_trivia};
 use crate::syntax::token::{Token, TokenKind as T};
-use crate::unit::{Derived, Files, ParsedFile, parent};
+use crate::unit::{Derived, Entry, Files, ParsedFile, parent};
 use globset::{GlobBuilder, GlobSet};
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
@@ -27,11 +28,10 @@ impl Derived for Templates {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let mut globs = Vec::new();
         for (directory, listing) in &files.tree(root).directories {
-            let sources = listing
-                .entries
-                .iter()
-                .filter(|entry| entry.file_type.is_some())
-                .map(|entry| &entry.path);
+            let can_render = |entry: &&Entry| {
+                entry.file_type.is_some_and(|file_type| file_type != FileType::HCL)
+            };
+            let sources = listing.entries.iter().filter(can_render).map(|entry| &entry.path);
             // These take the text of a template, which often passes through a local value.
             let renders_text = |path: &PathBuf| {
                 files.may_contain(path, "\"template_file\"")

@@ -52,6 +52,15 @@ fn members(path: &Path, files: Files<'_>) -> Arc<[PathBuf]> {
     all.unwrap_or_else(|| [path.to_owned()].into())
 }
 
+/// Returns the unit that the file at `path` was a part of, if it has been removed.
+fn former_unit(path: &Path, files: Files<'_>) -> Option<PathBuf> {
+    let tool = tool_of(path, files);
+    if !tool.reads_directory || files.locate(parent(path), path).is_some() {
+        return None;
+    }
+    files.get::<Members>(parent(path)).0.get(tool.language)?.first().cloned()
+}
+
 impl Derived for Analysis {
     fn derive(unit: &Path, files: Files<'_>) -> Self {
         tool_of(unit, files).analyze(members(unit, files).to_vec(), files)
@@ -72,7 +81,8 @@ impl Analyzer for Tools {
 
     fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf> {
         let is_whole = files.storage() != Storage::Excerpt || !tool_of(path, files).reads_directory;
-        is_whole.then(|| members(path, files)[0].clone())
+        is_whole
+            .then(|| former_unit(path, files).unwrap_or_else(|| members(path, files)[0].clone()))
     }
 
     fn members(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {

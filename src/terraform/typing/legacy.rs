@@ -3,14 +3,14 @@
 use super::Analysis;
 use super::declarations::Declarations;
 use crate::messages::unknown_function;
-use crate::terraform::Callers;
+use crate::terraform::{Callers, pinned_version};
 use crate::unit::Files;
 use crate::version::Operator;
 use foldhash::HashSet;
 
 impl Analysis {
-    /// Checks whether the module is written for such a version. It is if it or a caller allows no
-    /// other, or if it names one and uses a function that 0.15 has removed.
+    /// Checks whether the module is written for such a version. It is if it or a caller allows or
+    /// selects no other, or if it names one and uses a function that 0.15 has removed.
     pub(super) fn is_legacy(&self, files: Files<'_>) -> bool {
         let uses_removed = self.diagnostics.iter().any(|found| {
             let name = self.module.files[found.file].parsed.text.get(found.diagnostic.span.range());
@@ -29,7 +29,9 @@ impl Analysis {
         };
         let (mut left, mut seen) = (vec![self.module.directory.clone()], HashSet::default());
         while let Some(directory) = left.pop() {
-            if is_old(&self.declarations) || is_old(&files.get(&directory)) {
+            let is_pinned =
+                pinned_version(&directory, files).is_some_and(|pinned| pinned.major == 0);
+            if is_pinned || is_old(&self.declarations) || is_old(&files.get(&directory)) {
                 return true;
             }
             left.extend(

@@ -88,6 +88,13 @@ fn opentofu_evaluates_prevent_destroy() {
 }
 
 #[test]
+fn a_version_manager_can_select_an_old_version() {
+    let main = ("m/a.tf", "output \"a\" {\n  value = list(\"a\")\n}\n");
+    assert_eq!(errors(&[main, (".terraform-version", "0.12.30\n")]), [""; 0]);
+    assert_eq!(errors(&[main, (".terraform-version", "1.9.0\n")]).len(), 1);
+}
+
+#[test]
 fn a_variable_that_a_test_reads_is_used() {
     let test =
         "run \"a\" {\n  assert {\n    condition = var.a == 1\n    error_message = \"A.\"\n  }\n}\n";

@@ -1,0 +1,13 @@
+//! The version of Terraform that a version manager selects for a directory.
+
+use crate::unit::Files;
+use crate::version::Version;
+use std::path::Path;
+
+/// Returns the version in the nearest `.terraform-version` at or above `directory`.
+pub(crate) fn pinned_version(directory: &Path, files: Files<'_>) -> Option<Version> {
+    let root = files.repository(directory);
+    let mut above = directory.ancestors().take_while(|above| above.starts_with(&root));
+    let path = above.find_map(|above| files.file(above, ".terraform-version"))?;
+    Version::parse(files.text(&path)?.trim())
+}

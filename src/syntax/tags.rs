@@ -55,7 +55,7 @@ pub(crate) fn has_opening(text: &str) -> bool {
     DELIMITERS.iter().any(|(_, opening, _)| text.contains(opening))
 }
 
-/// Returns the tag that contains the start of `error`, or that is in the first line of `error`.
+/// Returns the tag that causes `error`: it contains its start, or is in its first line.
 pub(crate) fn at_error(text: &str, error: Span) -> Option<Tag> {
     let Span { start, end } = error;
     let start = start as usize;
@@ -70,11 +70,12 @@ pub(crate) fn at_error(text: &str, error: Span) -> Option<Tag> {
             at += if rest.starts_with("${{") { 2 } else { 1 };
             continue;
         };
-        if at + length > start {
-            let quotes = text[line_start..at].replace("\\\"", "").matches('"').count();
+        let quotes = || text[line_start..at].replace("\\\"", "").matches('"').count();
+        // `a<NAME_B>` is the start of a comparison, so the error comes after it.
+        if at + length > start || (syntax == Syntax::Token && quotes() % 2 == 0) {
             let is_between_quotes =
                 text[..at].ends_with('"') && text[at + length..].starts_with('"');
-            return Some(Tag { syntax, is_quoted: quotes % 2 == 1 || is_between_quotes });
+            return Some(Tag { syntax, is_quoted: quotes() % 2 == 1 || is_between_quotes });
         }
         at += length;
     }

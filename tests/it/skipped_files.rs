@@ -58,6 +58,8 @@ fn tags_that_cause_errors_make_a_template() {
         ("a.nomad", &job("[[ range $port := .ports ]]\n[[ end ]]")),
         ("agent.hcl", "address = ${address}\r\n"),
         ("main.tf", "locals {\n  a = tonumber(\"<NODE_COUNT>\")\n}\n"),
+        ("main.tf", "locals {\n  a = {\n    b_<CLUSTER_NAME> = 1\n  }\n}\n"),
+        ("main.tf", "locals {\n  a = \"{{get . \"b\"}}\"\n}\n{{.c}}\n"),
     ] {
         assert_skipped(&[(path, text)], "looks like a template");
     }
@@ -72,6 +74,7 @@ fn typos_that_resemble_other_formats_stay_errors() {
         ("main.tf", "locals {\n  a = \"${{ var.b }}\"\n}\n"),
         ("main.tf", "locals {\n  a = <<EOT\n${{ secrets.TOKEN }}\nEOT\n}\n"),
         ("main.tf", "locals {\n  a = ${var.b}\n}\n"),
+        ("main.tf", "locals {\n  a = \"<CLUSTER_NAME>\" b\n}\n"),
         ("main.tf", "locals {\n  a = [[1 2]]\n}\n"),
         ("main.tf", "locals {\n  a = \"{{ .Values.b }}\" c\n}\n"),
         ("main.tf", "locals {\n  a = \"{{ .Values.b }}\n}\n"),

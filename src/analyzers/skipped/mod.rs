@@ -162,11 +162,10 @@ impl Candidate<'_> {
 
     fn by_syntax(&self, files: Files<'_>) -> Option<Cause> {
         // After a typo such as `<EOT`, the tags in a text for another program cause errors too.
-        let is_in_tag = match self.errors.iter().find(|error| error.lint == syntax_error::NAME) {
-            Some(first) => self.is_in_tag(first),
-            None => self.errors.iter().any(|error| self.is_in_tag(error)),
-        };
-        if is_in_tag {
+        let syntax_errors = self.errors.iter().filter(|error| error.lint == syntax_error::NAME);
+        let first = syntax_errors.filter_map(|error| self.is_in_tag(error)).next();
+        let any = || self.errors.iter().any(|error| self.is_in_tag(error) == Some(true));
+        if first.unwrap_or_else(any) {
             return Some(Cause::Tags);
         }
         let errors = self.syntax_errors();
@@ -180,22 +179,18 @@ impl Candidate<'_> {
         cause.filter(|_| !self.has_known_reader(files))
     }
 
-    /// Checks whether a tag causes an error.
-    fn is_in_tag(&self, error: &Diagnostic) -> bool {
-        let Some(tag) = tags::at_error(self.text, error.span) else { return false };
+    /// Checks whether a tag causes an error. Returns `None` if the error does not show it.
+    fn is_in_tag(&self, error: &Diagnostic) -> Option<bool> {
+        const CAUSED_BY_TAGS: [&str; 4] =
+            [syntax_error::NAME, invalid_label::NAME, invalid_source::NAME, invalid_version::NAME];
+        let Some(tag) = tags::at_error(self.text, error.span) else { return Some(false) };
         match (error.lint, tag.syntax) {
-            (_, Syntax::Erb | Syntax::Token) => true,
+            (_, Syntax::Erb | Syntax::Token) => Some(true),
             // A string for consul-template or Helm whose quotes are not escaped looks the same.
             (syntax_error::NAME, Syntax::Braces) if tag.is_quoted => {
-                self.file_type == FileType::HCL
+                (self.file_type == FileType::HCL).then_some(true)
             }
-            (lint, _) => [
-                syntax_error::NAME,
-                invalid_label::NAME,
-                invalid_source::NAME,
-                invalid_version::NAME,
-            ]
-            .contains(&lint),
+            (lint, _) => Some(CAUSED_BY_TAGS.contains(&lint)),
         }
     }
 

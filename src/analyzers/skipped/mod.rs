@@ -162,8 +162,8 @@ impl Candidate<'_> {
 
     fn by_syntax(&self, files: Files<'_>) -> Option<Cause> {
         // After a typo such as `<EOT`, the tags in a text for another program cause errors too.
-        let syntax_errors = self.errors.iter().filter(|error| error.lint == syntax_error::NAME);
-        let first = syntax_errors.filter_map(|error| self.is_in_tag(error)).next();
+        let mut syntax_errors = self.errors.iter().filter(|error| error.lint == syntax_error::NAME);
+        let first = syntax_errors.find_map(|error| self.is_in_tag(error));
         let any = || self.errors.iter().any(|error| self.is_in_tag(error) == Some(true));
         if first.unwrap_or_else(any) {
             return Some(Cause::Tags);

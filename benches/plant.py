@@ -80,7 +80,7 @@ def measure(program: Path, repository: Path, seed: int) -> bool:
         modules = sorted({path.parent for path in visible})
         typos = [typo for module in modules if (typo := plant(module, rng))]
         command = [str(program), "lint", "--no-config", "--no-ignore", "--format", "json"]
-        report = json.loads(subprocess.run(command, cwd=root, capture_output=True).stdout)
+        report = json.loads(subprocess.run(command, check=False, cwd=root, capture_output=True).stdout)
         messages: dict[tuple[Path, int], str] = {}
         for found in report["diagnostics"]:
             place = ((root / found["path"]).resolve(), found["span"]["start"]["line"])

@@ -85,10 +85,10 @@ fn json() {
         format!("{{\"policy\":{{\"p\":{{\"assert\":\"{}\"}}}}}}", nested("${(", "1", ")}")),
         format!("{{\"policy\":{{\"p\":{{\"assert\":\"${{{}}}\"}}}}}}", nested("[", "1", "]")),
     ] {
-        for name in ["a.json", "a.rf.json"] {
+        for name in ["a.hcl.json", "a.rf.json"] {
             let lines = handle(name, &text);
-            assert!(name == "a.json" || !lines.is_empty());
+            assert!(name == "a.hcl.json" || !lines.is_empty());
         }
     }
-    assert_said(&handle("a.json", &nested("{\"a\":", "1", "}")), TOO_DEEP);
+    assert_said(&handle("a.hcl.json", &nested("{\"a\":", "1", "}")), TOO_DEEP);
 }

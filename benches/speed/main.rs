@@ -16,7 +16,7 @@ use rf_lint::languages::FileType;
 use rf_lint::lint::{Level, Levels, Linter};
 use rf_lint::project::{Overrides, Project};
 use rf_lint::rootform::model::decode;
-use rf_lint::schema::source::Document;
+use rf_lint::syntax::document::Document;
 use rf_lint::syntax::lexer::{lex, lex_into};
 use rf_lint::syntax::literal::span_of;
 use rf_lint::syntax::native::Reader;

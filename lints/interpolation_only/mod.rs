@@ -5,8 +5,8 @@ use crate::edit::{Edit, Fix, Safety};
 use crate::languages::{Language, Semantics};
 use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
 use crate::schema::Value;
-use crate::schema::source::{Document, ValueRef};
 use crate::span::Span;
+use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::literal::{breaks_line, elements, group, is_trivia, layers, span_of, wrapped};
 use crate::syntax::token::{Token, TokenKind as T};
 

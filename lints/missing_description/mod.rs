@@ -4,7 +4,7 @@ use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::lint::{Check, Context, FixKind, Group, Lint, OptionEntry, Scope, Source};
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::typing::SymbolKind;
-use crate::schema::source::Item;
+use crate::syntax::document::Item;
 use crate::terraform::{Details, LocalModules, Module, SymbolKind as TerraformKind};
 
 /// The entry in the catalogue.

@@ -5,7 +5,7 @@ use crate::edit::Fix;
 use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
 use crate::rootform::typing::{Report, static_json, static_native};
 use crate::schema::removal::removal;
-use crate::schema::source::ValueRef;
+use crate::syntax::document::ValueRef;
 
 /// The entry in the catalogue.
 pub static LINT: Lint = Lint {

@@ -9,8 +9,8 @@ use crate::rootform::condition_syntax::{
 use crate::rootform::expression::{Expr, Kind, parse_json, parse_native};
 use crate::rootform::typing::{Report, static_native};
 use crate::schema::Value;
-use crate::schema::source::{Document, ValueRef};
 use crate::span::Span;
+use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::literal::layers;
 use crate::syntax::token::{Token, TokenKind};
 

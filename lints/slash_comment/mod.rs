@@ -4,8 +4,8 @@ use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::languages::{Language, Semantics};
 use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::schema::source::Document;
 use crate::span::Span;
+use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;
 
 /// The entry in the catalogue.

@@ -3,8 +3,8 @@
 use crate::diagnostic::Diagnostic;
 use crate::languages::{Language, Semantics};
 use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::schema::source::Document;
 use crate::span::Span;
+use crate::syntax::document::Document;
 
 /// The entry in the catalogue.
 pub static LINT: Lint = Lint {

@@ -3,8 +3,8 @@
 
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::find;
-use crate::schema::source::Document;
 use crate::span::Span;
+use crate::syntax::document::Document;
 use crate::syntax::json;
 use crate::syntax::outline::Outline;
 use crate::syntax::token::{Token, TokenKind};

@@ -9,8 +9,8 @@ use crate::lints::{
     naming_convention, unpinned_module, unpinned_provider,
 };
 use crate::project::Project;
-use crate::schema::source::{BodyRef, Document, Item};
 use crate::source::Source;
+use crate::syntax::document::{BodyRef, Document, Item};
 use crate::syntax::parse::keys;
 use crate::syntax::pattern;
 use crate::unit::{ParsedFile, parent};

@@ -9,8 +9,8 @@ use crate::rootform::condition::{Observation, Part, Term, is_independent, review
 use crate::rootform::expression::{Binary, Expr, Kind, ParsedExpr};
 use crate::rootform::typing::MAX_BYTES;
 use crate::schema::removal::removal as without_item;
-use crate::schema::source::Document;
 use crate::span::Span;
+use crate::syntax::document::Document;
 use crate::syntax::json::JsonString;
 use crate::text::shorten;
 use smallvec::{SmallVec, smallvec};

@@ -2,9 +2,9 @@
 
 use super::Source;
 use crate::rootform::bodies::SourceBody;
-use crate::schema::source::{BodyRef, Document};
 use crate::span::Span;
 use crate::syntax::comments::with_comments;
+use crate::syntax::document::{BodyRef, Document};
 use crate::syntax::token::Token;
 
 /// Returns how to add a comment that explains the attribute at `span`, or `None` if there is one.

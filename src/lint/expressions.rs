@@ -1,7 +1,7 @@
 //! Visiting the expressions of a document in any language.
 
-use crate::schema::source::Document;
 use crate::span::Span;
+use crate::syntax::document::Document;
 use crate::syntax::json::{Kind, Value};
 use crate::syntax::literal::{span_of, trimmed};
 use crate::syntax::parse;

@@ -4,8 +4,8 @@ use crate::diagnostic::Diagnostic;
 use crate::lints::{
     constant_conditional, empty_collection_comparison, legacy_index, legacy_lookup,
 };
-use crate::schema::source::Document;
 use crate::span::{Areas, Span};
+use crate::syntax::document::Document;
 use crate::syntax::json::{Kind, Value};
 use std::path::Path;
 

@@ -2,8 +2,8 @@
 
 use crate::edit::Edit;
 use crate::schema::removal::is_set_again;
-use crate::schema::source::Document;
 use crate::span::Span;
+use crate::syntax::document::Document;
 use crate::syntax::json::Value;
 use crate::syntax::token::{Token, TokenKind};
 

@@ -5,8 +5,8 @@
 
 use super::grammar::STRUCTURE;
 use super::model::Broken;
-use crate::schema::source::{Attribute, BodyRef, Document, Item};
 use crate::schema::{Body, Value};
+use crate::syntax::document::{Attribute, BodyRef, Document, Item};
 
 /// Body with its schema.
 pub struct SourceBody<'t> {

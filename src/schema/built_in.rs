@@ -5,12 +5,12 @@
 
 use super::load::{Options, load};
 use super::match_body::{BodyContents, Fault, names};
-use super::source::{Block, Document};
 use super::validate::check_built_in;
 use super::{Body, BodyId, Schema};
 use crate::diagnostic::Diagnostic;
 use crate::source::Documents;
 use crate::suggest::similar_name;
+use crate::syntax::document::{Block, Document};
 use std::path::Path;
 use std::sync::OnceLock;
 

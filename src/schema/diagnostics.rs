@@ -1,7 +1,6 @@
 //! Default diagnostics for faults in bodies, as reported for Rootform sources.
 
 use super::match_body::{Fault, names};
-use super::source::{Block, BodyRef, ValueRef};
 use super::{Block as BlockSchema, Body, Labels, Schema};
 use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
@@ -12,6 +11,7 @@ use crate::messages::{
 };
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
+use crate::syntax::document::{Block, BodyRef, ValueRef};
 
 /// Context of a fault in a body, from which its diagnostic is created.
 #[derive(Clone, Copy, Debug)]

@@ -1,10 +1,10 @@
 //! Evaluation of attribute values that do not depend on variables or functions, spans of their
 //! parts, and the source code of expressions that are not evaluated, such as types.
 
-use super::source::ValueRef;
 use super::types::fit::Step;
 use crate::eval::{self, Constant, Number, Value, evaluate};
 use crate::span::Span;
+use crate::syntax::document::ValueRef;
 use crate::syntax::duplicates::ObjectKeys;
 use crate::syntax::json::{self, Kind};
 use crate::syntax::lexer::lex;

@@ -2,10 +2,10 @@
 //! with the types that all samples have in common. Everything else is left unrestricted.
 
 use super::bundle::META_SCHEMA;
-use super::source::{BodyRef, Document, Item};
 use super::types::Type;
 use super::{Body, BodyId, Schema, evaluate::value_of};
 use crate::eval::Value;
+use crate::syntax::document::{BodyRef, Document, Item};
 use crate::syntax::escape::in_quotes;
 use indexmap::IndexMap;
 use std::fmt::Write as _;

@@ -4,10 +4,10 @@
 
 pub use super::diagnostics::FaultContext;
 
-use super::source::{Attribute, Block, BodyRef, Document, Item};
 use super::{Attribute as AttributeSchema, Block as BlockSchema, Body, BodyId, Labels, Schema};
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
+use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item};
 use foldhash::{HashMap, HashSet, HashSetExt};
 use std::cell::OnceCell;
 use std::collections::BTreeSet;

@@ -12,7 +12,7 @@ pub mod docs;
 pub mod evaluate;
 pub mod find;
 pub mod infer;
-mod json;
+mod items;
 pub mod load;
 mod lookup;
 pub mod match_body;
@@ -21,9 +21,15 @@ pub mod recover;
 pub mod redact;
 pub mod removal;
 pub mod rules;
-pub mod source;
 pub mod types;
 pub mod validate;
+
+/// The former path of [`crate::syntax::document`].
+pub mod source {
+    pub use crate::syntax::document::{
+        Attribute, Block, BodyRef, Document, Item, ValueRef, is_bodies,
+    };
+}
 
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use foldhash::{HashMap, HashSet, HashSetExt};

@@ -3,10 +3,10 @@
 //! The formatter moves comments together with the items next to them. An item is therefore not
 //! removed if a comment belongs to it, or if a comment could end up next to another item.
 
-use super::source::Document;
 use crate::edit::Edit;
 use crate::source::text::strip_bom;
 use crate::span::Span;
+use crate::syntax::document::Document;
 use crate::syntax::token::{Token, TokenKind as T};
 
 /// Returns the edit that removes the item at `span` from its body. Returns `None` if the item has

@@ -9,9 +9,9 @@ use crate::languages::FileType;
 use crate::lint::{Group, find};
 use crate::schema::docs::{description, sentences};
 use crate::schema::evaluate::value_of;
-use crate::schema::source::ValueRef;
 use crate::schema::{Attribute, Block, Item, Value};
 use crate::span::Span;
+use crate::syntax::document::ValueRef;
 use crate::syntax::literal::span_of;
 use gen_lsp_types::{Contents, Hover, HoverParams, MarkupContent, MarkupKind};
 

@@ -1,7 +1,7 @@
 //! The tree of a document in native syntax, and what is at an offset.
 
-use crate::schema::source::Document;
 use crate::span::Span;
+use crate::syntax::document::Document;
 use crate::syntax::literal::quoted;
 use crate::syntax::native::Reader;
 use crate::syntax::outline::Item;

@@ -3,6 +3,7 @@
 pub(crate) mod byte_scan;
 pub mod comments;
 pub(crate) mod conflict;
+pub mod document;
 pub mod duplicates;
 pub mod escape;
 pub(crate) mod hcl1;

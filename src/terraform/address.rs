@@ -1,7 +1,7 @@
 //! Addresses such as `module.a["x"].aws_instance.b`, which are read and not evaluated.
 
 use super::SymbolKind;
-use crate::schema::source::ValueRef;
+use crate::syntax::document::ValueRef;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{group, is_trivia, quoted};
 use crate::syntax::token::{Token, TokenKind as T};

@@ -11,8 +11,8 @@ use super::file_index::{
     Call, Definition, Details, FileIndex, Place, Symbol, SymbolKind, Usage, Variable,
 };
 use super::role::Role;
-use crate::schema::source::{Block, BodyRef, Document, Item};
 use crate::span::{Name, Span};
+use crate::syntax::document::{Block, BodyRef, Document, Item};
 use crate::unit::{Derived, Files, ParsedFile};
 use std::path::Path;
 use structure::{STRUCTURE, Structure};

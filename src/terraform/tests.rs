@@ -1,8 +1,8 @@
 //! Tests of the spans in an index. `tests/it/terraform.rs` tests what is a definition or reference.
 
 use super::*;
-use crate::schema::source::Document;
 use crate::span::Span;
+use crate::syntax::document::Document;
 use crate::syntax::json;
 use crate::syntax::native::Reader;
 use std::path::Path;

@@ -3,7 +3,7 @@
 use super::strings::{Scope, State, UNKNOWN, attribute, blocks};
 use super::unit::config_in;
 use super::{STACK_FILE, Stacks, Unit, Units};
-use crate::schema::source::Item;
+use crate::syntax::document::Item;
 use crate::unit::{Derived, Files, ParsedFile, parent};
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::FuncCall;

@@ -1,7 +1,7 @@
 //! The texts that an expression can have, as far as they are known without running Terragrunt.
 
-use crate::schema::source::{Block, Document, Item};
 use crate::source::absolute;
+use crate::syntax::document::{Block, Document, Item};
 use crate::syntax::parse::{keys, unwrapped};
 use crate::unit::{Files, ParsedFile, parent};
 use hcl_edit::expr::{Expression, FuncCall, Traversal, TraversalOperator};

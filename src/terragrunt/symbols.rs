@@ -2,9 +2,9 @@
 
 use super::Unit;
 use super::strings::{Scope, State, attribute, blocks};
-use crate::schema::source::Document;
 use crate::span::Span;
 use crate::symbol::{Occurrence, Role, Symbol};
+use crate::syntax::document::Document;
 use crate::syntax::parse::{keys, unwrapped};
 use crate::syntax::token::TokenKind;
 use crate::unit::{Files, ParsedFile};

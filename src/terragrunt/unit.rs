@@ -1,8 +1,8 @@
 //! Units: directories with a `terragrunt.hcl`.
 
 use super::strings::{Scope, State, Texts, UNKNOWN, attribute, blocks};
-use crate::schema::source::{Block, Document, Item};
 use crate::source::absolute;
+use crate::syntax::document::{Block, Document, Item};
 use crate::syntax::parse::{expression, keys};
 use crate::unit::{Derived, Files, Listing, ParsedFile};
 use foldhash::{HashMap, HashSet};

@@ -4,9 +4,9 @@
 
 use super::Tool;
 use crate::schema::rules::AttributeRules;
-use crate::schema::source::{Attribute, Block, BodyRef, Document, Item, ValueRef};
 use crate::schema::{Body, BodyId, Schema};
 use crate::span::{Name, Span};
+use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item, ValueRef};
 use crate::unit::ParsedFile;
 use hcl_edit::expr::Expression;
 use std::iter::successors;

@@ -5,9 +5,9 @@ use super::{Checker, Node, has_placeholder};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_value, invalid_version, unknown_block, wrong_type};
 use crate::schema::evaluate::place;
-use crate::schema::source::{Document, ValueRef};
 use crate::schema::types::fit::Step;
 use crate::span::Span;
+use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::parse::expression;
 use crate::types::{
     Collection, Inferred, Key, Marks, Scope, Type, constraint, convert, infer, infer_json,

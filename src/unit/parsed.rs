@@ -4,7 +4,7 @@ use super::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
 use crate::messages::{nesting_too_deep, syntax_error};
-use crate::schema::source::Document;
+use crate::syntax::document::Document;
 use crate::syntax::native::Reader;
 use crate::syntax::{conflict, json};
 use crate::types::TemplateFile;

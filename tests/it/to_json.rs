@@ -2,8 +2,8 @@
 //! the model use it too.
 
 use rf_lint::rootform::grammar::STRUCTURE;
-use rf_lint::schema::source::{Block, BodyRef, Document, Item, ValueRef};
 use rf_lint::schema::{BodyId, Value};
+use rf_lint::syntax::document::{Block, BodyRef, Document, Item, ValueRef};
 use rf_lint::syntax::lexer::lex;
 use rf_lint::syntax::literal::{elements, layers, quoted};
 use rf_lint::syntax::outline::{Outline, Outliner};

@@ -5,7 +5,7 @@ use crate::analyzers::Analyzer;
 use crate::analyzers::editor::{Cursor, Editor};
 use crate::providers::Kind;
 use crate::rootform::evidence::{Providers, type_at, type_kind};
-use crate::schema::source::Item;
+use crate::syntax::document::Item;
 use crate::types::Type;
 use crate::unit::ParsedFile;
 

@@ -6,8 +6,8 @@ use crate::edit::{Edit, apply};
 use crate::rootform::expression::parse_native;
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::typing::MAX_BYTES;
-use crate::schema::source::ValueRef;
 use crate::schema::{BodyId, Value};
+use crate::syntax::document::ValueRef;
 use crate::syntax::literal::span_of;
 
 /// Returns the text of `after` with the blocks of `before` in which a value has become too long, if

@@ -7,8 +7,8 @@ use crate::diagnostic::{Diagnostic, Texts};
 use crate::languages::FileType;
 use crate::lint::Lint;
 use crate::lints::tflint::rules;
-use crate::schema::source::Document;
 use crate::span::Span;
+use crate::syntax::document::Document;
 use crate::unit::ParsedFile;
 use std::collections::HashMap;
 

@@ -7,7 +7,7 @@ use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::value::{constraint_fault, provider_fault};
 use crate::schema::evaluate::value_of;
 use crate::schema::match_body::check;
-use crate::schema::source::{Document, Item};
+use crate::syntax::document::{Document, Item};
 use crate::version::Constraint;
 use std::sync::Arc;
 

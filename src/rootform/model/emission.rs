@@ -12,8 +12,8 @@ use crate::rootform::typing::Static;
 use crate::rootform::typing::{PathPosition, Position};
 use crate::schema;
 use crate::schema::match_body::BodyContents;
-use crate::schema::source::{Block, Document};
 use crate::syntax::comments::with_comments;
+use crate::syntax::document::{Block, Document};
 use crate::syntax::duplicates::for_each_twice;
 use crate::syntax::token::TokenKind;
 

@@ -10,9 +10,9 @@ use crate::rootform::typing::{
     PathPosition, Position, Static, Written, path, predicate, reference, static_json, static_native,
 };
 use crate::schema::match_body::BodyContents;
-use crate::schema::source::{Attribute, ValueRef};
 use crate::schema::{self, Value};
 use crate::suggest::similar_name;
+use crate::syntax::document::{Attribute, ValueRef};
 use crate::syntax::duplicates::for_each_twice;
 use crate::text::shorten;
 use smallvec::SmallVec;

@@ -9,8 +9,8 @@ use crate::rootform::typing::SymbolKind;
 use crate::rootform::value::MAX_TEXT;
 use crate::schema;
 use crate::schema::match_body::{Fault, names};
-use crate::schema::source::{Block, BodyRef, Document, Item, is_bodies};
 use crate::span::Span;
+use crate::syntax::document::{Block, BodyRef, Document, Item, is_bodies};
 use crate::syntax::validator::MAX_ERRORS;
 use std::ops::Range;
 

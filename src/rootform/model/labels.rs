@@ -3,8 +3,8 @@
 use super::decoder::Decoder;
 use crate::messages::invalid_label;
 use crate::rootform::value::{MAX_NAME, identifier_fault};
-use crate::schema::source::Block;
 use crate::span::Name;
+use crate::syntax::document::Block;
 use crate::text::to_identifier;
 
 impl<'t> Decoder<'_, 't> {

@@ -5,10 +5,10 @@ use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
 use crate::messages::legacy_syntax;
 use crate::schema::removal::removal;
-use crate::schema::source::{Attribute, Block, BodyRef, Document, ValueRef};
 use crate::source::text::line_break;
 use crate::span::Span;
 use crate::syntax::comments::with_comments;
+use crate::syntax::document::{Attribute, Block, BodyRef, Document, ValueRef};
 use crate::syntax::literal::{is_trivia, quoted, trimmed};
 use crate::syntax::token::TokenKind;
 

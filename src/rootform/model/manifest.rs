@@ -11,8 +11,8 @@ use crate::rootform::typing::{Static, Written};
 use crate::rootform::value::{MAX_STRING, constraint_fault, provider_fault, version_fault};
 use crate::schema;
 use crate::schema::match_body::{BodyContents, Fault};
-use crate::schema::source::Block;
 use crate::span::{Name, Span};
+use crate::syntax::document::Block;
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 

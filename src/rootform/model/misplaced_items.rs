@@ -7,9 +7,9 @@ use super::decoder::Decoder;
 use crate::rootform::expression::{Kind, StepKind};
 use crate::rootform::typing::SymbolKind;
 use crate::schema::match_body::{BodyContents, Fault};
-use crate::schema::source::{Block, BodyRef, Item, ValueRef};
 use crate::schema::{Body, Value};
 use crate::span::Span;
+use crate::syntax::document::{Block, BodyRef, Item, ValueRef};
 
 /// Enclosing body that contains misplaced items.
 pub(super) struct Enclosing {

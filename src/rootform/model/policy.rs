@@ -10,8 +10,8 @@ use crate::rootform::typing::{Position, Static, assertion};
 use crate::rootform::value::{MAX_ITEMS, MAX_NAME, MAX_TEXT, identifier_fault};
 use crate::schema;
 use crate::schema::match_body::{BodyContents, Fault};
-use crate::schema::source::Block;
 use crate::span::Span;
+use crate::syntax::document::Block;
 use crate::text::to_identifier;
 
 const LINT: (&str, &str) = (invalid_policy::NAME, invalid_policy::CODE);

@@ -6,9 +6,9 @@
 use super::Broken;
 use super::decoder::Decoder;
 use crate::schema::match_body::{BodyContents, Fault};
-use crate::schema::source::{Block, BodyRef, Item};
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
+use crate::syntax::document::{Block, BodyRef, Item};
 use crate::syntax::json::JsonString;
 use std::borrow::Cow;
 

@@ -8,7 +8,7 @@ use crate::rootform::typing::Position;
 use crate::rootform::value::attribute_path_fault;
 use crate::schema;
 use crate::schema::match_body::{BodyContents, Fault};
-use crate::schema::source::{Block, ValueRef};
+use crate::syntax::document::{Block, ValueRef};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::TokenKind;
 

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::rootform::model::decode;
-use crate::schema::source::Document;
+use crate::syntax::document::Document;
 use crate::syntax::native::Reader;
 
 /// Returns the index of a file that contains errors.

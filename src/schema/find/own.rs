@@ -3,10 +3,10 @@
 
 use crate::eval::Value;
 use crate::schema::evaluate::value_of;
-use crate::schema::json::properties;
 use crate::schema::recover;
-use crate::schema::source::{Document, ValueRef};
 use crate::span::Span;
+use crate::syntax::document::json::properties;
+use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::lexer::lex;
 
 /// Prefix of comments that set the schema.

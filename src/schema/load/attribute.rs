@@ -11,12 +11,12 @@ use crate::schema::evaluate::{ExpressionText, place};
 use crate::schema::match_body::{BodyContents, Fault, check};
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::{AttributeRules, Group, Located};
-use crate::schema::source::{Attribute as Written, Block};
 use crate::schema::types::Type;
 use crate::schema::types::fit::Step;
 use crate::schema::{Attribute, Item};
 use crate::span::Span;
 use crate::suggest::similar_name;
+use crate::syntax::document::{Attribute as Written, Block};
 use crate::text::counted;
 
 impl Loader<'_> {

@@ -6,9 +6,9 @@ use crate::messages::invalid_schema;
 use crate::schema::match_body::check;
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::{Group, Located, Origin, Variant};
-use crate::schema::source::{Block, BodyRef};
 use crate::schema::{Body, BodyId, Item};
 use crate::span::Span;
+use crate::syntax::document::{Block, BodyRef};
 use std::collections::HashMap;
 
 /// Maximum nesting depth of bodies that are read.

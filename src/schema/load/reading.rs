@@ -5,8 +5,8 @@ use crate::eval::{Number, Value};
 use crate::schema::evaluate::value_of;
 use crate::schema::match_body::BodyContents;
 use crate::schema::rules::{Located, Origin};
-use crate::schema::source::{Attribute, Document};
 use crate::span::Span;
+use crate::syntax::document::{Attribute, Document};
 
 /// Document that is being read.
 #[derive(Clone, Copy)]

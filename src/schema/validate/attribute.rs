@@ -9,12 +9,12 @@ use crate::messages::{
 };
 use crate::schema::evaluate::{place, type_of, value_of};
 use crate::schema::rules::{AttributeRules, Located, Validation};
-use crate::schema::source::{Attribute, ValueRef};
 use crate::schema::types::Type;
 use crate::schema::types::fit::Misfit;
 use crate::schema::{Attribute as Declared, assignment};
 use crate::span::Span;
 use crate::suggest::similar_name;
+use crate::syntax::document::{Attribute, ValueRef};
 use crate::syntax::json::JsonString;
 use crate::syntax::literal::trimmed;
 use crate::text::spelled;

@@ -7,9 +7,9 @@ use crate::eval::Value as Constant;
 use crate::messages::missing_attribute;
 use crate::schema::Attribute as Declared;
 use crate::schema::removal::json as json_removal;
-use crate::schema::source::{Block, BodyRef, Document};
 use crate::source::text::LineEnding;
 use crate::span::Span;
+use crate::syntax::document::{Block, BodyRef, Document};
 use crate::syntax::json::{Kind, Property, Value};
 use crate::syntax::token::TokenKind;
 

@@ -14,11 +14,11 @@ mod variants;
 
 use super::built_in::{Rules, Visited, may_be_new};
 use super::match_body::{self, BodyContents, Fault, FaultContext};
-use super::source::{Block, BodyRef, Document};
 use super::{BodyId, Schema};
 use crate::diagnostic::Diagnostic;
 use crate::messages::nesting_too_deep;
 use crate::span::Span;
+use crate::syntax::document::{Block, BodyRef, Document};
 use std::collections::HashSet;
 use std::rc::Rc;
 

@@ -4,10 +4,10 @@
 use super::Walk;
 use super::deprecated::renamed;
 use crate::schema::match_body::{BodyContents, Fault};
-use crate::schema::source::{Block, BodyRef, Document, ValueRef};
 use crate::schema::{Attribute, Body, BodyId, Item};
 use crate::span::Span;
 use crate::suggest::similar_name;
+use crate::syntax::document::{Block, BodyRef, Document, ValueRef};
 use crate::syntax::json::Value;
 use crate::syntax::token::{Token, TokenKind as T};
 use std::collections::HashSet;

@@ -4,7 +4,7 @@ use super::{BodyPosition, Untold, Walk};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{deprecated_attribute, deprecated_block, no_matching_variant};
 use crate::schema::Body;
-use crate::schema::source::BodyRef;
+use crate::syntax::document::BodyRef;
 use std::collections::HashSet;
 use std::rc::Rc;
 

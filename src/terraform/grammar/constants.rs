@@ -4,7 +4,7 @@ use super::Rules;
 use crate::diagnostic::Diagnostic;
 use crate::eval::{Constant, evaluate};
 use crate::messages::non_constant_value as message;
-use crate::schema::source::{Attribute, BodyRef, Document, Item, ValueRef};
+use crate::syntax::document::{Attribute, BodyRef, Document, Item, ValueRef};
 use crate::syntax::parse::expression;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::address::roots;

@@ -13,9 +13,9 @@ use crate::messages::{
 };
 use crate::schema::built_in::{BuiltIn, Visited};
 use crate::schema::match_body::Fault;
-use crate::schema::source::{Attribute, Block, BodyRef, Document, Item};
 use crate::span::Span;
 use crate::suggest::similar_name;
+use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item};
 pub(super) use constants::non_constant;
 pub(crate) use names::RESERVED;
 pub(super) use names::is_provider_name;

@@ -2,8 +2,8 @@
 
 use super::Rules;
 use crate::messages::invalid_label::invalid_name;
-use crate::schema::source::{Attribute, Block};
 use crate::span::Name;
+use crate::syntax::document::{Attribute, Block};
 
 /// Names that a variable cannot have, because they have a meaning in a `module` block.
 pub(crate) const RESERVED: [&str; 10] = [

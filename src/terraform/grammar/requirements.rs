@@ -7,9 +7,9 @@ use crate::messages::unknown_attribute::{self, Alternatives, Hint};
 use crate::messages::{invalid_source, invalid_version, wrong_type};
 use crate::schema::evaluate::value_of;
 use crate::schema::match_body::BodyContents;
-use crate::schema::source::{Block, ValueRef};
 use crate::span::Name;
 use crate::suggest::similar_name;
+use crate::syntax::document::{Block, ValueRef};
 use crate::version::Constraint;
 
 const REQUIREMENT: [&str; 3] = ["source", "version", "configuration_aliases"];

@@ -3,7 +3,7 @@
 use super::super::file_index::Requirement;
 use super::values::is_built_in;
 use super::{Indexer, name_of};
-use crate::schema::source::{Block, Item};
+use crate::syntax::document::{Block, Item};
 
 impl<'t> Indexer<'t> {
     pub(super) fn settings(&mut self, block: &Block<'t>) {

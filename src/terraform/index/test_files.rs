@@ -1,8 +1,8 @@
 //! Indexing of the blocks of tests.
 
 use super::{Indexer, name_of};
-use crate::schema::source::{Block, Item};
 use crate::span::Span;
+use crate::syntax::document::{Block, Item};
 use crate::syntax::parse::keys;
 use crate::terraform::connections::Mention;
 use crate::terraform::{Symbol, SymbolKind};

@@ -3,8 +3,8 @@
 use super::super::expression::{Binding, References};
 use super::super::file_index::{Definition, Details, Place, Usage};
 use super::Indexer;
-use crate::schema::source::{Item, ValueRef};
 use crate::span::{Name, Span};
+use crate::syntax::document::{Item, ValueRef};
 use crate::syntax::json::{JsonString, Kind, Value};
 use crate::syntax::literal::{quoted, span_of, trimmed};
 use crate::syntax::parse::{expression, keys};

@@ -2,7 +2,7 @@
 
 use super::{attribute, blocks};
 use crate::providers::{CORE, address};
-use crate::schema::source::{BodyRef, Document, Item, ValueRef};
+use crate::syntax::document::{BodyRef, Document, Item, ValueRef};
 use crate::terraform::{ModuleFile, ModuleFiles, Role, SymbolKind};
 use crate::types::{NoScope, Type, infer, infer_json, infer_tokens};
 use crate::unit::{Derived, Files, ParsedFile};

@@ -3,9 +3,9 @@
 use super::{Checker, TopLevel, blocks, blocks_in, is_primary};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{conflicting_attributes, invalid_source, unknown_symbol};
-use crate::schema::source::Item;
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
+use crate::syntax::document::Item;
 use crate::terraform::grammar::{TEST, is_local_source};
 use crate::terraform::{Defined, Details, ModuleFiles};
 use crate::unit::{Derived, EntryKind, Files, Listing};

@@ -9,8 +9,8 @@ use super::{Module, ModuleFile, ModuleFiles, Role, SymbolKind};
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
 use crate::messages::{duplicate_block, unknown_symbol};
 use crate::schema::built_in::BuiltIn;
-use crate::schema::source::{Block, BodyRef, Document, Item, ValueRef};
 use crate::span::Span;
+use crate::syntax::document::{Block, BodyRef, Document, Item, ValueRef};
 use crate::unit::Files;
 use foldhash::HashMap;
 

@@ -2,9 +2,9 @@
 
 use super::{Checker, blocks};
 use crate::messages::{unknown_function, unknown_symbol};
-use crate::schema::source::Document;
 use crate::span::Span;
 use crate::suggest::Budget;
+use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;
 use crate::terraform::grammar::is_provider_name;
 use crate::terraform::{Callers, ModuleFiles, Role, SymbolKind};

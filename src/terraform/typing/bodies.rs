@@ -4,7 +4,7 @@ use super::checker::{Checker, Evaluation, Section};
 use super::entry::Entry;
 use crate::diagnostic::FileDiagnostic;
 use crate::messages::{exposed_value, invalid_reference::terraform as reference, wrong_type};
-use crate::schema::source::ValueRef;
+use crate::syntax::document::ValueRef;
 use crate::syntax::token::TokenKind;
 use crate::terraform::providers;
 use crate::types::{Certainty, Marks, Type, convert};

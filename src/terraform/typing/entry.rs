@@ -1,7 +1,7 @@
 //! Attributes and blocks of a module, in both syntaxes, as positions that do not borrow their files.
 
-use crate::schema::source::{Document, ValueRef, is_bodies};
 use crate::span::Span;
+use crate::syntax::document::{Document, ValueRef, is_bodies};
 use crate::syntax::json::{self, Kind};
 use crate::syntax::token::TokenKind;
 use crate::terraform::ModuleFiles;

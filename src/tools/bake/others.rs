@@ -1,7 +1,7 @@
 //! Files outside of a directory's Bake files that can be combined with them.
 
 use crate::languages::FileType;
-use crate::schema::source::Item;
+use crate::syntax::document::Item;
 use crate::syntax::token::TokenKind;
 use crate::unit::{Derived, Files, ParsedFile, parent};
 use foldhash::HashMap;

@@ -9,9 +9,9 @@ use crate::messages::{
     value_not_permitted,
 };
 use crate::schema::built_in::BuiltIn;
-use crate::schema::source::Item;
 use crate::span::Span;
 use crate::suggest::similar_name;
+use crate::syntax::document::Item;
 use crate::types::{Collection, Problem, Reference, Type};
 use crate::unit::ParsedFile;
 use foldhash::HashSet;

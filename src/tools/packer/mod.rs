@@ -13,8 +13,8 @@ use crate::messages::{
     unknown_symbol,
 };
 use crate::schema::built_in::BuiltIn;
-use crate::schema::source::Item;
 use crate::span::Span;
+use crate::syntax::document::Item;
 use crate::types::{NoScope, Problem, Reference, Type};
 use crate::unit::{Files, ParsedFile, parent};
 use crate::version::Constraint;

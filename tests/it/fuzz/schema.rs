@@ -6,9 +6,9 @@ use super::sound::diagnostics_are_sound;
 use rf_lint::schema::bundle::bundle;
 use rf_lint::schema::docs::markdown;
 use rf_lint::schema::load::{Loaded, Options, load};
-use rf_lint::schema::source::Document;
 use rf_lint::schema::validate::check_document;
 use rf_lint::source::Documents;
+use rf_lint::syntax::document::Document;
 use rf_lint::syntax::native::Reader;
 use std::path::Path;
 

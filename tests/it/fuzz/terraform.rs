@@ -6,7 +6,7 @@ use super::sound::diagnostics_are_sound;
 use rf_lint::diagnostic::{FileDiagnostic, RelatedFile};
 use rf_lint::lint::{Context, LintSet, Options, check_module};
 use rf_lint::project::{Overrides, Project};
-use rf_lint::schema::source::Document;
+use rf_lint::syntax::document::Document;
 use rf_lint::syntax::json;
 use rf_lint::syntax::native::Reader;
 use rf_lint::terraform::{FileIndex, Module, occurrences};

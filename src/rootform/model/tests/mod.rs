@@ -9,7 +9,7 @@ mod properties;
 
 use super::{File, decode};
 use crate::diagnostic::Diagnostic;
-use crate::schema::source::Document;
+use crate::syntax::document::Document;
 use crate::syntax::json;
 use crate::syntax::lexer::lex;
 use crate::syntax::outline::{Outline, Outliner};

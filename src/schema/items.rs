@@ -1,27 +1,75 @@
-//! JSON syntax of HCL: conversion of objects to attributes and blocks.
+//! The items of a body with a schema, which JSON needs to tell attributes from blocks.
 //!
 //! A block is a property named after its type, containing one level of objects for each label. An
 //! array of objects at the level of a label or a body contains several blocks. Properties can be
 //! repeated, and `"//"` in a body or next to labels is a comment. The schema of the body determines
 //! which names are blocks; for unknown names, the shape of the value decides.
 
-use super::source::{Attribute, Block, BodyRef, Item, ValueRef};
-use super::{Block as BlockSchema, Body, Labels, Schema};
+use super::{Block as BlockSchema, Body, BodyId, Labels, Schema};
 use crate::span::{Name, Span};
+use crate::syntax::document::json::{self, is_bodies, properties};
+use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item, ValueRef, native_item};
 use crate::syntax::json::{Kind, Property, Value};
 
-/// Name of properties in a body or next to labels that are comments.
-const COMMENT: &str = "//";
+impl<'t> Document<'t> {
+    /// Returns the items of a body of this document, in order. JSON needs `schema` to distinguish
+    /// attributes from blocks.
+    pub fn items(self, body: BodyRef<'t>, schema: &Schema, of: &Body) -> Vec<Item<'t>> {
+        let (attributes, blocks) = self.size_hint(body);
+        let mut items = Vec::with_capacity(attributes + blocks);
+        self.for_each_item(body, schema, of, |item| items.push(item));
+        items
+    }
+
+    /// Calls `visit` for each of [`Self::items`].
+    #[inline]
+    pub(super) fn for_each_item(
+        self,
+        body: BodyRef<'t>,
+        schema: &Schema,
+        of: &Body,
+        mut visit: impl FnMut(Item<'t>),
+    ) {
+        match (self, body) {
+            (Self::Native { text, tokens, outline }, BodyRef::Native(block)) => {
+                for at in outline.body(block) {
+                    visit(native_item(text, tokens, outline, at));
+                }
+            }
+            (Self::Json { text, .. }, BodyRef::Json(value)) => {
+                json_items(text, value, schema, of).into_iter().for_each(visit);
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns the blocks of one type at the top level, whose schema is `root`.
+    pub(crate) fn top_level_blocks(
+        self,
+        block_type: &str,
+        schema: &Schema,
+        root: BodyId,
+    ) -> Vec<Block<'t>> {
+        let items = match self {
+            Self::Native { text, tokens, outline } => outline
+                .body(None)
+                .filter(|at| tokens[outline.item(*at).name].text(text) == block_type)
+                .map(|at| native_item(text, tokens, outline, at))
+                .collect(),
+            Self::Json { .. } => self.items(self.root(), schema, schema.body(root)),
+        };
+        let block = |item: Item<'t>| match item {
+            Item::Block(block) if block.block_type.text == block_type => Some(block),
+            _ => None,
+        };
+        items.into_iter().filter_map(block).collect()
+    }
+}
 
 /// Returns the items of the body `value`.
-pub(super) fn items<'t>(
-    text: &'t str,
-    value: &'t Value,
-    schema: &Schema,
-    of: &Body,
-) -> Vec<Item<'t>> {
+fn json_items<'t>(text: &'t str, value: &'t Value, schema: &Schema, of: &Body) -> Vec<Item<'t>> {
     let mut items = Vec::new();
-    for property in meant(text, value) {
+    for property in json::items(text, value) {
         let name = Name { text: property.name.value(text), span: property.name.span };
         let attribute = |name| {
             let value = ValueRef::Json(&property.value);
@@ -44,31 +92,6 @@ pub(super) fn items<'t>(
         reader.blocks(&mut items);
     }
     items
-}
-
-/// Returns the properties of an object, or of all objects in an array.
-pub(super) fn properties(value: &Value) -> impl Iterator<Item = &Property> {
-    let array = value.as_array().unwrap_or_default().iter().filter_map(Value::as_object).flatten();
-    value.as_object().unwrap_or_default().iter().chain(array)
-}
-
-/// Returns the properties that are not comments.
-fn meant<'t>(text: &'t str, value: &'t Value) -> impl Iterator<Item = &'t Property> {
-    properties(value).filter(|property| property.name.value(text) != COMMENT)
-}
-
-/// Checks whether `value` is an object that contains nothing but comments.
-pub(super) fn is_empty(text: &str, value: &Value) -> bool {
-    value.as_object().is_some() && meant(text, value).next().is_none()
-}
-
-/// Checks whether `value` can contain bodies: it is an object or an array of objects.
-pub fn is_bodies(value: &Value) -> bool {
-    match &value.kind {
-        Kind::Object(_) => true,
-        Kind::Array(elements) => elements.iter().all(|e| e.as_object().is_some()),
-        _ => false,
-    }
 }
 
 struct Reader<'t, 's> {
@@ -105,7 +128,7 @@ impl<'t> Reader<'t, '_> {
             return self.bodies(value, outer, labels, items);
         }
         let mut found = false;
-        for property in meant(self.text, value) {
+        for property in json::items(self.text, value) {
             found = true;
             labels.push(Name { text: property.name.value(self.text), span: property.name.span });
             self.level(&property.value, property, labels, left - 1, items);
@@ -136,7 +159,7 @@ impl<'t> Reader<'t, '_> {
             return false;
         }
         let (mut named, mut strange, mut declared) = (false, false, false);
-        for property in meant(self.text, value) {
+        for property in json::items(self.text, value) {
             let known = self.declares(&forms, property);
             if !is_bodies(&property.value) {
                 if self.is_attribute(&forms, property) {
@@ -172,7 +195,7 @@ impl<'t> Reader<'t, '_> {
                 items.push(self.block(body, outer, labels));
                 continue;
             }
-            for property in meant(self.text, body) {
+            for property in json::items(self.text, body) {
                 let mut labels = labels.to_vec();
                 let name = property.name.value(self.text);
                 labels.push(Name { text: name, span: property.name.span });
@@ -189,7 +212,7 @@ impl<'t> Reader<'t, '_> {
             |property: &Property| is_bodies(&property.value) && !self.declares(&forms, property);
         properties(value)
             .any(|property| !is_bodies(&property.value) && self.is_attribute(&forms, property))
-            && !meant(self.text, value).any(is_label)
+            && !json::items(self.text, value).any(is_label)
     }
 
     /// Checks whether `value` contains additional labels although a body is expected: none of its
@@ -197,7 +220,7 @@ impl<'t> Reader<'t, '_> {
     fn is_spare_label(&self, value: &Value) -> bool {
         let forms = self.forms();
         let mut any = false;
-        for property in meant(self.text, value) {
+        for property in json::items(self.text, value) {
             any = true;
             if self.declares(&forms, property) || !self.sets_any(&forms, &property.value) {
                 return false;

@@ -1,9 +1,9 @@
-//! Attributes and blocks of native and JSON files, with their spans. Bodies are checked against a
-//! schema by [`super::match_body`].
+//! Attributes and blocks of native and JSON files, with their spans.
 
-pub use super::json::is_bodies;
+pub(crate) mod json;
 
-use super::{Body, json};
+pub use json::is_bodies;
+
 use crate::span::{Name, Span};
 use crate::syntax::json as tree;
 use crate::syntax::literal::{elements, quoted, span_of, trimmed, unescape, wrapped};
@@ -191,7 +191,15 @@ impl<'t> Document<'t> {
 
     /// Returns the items of a body without a schema. In JSON, all objects are blocks without labels.
     pub(crate) fn plain_items(self, body: BodyRef<'t>) -> Vec<Item<'t>> {
-        self.items(body, &super::Schema::default(), &Body::default())
+        match (self, body) {
+            (Self::Native { text, tokens, outline }, BodyRef::Native(block)) => {
+                outline.body(block).map(|at| native_item(text, tokens, outline, at)).collect()
+            }
+            (Self::Json { text, .. }, BodyRef::Json(value)) => {
+                json::items(text, value).map(|property| json::plain_item(text, property)).collect()
+            }
+            _ => Vec::new(),
+        }
     }
 
     /// Returns the names and values of the attributes of a body. In JSON, these are all properties.
@@ -230,28 +238,6 @@ impl<'t> Document<'t> {
         Some(entries.collect())
     }
 
-    /// Returns the blocks of one type at the top level, whose schema is `root`.
-    pub(crate) fn top_level_blocks(
-        self,
-        block_type: &str,
-        schema: &super::Schema,
-        root: super::BodyId,
-    ) -> Vec<Block<'t>> {
-        let items = match self {
-            Self::Native { text, tokens, outline } => outline
-                .body(None)
-                .filter(|at| tokens[outline.item(*at).name].text(text) == block_type)
-                .map(|at| native(text, tokens, outline, at))
-                .collect(),
-            Self::Json { .. } => self.items(self.root(), schema, schema.body(root)),
-        };
-        let block = |item: Item<'t>| match item {
-            Item::Block(block) if block.block_type.text == block_type => Some(block),
-            _ => None,
-        };
-        items.into_iter().filter_map(block).collect()
-    }
-
     /// Checks whether the document is JSON.
     pub fn is_json(self) -> bool {
         matches!(self, Self::Json { .. })
@@ -265,39 +251,8 @@ impl<'t> Document<'t> {
         }
     }
 
-    /// Returns the items of a body of this document, in order. JSON needs `schema` to distinguish
-    /// attributes from blocks.
-    pub fn items(self, body: BodyRef<'t>, schema: &super::Schema, of: &Body) -> Vec<Item<'t>> {
-        let (attributes, blocks) = self.size_hint(body);
-        let mut items = Vec::with_capacity(attributes + blocks);
-        self.for_each_item(body, schema, of, |item| items.push(item));
-        items
-    }
-
-    /// Calls `visit` for each of [`Self::items`].
-    #[inline]
-    pub(super) fn for_each_item(
-        self,
-        body: BodyRef<'t>,
-        schema: &super::Schema,
-        of: &Body,
-        mut visit: impl FnMut(Item<'t>),
-    ) {
-        match (self, body) {
-            (Self::Native { text, tokens, outline }, BodyRef::Native(block)) => {
-                for at in outline.body(block) {
-                    visit(native(text, tokens, outline, at));
-                }
-            }
-            (Self::Json { text, .. }, BodyRef::Json(value)) => {
-                json::items(text, value, schema, of).into_iter().for_each(visit);
-            }
-            _ => {}
-        }
-    }
-
     /// Returns the numbers of attributes and of blocks in a native body, and zeros in JSON.
-    pub(super) fn size_hint(self, body: BodyRef<'t>) -> (usize, usize) {
+    pub(crate) fn size_hint(self, body: BodyRef<'t>) -> (usize, usize) {
         let (Self::Native { outline, .. }, BodyRef::Native(block)) = (self, body) else {
             return (0, 0);
         };
@@ -312,7 +267,12 @@ impl<'t> Document<'t> {
 }
 
 #[inline]
-fn native<'t>(text: &'t str, tokens: &'t [Token], outline: &Outline, index: usize) -> Item<'t> {
+pub(crate) fn native_item<'t>(
+    text: &'t str,
+    tokens: &'t [Token],
+    outline: &Outline,
+    index: usize,
+) -> Item<'t> {
     let item = outline.item(index);
     let token = tokens[item.name];
     let name = Name { text: Cow::Borrowed(token.text(text)), span: token.span };

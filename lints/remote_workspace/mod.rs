@@ -1,11 +1,11 @@
 //! `remote-workspace`: `terraform.workspace` with the `remote` backend in Terraform 1.0.
 
+use crate::db::ParsedFile;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::languages::FileType;
 use crate::lint::{Check, Context, FixKind, Group, Lint, Scope, visit_expressions};
 use crate::syntax::lexer::lex;
 use crate::terraform::{LocalModules, Module};
-use crate::unit::ParsedFile;
 use crate::version::{Constraint, Version};
 
 /// The entry in the catalogue.

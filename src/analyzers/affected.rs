@@ -2,8 +2,8 @@
 
 use super::{CheckedFile, Registered};
 use crate::config::FILE_NAME;
+use crate::db::{Files, parent};
 use crate::languages::{FileType, Semantics};
-use crate::unit::{Files, parent};
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

@@ -2,6 +2,7 @@
 
 use super::Registered;
 use super::skipped::{Candidate, Cause};
+use crate::db::{Derived, Files, ParsedFile, Text};
 use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
 use crate::languages::Semantics;
 use crate::lint::settings::Settings;
@@ -10,7 +11,6 @@ use crate::messages::syntax_error;
 use crate::omission::Omissions;
 use crate::schema::find::Subject;
 use crate::span::Span;
-use crate::unit::{Derived, Files, ParsedFile, Text};
 use foldhash::HashMap;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};

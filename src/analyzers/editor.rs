@@ -1,9 +1,9 @@
 //! What a language tells an editor about a position: hover, completion and signatures.
 
+use crate::db::Files;
 use crate::schema::Item;
 use crate::span::Span;
 use crate::types::{Functions, Type};
-use crate::unit::Files;
 use std::path::{Path, PathBuf};
 
 /// A position in a file, which can have syntax errors.

@@ -16,9 +16,9 @@ pub(crate) use checked::{CheckedFile, Linted, UnitReport};
 pub(crate) use rootform::{dialects, is_confined};
 pub(crate) use tools::schema_documents;
 
+use crate::db::{Derived, Files, ParsedFile};
 use crate::languages::FileType;
 use crate::schema::{BodyId, Schema};
-use crate::unit::{Derived, Files, ParsedFile};
 use std::marker::PhantomData;
 use std::ops::Deref;
 use std::path::{Path, PathBuf};

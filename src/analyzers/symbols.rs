@@ -1,12 +1,12 @@
 //! Symbols across files, for editors. Only files that contain a name are searched for it.
 
+use crate::db::{Files, ParsedFile, parent};
 use crate::edit::Edit;
 use crate::source::text::LineIndex;
 use crate::span::Span;
 use crate::symbol::{Occurrence, Symbol};
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
-use crate::unit::{Files, ParsedFile, parent};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -6,6 +6,7 @@ use super::symbols::{Rename, Symbols};
 use super::tools::Tools;
 use super::tools::symbols::{check_unit, find_word};
 use super::{Analyzer, UnitReport};
+use crate::db::{Files, ParsedFile, parent};
 use crate::languages::FileType;
 use crate::omission::OmissionKind;
 use crate::schema::{self, BodyId, Item, Schema};
@@ -17,7 +18,6 @@ use crate::tools::terragrunt::{
 };
 use crate::tools::{LOCAL, object};
 use crate::types::{Functions, Type};
-use crate::unit::{Files, ParsedFile, parent};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

@@ -1,6 +1,7 @@
 //! Conversion of `.tflint.hcl` to the table `[lints]`.
 
 use crate::config::{self, EXAMPLE};
+use crate::db::{ParsedFile, parent};
 use crate::languages::FileType;
 use crate::lint::{Group, Level};
 use crate::lints::tflint::rules;
@@ -13,7 +14,6 @@ use crate::source::Source;
 use crate::syntax::document::{BodyRef, Document, Item};
 use crate::syntax::parse::keys;
 use crate::syntax::pattern;
-use crate::unit::{ParsedFile, parent};
 use hcl_edit::expr::Expression;
 use indexmap::IndexSet;
 use std::collections::{BTreeMap, BTreeSet};

@@ -5,6 +5,7 @@ use super::{
     Conditions, Directives, Lint, LintSet, Options, Source, check_document, check_model,
     check_text, find, one_line,
 };
+use crate::db::ParsedFile;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::{FileType, Semantics};
 use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
@@ -18,7 +19,6 @@ use crate::syntax::json;
 use crate::syntax::native::Reader;
 use crate::terraform;
 use crate::text::contains_rare;
-use crate::unit::ParsedFile;
 use std::collections::HashSet;
 use std::sync::Arc;
 

@@ -2,9 +2,9 @@
 //! configuration.
 
 use crate::config::{Config, ConfigError, FILE_NAME};
+use crate::db::{Derived, Files};
 use crate::lint::{self, Level, LevelError, Levels, LintSet, Options, Selection, known_names};
 use crate::lints;
-use crate::unit::{Derived, Files};
 use std::path::Path;
 use std::sync::Arc;
 

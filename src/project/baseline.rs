@@ -3,11 +3,11 @@
 use super::Project;
 use super::file::{File, FileDiagnostics, Purpose, State};
 use crate::baseline::{Baseline, FILE_NAME, Key, pair};
+use crate::db::parent;
 use crate::lint::find;
 use crate::lint::settings::Settings;
 use crate::source::temp_file::write_whole;
 use crate::source::{Source, sentence};
-use crate::unit::parent;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::path::{Path, PathBuf};

@@ -33,8 +33,8 @@ pub(crate) use symbols::FileEdits;
 pub use symbols::FileOccurrences;
 
 use crate::config::{ConfigChoice, ConfigError};
+use crate::db::{Workspace, parent};
 use crate::syntax::other_format::OtherFormat;
-use crate::unit::{Workspace, parent};
 use file::{File, State};
 use foldhash::HashMap;
 use rayon::prelude::*;

@@ -5,11 +5,11 @@ use super::file::{File, Purpose, State};
 use super::{OpenError, Overrides, Problem, Project, Stdin};
 use crate::analyzers::is_confined;
 use crate::config::{self, ConfigError, ConfigFinder};
+use crate::db::{EntryKind, Request, Storage, Workspace, parent};
 use crate::languages::{FileType, UNNAMED, is_template, name_of_stdin};
 use crate::lint::settings::check_config;
 use crate::schema::find::Schemas;
 use crate::source::{Documents, Source};
-use crate::unit::{EntryKind, Request, Storage, Workspace, parent};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

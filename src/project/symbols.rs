@@ -3,9 +3,9 @@
 use super::Project;
 use crate::analyzers;
 use crate::analyzers::symbols::{Rename, Uses, home, occurrences};
+use crate::db::ParsedFile;
 use crate::edit::Edit;
 use crate::symbol::{Occurrence, Role, Symbol};
-use crate::unit::ParsedFile;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

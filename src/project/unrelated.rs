@@ -4,11 +4,11 @@ use super::Project;
 use super::discover::FileEntry;
 use super::file::{Purpose, State};
 use crate::analyzers::{self, skipped::Cause};
+use crate::db::ParsedFile;
 use crate::languages::{self, FileType};
 use crate::lint::Directives;
 use crate::schema::find::Subject;
 use crate::syntax::token::TokenKind;
-use crate::unit::ParsedFile;
 
 impl Project {
     /// Checks whether a named file is not read as HCL.

@@ -4,7 +4,7 @@ use super::export::Writer;
 use super::store::Release;
 use super::{Fit, Provider, address, builtin};
 use crate::config::FILE_NAME;
-use crate::unit::{Derived, Files, Text};
+use crate::db::{Derived, Files, Text};
 use crate::version::{Constraint, Version};
 use std::fmt;
 use std::path::{Path, PathBuf};

@@ -1,8 +1,8 @@
 //! Parts of a module that cannot be read, and that may define the names which it lacks.
 
 use super::Role;
+use crate::db::{Derived, Files, Listing};
 use crate::syntax::tags;
-use crate::unit::{Derived, Files, Listing};
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use std::path::Path;
 use std::sync::Arc;

@@ -11,9 +11,9 @@ use super::file_index::{
     Call, Definition, Details, FileIndex, Place, Symbol, SymbolKind, Usage, Variable,
 };
 use super::role::Role;
+use crate::db::{Derived, Files, ParsedFile};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Block, BodyRef, Document, Item};
-use crate::unit::{Derived, Files, ParsedFile};
 use std::path::Path;
 use structure::{STRUCTURE, Structure};
 use values::{Meaning, is_empty_string, type_word};

@@ -1,6 +1,6 @@
 //! The version of Terraform that a version manager selects for a directory.
 
-use crate::unit::Files;
+use crate::db::Files;
 use crate::version::Version;
 use std::path::Path;
 

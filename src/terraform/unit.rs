@@ -1,9 +1,9 @@
 //! The files of a module, and the calls between the modules of a repository.
 
 use super::{Details, FileIndex, Gap, Index, Module, Role, gaps};
+use crate::db::{Derived, Entry, EntryKind, Files, Listing, ParsedFile, Storage, parent};
 use crate::languages::{FileType, Semantics};
 use crate::terragrunt::Generated;
-use crate::unit::{Derived, Entry, EntryKind, Files, Listing, ParsedFile, Storage, parent};
 use foldhash::HashMap;
 use std::collections::VecDeque;
 use std::path::{Path, PathBuf};

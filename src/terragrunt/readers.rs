@@ -3,8 +3,8 @@
 use super::strings::{Scope, State, UNKNOWN, attribute, blocks};
 use super::unit::config_in;
 use super::{STACK_FILE, Stacks, Unit, Units};
+use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::syntax::document::Item;
-use crate::unit::{Derived, Files, ParsedFile, parent};
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::FuncCall;
 use hcl_edit::visit::{Visit, visit_func_call};

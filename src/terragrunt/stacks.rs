@@ -2,8 +2,8 @@
 
 use super::strings::{Scope, State, UNKNOWN, attribute, blocks};
 use super::unit::local_or_subdirectory;
+use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::source::absolute;
-use crate::unit::{Derived, Files, ParsedFile, parent};
 use std::path::{Path, PathBuf};
 
 pub(crate) const STACK_FILE: &str = "terragrunt.stack.hcl";

@@ -1,9 +1,9 @@
 //! The texts that an expression can have, as far as they are known without running Terragrunt.
 
+use crate::db::{Files, ParsedFile, parent};
 use crate::source::absolute;
 use crate::syntax::document::{Block, Document, Item};
 use crate::syntax::parse::{keys, unwrapped};
-use crate::unit::{Files, ParsedFile, parent};
 use hcl_edit::expr::{Expression, FuncCall, Traversal, TraversalOperator};
 use hcl_edit::template::{Directive, Element, Template};
 use std::cell::{Cell, RefCell};

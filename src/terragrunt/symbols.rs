@@ -2,12 +2,12 @@
 
 use super::Unit;
 use super::strings::{Scope, State, attribute, blocks};
+use crate::db::{Files, ParsedFile};
 use crate::span::Span;
 use crate::symbol::{Occurrence, Role, Symbol};
 use crate::syntax::document::Document;
 use crate::syntax::parse::{keys, unwrapped};
 use crate::syntax::token::TokenKind;
-use crate::unit::{Files, ParsedFile};
 use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};
 

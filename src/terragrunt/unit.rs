@@ -1,10 +1,10 @@
 //! Units: directories with a `terragrunt.hcl`.
 
 use super::strings::{Scope, State, Texts, UNKNOWN, attribute, blocks};
+use crate::db::{Derived, Files, Listing, ParsedFile};
 use crate::source::absolute;
 use crate::syntax::document::{Block, Document, Item};
 use crate::syntax::parse::{expression, keys};
-use crate::unit::{Derived, Files, Listing, ParsedFile};
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};

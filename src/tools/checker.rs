@@ -1,6 +1,7 @@
 //! The state and the order of the checks of a unit.
 
 use super::{Mention, Names, Node, Tool, Tree};
+use crate::db::Files;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::messages::{
     invalid_value, missing_attribute, unknown_block, value_not_permitted, wrong_type,
@@ -10,7 +11,6 @@ use crate::schema::find::Subject;
 use crate::span::Span;
 use crate::suggest::Budget;
 use crate::types::{StepBudget, Type};
-use crate::unit::Files;
 use foldhash::{HashMap, HashSet};
 use std::rc::Rc;
 

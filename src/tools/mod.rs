@@ -20,12 +20,12 @@ pub(crate) use scope::{failure, object, step, unknown_name};
 pub(crate) use tree::{Node, Tree};
 pub(crate) use values::mismatches;
 
+use crate::db::{Files, ParsedFile};
 use crate::diagnostic::FileDiagnostic;
 use crate::omission::{OmissionKind, Omissions};
 use crate::schema::built_in::BuiltIn;
 use crate::span::Span;
 use crate::types::{Functions, Problem, Reference, StepBudget, Type};
-use crate::unit::{Files, ParsedFile};
 use hcl_edit::expr::FuncCall;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;

@@ -2,13 +2,13 @@
 
 use super::names::last_part;
 use super::{Checker, Kind, Mention, Node};
+use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{non_constant_value, unknown_symbol};
 use crate::span::Span;
 use crate::types::{
     Access, Certainty, Field, File, Functions, Problem, Reference, Scope, StepBudget, Type,
 };
-use crate::unit::EntryKind;
 use hcl_edit::expr::FuncCall;
 use std::rc::Rc;
 

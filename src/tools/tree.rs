@@ -3,11 +3,11 @@
 //! The `content` of `dynamic "x"` appears as a block `x` without labels, next to the `dynamic` block.
 
 use super::Tool;
+use crate::db::ParsedFile;
 use crate::schema::rules::AttributeRules;
 use crate::schema::{Body, BodyId, Schema};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item, ValueRef};
-use crate::unit::ParsedFile;
 use hcl_edit::expr::Expression;
 use std::iter::successors;
 use std::ops::Deref;

@@ -2,10 +2,10 @@
 
 use super::roots::{RootOf, SourceRoot, index};
 use crate::config::FILE_NAME;
+use crate::db::{Derived, Files, Tree, parent};
 use crate::languages::{FileType, Semantics};
 use crate::rootform::root::{Root, RootKind};
 use crate::source::absolute;
-use crate::unit::{Derived, Files, Tree, parent};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

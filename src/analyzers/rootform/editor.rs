@@ -3,11 +3,11 @@
 use super::Rootform;
 use crate::analyzers::Analyzer;
 use crate::analyzers::editor::{Cursor, Editor};
+use crate::db::ParsedFile;
 use crate::providers::Kind;
 use crate::rootform::evidence::{Providers, type_at, type_kind};
 use crate::syntax::document::Item;
 use crate::types::Type;
-use crate::unit::ParsedFile;
 
 impl Editor for Rootform {
     fn values(&self, cursor: &Cursor<'_>, attribute: &str) -> Option<Vec<String>> {

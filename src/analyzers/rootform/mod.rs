@@ -7,6 +7,7 @@ mod symbols;
 
 use super::editor::Editor;
 use super::{Analyzer, Linted, Report, UnitReport};
+use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
 use crate::languages::{FileType, Semantics};
 use crate::lint::{Context, LintSet, check_presentation, check_root};
@@ -18,7 +19,6 @@ use crate::rootform::evidence::{self, Providers};
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::root::{Linked, Root, RootKind};
 use crate::schema::{BodyId, Schema};
-use crate::unit::{Files, ParsedFile, parent};
 use dialects::Dialects;
 use roots::{RootOf, SourceRoot};
 use std::collections::BTreeSet;

@@ -1,9 +1,9 @@
 //! Source roots: a directory with a manifest, and the sources below it that are in no other root.
 
 use crate::analyzers::Linted;
+use crate::db::{Derived, Entry, EntryKind, Files, Listing};
 use crate::languages::{FileType, Semantics};
 use crate::rootform::root::{FileIndex, Root};
-use crate::unit::{Derived, Entry, EntryKind, Files, Listing};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

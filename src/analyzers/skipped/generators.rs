@@ -1,7 +1,7 @@
 //! Templates of programs that generate whole projects or modules.
 
 use super::Cause;
-use crate::unit::{Files, parent};
+use crate::db::{Files, parent};
 use std::path::Path;
 
 /// A program that renders the files in and below the directory of its settings.

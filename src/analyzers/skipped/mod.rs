@@ -5,6 +5,7 @@
 mod generators;
 mod rendered;
 
+use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Semantics, is_template};
 use crate::messages::{invalid_label, invalid_source, invalid_version, syntax_error};
@@ -15,7 +16,6 @@ use crate::syntax::tags::{self, Syntax};
 use crate::syntax::{conflict, hcl1, json};
 use crate::terraform::{Index, ModuleFiles, Place, pinned_version};
 use crate::terragrunt::Readers;
-use crate::unit::{Files, ParsedFile, parent};
 use crate::version::Constraint;
 use memchr::memmem;
 use std::fmt;

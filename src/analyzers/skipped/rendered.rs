@@ -1,10 +1,10 @@
 //! Files that Terraform, Terragrunt or Packer render as templates.
 
+use crate::db::{Derived, Entry, Files, ParsedFile, parent};
 use crate::languages::FileType;
 use crate::source::absolute;
 use crate::syntax::literal::{group, is_trivia};
 use crate::syntax::token::{Token, TokenKind as T};
-use crate::unit::{Derived, Entry, Files, ParsedFile, parent};
 use globset::{GlobBuilder, GlobSet};
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 

@@ -3,6 +3,7 @@
 use super::symbols::{follow, owning_module};
 use super::{Terraform, providers};
 use crate::analyzers::editor::{Cursor, Editor, Header};
+use crate::db::Files;
 use crate::eval;
 use crate::schema::evaluate::value_of;
 use crate::schema::rules::AttributeRules;
@@ -13,7 +14,6 @@ use crate::syntax::parse::expression;
 use crate::terraform::{ModuleFiles, Role, SymbolKind, grammar, module_directory, typing};
 use crate::text::shorten;
 use crate::types::{Field, Functions, Type, constraint};
-use crate::unit::Files;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

@@ -1,9 +1,9 @@
 //! The files that Terragrunt adds to a module.
 
+use crate::db::Files;
 use crate::diagnostic::RelatedFile;
 use crate::terraform::{Gap, ModuleFile, ModuleFiles};
 use crate::terragrunt::{UNKNOWN_NAME, Unit, Units};
-use crate::unit::Files;
 use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -16,6 +16,7 @@ mod types;
 
 use super::editor::Editor;
 use super::{Analyzer, UnitReport};
+use crate::db::{Derived, Files};
 use crate::diagnostic::{Assumptions, FileDiagnostic};
 use crate::languages::{FileType, Semantics};
 use crate::lint::settings::Settings;
@@ -30,7 +31,6 @@ use crate::terraform::{
     Callers, Calls, Gap, Index, ModuleFiles, grammar, module_directory, structure,
 };
 use crate::terragrunt::Units;
-use crate::unit::{Derived, Files};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

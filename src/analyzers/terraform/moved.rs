@@ -1,13 +1,13 @@
 //! The `moved` block with which a renamed resource or module call keeps its state.
 
 use crate::analyzers::symbols::Rename;
+use crate::db::{Files, ParsedFile};
 use crate::edit::Edit;
 use crate::span::Span;
 use crate::symbol::Occurrence;
 use crate::syntax::json::Value;
 use crate::syntax::token::TokenKind;
 use crate::terraform::{Index, Role, SymbolKind};
-use crate::unit::{Files, ParsedFile};
 
 fn is_in(spans: &[Span], found: &Occurrence) -> bool {
     spans.iter().any(|span| (span.start..span.end).contains(&found.name.start))

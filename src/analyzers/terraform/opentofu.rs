@@ -1,10 +1,10 @@
 //! Evidence that a module with `*.tf` files is run with OpenTofu.
 
 use crate::analyzers::Linted;
+use crate::db::Files;
 use crate::diagnostic::Assumptions;
 use crate::terraform::providers::LOCK_FILE;
 use crate::terraform::{Callers, ModuleFile, ModuleFiles, Role};
-use crate::unit::Files;
 use std::path::Path;
 
 /// Checks whether a module that has something which only OpenTofu accepts is meant for OpenTofu.

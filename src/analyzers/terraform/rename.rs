@@ -2,11 +2,11 @@
 
 use super::symbols::{follow, owning_module};
 use crate::analyzers::symbols::Rename;
+use crate::db::Files;
 use crate::languages::{FileType, Semantics};
 use crate::span::Span;
 use crate::terraform::{Callers, Index, ModuleFiles, Role, Selector, SymbolKind, module_directory};
 use crate::terragrunt::{Unit, Units, occurrences};
-use crate::unit::Files;
 use std::path::Path;
 
 type Verdict = Result<(), String>;

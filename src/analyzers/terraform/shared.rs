@@ -1,6 +1,7 @@
 //! Files that are part of several modules, through symlinks or because Terragrunt copies them.
 
 use super::CheckedModule;
+use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Semantics};
 use crate::lints::{unknown_argument, unknown_symbol, unused_definition};
@@ -8,7 +9,6 @@ use crate::omission::{OmissionKind, Omissions};
 use crate::span::Span;
 use crate::terraform::{Index, ModuleFile, ModuleFiles, Role, Symbol, module_directory};
 use crate::terragrunt::Units;
-use crate::unit::{Derived, Files};
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

@@ -2,13 +2,13 @@
 
 use super::{Terraform, rename};
 use crate::analyzers::symbols::{Rename, Symbols, check_identifier};
+use crate::db::{Files, ParsedFile};
 use crate::symbol::{Occurrence, Symbol};
 use crate::terraform::grammar::RESERVED;
 use crate::terraform::{
     Index, ModuleFile, ModuleFiles, Role, SymbolKind, all_occurrences, module_directory,
 };
 use crate::terragrunt::Unit;
-use crate::unit::{Files, ParsedFile};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

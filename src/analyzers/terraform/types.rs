@@ -1,12 +1,12 @@
 //! Diagnostics and fixes that need the types of a module.
 
+use crate::db::Files;
 use crate::diagnostic::FileDiagnostic;
 use crate::lints::legacy_lookup;
 use crate::messages::empty_collection_comparison;
 use crate::omission::Omissions;
 use crate::terraform::ModuleFiles;
 use crate::terraform::typing::{Analysis, report};
-use crate::unit::Files;
 use foldhash::HashMap;
 
 pub(super) fn check(

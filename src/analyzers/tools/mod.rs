@@ -7,10 +7,10 @@ pub(super) mod symbols;
 
 use super::editor::Editor;
 use super::{Analyzer, UnitReport};
+use crate::db::{Derived, Files, Listing, ParsedFile, Storage, parent};
 use crate::languages::FileType;
 use crate::schema::{BodyId, Schema};
 use crate::tools::{Analysis, Tool, terragrunt};
-use crate::unit::{Derived, Files, Listing, ParsedFile, Storage, parent};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

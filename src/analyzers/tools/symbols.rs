@@ -2,12 +2,12 @@
 
 use super::{Tools, analysis, members, tool_of};
 use crate::analyzers::symbols::{Rename, Symbols};
+use crate::db::{Files, ParsedFile, Storage, parent};
 use crate::source::Source;
 use crate::span::Span;
 use crate::symbol::{Occurrence, Role, Symbol};
 use crate::syntax::token::TokenKind;
 use crate::tools::{Analysis, Mention};
-use crate::unit::{Files, ParsedFile, Storage, parent};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

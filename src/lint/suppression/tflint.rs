@@ -3,13 +3,13 @@
 
 use super::Directives;
 use super::spans::Around;
+use crate::db::ParsedFile;
 use crate::diagnostic::{Diagnostic, Texts};
 use crate::languages::FileType;
 use crate::lint::Lint;
 use crate::lints::tflint::rules;
 use crate::span::Span;
 use crate::syntax::document::Document;
-use crate::unit::ParsedFile;
 use std::collections::HashMap;
 
 /// Prefix of the comments.

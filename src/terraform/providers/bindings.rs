@@ -3,6 +3,7 @@
 use super::structure::Walk;
 use super::versions::local_name;
 use super::{Origin, Providers, blocks, is_used, unquoted};
+use crate::db::Files;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::messages::{unknown_block, unresolved_schema};
 use crate::omission::{OmissionKind, Omissions};
@@ -12,7 +13,6 @@ use crate::suggest::{Budget, similar_name};
 use crate::syntax::document::{Block, Document};
 use crate::terraform::{Definition, Details, ModuleFiles, Role};
 use crate::types::{Certainty, Collection, Type};
-use crate::unit::Files;
 use foldhash::HashMap;
 use std::ops::Range;
 use std::sync::Arc;

@@ -1,10 +1,10 @@
 //! `.terraform.lock.hcl`: the versions of providers that `init` has selected.
 
 use super::{attribute, blocks};
+use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_version, missing_attribute};
 use crate::providers::address;
-use crate::unit::{Derived, Files, ParsedFile};
 use crate::version::{Constraint, Version};
 use std::path::Path;
 

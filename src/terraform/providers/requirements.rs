@@ -1,11 +1,11 @@
 //! What the files in one directory say about the sources and versions of providers.
 
 use super::{attribute, blocks};
+use crate::db::{Derived, Files, ParsedFile};
 use crate::providers::{CORE, address};
 use crate::syntax::document::{BodyRef, Document, Item, ValueRef};
 use crate::terraform::{ModuleFile, ModuleFiles, Role, SymbolKind};
 use crate::types::{NoScope, Type, infer, infer_json, infer_tokens};
-use crate::unit::{Derived, Files, ParsedFile};
 use crate::version::Constraint;
 use std::collections::BTreeMap;
 use std::path::Path;

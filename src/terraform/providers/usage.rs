@@ -2,8 +2,8 @@
 
 use super::local_name;
 use super::versions::reachable;
+use crate::db::Files;
 use crate::terraform::{Calls, Definition, Details, ModuleFiles, SymbolKind};
-use crate::unit::Files;
 
 /// Checks whether the `provider` block with this definition is known to be used.
 pub(in crate::terraform) fn is_used(

@@ -6,10 +6,10 @@
 use super::Locks;
 use super::requirements::Requirements;
 use crate::config::FILE_NAME;
+use crate::db::{Derived, Files};
 use crate::providers::{CORE, Catalog, NoSchema, Provider, Use};
 use crate::terraform::{Callers, Calls, Definition, Details, ModuleFile, ModuleFiles};
 use crate::terragrunt::Units;
-use crate::unit::{Derived, Files};
 use crate::version::{Constraint, Operator, Version};
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;

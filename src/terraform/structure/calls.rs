@@ -1,6 +1,7 @@
 //! Calls of local modules.
 
 use super::{Checker, TopLevel, blocks, blocks_in, is_primary};
+use crate::db::{Derived, EntryKind, Files, Listing};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{conflicting_attributes, invalid_source, unknown_symbol};
 use crate::span::{Name, Span};
@@ -8,7 +9,6 @@ use crate::suggest::similar_name;
 use crate::syntax::document::Item;
 use crate::terraform::grammar::{TEST, is_local_source};
 use crate::terraform::{Defined, Details, ModuleFiles};
-use crate::unit::{Derived, EntryKind, Files, Listing};
 use std::path::Path;
 
 /// What a module demands of its callers, besides variables.

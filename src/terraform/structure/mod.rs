@@ -6,12 +6,12 @@ mod refactoring;
 
 use super::grammar::{MODULE, non_constant};
 use super::{Module, ModuleFile, ModuleFiles, Role, SymbolKind};
+use crate::db::Files;
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
 use crate::messages::{duplicate_block, unknown_symbol};
 use crate::schema::built_in::BuiltIn;
 use crate::span::Span;
 use crate::syntax::document::{Block, BodyRef, Document, Item, ValueRef};
-use crate::unit::Files;
 use foldhash::HashMap;
 
 /// Checks a module. `texts` returns its files for diagnostics.

@@ -4,13 +4,13 @@ use super::declarations::Declarations;
 use super::entry::{Entries, Entry};
 use super::query::Query;
 use super::{Lookups, Symbol};
+use crate::db::Files;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::omission::{OmissionKind, Omissions};
 use crate::span::Span;
 use crate::terraform::providers::Bindings;
 use crate::terraform::{ModuleFiles, Role, SymbolKind as Kind};
 use crate::types::{Certainty, Inferred, Problem, StepBudget, Type};
-use crate::unit::Files;
 use std::mem;
 use std::rc::Rc;
 

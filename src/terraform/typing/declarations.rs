@@ -1,9 +1,9 @@
 //! Declarations of a module, into which its override files are merged.
 
 use super::entry::{Entries, Entry, Labeled};
+use crate::db::{Derived, Files};
 use crate::span::Span;
 use crate::terraform::{ModuleFiles, Role, SymbolKind as Kind};
-use crate::unit::{Derived, Files};
 use crate::version::Constraint;
 use foldhash::HashMap;
 use foldhash::fast::RandomState;

@@ -1,6 +1,6 @@
 //! Modules that `terraform init` has downloaded to `.terraform/modules`.
 
-use crate::unit::{Derived, Files};
+use crate::db::{Derived, Files};
 use crate::version::{Constraint, Version};
 use serde::Deserialize;
 use std::path::{Path, PathBuf};

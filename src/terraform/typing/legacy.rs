@@ -2,9 +2,9 @@
 
 use super::Analysis;
 use super::declarations::Declarations;
+use crate::db::Files;
 use crate::messages::unknown_function;
 use crate::terraform::{Callers, pinned_version};
-use crate::unit::Files;
 use crate::version::Operator;
 use foldhash::HashSet;
 

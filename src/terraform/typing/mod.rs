@@ -20,12 +20,12 @@ mod resources;
 mod variables;
 
 use super::{Callers, ModuleFiles};
+use crate::db::{Derived, Files};
 use crate::diagnostic::FileDiagnostic;
 use crate::messages::unknown_symbol;
 use crate::omission::Omissions;
 use crate::span::Span;
 use crate::types::{Functions, Type};
-use crate::unit::{Derived, Files};
 use checker::Checker;
 use cycles::Edge;
 use declarations::Declarations;

@@ -3,8 +3,8 @@
 use super::Analysis;
 use super::declarations::Declarations;
 use super::entry::{Entries, Entry};
+use crate::db::Files;
 use crate::terraform::{Callers, ModuleFiles, Role, SymbolKind as Kind};
-use crate::unit::Files;
 
 impl Analysis {
     /// Checks whether the variable `name` may be `null`: it is by default, the module tests it for

@@ -3,11 +3,11 @@
 use super::checker::{Checker, Context};
 use super::declarations::Declarations;
 use super::entry::Entry;
+use crate::db::Files;
 use crate::span::Span;
 use crate::syntax::parse::expression;
 use crate::terraform::ModuleFiles;
 use crate::types::{Type, infer};
-use crate::unit::Files;
 
 /// Index of a file of a module, and an offset in it.
 type Position = (usize, u32);

@@ -2,6 +2,7 @@
 
 use super::FUNCTIONS;
 use super::checker::{Checker, Section};
+use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_reference::terraform as message, unknown_attribute};
 use crate::omission::OmissionKind;
@@ -11,7 +12,6 @@ use crate::terraform::{Callers, SymbolKind as Kind, providers};
 use crate::types::{
     Collection, File, Functions, Marks, Problem, Reference, Scope, StepBudget, Type,
 };
-use crate::unit::EntryKind;
 use hcl_edit::expr::FuncCall;
 use std::path::Path;
 use std::rc::Rc;

@@ -5,6 +5,7 @@ mod targets;
 
 use super::functions::{COMMON, functions};
 use super::{Checker, Definer, Kind, Mention, Node, Repeats, Rules, Tool, failure};
+use crate::db::{Files, ParsedFile, parent};
 use crate::messages::{
     invalid_call, invalid_value, unknown_attribute, unknown_block, unknown_function, unknown_symbol,
 };
@@ -12,7 +13,6 @@ use crate::schema::built_in::BuiltIn;
 use crate::schema::match_body::names;
 use crate::span::Span;
 use crate::types::{Problem, Reference, Type};
-use crate::unit::{Files, ParsedFile, parent};
 use hcl_edit::expr::FuncCall;
 use others::{Others, is_default_file};
 use std::path::Path;

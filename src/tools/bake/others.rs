@@ -1,9 +1,9 @@
 //! Files outside of a directory's Bake files that can be combined with them.
 
+use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::FileType;
 use crate::syntax::document::Item;
 use crate::syntax::token::TokenKind;
-use crate::unit::{Derived, Files, ParsedFile, parent};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

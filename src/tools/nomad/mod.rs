@@ -4,6 +4,7 @@ use super::functions::{COMMON, functions};
 use super::names::VARIABLE;
 use super::values::is_default;
 use super::{Checker, LOCAL, Node, Rules, Tool, failure, has_placeholder, unknown_name};
+use crate::db::ParsedFile;
 use crate::messages::{
     duplicate_block, duplicate_labels, missing_attribute, non_constant_value, out_of_bounds,
     value_not_permitted,
@@ -13,7 +14,6 @@ use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::document::Item;
 use crate::types::{Collection, Problem, Reference, Type};
-use crate::unit::ParsedFile;
 use foldhash::HashSet;
 use hcl_edit::expr::FuncCall;
 use std::path::Path;

@@ -8,6 +8,7 @@ use super::values::{infer_value, is_default};
 use super::{
     Checker, Definer, Kind, Mention, Node, Repeats, Rules, Tool, failure, mismatches, object,
 };
+use crate::db::{Files, ParsedFile, parent};
 use crate::messages::{
     invalid_version, missing_attribute, non_constant_value, unknown_argument, unknown_function,
     unknown_symbol,
@@ -16,7 +17,6 @@ use crate::schema::built_in::BuiltIn;
 use crate::span::Span;
 use crate::syntax::document::Item;
 use crate::types::{NoScope, Problem, Reference, Type};
-use crate::unit::{Files, ParsedFile, parent};
 use crate::version::Constraint;
 use foldhash::HashSet;
 use hcl_edit::expr::FuncCall;

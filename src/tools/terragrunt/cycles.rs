@@ -1,13 +1,13 @@
 //! Cycles of dependencies between units.
 
 use super::Dependencies;
+use crate::db::{Derived, Files};
 use crate::messages::reference_cycle;
 use crate::span::Span;
 use crate::terragrunt::readers::runs_in_place;
 use crate::terragrunt::strings::{relative, shown};
 use crate::terragrunt::{Unit, Units};
 use crate::tools::Checker;
-use crate::unit::{Derived, Files};
 use foldhash::{HashMap, HashSet};
 use std::collections::VecDeque;
 use std::iter::successors;

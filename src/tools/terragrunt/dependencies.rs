@@ -3,6 +3,7 @@
 use super::DEPENDENCY;
 use super::inputs::Interface;
 use super::paths::text;
+use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::messages::unknown_attribute;
 use crate::span::Span;
 use crate::terragrunt::Unit;
@@ -10,7 +11,6 @@ use crate::terragrunt::readers::{config_at, own_unit, runs_in_place};
 use crate::terragrunt::strings::{attribute, blocks};
 use crate::tools::{Checker, Node, failure, step, unknown_name};
 use crate::types::{Problem, Reference, Type};
-use crate::unit::{Derived, Files, ParsedFile, parent};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 

@@ -2,6 +2,7 @@
 
 use super::INCLUDE;
 use super::paths::text;
+use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::messages::unknown_symbol;
 use crate::span::Span;
 use crate::symbol::Occurrence;
@@ -12,7 +13,6 @@ use crate::terragrunt::readers::{READ, config_at, own_unit, runs_in_place};
 use crate::terragrunt::strings::{attribute, blocks};
 use crate::tools::{Checker, LOCAL, Mention, Node, failure, object, step, unknown_name};
 use crate::types::{Problem, Reference, Type};
-use crate::unit::{Derived, Files, ParsedFile, parent};
 use foldhash::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 

@@ -1,5 +1,6 @@
 //! The inputs of a unit, compared with the variables of its local module.
 
+use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{missing_argument, unknown_argument};
 use crate::terraform::typing::Analysis;
@@ -10,7 +11,6 @@ use crate::terragrunt::strings::blocks;
 use crate::terragrunt::{Readers, UNKNOWN_NAME, Unit};
 use crate::tools::{Checker, Node, mismatches, object};
 use crate::types::{Type, convert};
-use crate::unit::{Derived, Files, ParsedFile, parent};
 use foldhash::HashSet;
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -10,6 +10,7 @@ pub(crate) use dependencies::{Dependencies, outputs};
 pub(crate) use imports::{imported_locals, unresolved_use};
 pub(crate) use inputs::unchecked_inputs;
 
+use crate::db::{Files, ParsedFile};
 use crate::languages::{FileType, Semantics};
 use crate::messages::{
     deprecated_attribute, invalid_label, missing_attribute, unknown_attribute, unknown_block,
@@ -22,7 +23,6 @@ use crate::terragrunt::strings::{attribute, blocks};
 use crate::terragrunt::{Readers, STACK_FILE};
 use crate::tools::{Checker, Definer, Kind, LOCAL, Node, Rules, Tool, failure, functions, object};
 use crate::types::{Problem, Reference, Type};
-use crate::unit::{Files, ParsedFile};
 use crate::version::Constraint;
 use hcl_edit::expr::FuncCall;
 use std::path::Path;

@@ -1,5 +1,6 @@
 //! Paths to other configurations and to modules.
 
+use crate::db::{Files, Listing, parent};
 use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_source;
 use crate::source::absolute;
@@ -8,7 +9,6 @@ use crate::terragrunt::readers::{READ, is_template, own_unit, runs_in_place};
 use crate::terragrunt::strings::{Scope, State, UNKNOWN};
 use crate::terragrunt::{Readers, Stacks};
 use crate::tools::{Checker, Node, has_placeholder};
-use crate::unit::{Files, Listing, parent};
 use hcl_edit::expr::{Expression, FuncCall};
 use std::path::Path;
 

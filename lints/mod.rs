@@ -1,24 +1,31 @@
 //! Catalogue of lints: one line for each lint, and a folder with its name next to this file.
 //!
-//! A folder contains the lint's entry and code (`mod.rs`), its page (`page.md`) and its fixtures
+//! A folder contains the lint's declaration and passes (`mod.rs`), its page (`page.md`) and its fixtures
 //! (`bad*`, `good*` and `fixed*`). A new lint needs only its folder and a line in the list below.
 //!
-//! The messages of a lint that other modules report are in `messages.rs`. `src/messages.rs`
-//! includes them too, so that these modules do not import the lints.
+//! Parsers, validators and inference report some lints themselves, with the functions in the
+//! `messages.rs` of the lint. They import it from `crate::messages`, and know nothing else of the lint.
 //!
 //! `cargo fmt` does not format modules that a macro declares: use `cargo fmt -- lints/*/mod.rs`.
 
 pub(crate) mod renamed;
 pub mod tflint;
 
-use crate::lint::Lint;
+use crate::lint::{Declaration, Lint};
 
 macro_rules! catalogue {
-    ($($name:ident)*) => {
+    ($($name:ident $(+ $messages:ident)?)*) => {
         $(pub mod $name;)*
+
+        pub(crate) mod messages {
+            $($(pub(crate) use super::$name::$messages as $name;)?)*
+        }
 
         /// The number of lints.
         pub(crate) const COUNT: usize = [$(stringify!($name)),*].len();
+
+        /// The declarations of all lints, sorted by group.
+        pub(crate) static CATALOGUE: &[&Declaration] = &[$(&$name::DECLARATION),*];
 
         /// All lints, sorted by group.
         pub static ALL: &[&Lint] = &[$(&$name::LINT),*];
@@ -27,73 +34,73 @@ macro_rules! catalogue {
 
 catalogue! {
     // correctness
-    syntax_error
-    nesting_too_deep
-    duplicate_attribute
-    unknown_attribute
-    unknown_block
-    invalid_label
-    missing_attribute
-    duplicate_block
-    invalid_value
-    invalid_expression
-    invalid_reference
-    legacy_syntax
-    duplicate_definition
-    missing_manifest
-    duplicate_manifest
-    reserved_owner
-    invalid_provider
-    missing_provider
-    misplaced_policy
-    invalid_definition
-    invalid_rule
-    rule_without_architecture
-    unknown_match_kind
-    unresolved_predicate
-    invalid_fact
-    missing_null_policy
-    undeclared_identity
-    disclosure_without_external
-    prefix_without_match
-    invalid_composition
-    unknown_symbol
-    unqualified_reference
-    invalid_policy
+    syntax_error + messages
+    nesting_too_deep + messages
+    duplicate_attribute + messages
+    unknown_attribute + messages
+    unknown_block + messages
+    invalid_label + messages
+    missing_attribute + messages
+    duplicate_block + messages
+    invalid_value + messages
+    invalid_expression + messages
+    invalid_reference + messages
+    legacy_syntax + messages
+    duplicate_definition + messages
+    missing_manifest + messages
+    duplicate_manifest + messages
+    reserved_owner + messages
+    invalid_provider + messages
+    missing_provider + messages
+    misplaced_policy + messages
+    invalid_definition + messages
+    invalid_rule + messages
+    rule_without_architecture + messages
+    unknown_match_kind + messages
+    unresolved_predicate + messages
+    invalid_fact + messages
+    missing_null_policy + messages
+    undeclared_identity + messages
+    disclosure_without_external + messages
+    prefix_without_match + messages
+    invalid_composition + messages
+    unknown_symbol + messages
+    unqualified_reference + messages
+    invalid_policy + messages
     invalid_presentation
-    unlinked_reference
-    contradictory_target
-    limit_exceeded
-    unknown_argument
-    missing_argument
-    unknown_function
-    invalid_call
-    invalid_index
-    invalid_type
-    invalid_template
-    invalid_repetition
-    reference_cycle
-    exposed_value
-    non_constant_value
-    invalid_source
-    invalid_version
-    invalid_address
-    unknown_directive
+    unlinked_reference + messages
+    contradictory_target + messages
+    limit_exceeded + messages
+    unknown_argument + messages
+    missing_argument + messages
+    unknown_function + messages
+    invalid_call + messages
+    invalid_index + messages
+    invalid_type + messages
+    invalid_template + messages
+    invalid_repetition + messages
+    reference_cycle + messages
+    exposed_value + messages
+    non_constant_value + messages
+    invalid_source + messages
+    invalid_version + messages
+    invalid_address + messages
+    unknown_directive + messages
     // schema
-    wrong_type
-    value_not_permitted
-    pattern_mismatch
-    out_of_bounds
-    failed_validation
-    conflicting_attributes
-    missing_companion
-    attribute_group
-    too_few_blocks
-    too_many_blocks
-    duplicate_labels
-    no_matching_variant
-    invalid_schema
-    unresolved_schema
+    wrong_type + messages
+    value_not_permitted + messages
+    pattern_mismatch + messages
+    out_of_bounds + messages
+    failed_validation + messages
+    conflicting_attributes + messages
+    missing_companion + messages
+    attribute_group + messages
+    too_few_blocks + messages
+    too_many_blocks + messages
+    duplicate_labels + messages
+    no_matching_variant + messages
+    invalid_schema + messages
+    unresolved_schema + messages
     // suspicious
     constant_conditional
     constant_condition
@@ -107,27 +114,27 @@ catalogue! {
     unestablished_target
     unreachable_emission
     undeclared_endpoint
-    undecidable_query
-    nested_root
-    unmatched_identity
-    unknown_match_type
-    unknown_path
-    wrong_path_type
-    sensitive_path
+    undecidable_query + messages
+    nested_root + messages
+    unmatched_identity + messages
+    unknown_match_type + messages
+    unknown_path + messages
+    wrong_path_type + messages
+    sensitive_path + messages
     redundant_rule
-    unused_definition
-    duplicate_object_key
+    unused_definition + messages
+    duplicate_object_key + messages
     unpinned_module
-    missing_file
-    empty_collection_comparison
-    skipped_file
+    missing_file + messages
+    empty_collection_comparison + messages
+    skipped_file + messages
     // deprecated
-    deprecated_block
-    deprecated_attribute
+    deprecated_block + messages
+    deprecated_attribute + messages
     legacy_index
     legacy_file_name
     legacy_lookup
-    quoted_reference
+    quoted_reference + messages
     // limits
     near_limit
     // style
@@ -139,7 +146,7 @@ catalogue! {
     undocumented_disclosure
     byte_order_mark
     mixed_line_endings
-    unused_allow
+    unused_allow + messages
     untyped_variable
     unpinned_provider
     legacy_provider_requirement

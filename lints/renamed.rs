@@ -1,7 +1,7 @@
 //! Former names of lints and rules of `tflint`, which are accepted wherever the current name is.
 
 use super::tflint::rules;
-use crate::lint::Lint;
+use crate::lint::Declaration;
 use crate::messages::legacy_syntax;
 
 /// The former names with the current ones.
@@ -21,7 +21,7 @@ pub(crate) fn current(name: &str) -> &str {
 }
 
 /// Checks whether `name` is a current or former name of `lint`, or a rule that includes it.
-pub(crate) fn refers_to(name: &str, lint: &Lint) -> bool {
+pub(crate) fn refers_to(name: &str, lint: &Declaration) -> bool {
     current(name) == lint.name || rules().any(|(rule, it)| *rule == name && it.name == lint.name)
 }
 

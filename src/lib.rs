@@ -19,9 +19,11 @@ mod cases;
 #[doc = include_str!("../docs/library.md")]
 mod manual {}
 
+mod analysis;
 mod analyzers;
 mod baseline;
 pub mod cli;
+mod compat;
 pub mod config;
 mod db;
 pub mod diagnostic;
@@ -32,7 +34,6 @@ pub mod languages;
 pub mod lint;
 #[path = "../lints/mod.rs"]
 pub mod lints;
-mod messages;
 mod omission;
 mod path;
 pub mod project;
@@ -52,3 +53,5 @@ pub mod text;
 mod tools;
 mod types;
 mod version;
+
+use lints::messages;

@@ -3,6 +3,8 @@
 //!
 //! `compare.sh` and `curve.sh` measure the whole program. `instructions.sh` detects regressions.
 
+#![expect(deprecated, reason = "measures the released functions for single texts")]
+
 mod inputs;
 
 use divan::counter::BytesCount;

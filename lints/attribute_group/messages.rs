@@ -1,11 +1,9 @@
 //! Messages of `attribute-group`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::{in_body, listed};
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "attribute-group";
 
 /// Reports a body at `span` that sets none of the attributes `names`, one of which is required.
 pub(crate) fn missing(span: Span, names: &[String], body: Option<&str>) -> Diagnostic {

@@ -1,18 +1,13 @@
-//! `attribute-group` is reported by the modules that use `crate::messages::attribute_group`.
+//! The declaration of `attribute-group`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::attribute_group::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Schema,
-    codes: &[],
-    scope: Scope::Schema,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "attribute-group",
+    group: Schema,
     summary: "body with none or too many attributes of a group",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, WithSchema],
+    reported_for: File,
+}

@@ -1,23 +1,19 @@
 //! `byte-order-mark`: a U+FEFF character at the start of a file.
 
+use crate::analysis::TextPass;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
+use crate::lint::declare_lint;
 use crate::span::Span;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "byte-order-mark",
-    group: Group::Style,
-    codes: &[],
-    scope: Scope::All,
+    group: Style,
     summary: "byte-order mark at the start of a file",
-    page: include_str!("page.md"),
-    fix: FixKind::Safe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Text(check)],
-};
+    languages: [All],
+    fix: Safe,
+    passes: [TextPass(check)],
+}
 
 const MARK: char = '\u{feff}';
 
@@ -30,7 +26,7 @@ pub fn check(text: &str, _protected: &[Span], out: &mut Vec<Diagnostic>) {
     let span = Span::new(0, MARK.len_utf8());
     let message = "the file starts with a byte-order mark (U+FEFF)";
     out.push(
-        Diagnostic::new(LINT.name, span, message)
+        Diagnostic::new(NAME, span, message)
             .label("invisible character")
             .fix(Fix::safe("remove it", [Edit::delete(span)])),
     );

@@ -1,10 +1,8 @@
 //! Messages of `conflicting-attributes`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Name;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "conflicting-attributes";
 
 /// Reports two attributes that cannot be used together.
 pub(crate) fn conflict(first: &Name<'_>, second: &Name<'_>) -> Diagnostic {

@@ -1,19 +1,13 @@
-//! `conflicting-attributes` is reported by the modules that use
-//! `crate::messages::conflicting_attributes`.
+//! The declaration of `conflicting-attributes`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::conflicting_attributes::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Schema,
-    codes: &[],
-    scope: Scope::Schema,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "conflicting-attributes",
+    group: Schema,
     summary: "attributes that must not be set together",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Packer, WithSchema],
+    reported_for: File,
+}

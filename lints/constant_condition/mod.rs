@@ -2,23 +2,19 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::edit::Safety;
-use crate::lint::{Check, Condition, ConditionKind, FixKind, Group, Lint, Scope, Source};
+use crate::lint::declare_lint;
 use crate::rootform::condition::{Observation, Part, Term};
 use crate::rootform::expression::{Expr, Kind};
+use crate::rootform::passes::{Condition, ConditionKind, Source, SourcePass};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "constant-condition",
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Rf,
+    group: Suspicious,
     summary: "`where` or `assert` condition that is always true or always false",
-    page: include_str!("page.md"),
-    fix: FixKind::Either,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(check)],
-};
+    languages: [Rootform],
+    fix: Either,
+    passes: [SourcePass(check)],
+}
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for condition in source.conditions() {
@@ -49,7 +45,7 @@ fn constant(
     let quoted = source.quote(expr);
     let literal = matches!(expr.bare().kind, Kind::Bool(_));
     let safety = if literal { Safety::Safe } else { Safety::Unsafe };
-    let diagnostic = |message: String| Diagnostic::new(LINT.name, expr.span, message);
+    let diagnostic = |message: String| Diagnostic::new(NAME, expr.span, message);
     if let Some(part) = part {
         let message = if literal {
             format!("operand `{quoted}` has no effect")
@@ -91,7 +87,7 @@ fn always(source: &Source, whole: &Expr, of: &[Term]) -> Diagnostic {
         }
         _ => "one of these comparisons is true for every known value".to_owned(),
     };
-    let mut diagnostic = Diagnostic::new(LINT.name, whole.span, message);
+    let mut diagnostic = Diagnostic::new(NAME, whole.span, message);
     if of.len() > 2 {
         for said in of {
             diagnostic = diagnostic.related(said.expr.span, "one of them");
@@ -106,7 +102,7 @@ fn always(source: &Source, whole: &Expr, of: &[Term]) -> Diagnostic {
 
 fn never(source: &Source, said: &Term) -> Diagnostic {
     let message = format!("`{}` is never true, as integers have 64 bits", source.said(said));
-    let diagnostic = Diagnostic::new(LINT.name, said.expr.span, message);
+    let diagnostic = Diagnostic::new(NAME, said.expr.span, message);
     written(source, diagnostic, said.expr, false)
 }
 

@@ -2,11 +2,13 @@
 
 mod found;
 
+use crate::analysis::FallbackPass;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix, Safety};
 use crate::eval::{StaticFault, source_string};
 use crate::languages::Language;
-use crate::lint::{Check, FixKind, Group, Lint, Scope, Source, quote, removal};
+use crate::lint::declare_lint;
+use crate::rootform::passes::{Source, SourcePass, quote, removal};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::escape::in_quotes;
@@ -19,19 +21,14 @@ use crate::text::shorten;
 use found::{Conditional, Conditionals};
 use std::ops::Range;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "constant-conditional",
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::All,
+    group: Suspicious,
     summary: "conditional expression with a constant condition",
-    page: include_str!("page.md"),
-    fix: FixKind::Either,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(check_model), Check::Other(check)],
-};
+    languages: [All],
+    fix: Either,
+    passes: [SourcePass(check_model), FallbackPass(check)],
+}
 
 /// Attributes of a Rootform source that take an expression. Conditionals are not allowed there.
 const EXPRESSIONS: [&str; 8] = ["where", "assert", "as", "to", "via", "by", "concept", "rules"];
@@ -131,7 +128,7 @@ fn diagnostic(
     let source = |span: Span| quote(document, span);
     let condition = place(conditional.condition.clone());
     let message = format!("this condition is always {}", conditional.value);
-    let diagnostic = Diagnostic::new(LINT.name, condition, message);
+    let diagnostic = Diagnostic::new(NAME, condition, message);
     let Some(branch) = conditional.branch.clone() else {
         return diagnostic.help("replace the directive with the text that it produces");
     };

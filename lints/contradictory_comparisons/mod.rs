@@ -1,22 +1,17 @@
 //! `contradictory-comparisons`: comparisons in a condition that are never true together.
 
 use crate::diagnostic::Diagnostic;
-use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
+use crate::lint::declare_lint;
 use crate::rootform::condition::{Observation, Term};
+use crate::rootform::passes::{Source, SourcePass};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "contradictory-comparisons",
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Rf,
+    group: Suspicious,
     summary: "comparisons joined with `&&` that are never true together",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(check)],
-};
+    languages: [Rootform],
+    passes: [SourcePass(check)],
+}
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for condition in source.conditions() {
@@ -40,7 +35,7 @@ fn never(source: &Source, before: &[Term], last: &Term) -> Diagnostic {
         }
         _ => format!("`{quoted}` is never true together with the other comparisons"),
     };
-    let mut diagnostic = Diagnostic::new(LINT.name, last.expr.span, message);
+    let mut diagnostic = Diagnostic::new(NAME, last.expr.span, message);
     for said in before {
         diagnostic = diagnostic.related(said.expr.span, "other comparison");
     }

@@ -1,10 +1,8 @@
 //! Messages of `contradictory-target`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "contradictory-target";
 
 /// Reports a `rules` list in which no rule matches the other filters. `reasons` explain this for
 /// some of the rules.

@@ -1,19 +1,14 @@
-//! `contradictory-target` is reported by the modules that use
-//! `crate::messages::contradictory_target`.
+//! The declaration of `contradictory-target`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::contradictory_target::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["POLICY_TARGET_CONTRADICTORY"],
-    scope: Scope::Roots,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "contradictory-target",
+    group: Correctness,
     summary: "policy target with filters that exclude each other",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["POLICY_TARGET_CONTRADICTORY"],
+    reported_for: Unit,
+}

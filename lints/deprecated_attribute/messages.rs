@@ -1,12 +1,10 @@
 //! Messages of `deprecated-attribute`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::text::on_one_line;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "deprecated-attribute";
 
 /// Reports a deprecated attribute. `text` is the deprecation message of the schema.
 pub(crate) fn attribute(span: Span, name: &str, text: &str) -> Diagnostic {
@@ -19,7 +17,7 @@ pub(crate) fn replacement(name: &str, edit: Edit) -> Fix {
 }
 
 /// Returns the message, which keeps the line breaks of `text`.
-pub(super) fn deprecated(kind: &str, name: &str, text: &str) -> String {
+pub(crate) fn deprecated(kind: &str, name: &str, text: &str) -> String {
     let text = text.trim();
     let text = if text.contains('\n') { text } else { text.trim_end_matches('.') };
     let colon = if text.is_empty() { "" } else { ": " };
@@ -29,7 +27,7 @@ pub(super) fn deprecated(kind: &str, name: &str, text: &str) -> String {
 }
 
 /// Returns the text for something that a provider deprecates.
-pub(super) fn advice(replacement: Option<&str>) -> String {
+pub(crate) fn advice(replacement: Option<&str>) -> String {
     replacement.map(|name| format!("use `{name}` instead")).unwrap_or_default()
 }
 

@@ -1,19 +1,14 @@
-//! `deprecated-attribute` is reported by the modules that use
-//! `crate::messages::deprecated_attribute`.
+//! The declaration of `deprecated-attribute`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::deprecated_attribute::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Deprecated,
-    codes: &[],
-    scope: Scope::Structure,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "deprecated-attribute",
+    group: Deprecated,
     summary: "attribute that is marked as deprecated in the schema",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Nomad, Packer, Terragrunt, WithSchema],
+    fix: Unsafe,
+    reported_for: File,
+}

@@ -1,11 +1,9 @@
 //! Messages of `deprecated-block`.
 
-use super::deprecated_attribute::{advice, deprecated};
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::messages::deprecated_attribute::{advice, deprecated};
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "deprecated-block";
 
 /// Reports a deprecated block. `text` is the deprecation message of the schema.
 pub(crate) fn block(span: Span, block_type: &str, text: &str) -> Diagnostic {

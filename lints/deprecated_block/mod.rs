@@ -1,18 +1,14 @@
-//! `deprecated-block` is reported by the modules that use `crate::messages::deprecated_block`.
+//! The declaration of `deprecated-block`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::deprecated_block::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Deprecated,
-    codes: &[],
-    scope: Scope::Structure,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "deprecated-block",
+    group: Deprecated,
     summary: "block that is marked as deprecated in the schema",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Nomad, WithSchema],
+    fix: Unsafe,
+    reported_for: File,
+}

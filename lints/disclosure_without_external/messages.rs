@@ -1,10 +1,8 @@
 //! Messages of `disclosure-without-external`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "disclosure-without-external";
 
 /// Reports a `disclose` attribute without `external = "allow"`. `external` is the span of
 /// `external` if it has another value.

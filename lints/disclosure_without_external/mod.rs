@@ -1,19 +1,14 @@
-//! `disclosure-without-external` is reported by the modules that use
-//! `crate::messages::disclosure_without_external`.
+//! The declaration of `disclosure-without-external`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::disclosure_without_external::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["DISCLOSE_REQUIRES_EXTERNAL_ALLOW"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "disclosure-without-external",
+    group: Correctness,
     summary: "`disclose` attribute without `external = \"allow\"`",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["DISCLOSE_REQUIRES_EXTERNAL_ALLOW"],
+    reported_for: File,
+}

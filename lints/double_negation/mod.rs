@@ -2,26 +2,22 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
-use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
+use crate::lint::declare_lint;
 use crate::rootform::condition_syntax::{
     Parent, first_sign, parentheses, spans_lines, walk, without_parentheses,
 };
 use crate::rootform::expression::{Expr, Kind};
+use crate::rootform::passes::{Source, SourcePass};
 use crate::span::Span;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "double-negation",
-    group: Group::Style,
-    codes: &[],
-    scope: Scope::Rf,
+    group: Style,
     summary: "double negation: `!!x`",
-    page: include_str!("page.md"),
-    fix: FixKind::Safe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(check)],
-};
+    languages: [Rootform],
+    fix: Safe,
+    passes: [SourcePass(check)],
+}
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     if !source.document.may_hold("!") {
@@ -80,7 +76,7 @@ impl<'e, 't> Chain<'e, 't> {
             }
         }
         let span = self.negations[0].span;
-        Diagnostic::new(LINT.name, span, "redundant double negation")
+        Diagnostic::new(NAME, span, "redundant double negation")
             .fix(Fix::safe("remove both operators", edits))
     }
 }

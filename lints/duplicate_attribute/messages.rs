@@ -1,10 +1,8 @@
 //! Messages of `duplicate-attribute`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "duplicate-attribute";
 
 /// Reports an attribute at `span` that is already set at `first`.
 pub(crate) fn duplicate(name: &str, first: Span, span: Span) -> Diagnostic {

@@ -1,19 +1,14 @@
-//! `duplicate-attribute` is reported by the modules that use
-//! `crate::messages::duplicate_attribute`.
+//! The declaration of `duplicate-attribute`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::duplicate_attribute::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["HCL_PARSE"],
-    scope: Scope::All,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "duplicate-attribute",
+    group: Correctness,
     summary: "attribute that is set twice in one body",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [All],
+    codes: ["HCL_PARSE"],
+    reported_for: File,
+}

@@ -1,11 +1,9 @@
 //! Messages of `duplicate-block`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::span::Span;
 use crate::text::in_body;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "duplicate-block";
 
 /// Reports a second block at `span` of a type that is allowed only once.
 pub(crate) fn duplicate(

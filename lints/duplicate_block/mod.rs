@@ -1,18 +1,14 @@
-//! `duplicate-block` is reported by the modules that use `crate::messages::duplicate_block`.
+//! The declaration of `duplicate-block`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::duplicate_block::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["DUPLICATE_BLOCK"],
-    scope: Scope::RfAndModule,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "duplicate-block",
+    group: Correctness,
     summary: "second block of a type that may appear only once",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform, Terraform, Nomad],
+    codes: ["DUPLICATE_BLOCK"],
+    reported_for: Unit,
+}

@@ -1,10 +1,8 @@
 //! Messages of `duplicate-definition`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "duplicate-definition";
 
 const CODE: &str = "DUPLICATE_ID";
 

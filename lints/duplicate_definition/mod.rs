@@ -1,29 +1,26 @@
 //! `duplicate-definition`: a definition with the same name as another one. In Rootform sources, it
 //! is reported by the modules that use `crate::messages::duplicate_definition`.
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic, Location};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
-use crate::messages::duplicate_definition::NAME;
-use crate::terraform::{LocalModules, Module};
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["DUPLICATE_ID"],
-    scope: Scope::RootAndModule,
+use crate::diagnostic::{Diagnostic, FileDiagnostic, Location};
+use crate::lint::declare_lint;
+use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass};
+
+declare_lint! {
+    name: "duplicate-definition",
+    group: Correctness,
     summary: "definition with the same name as another one",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading, Check::Module(in_module)],
-};
+    languages: [Rootform, Terraform, Nomad, Packer],
+    codes: ["DUPLICATE_ID"],
+    reported_for: Unit,
+    passes: [ModulePass(in_module)],
+}
 
 fn in_module(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    context: &Context<'_>,
+    context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     for (file, definition, known) in module.duplicates() {

@@ -1,12 +1,10 @@
 //! Messages of `duplicate-labels`.
 
-use super::too_many_blocks::without_copy;
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
+use crate::messages::too_many_blocks::without_copy;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "duplicate-labels";
 
 /// Reports a block with the same type and labels as the one at `first`. `header` contains both.
 /// `copy` removes the block if it is identical to the first one.

@@ -1,18 +1,14 @@
-//! `duplicate-labels` is reported by the modules that use `crate::messages::duplicate_labels`.
+//! The declaration of `duplicate-labels`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::duplicate_labels::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Schema,
-    codes: &[],
-    scope: Scope::Schema,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "duplicate-labels",
+    group: Schema,
     summary: "block with the same labels as another one of its type",
-    page: include_str!("page.md"),
-    fix: FixKind::Safe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Nomad, Terragrunt, WithSchema],
+    fix: Safe,
+    reported_for: File,
+}

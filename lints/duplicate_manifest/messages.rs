@@ -1,10 +1,8 @@
 //! Messages of `duplicate-manifest`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "duplicate-manifest";
 
 /// Reports a second `dialect` or `policy_pack` block in a source root.
 pub(crate) fn duplicate(span: Span, block_type: &str, first: Location) -> Diagnostic {

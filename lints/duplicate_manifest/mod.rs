@@ -1,18 +1,14 @@
-//! `duplicate-manifest` is reported by the modules that use `crate::messages::duplicate_manifest`.
+//! The declaration of `duplicate-manifest`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::duplicate_manifest::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["DIALECT_DUPLICATE", "PACK_DUPLICATE"],
-    scope: Scope::Root,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "duplicate-manifest",
+    group: Correctness,
     summary: "second `dialect` or `policy_pack` block in a source root",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["DIALECT_DUPLICATE", "PACK_DUPLICATE"],
+    reported_for: Unit,
+}

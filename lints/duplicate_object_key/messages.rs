@@ -1,10 +1,8 @@
 //! Messages of `duplicate-object-key`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "duplicate-object-key";
 
 /// Reports a key at `span` that its object already has at `first`.
 pub(crate) fn duplicate(key: &str, first: Span, span: Span) -> Diagnostic {

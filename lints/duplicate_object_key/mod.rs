@@ -1,19 +1,13 @@
-//! `duplicate-object-key` is reported by the modules that use
-//! `crate::messages::duplicate_object_key`.
+//! The declaration of `duplicate-object-key`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::duplicate_object_key::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::All,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "duplicate-object-key",
+    group: Suspicious,
     summary: "key that is set twice in one object",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [All],
+    reported_for: File,
+}

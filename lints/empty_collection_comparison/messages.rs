@@ -1,11 +1,9 @@
 //! Messages of `empty-collection-comparison`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "empty-collection-comparison";
 
 /// Reports a comparison of `operand`, which is `noun`, with the literal `empty`.
 pub(crate) fn never_equal(operand: Span, noun: &str, literal: Span, empty: &str) -> Diagnostic {

@@ -1,30 +1,28 @@
 //! `empty-collection-comparison`: a comparison with `[]` or `{}` that is never true.
 
+pub(crate) mod messages;
+
 use crate::diagnostic::FileDiagnostic;
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
-use crate::messages::empty_collection_comparison::{NAME, never_equal};
-use crate::terraform::{LocalModules, Module};
+use crate::lint::declare_lint;
+use crate::messages::empty_collection_comparison::never_equal;
+use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass};
 use crate::text::with_article;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Module,
+declare_lint! {
+    name: "empty-collection-comparison",
+    group: Suspicious,
     summary: "comparison of a list, set or map with `[]` or `{}`",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Module(check)],
-};
+    languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
+    fix: Unsafe,
+    reported_for: Unit,
+    passes: [ModulePass(check)],
+}
 
 /// Checks comparisons of whole variables, which needs only the index. Inference reports the others.
 fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    _context: &Context<'_>,
+    _context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     for (file, index) in module.files.iter().enumerate() {

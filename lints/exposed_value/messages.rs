@@ -1,10 +1,8 @@
 //! Messages of `exposed-value`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "exposed-value";
 
 /// Reports an ephemeral value in a `place` that Terraform stores.
 pub(crate) fn ephemeral(span: Span, place: &str) -> Diagnostic {

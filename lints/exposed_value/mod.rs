@@ -1,18 +1,13 @@
-//! `exposed-value` is reported by the modules that use `crate::messages::exposed_value`.
+//! The declaration of `exposed-value`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::exposed_value::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &[],
-    scope: Scope::Module,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "exposed-value",
+    group: Correctness,
     summary: "sensitive or ephemeral value in a place that shows or stores it",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform],
+    reported_for: Unit,
+}

@@ -1,10 +1,8 @@
 //! Messages of `failed-validation`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "failed-validation";
 
 /// Reports a value of the attribute `name` that does not meet a condition. `message` is the message
 /// of the schema.

@@ -1,18 +1,13 @@
-//! `failed-validation` is reported by the modules that use `crate::messages::failed_validation`.
+//! The declaration of `failed-validation`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::failed_validation::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Schema,
-    codes: &[],
-    scope: Scope::Structure,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "failed-validation",
+    group: Schema,
     summary: "value that does not meet a `validation` condition",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Nomad, Packer, Bake, WithSchema],
+    reported_for: File,
+}

@@ -2,27 +2,21 @@
 
 use super::unpinned_module::{BRANCHES, is_repository, revision};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
-use crate::terraform::{LocalModules, Module};
+use crate::lint::declare_lint;
+use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "full-module-clone",
-    group: Group::Pedantic,
-    codes: &[],
-    scope: Scope::Module,
+    group: Pedantic,
     summary: "pinned Git module that is cloned with its history",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Module(check)],
-};
+    languages: [Terraform],
+    passes: [ModulePass(check)],
+}
 
 fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    _context: &Context<'_>,
+    _context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     // A shallow clone needs the name of a tag or branch.
@@ -37,7 +31,7 @@ fn check(
             && !source.name.split(['?', '&']).any(|part| part.starts_with("depth="))
         {
             let diagnostic =
-                Diagnostic::new(LINT.name, source.span, "this module is cloned with its history")
+                Diagnostic::new(NAME, source.span, "this module is cloned with its history")
                     .help("add `&depth=1` to the source");
             out.push(FileDiagnostic { file, diagnostic });
         }

@@ -1,28 +1,25 @@
 //! `interpolation-only`: a quoted template that only consists of one interpolation.
 
+use crate::analysis::FallbackPass;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix, Safety};
 use crate::languages::{Language, Semantics};
-use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
+use crate::lint::declare_lint;
+use crate::rootform::passes::{Source, SourcePass};
 use crate::schema::Value;
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::literal::{breaks_line, elements, group, is_trivia, layers, span_of, wrapped};
 use crate::syntax::token::{Token, TokenKind as T};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "interpolation-only",
-    group: Group::Style,
-    codes: &[],
-    scope: Scope::All,
+    group: Style,
     summary: "quoted template with only an interpolation: `\"${x}\"`",
-    page: include_str!("page.md"),
-    fix: FixKind::Either,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(in_rootform), Check::Other(in_other)],
-};
+    languages: [All],
+    fix: Either,
+    passes: [SourcePass(in_rootform), FallbackPass(in_other)],
+}
 
 /// Checks a Rootform source, where a wrapper around a whole attribute value or list item has no
 /// meaning. Templates elsewhere in an expression are reported as errors.
@@ -113,7 +110,7 @@ fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnosti
                     )
                 };
                 let message = format!("unnecessary interpolation {place}");
-                out.push(Diagnostic::new(LINT.name, span_of(value), message).help(help));
+                out.push(Diagnostic::new(NAME, span_of(value), message).help(help));
             }
             continue;
         }
@@ -196,7 +193,7 @@ fn is_whole_value(text: &str, tokens: &[Token], start: usize, length: usize) -> 
 fn diagnostic(text: &str, value: &[Token], place: Place, safety: Safety) -> Diagnostic {
     let span = value.first().zip(value.last()).map_or(Span::default(), |(a, b)| a.span.to(b.span));
     let message = "unnecessary interpolation around a single expression";
-    let diagnostic = Diagnostic::new(LINT.name, span, message);
+    let diagnostic = Diagnostic::new(NAME, span, message);
     let Some(edits) = unwrapping(text, value, place) else {
         return diagnostic
             .help("write the expression without quotes, in parentheses if it has several lines");

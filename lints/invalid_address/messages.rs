@@ -1,11 +1,9 @@
 //! Messages of `invalid-address`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::edit::{Edit, Fix};
 use crate::span::{Name, Span};
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-address";
 
 /// Reports a value that is not the `expected` kind of address.
 pub(crate) fn expected(span: Span, expected: &str) -> Diagnostic {

@@ -1,11 +1,9 @@
 //! Messages of `invalid-call`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::counted;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-call";
 
 /// Reports a call with fewer than `least` or more than `most` arguments.
 pub(crate) fn argument_count(

@@ -1,18 +1,13 @@
-//! `invalid-call` is reported by the modules that use `crate::messages::invalid_call`.
+//! The declaration of `invalid-call`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_call::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &[],
-    scope: Scope::Module,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-call",
+    group: Correctness,
     summary: "call with the wrong number of arguments, or with a value that must fail",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
+    reported_for: Unit,
+}

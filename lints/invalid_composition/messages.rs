@@ -1,12 +1,10 @@
 //! Messages of `invalid-composition`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-composition";
 
 /// Rootform's code.
 pub(crate) const CODE: &str = "COMPOSITION_INVALID";

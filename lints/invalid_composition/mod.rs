@@ -1,19 +1,15 @@
-//! `invalid-composition` is reported by the modules that use
-//! `crate::messages::invalid_composition`.
+//! The declaration of `invalid-composition`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_composition::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["COMPOSITION_INVALID"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-composition",
+    group: Correctness,
     summary: "composition without members or with an invalid member",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["COMPOSITION_INVALID"],
+    fix: Unsafe,
+    reported_for: File,
+}

@@ -1,11 +1,9 @@
 //! Messages of `invalid-definition`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::grouped;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-definition";
 
 /// Reports a `description` with more than `max` bytes.
 pub(crate) fn long_description(

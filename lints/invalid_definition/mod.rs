@@ -1,18 +1,14 @@
-//! `invalid-definition` is reported by the modules that use `crate::messages::invalid_definition`.
+//! The declaration of `invalid-definition`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_definition::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["CONCEPT_INVALID", "CONTEXT_INVALID", "RELATION_INVALID"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-definition",
+    group: Correctness,
     summary: "concept, context or relation with a description that is too long",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["CONCEPT_INVALID", "CONTEXT_INVALID", "RELATION_INVALID"],
+    reported_for: File,
+}

@@ -1,11 +1,9 @@
 //! Messages of `invalid-expression`. Other lints use those about JSON strings too.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::{Name, Span};
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-expression";
 
 /// Rootform's code.
 pub(crate) const CODE: &str = "INVALID_EXPRESSION";

@@ -1,18 +1,15 @@
-//! `invalid-expression` is reported by the modules that use `crate::messages::invalid_expression`.
+//! The declaration of `invalid-expression`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_expression::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["INVALID_EXPRESSION"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-expression",
+    group: Correctness,
     summary: "expression that `where` or `assert` does not support",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["INVALID_EXPRESSION"],
+    fix: Unsafe,
+    reported_for: File,
+}

@@ -1,18 +1,14 @@
-//! `invalid-fact` is reported by the modules that use `crate::messages::invalid_fact`.
+//! The declaration of `invalid-fact`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_fact::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["FACT_INVALID"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-fact",
+    group: Correctness,
     summary: "`context`, `relation` or `contribution` without `to`, `via` or exactly one name",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["FACT_INVALID"],
+    reported_for: File,
+}

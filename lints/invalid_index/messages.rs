@@ -1,13 +1,11 @@
 //! Messages of `invalid-index`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{counted, spelled};
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-index";
 
 /// Reports an index on `noun`, such as "a string".
 pub(crate) fn not_indexable(span: Span, noun: &str) -> Diagnostic {

@@ -1,13 +1,11 @@
 //! Messages of `invalid-label`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::{Name, Span};
 use crate::suggest::did_you_mean;
 use crate::text::{self, counted, listed, shorten};
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-label";
 
 const CODE: &str = "INVALID_LABEL";
 

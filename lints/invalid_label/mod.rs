@@ -1,18 +1,15 @@
-//! `invalid-label` is reported by the modules that use `crate::messages::invalid_label`.
+//! The declaration of `invalid-label`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_label::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["INVALID_LABEL"],
-    scope: Scope::Structure,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-label",
+    group: Correctness,
     summary: "block label that is missing, unexpected or invalid",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
+    codes: ["INVALID_LABEL"],
+    fix: Unsafe,
+    reported_for: File,
+}

@@ -1,13 +1,11 @@
 //! Messages of `invalid-policy`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::text::{self, counted, grouped, listed};
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-policy";
 
 /// Rootform's code.
 pub(crate) const CODE: &str = "POLICY_INVALID";

@@ -1,18 +1,15 @@
-//! `invalid-policy` is reported by the modules that use `crate::messages::invalid_policy`.
+//! The declaration of `invalid-policy`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_policy::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["POLICY_INVALID"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-policy",
+    group: Correctness,
     summary: "policy with an invalid target, message or assertion",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["POLICY_INVALID"],
+    fix: Unsafe,
+    reported_for: File,
+}

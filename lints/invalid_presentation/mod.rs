@@ -4,7 +4,8 @@ mod label;
 
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
+use crate::lint::declare_lint;
+use crate::rootform::passes::PresentationPass;
 use crate::rootform::root::Root;
 use crate::rootform::typing::SymbolKind;
 use crate::rootform::value::identifier_fault;
@@ -14,19 +15,14 @@ use crate::syntax::json::{JsonString, Property, Value, parse};
 use crate::text::{grouped, invalid, listed, quoted};
 use foldhash::{HashMap, HashMapExt};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "invalid-presentation",
-    group: Group::Correctness,
-    codes: &[],
-    scope: Scope::Root,
+    group: Correctness,
     summary: "error in the `presentation.json` of a dialect",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Presentation(check)],
-};
+    languages: [Rootform],
+    fix: Unsafe,
+    passes: [PresentationPass(check)],
+}
 
 /// Maximum size of the file in bytes.
 const MAX_BYTES: usize = 64 * 1024;
@@ -57,7 +53,7 @@ fn check(text: &str, root: &Root, out: &mut Vec<Diagnostic>) {
     if text.len() > MAX_BYTES {
         let (max, found) = (grouped(MAX_BYTES), grouped(text.len()));
         let message = format!("this file must have at most {max} bytes, found {found}");
-        return out.push(Diagnostic::new(LINT.name, Span::at(0), message));
+        return out.push(Diagnostic::new(NAME, Span::at(0), message));
     }
     match parse(text) {
         Ok(document) => Presentation { text, root, out }.check(&document.value),
@@ -73,7 +69,7 @@ struct Presentation<'a> {
 
 impl Presentation<'_> {
     fn report(&mut self, span: Span, message: String) -> &mut Diagnostic {
-        self.out.push(Diagnostic::new(LINT.name, span, message));
+        self.out.push(Diagnostic::new(NAME, span, message));
         let last = self.out.len() - 1;
         &mut self.out[last]
     }
@@ -113,8 +109,7 @@ impl Presentation<'_> {
         for property in properties {
             let (name, span) = (property.name.value(self.text), property.name.span);
             if let Some(first) = seen.get(&name) {
-                let diagnostic =
-                    Diagnostic::new(LINT.name, span, format!("`{name}` is already set"));
+                let diagnostic = Diagnostic::new(NAME, span, format!("`{name}` is already set"));
                 self.out.push(diagnostic.related(*first, "first set here"));
             } else {
                 seen.insert(name, span);
@@ -196,7 +191,7 @@ impl Presentation<'_> {
         (known, siblings): (&[&str], &[Property]),
         help: String,
     ) {
-        let diagnostic = Diagnostic::new(LINT.name, name.span, message);
+        let diagnostic = Diagnostic::new(NAME, name.span, message);
         let is_set = |name: &str| siblings.iter().any(|other| other.name.value(self.text) == name);
         let meant = similar_name(&name.value(self.text), known).filter(|meant| !is_set(meant));
         self.out.push(match meant {

@@ -1,12 +1,10 @@
 //! Messages of `invalid-provider`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::text;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-provider";
 
 /// Help for a provider without a label.
 pub(crate) const LABEL_HELP: &str = "add the source address as a label, such as `hashicorp/aws`";

@@ -1,18 +1,15 @@
-//! `invalid-provider` is reported by the modules that use `crate::messages::invalid_provider`.
+//! The declaration of `invalid-provider`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_provider::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["PROVIDER_INVALID"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-provider",
+    group: Correctness,
     summary: "provider with an invalid source address or version constraint",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["PROVIDER_INVALID"],
+    fix: Unsafe,
+    reported_for: File,
+}

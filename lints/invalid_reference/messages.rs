@@ -2,14 +2,12 @@
 
 pub(crate) mod terraform;
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::{Name, Span};
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{invalid, listed};
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-reference";
 
 /// Rootform's code.
 pub(crate) const CODE: &str = "INVALID_REFERENCE";

@@ -1,18 +1,15 @@
-//! `invalid-reference` is reported by the modules that use `crate::messages::invalid_reference`.
+//! The declaration of `invalid-reference`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_reference::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["INVALID_REFERENCE"],
-    scope: Scope::RfAndModule,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-reference",
+    group: Correctness,
     summary: "reference or traversal that is not valid at its position",
-    page: include_str!("page.md"),
-    fix: FixKind::Either,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform, Terraform],
+    codes: ["INVALID_REFERENCE"],
+    fix: Either,
+    reported_for: Unit,
+}

@@ -1,11 +1,9 @@
 //! Messages of `invalid-repetition`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-repetition";
 
 /// Reports an invalid value of `count`.
 pub(crate) fn count(span: Span, reason: &str) -> Diagnostic {

@@ -1,18 +1,14 @@
-//! `invalid-repetition` is reported by the modules that use `crate::messages::invalid_repetition`.
+//! The declaration of `invalid-repetition`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_repetition::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &[],
-    scope: Scope::Module,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-repetition",
+    group: Correctness,
     summary: "invalid value of `count` or `for_each`",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform],
+    fix: Unsafe,
+    reported_for: Unit,
+}

@@ -1,10 +1,8 @@
 //! Messages of `invalid-rule`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-rule";
 
 /// Rootform's code.
 pub(crate) const CODE: &str = "RULE_INVALID";

@@ -1,18 +1,14 @@
-//! `invalid-rule` is reported by the modules that use `crate::messages::invalid_rule`.
+//! The declaration of `invalid-rule`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_rule::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["RULE_INVALID"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-rule",
+    group: Correctness,
     summary: "rule without exactly one valid `match` block",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["RULE_INVALID"],
+    reported_for: File,
+}

@@ -1,12 +1,10 @@
 //! Messages of `invalid-schema`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{counted, grouped, listed};
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-schema";
 
 const TYPES: &str = "use `string`, `number`, `bool`, `any`, `list(T)`, `set(T)`, `map(T)`, \
                      `tuple([T, …])` or `object({ name = T, … })`";

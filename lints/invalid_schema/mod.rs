@@ -1,18 +1,14 @@
-//! `invalid-schema` is reported by the modules that use `crate::messages::invalid_schema`.
+//! The declaration of `invalid-schema`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_schema::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Schema,
-    codes: &[],
-    scope: Scope::Schema,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-schema",
+    group: Schema,
     summary: "schema document with an error",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [WithSchema],
+    fix: Unsafe,
+    reported_for: File,
+}

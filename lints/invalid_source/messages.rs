@@ -1,12 +1,10 @@
 //! Messages of `invalid-source`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::suggest::did_you_mean;
 use crate::text::spelled;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-source";
 
 /// Reports a source of a module that has no known form.
 pub(crate) fn module(span: Span) -> Diagnostic {

@@ -1,18 +1,13 @@
-//! `invalid-source` is reported by the modules that use `crate::messages::invalid_source`.
+//! The declaration of `invalid-source`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_source::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &[],
-    scope: Scope::Module,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-source",
+    group: Correctness,
     summary: "invalid source of a module or provider, or missing module directory",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Terragrunt],
+    reported_for: Unit,
+}

@@ -1,10 +1,8 @@
 //! Messages of `invalid-template`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-template";
 
 /// Reports a syntax error at `position` in a template.
 pub(crate) fn syntax(span: Span, position: &str) -> Diagnostic {

@@ -1,18 +1,13 @@
-//! `invalid-template` is reported by the modules that use `crate::messages::invalid_template`.
+//! The declaration of `invalid-template`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_template::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &[],
-    scope: Scope::Module,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-template",
+    group: Correctness,
     summary: "template file with a syntax error or a variable that is not set",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Packer],
+    reported_for: Unit,
+}

@@ -1,12 +1,10 @@
 //! Messages of `invalid-type`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::suggest::similar_name;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-type";
 
 const KEYWORDS: [&str; 4] = ["string", "number", "bool", "any"];
 const CONSTRUCTORS: [&str; 6] = ["list", "set", "map", "tuple", "object", "optional"];

@@ -1,18 +1,14 @@
-//! `invalid-type` is reported by the modules that use `crate::messages::invalid_type`.
+//! The declaration of `invalid-type`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_type::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &[],
-    scope: Scope::Module,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-type",
+    group: Correctness,
     summary: "invalid type constraint",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Nomad, Packer, Bake],
+    fix: Unsafe,
+    reported_for: Unit,
+}

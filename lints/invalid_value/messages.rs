@@ -1,13 +1,11 @@
 //! Messages of `invalid-value`. Other lints use those about lists and words too.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
 use crate::span::Span;
 use crate::text::{self, listed, shorten};
 use std::fmt::Arguments;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-value";
 
 /// Rootform's code.
 pub(crate) const CODE: &str = "INVALID_VALUE";

@@ -1,18 +1,15 @@
-//! `invalid-value` is reported by the modules that use `crate::messages::invalid_value`.
+//! The declaration of `invalid-value`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_value::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["INVALID_VALUE"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-value",
+    group: Correctness,
     summary: "constant value that its attribute does not accept",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform, Nomad, Packer, Bake, Terragrunt],
+    codes: ["INVALID_VALUE"],
+    fix: Unsafe,
+    reported_for: File,
+}

@@ -1,11 +1,9 @@
 //! Messages of `invalid-version`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "invalid-version";
 
 /// Reports a malformed part of a constraint.
 pub(crate) fn invalid(span: Span, clause: &str) -> Diagnostic {

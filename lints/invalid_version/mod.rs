@@ -1,18 +1,13 @@
-//! `invalid-version` is reported by the modules that use `crate::messages::invalid_version`.
+//! The declaration of `invalid-version`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::invalid_version::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &[],
-    scope: Scope::Module,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "invalid-version",
+    group: Correctness,
     summary: "invalid version constraint",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Packer, Terragrunt],
+    reported_for: Unit,
+}

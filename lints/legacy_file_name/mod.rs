@@ -2,23 +2,18 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
-use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
+use crate::lint::declare_lint;
+use crate::rootform::passes::{Source, SourcePass};
 use crate::source::text::strip_bom;
 use crate::span::Span;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "legacy-file-name",
-    group: Group::Deprecated,
-    codes: &[],
-    scope: Scope::Rf,
+    group: Deprecated,
     summary: "Rootform file with the old extension `.rf`",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(check)],
-};
+    languages: [Rootform],
+    passes: [SourcePass(check)],
+}
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     if source.file_type != FileType::LEGACY_ROOTFORM {
@@ -28,7 +23,7 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let start = text.len() - strip_bom(text).len();
     let message = "Rootform ignores files with the extension `.rf`";
     out.push(
-        Diagnostic::new(LINT.name, Span::at(start), message)
+        Diagnostic::new(NAME, Span::at(start), message)
             .help("run `rf migrate`, or change the extension to `.rf.hcl`"),
     );
 }

@@ -1,9 +1,11 @@
 //! `legacy-index`: an index in the old syntax `.0` instead of `[0]`.
 
+use crate::analysis::FallbackPass;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::languages::{Language, Semantics};
-use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
+use crate::lint::declare_lint;
+use crate::rootform::passes::{Source, SourcePass};
 use crate::schema::Value;
 use crate::span::{Areas, Span};
 use crate::syntax::document::{Document, ValueRef};
@@ -13,19 +15,14 @@ use crate::syntax::template::JsonTemplate;
 use crate::syntax::token::{Token, TokenKind as T};
 use std::cell::LazyCell;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "legacy-index",
-    group: Group::Deprecated,
-    codes: &[],
-    scope: Scope::All,
+    group: Deprecated,
     summary: "index that is written with a dot: `a.0.b`",
-    page: include_str!("page.md"),
-    fix: FixKind::Safe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(in_rootform), Check::Other(in_other)],
-};
+    languages: [All],
+    fix: Safe,
+    passes: [SourcePass(in_rootform), FallbackPass(in_other)],
+}
 
 /// Checks the constant strings of a Rootform source. In paths and references, such an index is
 /// reported by `invalid-reference`.
@@ -76,7 +73,7 @@ fn splats(tokens: &[Token], out: &mut Vec<Diagnostic>) {
             continue;
         }
         let span = span_of(pair);
-        let diagnostic = Diagnostic::new(LINT.name, span, "legacy splat syntax `.*`");
+        let diagnostic = Diagnostic::new(NAME, span, "legacy splat syntax `.*`");
         let mut after = tokens[at + 2..].iter().map(|it| it.kind).filter(|kind| !is_trivia(*kind));
         loop {
             match (after.next(), after.next()) {
@@ -182,7 +179,7 @@ fn in_tokens(
         }
         let span = place(tokens[start].span.to(tokens[at - 1].span));
         let message = format!("legacy index syntax `{written}`");
-        let diagnostic = Diagnostic::new(LINT.name, span, message);
+        let diagnostic = Diagnostic::new(NAME, span, message);
         out.push(if follows_splat(tokens, start) {
             diagnostic.help("write the index in brackets and replace `.*` with `[*]`")
         } else if commented {

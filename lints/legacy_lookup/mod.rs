@@ -1,28 +1,24 @@
 //! `legacy-lookup`: a call of Terraform's `lookup` function without a default value.
 
+use crate::analysis::FallbackPass;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix, Safety};
 use crate::languages::{Language, Semantics};
-use crate::lint::{Check, FixKind, Group, Lint, Scope, visit_expressions};
+use crate::lint::{declare_lint, visit_expressions};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use hcl_edit::expr::{Expression, FuncCall, ObjectKey, TraversalOperator};
 use hcl_edit::visit::{Visit, visit_func_call, visit_object_key};
 use std::ops::Range;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "legacy-lookup",
-    group: Group::Deprecated,
-    codes: &[],
-    scope: Scope::Module,
+    group: Deprecated,
     summary: "`lookup` without a default value",
-    page: include_str!("page.md"),
-    fix: FixKind::Either,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Other(check)],
-};
+    languages: [Terraform],
+    fix: Either,
+    passes: [FallbackPass(check)],
+}
 
 fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     if language.semantics == Semantics::Terraform {
@@ -89,7 +85,7 @@ impl Lookups<'_> {
         let safety = if is_safe { Safety::Safe } else { Safety::Unsafe };
         let [call, inner, key] = [self.range(call)?, self.range(map)?, self.range(key)?];
         let message = "`lookup` without a default value";
-        let diagnostic = Diagnostic::new(LINT.name, (self.place)(call.clone()), message);
+        let diagnostic = Diagnostic::new(NAME, (self.place)(call.clone()), message);
         let gaps = [call.start..inner.start, inner.end..key.start, key.end..call.end];
         let has_comment = gaps.iter().any(|gap| {
             let gap = &self.text[gap.clone()];

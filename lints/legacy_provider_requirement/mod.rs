@@ -2,29 +2,23 @@
 
 use super::unpinned_provider::uses;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
-use crate::terraform::{Details, LocalModules, Module, Role};
+use crate::lint::declare_lint;
+use crate::terraform::{Details, LocalModules, Module, ModuleContext, ModulePass, Role};
 use foldhash::HashSet;
 use std::cell::LazyCell;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "legacy-provider-requirement",
-    group: Group::Style,
-    codes: &[],
-    scope: Scope::Module,
+    group: Style,
     summary: "required provider without `source`, or `version` in a `provider` block",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Module(check)],
-};
+    languages: [Terraform],
+    passes: [ModulePass(check)],
+}
 
 fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    context: &Context<'_>,
+    context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     let used =
@@ -41,14 +35,14 @@ fn check(
                 let help = format!(
                     "write `{{ source = …, version = … }}`; the default source is `hashicorp/{name}`"
                 );
-                let diagnostic = Diagnostic::new(LINT.name, place.span, message).help(help);
+                let diagnostic = Diagnostic::new(NAME, place.span, message).help(help);
                 out.push(FileDiagnostic { file, diagnostic });
             }
         }
         for definition in &index.definitions {
             if matches!(definition.details, Details::Provider { has_version: true, .. }) {
                 let message = "`version` in a `provider` block is deprecated";
-                let diagnostic = Diagnostic::new(LINT.name, definition.header, message)
+                let diagnostic = Diagnostic::new(NAME, definition.header, message)
                     .help("move it to `required_providers`");
                 out.push(FileDiagnostic { file, diagnostic });
             }

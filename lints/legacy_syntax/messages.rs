@@ -1,12 +1,10 @@
 //! Messages of `legacy-syntax`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::{Name, Span};
 use crate::text::listed;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "legacy-syntax";
 
 /// The former owner of the built-in symbols.
 pub(crate) const FORMER_OWNER: &str = "core";

@@ -1,18 +1,15 @@
-//! `legacy-syntax` is reported by the modules that use `crate::messages::legacy_syntax`.
+//! The declaration of `legacy-syntax`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::legacy_syntax::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["UNKNOWN_BLOCK", "UNKNOWN_ATTRIBUTE", "INVALID_REFERENCE", "POLICY_OWNER_UNKNOWN"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "legacy-syntax",
+    group: Correctness,
     summary: "Rootform syntax from before language 0.1.0",
-    page: include_str!("page.md"),
-    fix: FixKind::Either,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["UNKNOWN_BLOCK", "UNKNOWN_ATTRIBUTE", "INVALID_REFERENCE", "POLICY_OWNER_UNKNOWN"],
+    fix: Either,
+    reported_for: File,
+}

@@ -1,12 +1,10 @@
 //! Messages of `limit-exceeded`.
 
-use super::{invalid_expression, invalid_policy};
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::messages::{invalid_expression, invalid_policy};
 use crate::span::Span;
 use crate::text::grouped;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "limit-exceeded";
 
 /// Limit of the Rootform language.
 pub(crate) struct Limit<'a> {

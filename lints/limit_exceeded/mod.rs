@@ -1,18 +1,14 @@
-//! `limit-exceeded` is reported by the modules that use `crate::messages::limit_exceeded`.
+//! The declaration of `limit-exceeded`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::limit_exceeded::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["INVALID_EXPRESSION", "INVALID_REFERENCE", "POLICY_INVALID"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "limit-exceeded",
+    group: Correctness,
     summary: "value that exceeds a limit of the Rootform language",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["INVALID_EXPRESSION", "INVALID_REFERENCE", "POLICY_INVALID"],
+    reported_for: File,
+}

@@ -1,22 +1,17 @@
 //! `mismatched-literals`: an equality of two literals of different types.
 
 use crate::diagnostic::Diagnostic;
-use crate::lint::{Check, ConditionKind, FixKind, Group, Lint, Scope, Source};
+use crate::lint::declare_lint;
 use crate::rootform::expression::{Expr, Kind};
+use crate::rootform::passes::{ConditionKind, Source, SourcePass};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "mismatched-literals",
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Rf,
+    group: Suspicious,
     summary: "equality of literals with different types",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(check)],
-};
+    languages: [Rootform],
+    passes: [SourcePass(check)],
+}
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     // The types in an assertion are checked when it is parsed.
@@ -33,7 +28,7 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
                 source.quote(expr)
             );
             let help = "compare an attribute of `source` with a literal of the same type";
-            out.push(Diagnostic::new(LINT.name, expr.span, message).help(help));
+            out.push(Diagnostic::new(NAME, expr.span, message).help(help));
         });
     }
 }

@@ -1,10 +1,8 @@
 //! Messages of `misplaced-policy`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "misplaced-policy";
 
 /// Reports a policy among the sources of a dialect.
 pub(crate) fn in_dialect(span: Span, dialect: Location) -> Diagnostic {

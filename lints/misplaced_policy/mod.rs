@@ -1,18 +1,14 @@
-//! `misplaced-policy` is reported by the modules that use `crate::messages::misplaced_policy`.
+//! The declaration of `misplaced-policy`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::misplaced_policy::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["POLICY_NOT_ALLOWED"],
-    scope: Scope::Root,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "misplaced-policy",
+    group: Correctness,
     summary: "policy in a dialect",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["POLICY_NOT_ALLOWED"],
+    reported_for: Unit,
+}

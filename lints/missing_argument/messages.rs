@@ -1,11 +1,9 @@
 //! Messages of `missing-argument`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::listed;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "missing-argument";
 
 /// Reports required variables without a value. `noun` is what sets one; there is at least one name.
 pub(crate) fn missing(span: Span, noun: &str, names: &[&str]) -> Diagnostic {

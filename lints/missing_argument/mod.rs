@@ -1,29 +1,26 @@
 //! `missing-argument`: a call of a Terraform module that does not set a required variable.
 
+pub(crate) mod messages;
+
 use crate::diagnostic::FileDiagnostic;
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::lint::declare_lint;
 use crate::messages::missing_argument;
-use crate::terraform::{LocalModules, Module, Role, SymbolKind};
+use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass, Role, SymbolKind};
 use foldhash::HashSet;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: missing_argument::NAME,
-    group: Group::Correctness,
-    codes: &[],
-    scope: Scope::Module,
+declare_lint! {
+    name: "missing-argument",
+    group: Correctness,
     summary: "call of a module that does not set a required variable",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Module(check)],
-};
+    languages: [Terraform, Terragrunt],
+    reported_for: Unit,
+    passes: [ModulePass(check)],
+}
 
 fn check(
     module: &Module<'_>,
     local: LocalModules<'_>,
-    _context: &Context<'_>,
+    _context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     // An override file that cannot be read may set the argument.

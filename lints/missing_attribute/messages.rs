@@ -1,12 +1,10 @@
 //! Messages of `missing-attribute`, and examples of the attributes that Rootform requires.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::text::in_body;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "missing-attribute";
 
 /// Reports a body at `span` without a required attribute. `example` shows how to write the
 /// attribute.

@@ -1,18 +1,15 @@
-//! `missing-attribute` is reported by the modules that use `crate::messages::missing_attribute`.
+//! The declaration of `missing-attribute`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::missing_attribute::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["MISSING_ATTRIBUTE"],
-    scope: Scope::Structure,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "missing-attribute",
+    group: Correctness,
     summary: "block without a required attribute",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
+    codes: ["MISSING_ATTRIBUTE"],
+    fix: Unsafe,
+    reported_for: File,
+}

@@ -1,10 +1,8 @@
 //! Messages of `missing-companion`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "missing-companion";
 
 /// Reports the attribute `name`, which requires the missing attribute `other`.
 pub(crate) fn missing(span: Span, name: &str, other: &str) -> Diagnostic {

@@ -1,18 +1,13 @@
-//! `missing-companion` is reported by the modules that use `crate::messages::missing_companion`.
+//! The declaration of `missing-companion`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::missing_companion::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Schema,
-    codes: &[],
-    scope: Scope::Schema,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "missing-companion",
+    group: Schema,
     summary: "attribute that is set without another one that it requires",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Bake, WithSchema],
+    reported_for: File,
+}

@@ -1,29 +1,28 @@
 //! `missing-description`: a definition without a `description`.
 
+use crate::config::OptionEntry;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, OptionEntry, Scope, Source};
+use crate::lint::declare_lint;
 use crate::rootform::grammar::STRUCTURE;
+use crate::rootform::passes::{Source, SourcePass};
 use crate::rootform::typing::SymbolKind;
 use crate::syntax::document::Item;
-use crate::terraform::{Details, LocalModules, Module, SymbolKind as TerraformKind};
+use crate::terraform::{
+    Details, LocalModules, Module, ModuleContext, ModulePass, SymbolKind as TerraformKind,
+};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "missing-description",
-    group: Group::Pedantic,
-    codes: &[],
-    scope: Scope::RfAndModule,
+    group: Pedantic,
     summary: "definition without a description",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[OptionEntry::one_of(
+    languages: [Rootform, Terraform],
+    options: [OptionEntry::one_of(
         "terraform",
         &["all", "variables", "outputs"],
         "the Terraform definitions to check",
     )],
-    checks: &[Check::Model(check), Check::Module(in_module)],
-};
+    passes: [SourcePass(check), ModulePass(in_module)],
+}
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let schema = &STRUCTURE.schema;
@@ -47,7 +46,7 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
         let name = block.labels.first().map_or(String::new(), |name| format!(" `{}`", name.text));
         let message = format!("missing description for {}{name}", kind.word());
         out.push(
-            Diagnostic::new(LINT.name, block.header, message)
+            Diagnostic::new(NAME, block.header, message)
                 .help("add a `description` that explains it in one sentence"),
         );
     }
@@ -57,10 +56,10 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 fn in_module(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    context: &Context<'_>,
+    context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
-    let wanted = context.options.text(&LINT, "terraform");
+    let wanted = DECLARATION.options_in(context.options).text("terraform");
     let variables = module.symbols(TerraformKind::Variable).filter(|_| wanted != "outputs");
     let outputs = module.symbols(TerraformKind::Output).filter(|_| wanted != "variables");
     for found in variables.chain(outputs) {
@@ -72,7 +71,7 @@ fn in_module(
             let symbol = &found.first.symbol;
             let message =
                 format!("missing description for {} `{}`", symbol.kind.noun(), symbol.name());
-            let diagnostic = Diagnostic::new(LINT.name, found.first.header, message)
+            let diagnostic = Diagnostic::new(NAME, found.first.header, message)
                 .help("add a `description` that explains it in one sentence");
             out.push(FileDiagnostic { file: found.file, diagnostic });
         }

@@ -1,11 +1,9 @@
 //! Messages of `missing-file`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::spelled;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "missing-file";
 
 /// Reports a path to a file that does not exist. `name` is its last part.
 pub(crate) fn missing(span: Span, name: &str) -> Diagnostic {

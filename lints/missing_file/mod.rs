@@ -1,18 +1,13 @@
-//! `missing-file` is reported by the modules that use `crate::messages::missing_file`.
+//! The declaration of `missing-file`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::missing_file::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Module,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "missing-file",
+    group: Suspicious,
     summary: "function that reads a file that does not exist",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Packer],
+    reported_for: Unit,
+}

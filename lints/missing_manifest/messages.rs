@@ -1,10 +1,8 @@
 //! Messages of `missing-manifest`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "missing-manifest";
 
 /// Reports a directory without a `dialect` or `policy_pack` block, at the start of its first file.
 pub(crate) fn missing(block_type: &str) -> Diagnostic {

@@ -1,18 +1,14 @@
-//! `missing-manifest` is reported by the modules that use `crate::messages::missing_manifest`.
+//! The declaration of `missing-manifest`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::missing_manifest::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["DIALECT_MISSING", "PACK_MISSING"],
-    scope: Scope::Root,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "missing-manifest",
+    group: Correctness,
     summary: "source directory without a `dialect` or `policy_pack` block",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["DIALECT_MISSING", "PACK_MISSING"],
+    reported_for: Unit,
+}

@@ -1,11 +1,9 @@
 //! Messages of `missing-null-policy`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "missing-null-policy";
 
 /// Reports a block without `on_null`, `on_empty` or both, which are the `names`. `addition` adds the
 /// attributes, if possible.

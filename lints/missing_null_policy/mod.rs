@@ -1,19 +1,15 @@
-//! `missing-null-policy` is reported by the modules that use
-//! `crate::messages::missing_null_policy`.
+//! The declaration of `missing-null-policy`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::missing_null_policy::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["EMISSION_ON_NULL_REQUIRED", "EMISSION_ON_EMPTY_REQUIRED"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "missing-null-policy",
+    group: Correctness,
     summary: "`context`, `relation` or `contribution` without `on_null` or `on_empty`",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["EMISSION_ON_NULL_REQUIRED", "EMISSION_ON_EMPTY_REQUIRED"],
+    fix: Unsafe,
+    reported_for: File,
+}

@@ -1,10 +1,8 @@
 //! Messages of `missing-provider`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "missing-provider";
 
 /// Reports a dialect that has rules but no `provider`.
 pub(crate) fn missing(span: Span) -> Diagnostic {

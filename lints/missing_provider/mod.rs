@@ -1,18 +1,14 @@
-//! `missing-provider` is reported by the modules that use `crate::messages::missing_provider`.
+//! The declaration of `missing-provider`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::missing_provider::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["PROVIDER_REQUIRED"],
-    scope: Scope::Root,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "missing-provider",
+    group: Correctness,
     summary: "dialect with rules but without a provider",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["PROVIDER_REQUIRED"],
+    reported_for: Unit,
+}

@@ -1,28 +1,24 @@
 //! `missing-required-version`: a Terraform root module that any version of Terraform can apply.
 
+use crate::config::OptionEntry;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, OptionEntry, Scope, TflintComments};
+use crate::lint::{TflintComments, declare_lint};
 use crate::span::Span;
-use crate::terraform::{Details, FileIndex, LocalModules, Module};
+use crate::terraform::{Details, FileIndex, LocalModules, Module, ModuleContext, ModulePass};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "missing-required-version",
-    group: Group::Style,
-    codes: &[],
-    scope: Scope::Module,
+    group: Style,
     summary: "root module without `required_version`",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[OptionEntry::one_of("modules", &["root", "all"], "the modules to check")],
-    checks: &[Check::Module(check)],
-};
+    languages: [Terraform],
+    options: [OptionEntry::one_of("modules", &["root", "all"], "the modules to check")],
+    passes: [ModulePass(check)],
+}
 
 fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    context: &Context<'_>,
+    context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     if !module.is_complete || module.files.iter().any(|file| file.has_required_version) {
@@ -38,18 +34,17 @@ fn check(
     if places.is_empty() {
         places.extend(main.map(|(at, _)| (at, Span::at(0))));
     }
-    let (first, noun) = if context.options.text(&LINT, "modules") == "all" {
+    let (first, noun) = if DECLARATION.options_in(context.options).text("modules") == "all" {
         (places.first().copied(), "module")
     } else {
         (files().find_map(|(at, file)| Some((at, root_block(file)?))), "root module")
     };
     let mut comments = TflintComments::new(context.texts);
     if let Some((file, span)) = first
-        && !places.iter().any(|(file, span)| comments.suppress(&LINT, *file, *span))
+        && !places.iter().any(|(file, span)| comments.suppress(NAME, *file, *span))
     {
-        let diagnostic =
-            Diagnostic::new(LINT.name, span, format!("{noun} without `required_version`"))
-                .help("add `required_version = \">= …\"` to the `terraform` block");
+        let diagnostic = Diagnostic::new(NAME, span, format!("{noun} without `required_version`"))
+            .help("add `required_version = \">= …\"` to the `terraform` block");
         out.push(FileDiagnostic { file, diagnostic });
     }
 }

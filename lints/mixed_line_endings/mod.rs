@@ -1,24 +1,20 @@
 //! `mixed-line-endings`: both `\n` and `\r\n` as line endings in one file.
 
+use crate::analysis::TextPass;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
+use crate::lint::declare_lint;
 use crate::span::Span;
 use memchr::memchr;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "mixed-line-endings",
-    group: Group::Style,
-    codes: &[],
-    scope: Scope::All,
+    group: Style,
     summary: "file with both `\\n` and `\\r\\n` line endings",
-    page: include_str!("page.md"),
-    fix: FixKind::Safe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Text(check)],
-};
+    languages: [All],
+    fix: Safe,
+    passes: [TextPass(check)],
+}
 
 /// Reports line endings that differ from the first one of `text`, in a single diagnostic.
 ///
@@ -46,7 +42,7 @@ pub fn check(text: &str, protected: &[Span], out: &mut Vec<Diagnostic>) {
         format!("mixed line endings: {same} {kept_name} and {} {changed_name}", different.len());
     let edits: Vec<Edit> = different.into_iter().map(|span| Edit::replace(span, kept)).collect();
     out.push(
-        Diagnostic::new(LINT.name, place, message)
+        Diagnostic::new(NAME, place, message)
             .label(format!("first {changed_name}"))
             .fix(Fix::safe(format!("use {kept_name} for all lines"), edits)),
     );

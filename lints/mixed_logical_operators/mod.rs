@@ -2,24 +2,20 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
-use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
+use crate::lint::declare_lint;
 use crate::rootform::condition_syntax::{Parent, walk};
 use crate::rootform::expression::{Binary, Expr, Kind, Operator};
+use crate::rootform::passes::{Source, SourcePass};
 use crate::span::Span;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "mixed-logical-operators",
-    group: Group::Style,
-    codes: &[],
-    scope: Scope::Rf,
+    group: Style,
     summary: "`&&` and `||` without parentheses between them",
-    page: include_str!("page.md"),
-    fix: FixKind::Safe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(check)],
-};
+    languages: [Rootform],
+    fix: Safe,
+    passes: [SourcePass(check)],
+}
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for condition in source.conditions() {
@@ -59,7 +55,7 @@ fn ands<'e>(or: &'e Binary<'_>, groups: &mut Vec<Span>) {
 
 fn diagnostic(groups: &[Span], room: bool) -> Diagnostic {
     let message = "`&&` and `||` are mixed without parentheses";
-    let mut diagnostic = Diagnostic::new(LINT.name, groups[0], message).label("evaluated first");
+    let mut diagnostic = Diagnostic::new(NAME, groups[0], message).label("evaluated first");
     for group in &groups[1..] {
         diagnostic = diagnostic.related(*group, "evaluated first");
     }

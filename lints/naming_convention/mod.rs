@@ -1,20 +1,16 @@
 //! `naming-convention`: a name in a Terraform module that does not follow the convention.
 
+use crate::config::OptionEntry;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, OptionEntry, Scope};
-use crate::terraform::{LocalModules, Module, SymbolKind};
+use crate::lint::declare_lint;
+use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass, SymbolKind};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "naming-convention",
-    group: Group::Pedantic,
-    codes: &[],
-    scope: Scope::Module,
+    group: Pedantic,
     summary: "name that is not in snake_case",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[
+    languages: [Terraform],
+    options: [
         OptionEntry::one_of(
             "format",
             &["snake_case", "mixed_snake_case", "kebab-case"],
@@ -29,22 +25,25 @@ pub static LINT: Lint = Lint {
         OptionEntry::pattern("resource-pattern", "for resources"),
         OptionEntry::pattern("variable-pattern", "for variables"),
     ],
-    checks: &[Check::Module(check)],
-};
+    passes: [ModulePass(check)],
+}
 
 fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    context: &Context<'_>,
+    context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
-    let format = context.options.text(&LINT, "format");
-    let patterns: Vec<_> = (LINT.options.iter())
+    let format = DECLARATION.options_in(context.options).text("format");
+    let patterns: Vec<_> = (DECLARATION.options.iter())
         .filter_map(|it| {
-            Some((it.name.strip_suffix("-pattern")?, context.options.pattern(&LINT, it.name)?))
+            Some((
+                it.name.strip_suffix("-pattern")?,
+                DECLARATION.options_in(context.options).pattern(it.name)?,
+            ))
         })
         .collect();
-    let general = context.options.pattern(&LINT, "pattern");
+    let general = DECLARATION.options_in(context.options).pattern("pattern");
     let mut check = |file, block: &str, noun: &str, name: &str, span| {
         let own = patterns.iter().find(|(of, _)| *of == block).map(|(_, pattern)| pattern);
         let problem = match own.or(general.as_ref()) {
@@ -59,7 +58,7 @@ fn check(
             _ => "rename it",
         };
         let message = format!("the name of {noun} `{name}` {problem}");
-        let diagnostic = Diagnostic::new(LINT.name, span, message).help(help);
+        let diagnostic = Diagnostic::new(NAME, span, message).help(help);
         out.push(FileDiagnostic { file, diagnostic });
     };
     for (file, index) in module.files.iter().enumerate() {

@@ -1,35 +1,31 @@
 //! `near-limit`: a value that is close to a limit of the Rootform language.
 
+use crate::analysis::Options;
+use crate::config::{OptionDefault, OptionEntry};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{
-    Check, Context, FixKind, Group, Lint, OptionDefault, OptionEntry, Options, Scope, Source,
-};
+use crate::lint::declare_lint;
 use crate::rootform::condition_syntax::{Parent, walk};
 use crate::rootform::expression::{Expr, Kind, ParsedExpr, Size};
 use crate::rootform::model::{Policy, Rule};
+use crate::rootform::passes::{Context, RootPass, Source, SourcePass};
 use crate::rootform::root::{self, Root};
 use crate::rootform::typing::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
 use crate::rootform::value::{MAX_ITEMS, MAX_STRING, MAX_TEXT};
 use crate::span::Span;
 use crate::text::grouped;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "near-limit",
-    group: Group::Limits,
-    codes: &[],
-    scope: Scope::Rf,
+    group: Limits,
     summary: "value that is close to a limit of the Rootform language",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[OptionEntry {
+    languages: [Rootform],
+    options: [OptionEntry {
         name: "percent",
         default: OptionDefault::Integer { value: 80, within: 1..=100 },
         about: "percentage of a limit from which values are reported",
     }],
-    checks: &[Check::Model(check), Check::Root(check_root)],
-};
+    passes: [SourcePass(check), RootPass(check_root)],
+}
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let mut limits = Limits { percent: percent(source.options), out };
@@ -54,7 +50,7 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 fn percent(options: &Options) -> usize {
-    usize::try_from(options.integer(&LINT, "percent")).unwrap_or(100)
+    usize::try_from(DECLARATION.options_in(options).integer("percent")).unwrap_or(100)
 }
 
 /// Checks whether `count` is close to `limit` but does not exceed it.
@@ -76,7 +72,7 @@ impl Limits<'_> {
     fn count(&mut self, span: Span, what: &str, count: usize, limit: usize, unit: &str) {
         if is_near(count, limit, self.percent) {
             let message = message(what, count, limit, unit);
-            self.out.push(Diagnostic::new(LINT.name, span, message));
+            self.out.push(Diagnostic::new(NAME, span, message));
         }
     }
 
@@ -88,7 +84,7 @@ impl Limits<'_> {
             if is_near(depth, MAX_DEPTH, self.percent) {
                 let message = message("this expression", depth, MAX_DEPTH, "levels of nesting");
                 let help = regrouping(&parsed.expr);
-                self.out.push(Diagnostic { help, ..Diagnostic::new(LINT.name, span, message) });
+                self.out.push(Diagnostic { help, ..Diagnostic::new(NAME, span, message) });
             }
             self.count(span, "this expression", nodes, MAX_NODES, "operators and operands");
         }
@@ -160,7 +156,7 @@ fn check_root(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>)
     for total in root.totals() {
         if is_near(total.count, total.limit, percent(context.options)) {
             let message = message("this policy pack", total.count, total.limit, total.what);
-            let diagnostic = Diagnostic::new(LINT.name, span, message);
+            let diagnostic = Diagnostic::new(NAME, span, message);
             out.push(FileDiagnostic {
                 file,
                 diagnostic: diagnostic.help("split it into several policy packs"),

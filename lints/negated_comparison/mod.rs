@@ -2,25 +2,21 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
-use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
+use crate::lint::declare_lint;
 use crate::rootform::condition_syntax::{
     Parent, first_sign, parentheses, spans_lines, walk, without_parentheses,
 };
 use crate::rootform::expression::{Expr, Kind, Operator};
+use crate::rootform::passes::{Source, SourcePass};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "negated-comparison",
-    group: Group::Pedantic,
-    codes: &[],
-    scope: Scope::Rf,
+    group: Pedantic,
     summary: "negated comparison: `!(a == b)`",
-    page: include_str!("page.md"),
-    fix: FixKind::Safe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(check)],
-};
+    languages: [Rootform],
+    fix: Safe,
+    passes: [SourcePass(check)],
+}
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let text = source.document.text();
@@ -60,7 +56,7 @@ fn diagnostic(
     let (operator, opposite) = (comparison.operator.as_str(), opposite.as_str());
     let message = format!("unnecessary negation of `{operator}`");
     let fix = Fix::safe(format!("use `{opposite}` instead"), edits);
-    Some(Diagnostic::new(LINT.name, expr.span, message).fix(fix))
+    Some(Diagnostic::new(NAME, expr.span, message).fix(fix))
 }
 
 /// Returns the operator with the opposite result. Both are unknown for the same operands.

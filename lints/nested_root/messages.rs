@@ -1,10 +1,8 @@
 //! Messages of `nested-root`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "nested-root";
 
 /// Reports a manifest below the directory of the `outer` one.
 pub(crate) fn nested(span: Span, outer: Location) -> Diagnostic {

@@ -1,18 +1,13 @@
-//! `nested-root` is reported by the modules that use `crate::messages::nested_root`.
+//! The declaration of `nested-root`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::nested_root::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Root,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "nested-root",
+    group: Suspicious,
     summary: "dialect or policy pack in the directory of another one",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    reported_for: Unit,
+}

@@ -1,11 +1,9 @@
 //! Messages of `nesting-too-deep`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::grouped;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "nesting-too-deep";
 
 /// Reports a bracket, block or template at `span` that is nested more than `max` levels deep.
 pub(crate) fn too_deep(span: Span, max: usize) -> Diagnostic {

@@ -1,18 +1,15 @@
-//! `nesting-too-deep` is reported by the modules that use `crate::messages::nesting_too_deep`.
+//! The declaration of `nesting-too-deep`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::nesting_too_deep::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["NESTING_TOO_DEEP"],
-    scope: Scope::All,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "nesting-too-deep",
+    group: Correctness,
     summary: "nesting that is more than 10,000 levels deep",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
+    languages: [All],
+    codes: ["NESTING_TOO_DEEP"],
     fixed_level: true,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    reported_for: File,
+}

@@ -1,11 +1,9 @@
 //! Messages of `no-matching-variant`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::listed;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "no-matching-variant";
 
 /// Reports a body at `span` that matches none of the `variants`. The errors for the `closest`
 /// variant are reported separately.

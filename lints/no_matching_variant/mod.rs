@@ -1,19 +1,13 @@
-//! `no-matching-variant` is reported by the modules that use
-//! `crate::messages::no_matching_variant`.
+//! The declaration of `no-matching-variant`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::no_matching_variant::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Schema,
-    codes: &[],
-    scope: Scope::Schema,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "no-matching-variant",
+    group: Schema,
     summary: "body that does not match exactly one variant in the schema",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [WithSchema],
+    reported_for: File,
+}

@@ -1,10 +1,8 @@
 //! Messages of `non-constant-value`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "non-constant-value";
 
 /// Reports a function or a reference in the value of `name`.
 pub(crate) fn not_constant(span: Span, name: &str, is_function: bool) -> Diagnostic {

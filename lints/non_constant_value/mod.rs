@@ -1,18 +1,13 @@
-//! `non-constant-value` is reported by the modules that use `crate::messages::non_constant_value`.
+//! The declaration of `non-constant-value`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::non_constant_value::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &[],
-    scope: Scope::Module,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "non-constant-value",
+    group: Correctness,
     summary: "reference or function call where a constant is needed",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Nomad, Packer],
+    reported_for: Unit,
+}

@@ -1,28 +1,22 @@
 //! `nonstandard-layout`: module that is not split into `main.tf`, `variables.tf` and `outputs.tf`.
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::lint::declare_lint;
 use crate::span::Span;
-use crate::terraform::{LocalModules, Module, SymbolKind};
+use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass, SymbolKind};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "nonstandard-layout",
-    group: Group::Pedantic,
-    codes: &[],
-    scope: Scope::Module,
+    group: Pedantic,
     summary: "module that is not split into `main.tf`, `variables.tf` and `outputs.tf`",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Module(check)],
-};
+    languages: [Terraform],
+    passes: [ModulePass(check)],
+}
 
 fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    context: &Context<'_>,
+    context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     let kinds = [(SymbolKind::Variable, "variables"), (SymbolKind::Output, "outputs")];
@@ -36,7 +30,7 @@ fn check(
         for stem in ["main"].into_iter().chain(empty.map(|(_, stem)| *stem)) {
             if files().all(|(_, it)| &*it.stem != stem) {
                 let message = format!("this module has no `{stem}.tf`");
-                let diagnostic = Diagnostic::new(LINT.name, Span::at(0), message)
+                let diagnostic = Diagnostic::new(NAME, Span::at(0), message)
                     .help("create the file; it can be empty");
                 out.push(FileDiagnostic { file, diagnostic });
             }
@@ -50,7 +44,7 @@ fn check(
             }
             let message =
                 format!("{} `{}` is not in `{stem}.tf`", kind.noun(), found.first.symbol.name());
-            let diagnostic = Diagnostic::new(LINT.name, found.first.header, message)
+            let diagnostic = Diagnostic::new(NAME, found.first.header, message)
                 .help(format!("move it to `{stem}.tf`"));
             out.push(FileDiagnostic { file, diagnostic });
         }

@@ -1,22 +1,17 @@
 //! `ordering-non-number`: an ordering comparison with a string or boolean.
 
 use crate::diagnostic::Diagnostic;
-use crate::lint::{Check, ConditionKind, FixKind, Group, Lint, Scope, Source};
+use crate::lint::declare_lint;
 use crate::rootform::expression::Kind;
+use crate::rootform::passes::{ConditionKind, Source, SourcePass};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "ordering-non-number",
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Rf,
+    group: Suspicious,
     summary: "`<`, `<=`, `>` or `>=` with a string or boolean",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(check)],
-};
+    languages: [Rootform],
+    passes: [SourcePass(check)],
+}
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     // The types in an assertion are checked when it is parsed.
@@ -39,7 +34,7 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
             };
             let operator = binary.operator.as_str();
             let message = format!("expected a number for `{operator}`, found {noun}");
-            out.push(Diagnostic::new(LINT.name, side.span, message).about(expr.span).help(help));
+            out.push(Diagnostic::new(NAME, side.span, message).about(expr.span).help(help));
         });
     }
 }

@@ -1,10 +1,8 @@
 //! Messages of `out-of-bounds`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "out-of-bounds";
 
 /// Reports a value of the attribute `name` that violates its `limit`, such as "at most 5". `unit`
 /// is what the limit counts, if any. `found` is `None` if the value is sensitive.

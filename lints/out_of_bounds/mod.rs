@@ -1,18 +1,13 @@
-//! `out-of-bounds` is reported by the modules that use `crate::messages::out_of_bounds`.
+//! The declaration of `out-of-bounds`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::out_of_bounds::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Schema,
-    codes: &[],
-    scope: Scope::Schema,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "out-of-bounds",
+    group: Schema,
     summary: "value outside the `min` and `max` in the schema",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Nomad, WithSchema],
+    reported_for: File,
+}

@@ -1,27 +1,23 @@
 //! `overlapping-rules`: rules of a source root that match the same resources.
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::lint::declare_lint;
 use crate::messages::unknown_match_type::is_impossible;
 use crate::rootform::condition::{Cases, implies};
+use crate::rootform::passes::{Context, RootPass};
 use crate::rootform::root::{Root, RuleRef};
 use crate::text::counted;
 use foldhash::{HashSet, HashSetExt};
 use std::collections::BTreeMap;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "overlapping-rules",
-    group: Group::Suspicious,
-    codes: &["RULE_MATCH_AMBIGUOUS"],
-    scope: Scope::Root,
+    group: Suspicious,
     summary: "rules that match the same resources",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Root(check)],
-};
+    languages: [Rootform],
+    codes: ["RULE_MATCH_AMBIGUOUS"],
+    passes: [RootPass(check)],
+}
 
 /// Maximum number of other rules that a diagnostic refers to.
 const SHOWN: usize = 4;
@@ -116,7 +112,7 @@ fn diagnostic(
     others: &[&RuleRef],
     texts: Texts,
 ) -> FileDiagnostic {
-    let mut diagnostic = Diagnostic::new(LINT.name, rule.header, message)
+    let mut diagnostic = Diagnostic::new(NAME, rule.header, message)
         .code("RULE_MATCH_AMBIGUOUS")
         .help("change `where` so that only one rule matches each resource");
     for other in others.iter().take(SHOWN) {

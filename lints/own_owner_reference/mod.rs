@@ -3,23 +3,19 @@
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::edit::{Edit, Fix};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::lint::declare_lint;
+use crate::rootform::passes::{Context, RootPass};
 use crate::rootform::root::{Key, Root};
 use crate::span::Span;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "own-owner-reference",
-    group: Group::Pedantic,
-    codes: &[],
-    scope: Scope::Root,
+    group: Pedantic,
     summary: "reference that contains the name of its own dialect",
-    page: include_str!("page.md"),
-    fix: FixKind::Safe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Root(check)],
-};
+    languages: [Rootform],
+    fix: Safe,
+    passes: [RootPass(check)],
+}
 
 fn check(root: &Root, _context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
     let Some(own) = root.names.owner.as_deref() else { return };
@@ -38,7 +34,7 @@ fn diagnostic(key: &Key, own: &str) -> Option<Diagnostic> {
     let between = key.kind_span.start.checked_sub(owner.end)?;
     let short = format!("{}.{}", key.kind.word(), key.name.name);
     let message = format!("unnecessary dialect name `{own}`");
-    let diagnostic = Diagnostic::new(LINT.name, owner, message);
+    let diagnostic = Diagnostic::new(NAME, owner, message);
     // If there is more than a dot, it may be a comment.
     Some(if between == 1 {
         let prefix = Span { start: owner.start, end: key.kind_span.start };

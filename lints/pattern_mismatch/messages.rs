@@ -1,10 +1,8 @@
 //! Messages of `pattern-mismatch`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "pattern-mismatch";
 
 /// Reports a string of the attribute `name` that does not match the pattern. `found` is `None` if
 /// the value is sensitive.

@@ -1,18 +1,13 @@
-//! `pattern-mismatch` is reported by the modules that use `crate::messages::pattern_mismatch`.
+//! The declaration of `pattern-mismatch`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::pattern_mismatch::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Schema,
-    codes: &[],
-    scope: Scope::Schema,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "pattern-mismatch",
+    group: Schema,
     summary: "string that does not match the `pattern` in the schema",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [WithSchema],
+    reported_for: File,
+}

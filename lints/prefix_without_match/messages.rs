@@ -1,10 +1,8 @@
 //! Messages of `prefix-without-match`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "prefix-without-match";
 
 /// Reports a `prefix` in a block without `match`.
 pub(crate) fn missing(span: Span) -> Diagnostic {

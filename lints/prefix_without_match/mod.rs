@@ -1,19 +1,14 @@
-//! `prefix-without-match` is reported by the modules that use
-//! `crate::messages::prefix_without_match`.
+//! The declaration of `prefix-without-match`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::prefix_without_match::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["PREFIX_REQUIRES_MATCH"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "prefix-without-match",
+    group: Correctness,
     summary: "`prefix` attribute without a `match` block",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["PREFIX_REQUIRES_MATCH"],
+    reported_for: File,
+}

@@ -1,11 +1,9 @@
 //! Messages of `quoted-reference`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Name;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "quoted-reference";
 
 /// Reports quotes that are still accepted.
 pub(crate) fn quoted(name: &Name<'_>) -> Diagnostic {

@@ -1,18 +1,14 @@
-//! `quoted-reference` is reported by the modules that use `crate::messages::quoted_reference`.
+//! The declaration of `quoted-reference`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::quoted_reference::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Deprecated,
-    codes: &[],
-    scope: Scope::Module,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "quoted-reference",
+    group: Deprecated,
     summary: "reference or keyword in quotes, as in Terraform 0.11",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform],
+    fix: Unsafe,
+    reported_for: Unit,
+}

@@ -2,23 +2,19 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::edit::Safety;
-use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
+use crate::lint::declare_lint;
 use crate::rootform::condition::{Observation, Part, Term};
 use crate::rootform::expression::Operator;
+use crate::rootform::passes::{Source, SourcePass};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "redundant-comparison",
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Rf,
+    group: Suspicious,
     summary: "comparison that is implied by another one",
-    page: include_str!("page.md"),
-    fix: FixKind::Safe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(check)],
-};
+    languages: [Rootform],
+    fix: Safe,
+    passes: [SourcePass(check)],
+}
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for condition in source.conditions() {
@@ -37,7 +33,7 @@ fn implied(source: &Source, part: &Part, by: &Term, operator: Operator) -> Diagn
     } else {
         format!("`{quoted}` is redundant, because `{other}` implies it")
     };
-    let diagnostic = Diagnostic::new(LINT.name, part.expr.span, message)
-        .related(by.expr.span, "other comparison");
+    let diagnostic =
+        Diagnostic::new(NAME, part.expr.span, message).related(by.expr.span, "other comparison");
     source.without(diagnostic, part, "remove it".to_owned(), Safety::Safe)
 }

@@ -2,24 +2,20 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
-use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
+use crate::lint::declare_lint;
+use crate::rootform::passes::{Source, SourcePass};
 use crate::rootform::typing::{Report, static_json, static_native};
 use crate::schema::removal::removal;
 use crate::syntax::document::ValueRef;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "redundant-default",
-    group: Group::Pedantic,
-    codes: &[],
-    scope: Scope::Rf,
+    group: Pedantic,
     summary: "attribute that is set to its default value",
-    page: include_str!("page.md"),
-    fix: FixKind::Safe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(check)],
-};
+    languages: [Rootform],
+    fix: Safe,
+    passes: [SourcePass(check)],
+}
 
 /// Attributes with a default, and its value.
 const DEFAULTS: [(&str, &str); 4] =
@@ -38,7 +34,7 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
                 continue;
             }
             let message = format!("`{name} = \"{default}\"` is the default");
-            let diagnostic = Diagnostic::new(LINT.name, attribute.span, message);
+            let diagnostic = Diagnostic::new(NAME, attribute.span, message);
             out.push(match removal(source.document, attribute.span) {
                 Some(edit) => diagnostic.fix(Fix::safe("remove the attribute", [edit])),
                 None => diagnostic.help("remove the attribute and update the comments near it"),

@@ -2,11 +2,12 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
-use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
+use crate::lint::declare_lint;
 use crate::rootform::condition_syntax::{
     Parent, parentheses, spans_lines, walk, without_parentheses,
 };
 use crate::rootform::expression::{Expr, Kind, parse_json, parse_native};
+use crate::rootform::passes::{Source, SourcePass};
 use crate::rootform::typing::{Report, static_native};
 use crate::schema::Value;
 use crate::span::Span;
@@ -14,19 +15,14 @@ use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::literal::layers;
 use crate::syntax::token::{Token, TokenKind};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "redundant-parentheses",
-    group: Group::Style,
-    codes: &[],
-    scope: Scope::Rf,
+    group: Style,
     summary: "unnecessary parentheses",
-    page: include_str!("page.md"),
-    fix: FixKind::Safe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(check)],
-};
+    languages: [Rootform],
+    fix: Safe,
+    passes: [SourcePass(check)],
+}
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     if !source.document.may_hold("(") {
@@ -132,7 +128,7 @@ fn diagnostic(text: &str, outer: Span, needless: &[Span]) -> Diagnostic {
     let all = needless.first() == Some(&outer);
     let inner = if all { "" } else { "inner " };
     let edits: Vec<_> = needless.iter().flat_map(|span| without_parentheses(text, *span)).collect();
-    Diagnostic::new(LINT.name, outer, format!("redundant {inner}parentheses"))
+    Diagnostic::new(NAME, outer, format!("redundant {inner}parentheses"))
         .fix(Fix::safe(format!("remove the {inner}parentheses"), edits))
 }
 

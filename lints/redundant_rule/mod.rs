@@ -1,24 +1,19 @@
 //! `redundant-rule`: rule that only assigns a concept that is not used.
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::lint::declare_lint;
+use crate::rootform::passes::{Context, RootPass};
 use crate::rootform::root::{Root, RuleIndex};
 use crate::rootform::typing::SymbolKind;
 use foldhash::{HashMap, HashMapExt};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "redundant-rule",
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Root,
+    group: Suspicious,
     summary: "rule that only assigns a concept that is not used",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Root(check)],
-};
+    languages: [Rootform],
+    passes: [RootPass(check)],
+}
 
 fn check(root: &Root, _context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
     if !root.names_are_known() || !root.all_rules().any(|(_, rule)| only_assigns(rule)) {
@@ -41,7 +36,7 @@ fn check(root: &Root, _context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
         let message = format!(
             "rule `{name}` only assigns the concept `{concept_name}`, which nothing refers to"
         );
-        let diagnostic = Diagnostic::new(LINT.name, rule.header, message)
+        let diagnostic = Diagnostic::new(NAME, rule.header, message)
             .help("add a link to or from this rule, or remove the rule and the concept");
         out.push(FileDiagnostic { file, diagnostic });
     }

@@ -1,10 +1,8 @@
 //! Messages of `reference-cycle`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "reference-cycle";
 
 /// Maximum number of addresses in a message.
 const MAX_SHOWN: usize = 12;

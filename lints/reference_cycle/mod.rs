@@ -1,18 +1,13 @@
-//! `reference-cycle` is reported by the modules that use `crate::messages::reference_cycle`.
+//! The declaration of `reference-cycle`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::reference_cycle::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &[],
-    scope: Scope::Module,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "reference-cycle",
+    group: Correctness,
     summary: "value that depends on itself",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
+    reported_for: Unit,
+}

@@ -3,29 +3,23 @@
 use crate::db::ParsedFile;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::languages::FileType;
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope, visit_expressions};
+use crate::lint::{declare_lint, visit_expressions};
 use crate::syntax::lexer::lex;
-use crate::terraform::{LocalModules, Module};
+use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass};
 use crate::version::{Constraint, Version};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "remote-workspace",
-    group: Group::Style,
-    codes: &[],
-    scope: Scope::Module,
+    group: Style,
     summary: "`terraform.workspace` with the `remote` backend in Terraform 1.0",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Module(check)],
-};
+    languages: [Terraform],
+    passes: [ModulePass(check)],
+}
 
 fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    context: &Context<'_>,
+    context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     let is_remote = module.files.iter().enumerate().any(|(at, file)| {
@@ -64,7 +58,7 @@ fn check(
     }
     for (file, span) in uses {
         let message = "`terraform.workspace` is always `default` in remote runs of Terraform 1.0";
-        let diagnostic = Diagnostic::new(LINT.name, span, message)
+        let diagnostic = Diagnostic::new(NAME, span, message)
             .help("require Terraform 1.1 or later, or use a variable");
         out.push(FileDiagnostic { file, diagnostic });
     }

@@ -1,10 +1,8 @@
 //! Messages of `reserved-owner`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "reserved-owner";
 
 /// Reports a dialect with the name `rf`.
 pub(crate) fn reserved(span: Span) -> Diagnostic {

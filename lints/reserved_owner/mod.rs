@@ -1,18 +1,14 @@
-//! `reserved-owner` is reported by the modules that use `crate::messages::reserved_owner`.
+//! The declaration of `reserved-owner`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::reserved_owner::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["DIALECT_RESERVED"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "reserved-owner",
+    group: Correctness,
     summary: "dialect with the reserved name `rf`",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["DIALECT_RESERVED"],
+    reported_for: File,
+}

@@ -1,10 +1,8 @@
 //! Messages of `rule-without-architecture`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "rule-without-architecture";
 
 /// Reports a rule that only contains `match`.
 pub(crate) fn no_effect(span: Span) -> Diagnostic {

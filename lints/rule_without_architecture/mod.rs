@@ -1,19 +1,14 @@
-//! `rule-without-architecture` is reported by the modules that use
-//! `crate::messages::rule_without_architecture`.
+//! The declaration of `rule-without-architecture`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::rule_without_architecture::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["RULE_NO_ARCHITECTURE"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "rule-without-architecture",
+    group: Correctness,
     summary: "rule that matches resources but does not describe them",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["RULE_NO_ARCHITECTURE"],
+    reported_for: File,
+}

@@ -1,10 +1,8 @@
 //! Messages of `sensitive-path`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "sensitive-path";
 
 /// Reports a sensitive path in the attribute or block `position`.
 pub(crate) fn sensitive(span: Span, path: &str, position: &str) -> Diagnostic {

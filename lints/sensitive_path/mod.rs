@@ -1,18 +1,13 @@
-//! `sensitive-path` is reported by the modules that use `crate::messages::sensitive_path`.
+//! The declaration of `sensitive-path`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::sensitive_path::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Root,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "sensitive-path",
+    group: Suspicious,
     summary: "sensitive attribute in `where` or `identity`",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    reported_for: Unit,
+}

@@ -1,18 +1,13 @@
-//! `skipped-file` is reported by the modules that use `crate::messages::skipped_file`.
+//! The declaration of `skipped-file`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::skipped_file::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::All,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "skipped-file",
+    group: Suspicious,
     summary: "file that is not checked: a template, HCL 1, or encrypted",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [All],
+    reported_for: File,
+}

@@ -1,26 +1,22 @@
 //! `slash-comment`: a comment that starts with `//` instead of `#`.
 
+use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::languages::{Language, Semantics};
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
+use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "slash-comment",
-    group: Group::Pedantic,
-    codes: &[],
-    scope: Scope::All,
+    group: Pedantic,
     summary: "comment that starts with `//`",
-    page: include_str!("page.md"),
-    fix: FixKind::Safe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Document(check)],
-};
+    languages: [All],
+    fix: Safe,
+    passes: [DocumentPass(check)],
+}
 
 fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     let Document::Native { text, tokens, .. } = document else { return };
@@ -28,7 +24,7 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
         let blocks = tokens.iter().filter(|token| token.kind == TokenKind::BlockComment);
         for token in blocks.filter(|token| token.text(text).contains('\n')) {
             let span = Span { end: token.span.start + 2, ..token.span };
-            let diagnostic = Diagnostic::new(LINT.name, span, "comment starts with `/*`");
+            let diagnostic = Diagnostic::new(NAME, span, "comment starts with `/*`");
             out.push(diagnostic.help("start each line with `#`"));
         }
     }
@@ -43,6 +39,6 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
         // Keep the length of separators such as `//////`.
         let signs = "#".repeat(slashes - 1);
         let fix = Fix::safe("use `#` instead", [Edit::replace(span, signs)]);
-        out.push(Diagnostic::new(LINT.name, span, "comment starts with `//`").fix(fix));
+        out.push(Diagnostic::new(NAME, span, "comment starts with `//`").fix(fix));
     }
 }

@@ -1,10 +1,8 @@
 //! Common part of all syntax errors. Their messages are in `crate::syntax`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "syntax-error";
 
 /// Creates a syntax error.
 pub(crate) fn error(span: Span, message: impl Into<String>) -> Diagnostic {

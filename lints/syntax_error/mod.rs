@@ -1,18 +1,15 @@
-//! `syntax-error` is reported by the modules that use `crate::messages::syntax_error`.
+//! The declaration of `syntax-error`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::syntax_error::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["HCL_PARSE"],
-    scope: Scope::All,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "syntax-error",
+    group: Correctness,
     summary: "invalid HCL or JSON syntax",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
+    languages: [All],
+    codes: ["HCL_PARSE"],
     fixed_level: true,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    reported_for: File,
+}

@@ -1,11 +1,9 @@
 //! Messages of `too-few-blocks`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::{counted, in_body};
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "too-few-blocks";
 
 /// Reports a body at `span` with too few blocks of a type: `found` instead of at least `min`.
 /// `example` shows how to write one.

@@ -1,18 +1,13 @@
-//! `too-few-blocks` is reported by the modules that use `crate::messages::too_few_blocks`.
+//! The declaration of `too-few-blocks`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::too_few_blocks::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Schema,
-    codes: &[],
-    scope: Scope::Structure,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "too-few-blocks",
+    group: Schema,
     summary: "body with fewer blocks of a type than the schema requires",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Nomad, Packer, WithSchema],
+    reported_for: File,
+}

@@ -1,12 +1,10 @@
 //! Messages of `too-many-blocks`, and the fix that removes a duplicate block.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::text::{counted, in_body};
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "too-many-blocks";
 
 /// Reports the first block at `span` that exceeds the limit of its type. `copy` removes the block
 /// if it is identical to another one.
@@ -27,6 +25,6 @@ pub(crate) fn too_many(
 }
 
 /// Returns the fix that removes a duplicate block.
-pub(super) fn without_copy(edit: Edit) -> Fix {
+pub(crate) fn without_copy(edit: Edit) -> Fix {
     Fix::safe("remove this copy of the block", [edit])
 }

@@ -1,18 +1,14 @@
-//! `too-many-blocks` is reported by the modules that use `crate::messages::too_many_blocks`.
+//! The declaration of `too-many-blocks`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::too_many_blocks::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Schema,
-    codes: &[],
-    scope: Scope::Structure,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "too-many-blocks",
+    group: Schema,
     summary: "body with more blocks of a type than the schema allows",
-    page: include_str!("page.md"),
-    fix: FixKind::Safe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Nomad, Packer, Terragrunt, WithSchema],
+    fix: Safe,
+    reported_for: File,
+}

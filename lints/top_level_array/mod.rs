@@ -1,24 +1,19 @@
 //! `top-level-array`: Terraform JSON file that is an array.
 
+use crate::analysis::FallbackPass;
 use crate::diagnostic::Diagnostic;
 use crate::languages::{Language, Semantics};
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
+use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::Document;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "top-level-array",
-    group: Group::Style,
-    codes: &[],
-    scope: Scope::All,
+    group: Style,
     summary: "Terraform JSON file that is an array",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Other(check)],
-};
+    languages: [Terraform],
+    passes: [FallbackPass(check)],
+}
 
 fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     if let Document::Json { value, .. } = document
@@ -26,7 +21,7 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
         && value.as_array().is_some()
     {
         let bracket = Span { end: value.span.start + 1, ..value.span };
-        let diagnostic = Diagnostic::new(LINT.name, bracket, "expected an object, found an array");
+        let diagnostic = Diagnostic::new(NAME, bracket, "expected an object, found an array");
         out.push(diagnostic.help("merge the elements into one object"));
     }
 }

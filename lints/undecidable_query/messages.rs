@@ -1,11 +1,9 @@
 //! Messages of `undecidable-query`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::listed;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "undecidable-query";
 
 /// Change to a query whose second argument is not the `to` of a link.
 #[derive(Clone, Copy)]

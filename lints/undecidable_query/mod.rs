@@ -1,18 +1,13 @@
-//! `undecidable-query` is reported by the modules that use `crate::messages::undecidable_query`.
+//! The declaration of `undecidable-query`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::undecidable_query::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Roots,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "undecidable-query",
+    group: Suspicious,
     summary: "query in a policy that is always unknown for some of its rules",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    reported_for: Unit,
+}

@@ -2,24 +2,20 @@
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
 use crate::edit::{Edit, Fix};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::lint::declare_lint;
+use crate::rootform::passes::{Context, RootPass};
 use crate::rootform::root::{Emitted, Root, RuleIndex};
 use crate::text::listed;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "undeclared-endpoint",
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Root,
+    group: Suspicious,
     summary: "target of a link without `identity` or `endpoint`",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Root(check)],
-};
+    languages: [Rootform],
+    fix: Unsafe,
+    passes: [RootPass(check)],
+}
 
 /// Rule that is the target of an emission.
 struct Target<'a> {
@@ -80,7 +76,7 @@ impl Target<'_> {
         let other = (emitted.file != file).then(|| texts(emitted.file));
         let place = Location { file: other, span: emitted.link.header };
         let diagnostic =
-            Diagnostic::new(LINT.name, rule.header, message).related_at(place, "link to this rule");
+            Diagnostic::new(NAME, rule.header, message).related_at(place, "link to this rule");
         let diagnostic = match self.addition(&missing, &texts(file).text) {
             Some(edit) => {
                 let attributes = listed(&Vec::from_iter(&self.attributes), "and");

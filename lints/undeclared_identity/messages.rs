@@ -1,13 +1,11 @@
 //! Messages of `undeclared-identity`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::listed;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "undeclared-identity";
 
 /// Reports an attribute `path` that no `identity` of its `target` (such as "rule `bucket`")
 /// contains. `known` are the paths that the rules declare.

@@ -1,19 +1,15 @@
-//! `undeclared-identity` is reported by the modules that use
-//! `crate::messages::undeclared_identity`.
+//! The declaration of `undeclared-identity`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::undeclared_identity::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["MATCH_IDENTITY_UNDECLARED"],
-    scope: Scope::Root,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "undeclared-identity",
+    group: Correctness,
     summary: "`by` attribute that the target does not declare as its identity",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["MATCH_IDENTITY_UNDECLARED"],
+    fix: Unsafe,
+    reported_for: Unit,
+}

@@ -1,21 +1,16 @@
 //! `undocumented-disclosure`: `disclose` without a comment that explains it.
 
 use crate::diagnostic::Diagnostic;
-use crate::lint::{Check, FixKind, Group, Lint, Scope, Source, without_comment};
+use crate::lint::declare_lint;
+use crate::rootform::passes::{Source, SourcePass, without_comment};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "undocumented-disclosure",
-    group: Group::Style,
-    codes: &[],
-    scope: Scope::Rf,
+    group: Style,
     summary: "`disclose` without a comment that explains it",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(check)],
-};
+    languages: [Rootform],
+    passes: [SourcePass(check)],
+}
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let emissions = source.file.rules.iter().flat_map(|rule| &rule.emissions);
@@ -24,7 +19,7 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
         if let Some(help) = without_comment(source, field.span) {
             let value = &field.value.value;
             let message = format!("`disclose = \"{value}\"` has no comment that explains it");
-            out.push(Diagnostic::new(LINT.name, field.span, message).help(help));
+            out.push(Diagnostic::new(NAME, field.span, message).help(help));
         }
     }
 }

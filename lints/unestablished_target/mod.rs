@@ -1,24 +1,19 @@
 //! `unestablished-target`: a link to a concept that no rule assigns.
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::lint::declare_lint;
+use crate::rootform::passes::{Context, RootPass};
 use crate::rootform::root::{Emitted, Root};
 use crate::rootform::typing::SymbolKind;
 use crate::suggest::similar_name;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "unestablished-target",
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Root,
+    group: Suspicious,
     summary: "link to a concept that no rule assigns",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Root(check)],
-};
+    languages: [Rootform],
+    passes: [RootPass(check)],
+}
 
 fn check(root: &Root, _context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
     // A rule that could not be parsed may assign the concept.
@@ -40,7 +35,7 @@ fn check(root: &Root, _context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
         let help = format!("add `as = concept.{name}` to a rule, or link to another concept");
         out.push(FileDiagnostic {
             file,
-            diagnostic: Diagnostic::new(LINT.name, key.span, message).help(help),
+            diagnostic: Diagnostic::new(NAME, key.span, message).help(help),
         });
     }
 }

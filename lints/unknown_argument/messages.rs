@@ -1,12 +1,10 @@
 //! Messages of `unknown-argument`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
 use crate::span::Span;
 use crate::text::spelled;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "unknown-argument";
 
 /// Reports a value without a variable, which the tool ignores.
 pub(crate) fn ignored(span: Span, name: &str, meant: Option<&str>) -> Diagnostic {

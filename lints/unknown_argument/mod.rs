@@ -1,30 +1,30 @@
 //! `unknown-argument`: a value for a variable that a Terraform module does not have.
 
+pub(crate) mod messages;
+
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::edit::Fix;
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::lint::declare_lint;
 use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::Budget;
-use crate::terraform::{Absence, LocalModules, Module, Place, SymbolKind};
-
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: crate::messages::unknown_argument::NAME,
-    group: Group::Correctness,
-    codes: &[],
-    scope: Scope::Module,
-    summary: "argument of a module, or value in a `*.tfvars` file, without a variable",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Module(check)],
+use crate::terraform::{
+    Absence, LocalModules, Module, ModuleContext, ModulePass, Place, SymbolKind,
 };
+
+declare_lint! {
+    name: "unknown-argument",
+    group: Correctness,
+    summary: "argument of a module, or value in a `*.tfvars` file, without a variable",
+    languages: [Terraform, Packer, Terragrunt],
+    fix: Unsafe,
+    reported_for: Unit,
+    passes: [ModulePass(check)],
+}
 
 fn check(
     module: &Module<'_>,
     local: LocalModules<'_>,
-    _context: &Context<'_>,
+    _context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     let mut budget = Budget::default();
@@ -60,7 +60,7 @@ fn unknown(
         return None;
     }
     let known = module.symbols(SymbolKind::Variable).map(|known| known.first.symbol.name());
-    let diagnostic = Diagnostic::new(LINT.name, argument.span, message());
+    let diagnostic = Diagnostic::new(NAME, argument.span, message());
     match module.absence(name) {
         Absence::Certain | Absence::Probable => {}
         Absence::Possible if budget.spend() => {

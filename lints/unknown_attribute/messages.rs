@@ -1,13 +1,11 @@
 //! Messages of `unknown-attribute`, and the help for unknown names of attributes and blocks.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::{Name, Span};
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{in_body, listed, quoted};
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "unknown-attribute";
 
 const CODE: &str = "UNKNOWN_ATTRIBUTE";
 
@@ -34,7 +32,7 @@ pub(crate) struct Alternatives<'a> {
 impl Hint<'_> {
     /// Adds the hint to the diagnostic about `name`, which is the name of a `kind` ("attribute" or
     /// "block") in a `body` block.
-    pub(super) fn add(
+    pub(crate) fn add(
         self,
         diagnostic: Diagnostic,
         name: &Name<'_>,

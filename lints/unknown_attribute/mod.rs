@@ -1,18 +1,15 @@
-//! `unknown-attribute` is reported by the modules that use `crate::messages::unknown_attribute`.
+//! The declaration of `unknown-attribute`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::unknown_attribute::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["UNKNOWN_ATTRIBUTE"],
-    scope: Scope::Structure,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "unknown-attribute",
+    group: Correctness,
     summary: "attribute that is not defined for its block",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
+    codes: ["UNKNOWN_ATTRIBUTE"],
+    fix: Unsafe,
+    reported_for: File,
+}

@@ -1,12 +1,10 @@
 //! Messages of `unknown-block`.
 
-use super::unknown_attribute::Hint;
+pub(crate) use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
+use crate::messages::unknown_attribute::Hint;
 use crate::span::{Name, Span};
 use crate::text::in_body;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "unknown-block";
 
 const CODE: &str = "UNKNOWN_BLOCK";
 

@@ -1,18 +1,15 @@
-//! `unknown-block` is reported by the modules that use `crate::messages::unknown_block`.
+//! The declaration of `unknown-block`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::unknown_block::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["UNKNOWN_BLOCK"],
-    scope: Scope::Structure,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "unknown-block",
+    group: Correctness,
     summary: "block type that is not allowed at its position",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
+    codes: ["UNKNOWN_BLOCK"],
+    fix: Unsafe,
+    reported_for: File,
+}

@@ -1,12 +1,10 @@
 //! Messages of `unknown-directive`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
 use crate::span::Span;
 use crate::suggest::did_you_mean;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "unknown-directive";
 
 const LINT_HELP: &str =
     "write `rf-lint: allow(NAME)`, `rf-lint: allow-file(NAME)` or `rf-lint: schema(PATH)`";

@@ -1,18 +1,14 @@
-//! `unknown-directive` is reported by the modules that use `crate::messages::unknown_directive`.
+//! The declaration of `unknown-directive`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::unknown_directive::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &[],
-    scope: Scope::All,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "unknown-directive",
+    group: Correctness,
     summary: "`rf-lint:` or `rf-fmt:` comment that is invalid or has no effect",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Directives],
-};
+    languages: [All],
+    fix: Unsafe,
+    reported_for: File,
+}

@@ -1,11 +1,9 @@
 //! Messages of `unknown-function`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "unknown-function";
 
 /// Reports a call of an unknown function. `meant` is another name, or an example of a call.
 pub(crate) fn unknown(span: Span, name: &str, meant: Option<&str>) -> Diagnostic {

@@ -1,18 +1,14 @@
-//! `unknown-function` is reported by the modules that use `crate::messages::unknown_function`.
+//! The declaration of `unknown-function`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::unknown_function::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &[],
-    scope: Scope::Module,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "unknown-function",
+    group: Correctness,
     summary: "call of a function that does not exist",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
+    fix: Unsafe,
+    reported_for: Unit,
+}

@@ -1,18 +1,15 @@
-//! `unknown-match-kind` is reported by the modules that use `crate::messages::unknown_match_kind`.
+//! The declaration of `unknown-match-kind`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::unknown_match_kind::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["MATCH_KIND_UNKNOWN"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "unknown-match-kind",
+    group: Correctness,
     summary: "`match` block with an unknown `kind`",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["MATCH_KIND_UNKNOWN"],
+    fix: Unsafe,
+    reported_for: File,
+}

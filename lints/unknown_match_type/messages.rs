@@ -1,11 +1,9 @@
 //! Messages of `unknown-match-type`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::spelled;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "unknown-match-type";
 
 /// Checks whether a name has a character that Terraform does not allow in a type.
 pub(crate) fn is_impossible(name: &str) -> bool {

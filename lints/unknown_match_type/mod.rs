@@ -1,24 +1,23 @@
 //! `unknown-match-type`: a type that never matches. The checks against schemas are in
 //! `crate::rootform::evidence`.
 
-use crate::diagnostic::Diagnostic;
-use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
-use crate::messages::unknown_match_type::{NAME, impossible, is_impossible};
-use crate::rootform::evidence::type_kind;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Root,
+use crate::diagnostic::Diagnostic;
+use crate::lint::declare_lint;
+use crate::messages::unknown_match_type::{impossible, is_impossible};
+use crate::rootform::evidence::type_kind;
+use crate::rootform::passes::{Source, SourcePass};
+
+declare_lint! {
+    name: "unknown-match-type",
+    group: Suspicious,
     summary: "`type` in a rule that no provider of the dialect has",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading, Check::Model(check)],
-};
+    languages: [Rootform],
+    fix: Unsafe,
+    reported_for: Unit,
+    passes: [SourcePass(check)],
+}
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for rule in &source.file.rules {

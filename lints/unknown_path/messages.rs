@@ -1,13 +1,11 @@
 //! Messages of `unknown-path`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::suggest::did_you_mean;
 use crate::text::{counted, on_one_line, with_article};
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "unknown-path";
 
 /// The code for the `via` of a link.
 pub(crate) const CODE: &str = "EMISSION_PATH_UNDEFINED";

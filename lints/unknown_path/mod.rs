@@ -1,18 +1,15 @@
-//! `unknown-path` is reported by the modules that use `crate::messages::unknown_path`.
+//! The declaration of `unknown-path`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::unknown_path::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Suspicious,
-    codes: &["EMISSION_PATH_UNDEFINED"],
-    scope: Scope::Root,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "unknown-path",
+    group: Suspicious,
     summary: "path in a rule that the schema of the provider does not have",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["EMISSION_PATH_UNDEFINED"],
+    fix: Unsafe,
+    reported_for: Unit,
+}

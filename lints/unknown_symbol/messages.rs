@@ -1,13 +1,11 @@
 //! Messages of `unknown-symbol`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::text::listed;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "unknown-symbol";
 
 /// Reference in a dialect to an undefined symbol.
 pub(crate) struct Unknown<'a> {

@@ -1,21 +1,19 @@
 //! `unknown-symbol`: a reference to something that is not defined. In Rootform sources, it is
 //! reported by the modules that use `crate::messages::unknown_symbol`.
 
+pub(crate) mod messages;
 mod terraform;
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::unknown_symbol::NAME;
+use crate::lint::declare_lint;
+use crate::terraform::ModulePass;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["CONCEPT_UNKNOWN", "CONTEXT_UNKNOWN", "RELATION_UNKNOWN", "RULE_UNKNOWN"],
-    scope: Scope::RootAndModule,
+declare_lint! {
+    name: "unknown-symbol",
+    group: Correctness,
     summary: "reference to a symbol that is not defined",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading, Check::Module(terraform::check)],
-};
+    languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
+    codes: ["CONCEPT_UNKNOWN", "CONTEXT_UNKNOWN", "RELATION_UNKNOWN", "RULE_UNKNOWN"],
+    fix: Unsafe,
+    reported_for: Unit,
+    passes: [ModulePass(terraform::check)],
+}

@@ -3,18 +3,18 @@
 use super::NAME;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::edit::Fix;
-use crate::lint::Context;
 use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::{Budget, did_you_mean, similar_name};
 use crate::terraform::{
-    Absence, LocalModules, Module, Place, Reference, Symbol, SymbolKind as Kind, Usage,
+    Absence, LocalModules, Module, ModuleContext, Place, Reference, Symbol, SymbolKind as Kind,
+    Usage,
 };
 use foldhash::HashMap;
 
 pub(super) fn check(
     module: &Module<'_>,
     local: LocalModules<'_>,
-    _context: &Context<'_>,
+    _context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     let mut report = |file, diagnostic| out.push(FileDiagnostic { file, diagnostic });

@@ -1,13 +1,11 @@
 //! Messages of `unlinked-reference`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::edit::Fix;
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::text::listed;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "unlinked-reference";
 
 /// Reports an unknown dialect. `known` are the available dialects.
 pub(crate) fn unknown_dialect(name: &Name<'_>, known: &[&str]) -> Diagnostic {

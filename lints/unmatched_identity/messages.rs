@@ -1,10 +1,8 @@
 //! Messages of `unmatched-identity`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "unmatched-identity";
 
 /// Reports the first `path` of a `by` without any of the `known` identities of a built-in concept.
 pub(crate) fn unmatched(span: Span, path: &str, concept: &str, known: &[&str]) -> Diagnostic {
@@ -12,6 +10,6 @@ pub(crate) fn unmatched(span: Span, path: &str, concept: &str, known: &[&str]) -
     Diagnostic {
         lint: NAME,
         code: None,
-        ..super::undeclared_identity::undeclared(span, path, &target, known)
+        ..crate::messages::undeclared_identity::undeclared(span, path, &target, known)
     }
 }

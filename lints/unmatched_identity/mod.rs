@@ -1,18 +1,14 @@
-//! `unmatched-identity` is reported by the modules that use `crate::messages::unmatched_identity`.
+//! The declaration of `unmatched-identity`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::unmatched_identity::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Roots,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "unmatched-identity",
+    group: Suspicious,
     summary: "link to a built-in concept by attributes that are not an identity",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    fix: Unsafe,
+    reported_for: Unit,
+}

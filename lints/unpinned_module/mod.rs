@@ -1,22 +1,18 @@
 //! `unpinned-module`: a Terraform module that can change between two runs.
 
+use crate::config::OptionEntry;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, OptionEntry, Scope, TflintComments};
-use crate::terraform::{LocalModules, Module, Role};
+use crate::lint::{TflintComments, declare_lint};
+use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass, Role};
 use crate::version::{Constraint, Operator, Version};
 use foldhash::HashMap;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "unpinned-module",
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Module,
+    group: Suspicious,
     summary: "module from a registry or repository without a fixed version",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[
+    languages: [Terraform],
+    options: [
         OptionEntry::one_of("revisions", &["fixed", "semver", "any"], "what a repository needs"),
         OptionEntry::one_of(
             "versions",
@@ -25,8 +21,8 @@ pub static LINT: Lint = Lint {
         ),
         OptionEntry::pattern("branches", "the revisions that are not fixed"),
     ],
-    checks: &[Check::Module(check)],
-};
+    passes: [ModulePass(check)],
+}
 
 /// Names of branches that change all the time.
 pub(super) const BRANCHES: [&str; 3] = ["develop", "main", "master"];
@@ -34,11 +30,12 @@ pub(super) const BRANCHES: [&str; 3] = ["develop", "main", "master"];
 fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    context: &Context<'_>,
+    context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
-    let [revisions, versions] = ["revisions", "versions"].map(|it| context.options.text(&LINT, it));
-    let branches = context.options.pattern(&LINT, "branches");
+    let [revisions, versions] =
+        ["revisions", "versions"].map(|it| DECLARATION.options_in(context.options).text(it));
+    let branches = DECLARATION.options_in(context.options).pattern("branches");
     let mut comments = TflintComments::new(context.texts);
     if versions == "exact" {
         check_exact(module, out);
@@ -70,13 +67,13 @@ fn check(
         } else if is_registry(&source.name)
             && !merged.calls().chain([call]).any(|call| call.has_version)
             && versions != "any"
-            && !comments.suppress(&LINT, merged.file, merged.first.header)
+            && !comments.suppress(NAME, merged.file, merged.first.header)
         {
             ("this module has no version constraint".to_owned(), "add a `version`")
         } else {
             continue;
         };
-        let diagnostic = Diagnostic::new(LINT.name, source.span, message).help(help);
+        let diagnostic = Diagnostic::new(NAME, source.span, message).help(help);
         out.push(FileDiagnostic { file, diagnostic });
     }
 }
@@ -94,7 +91,7 @@ fn check_exact(module: &Module<'_>, out: &mut Vec<FileDiagnostic>) {
             && !matches!(&clauses[..], [it] if it.operator == Operator::Equal && it.precision == 3)
         {
             let message = format!("expected an exact version, found `{}`", version.name);
-            let diagnostic = Diagnostic::new(LINT.name, version.span, message)
+            let diagnostic = Diagnostic::new(NAME, version.span, message)
                 .help("write one version with three numbers, such as `1.2.0`");
             out.push(FileDiagnostic { file, diagnostic });
         }

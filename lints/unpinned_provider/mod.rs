@@ -1,29 +1,25 @@
 //! `unpinned-provider`: a Terraform provider in use without a version constraint.
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope, TflintComments};
+use crate::lint::{TflintComments, declare_lint};
 use crate::span::Span;
-use crate::terraform::{Definition, Details, LocalModules, Module, Place, Role, SymbolKind};
+use crate::terraform::{
+    Definition, Details, LocalModules, Module, ModuleContext, ModulePass, Place, Role, SymbolKind,
+};
 use foldhash::HashSet;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "unpinned-provider",
-    group: Group::Style,
-    codes: &[],
-    scope: Scope::Module,
+    group: Style,
     summary: "provider without a version constraint in `required_providers`",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Module(check)],
-};
+    languages: [Terraform],
+    passes: [ModulePass(check)],
+}
 
 fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    context: &Context<'_>,
+    context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     if !module.is_complete {
@@ -42,7 +38,7 @@ fn check(
     pinned.extend(requirements.filter(|found| found.has_version).map(|found| &*found.name.name));
     let mut report = |file: usize, name: &str, span: Span, help: String| {
         let message = format!("no version constraint for provider `{name}`");
-        let diagnostic = Diagnostic::new(LINT.name, span, message).help(help);
+        let diagnostic = Diagnostic::new(NAME, span, message).help(help);
         out.push(FileDiagnostic { file, diagnostic });
     };
     for (file, index) in files() {
@@ -60,7 +56,7 @@ fn check(
     // `tflint` reports a provider at another use than the first.
     let mut comments = TflintComments::new(context.texts);
     let ignored: HashSet<_> = uses(module, context)
-        .filter_map(|(file, it)| comments.suppress(&LINT, file, it.span).then_some(it.name))
+        .filter_map(|(file, it)| comments.suppress(NAME, file, it.span).then_some(it.name))
         .collect();
     for (file, definition) in definitions() {
         if let Some(name) = provider(definition)
@@ -76,7 +72,7 @@ fn check(
 /// Returns the places that use or configure a provider, with its name and the index of the file.
 pub(super) fn uses(
     module: &Module<'_>,
-    context: &Context<'_>,
+    context: &ModuleContext<'_>,
 ) -> impl Iterator<Item = (usize, Place)> {
     let mut found = Vec::new();
     for (file, index) in module.files.iter().enumerate() {

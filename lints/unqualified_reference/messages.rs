@@ -1,10 +1,8 @@
 //! Messages of `unqualified-reference`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "unqualified-reference";
 
 /// Reports a reference without a dialect in a policy, such as `concept.function`. `built_in` is
 /// true if `rf` defines such a symbol.

@@ -1,19 +1,14 @@
-//! `unqualified-reference` is reported by the modules that use
-//! `crate::messages::unqualified_reference`.
+//! The declaration of `unqualified-reference`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::unqualified_reference::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["POLICY_REFERENCE_UNQUALIFIED"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "unqualified-reference",
+    group: Correctness,
     summary: "reference in a policy without the name of a dialect",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["POLICY_REFERENCE_UNQUALIFIED"],
+    reported_for: File,
+}

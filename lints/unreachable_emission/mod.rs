@@ -1,23 +1,18 @@
 //! `unreachable-emission`: emission that never finds its target.
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::lint::declare_lint;
+use crate::rootform::passes::{Context, RootPass};
 use crate::rootform::root::{Emitted, Root};
 use crate::rootform::typing::SymbolKind;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "unreachable-emission",
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Root,
+    group: Suspicious,
     summary: "link that never finds its target",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Root(check)],
-};
+    languages: [Rootform],
+    passes: [RootPass(check)],
+}
 
 /// Maximum number of rules that a diagnostic refers to.
 const MAX_SHOWN: usize = 3;
@@ -41,7 +36,7 @@ fn check(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
             SymbolKind::Rule => format!("unreachable target: rule `{name}` has no `endpoint`"),
             _ => format!("unreachable target: no rule for concept `{name}` has an `endpoint`"),
         };
-        let mut diagnostic = Diagnostic::new(LINT.name, link.header, message)
+        let mut diagnostic = Diagnostic::new(NAME, link.header, message)
             .help("add an `endpoint` block to the rule, or a `match` block here");
         for (other, rule) in target.rules.iter().take(MAX_SHOWN) {
             let place = Location {

@@ -1,23 +1,18 @@
 //! `unreachable-match-kind`: a `match` for a kind of block that never has instances.
 
 use crate::diagnostic::Diagnostic;
-use crate::lint::{Check, FixKind, Group, Lint, Scope, Source};
+use crate::lint::declare_lint;
 use crate::rootform::builtins::REACHABLE_KINDS;
 use crate::rootform::model::Match;
+use crate::rootform::passes::{Source, SourcePass};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "unreachable-match-kind",
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::Rf,
+    group: Suspicious,
     summary: "`match` block with a `kind` that never matches",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Model(check)],
-};
+    languages: [Rootform],
+    passes: [SourcePass(check)],
+}
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for rule in &source.file.rules {
@@ -36,5 +31,5 @@ fn unreachable(matching: &Match) -> Option<Diagnostic> {
     }
     let message = format!("`match` never finds blocks of the kind `{}`", kind.value);
     let help = "use `resource` or `data`";
-    Some(Diagnostic::new(LINT.name, kind.span, message).help(help))
+    Some(Diagnostic::new(NAME, kind.span, message).help(help))
 }

@@ -1,12 +1,10 @@
 //! Messages of `unresolved-predicate`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::text::shorten;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "unresolved-predicate";
 
 fn error(span: Span, message: String) -> Diagnostic {
     Diagnostic::new(NAME, span, message).code("PREDICATE_UNRESOLVED")

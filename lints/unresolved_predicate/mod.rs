@@ -1,19 +1,15 @@
-//! `unresolved-predicate` is reported by the modules that use
-//! `crate::messages::unresolved_predicate`.
+//! The declaration of `unresolved-predicate`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::unresolved_predicate::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Correctness,
-    codes: &["PREDICATE_UNRESOLVED"],
-    scope: Scope::Rf,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "unresolved-predicate",
+    group: Correctness,
     summary: "part of a `where` condition that is not a comparison",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["PREDICATE_UNRESOLVED"],
+    fix: Unsafe,
+    reported_for: File,
+}

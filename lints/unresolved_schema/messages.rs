@@ -1,10 +1,8 @@
 //! Messages of `unresolved-schema`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "unresolved-schema";
 
 /// Reports a `__schema` that is not a constant string.
 pub(crate) fn not_constant(span: Span) -> Diagnostic {

@@ -1,18 +1,13 @@
-//! `unresolved-schema` is reported by the modules that use `crate::messages::unresolved_schema`.
+//! The declaration of `unresolved-schema`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::unresolved_schema::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Schema,
-    codes: &[],
-    scope: Scope::Schema,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "unresolved-schema",
+    group: Schema,
     summary: "schema that cannot be found, read or verified",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [WithSchema],
+    reported_for: File,
+}

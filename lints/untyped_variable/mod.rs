@@ -1,33 +1,27 @@
 //! `untyped-variable`: a Terraform variable without a type.
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
-use crate::terraform::{LocalModules, Module, SymbolKind};
+use crate::lint::declare_lint;
+use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass, SymbolKind};
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "untyped-variable",
-    group: Group::Style,
-    codes: &[],
-    scope: Scope::Module,
+    group: Style,
     summary: "variable without a type",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Module(check)],
-};
+    languages: [Terraform],
+    passes: [ModulePass(check)],
+}
 
 fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    _context: &Context<'_>,
+    _context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     for variable in module.symbols(SymbolKind::Variable) {
         if !variable.variable().has_type {
             let message = format!("missing type for variable `{}`", variable.first.symbol.name());
-            let diagnostic = Diagnostic::new(LINT.name, variable.first.header, message).help(
+            let diagnostic = Diagnostic::new(NAME, variable.first.header, message).help(
                 if variable.variable().has_default {
                     "add a `type` that fits the default value"
                 } else {

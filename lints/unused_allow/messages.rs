@@ -1,12 +1,10 @@
 //! Messages of `unused-allow`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::text::listed;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "unused-allow";
 
 /// Reason why an `allow` comment is unused.
 pub(crate) enum Reason {

@@ -1,18 +1,14 @@
-//! `unused-allow` is reported by the modules that use `crate::messages::unused_allow`.
+//! The declaration of `unused-allow`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::unused_allow::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Style,
-    codes: &[],
-    scope: Scope::All,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "unused-allow",
+    group: Style,
     summary: "`allow` comment that does not suppress a diagnostic",
-    page: include_str!("page.md"),
-    fix: FixKind::Safe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Directives],
-};
+    languages: [All],
+    fix: Safe,
+    reported_for: File,
+}

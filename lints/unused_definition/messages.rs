@@ -1,11 +1,9 @@
 //! Messages of `unused-definition`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::spelled;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "unused-definition";
 
 /// Reports a definition that nothing refers to.
 pub(crate) fn unused(span: Span, noun: &str, name: &str) -> Diagnostic {

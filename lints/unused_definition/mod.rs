@@ -1,27 +1,25 @@
 //! `unused-definition`: a definition that is not used in its source root or module.
 
+pub(crate) mod messages;
 mod terraform;
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
+use crate::lint::declare_lint;
+use crate::rootform::passes::{Context, RootPass};
 use crate::rootform::root::Root;
 use crate::rootform::typing::SymbolKind;
 use crate::suggest::similar_name;
+use crate::terraform::ModulePass;
 use foldhash::HashSet;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: crate::messages::unused_definition::NAME,
-    group: Group::Suspicious,
-    codes: &[],
-    scope: Scope::RootAndModule,
+declare_lint! {
+    name: "unused-definition",
+    group: Suspicious,
     summary: "definition that is never used",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Root(check), Check::Module(terraform::check)],
-};
+    languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
+    reported_for: Unit,
+    passes: [RootPass(check), ModulePass(terraform::check)],
+}
 
 fn check(root: &Root, _context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
     // Source that could not be parsed may refer to the definition.
@@ -51,7 +49,7 @@ fn check(root: &Root, _context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
             }
             _ => format!("use it in a rule with `as = {word}.{name}`, or remove it"),
         };
-        let diagnostic = Diagnostic::new(LINT.name, definition.header, message).help(help);
+        let diagnostic = Diagnostic::new(NAME, definition.header, message).help(help);
         out.push(FileDiagnostic { file: definition.file, diagnostic });
     }
 }

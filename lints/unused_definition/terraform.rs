@@ -1,18 +1,17 @@
 //! Variables, local values, data sources and providers that a Terraform module never refers to.
 
-use super::LINT;
+use super::NAME;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::Context;
 use crate::suggest::Budget;
 use crate::terraform::{
-    Absence, Definition, Details, LocalModules, Module, Reference, Role, SymbolKind,
+    Absence, Definition, Details, LocalModules, Module, ModuleContext, Reference, Role, SymbolKind,
 };
 use foldhash::HashSet;
 
 pub(super) fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    context: &Context<'_>,
+    context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     if module.files.iter().any(|file| file.incomplete) {
@@ -54,7 +53,7 @@ pub(super) fn check(
             }
             let message = format!("unused {} `{}`", symbol.kind.noun(), symbol.full_name());
             let diagnostic =
-                Diagnostic::new(LINT.name, definition.header, message).help("use it or remove it");
+                Diagnostic::new(NAME, definition.header, message).help("use it or remove it");
             out.push(FileDiagnostic { file, diagnostic });
         }
     }
@@ -79,7 +78,7 @@ fn can_be_unused(definition: &Definition) -> bool {
 
 /// Returns the words in the values that could not be parsed, such as objects with a duplicate key.
 /// Each may be a reference. Returns `None` if they are not known.
-fn unread_words(module: &Module<'_>, context: &Context<'_>) -> Option<HashSet<String>> {
+fn unread_words(module: &Module<'_>, context: &ModuleContext<'_>) -> Option<HashSet<String>> {
     let is_separator = |c: char| c != '-' && !unicode_ident::is_xid_continue(c);
     let mut words = HashSet::default();
     for (file, _) in module.files.iter().enumerate().filter(|(_, it)| it.has_unread_values) {

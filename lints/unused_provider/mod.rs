@@ -2,28 +2,22 @@
 
 use super::unpinned_provider::uses;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::lint::{Check, Context, FixKind, Group, Lint, Scope};
-use crate::terraform::{LocalModules, Module};
+use crate::lint::declare_lint;
+use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass};
 use foldhash::HashSet;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
+declare_lint! {
     name: "unused-provider",
-    group: Group::Pedantic,
-    codes: &[],
-    scope: Scope::Module,
+    group: Pedantic,
     summary: "required provider that the module does not use",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Module(check)],
-};
+    languages: [Terraform],
+    passes: [ModulePass(check)],
+}
 
 fn check(
     module: &Module<'_>,
     _local: LocalModules<'_>,
-    context: &Context<'_>,
+    context: &ModuleContext<'_>,
     out: &mut Vec<FileDiagnostic>,
 ) {
     // A requirement also constrains the version in called modules.
@@ -36,7 +30,7 @@ fn check(
             index.requirements.iter().map(|it| &it.name).filter(|it| !used.contains(&*it.name))
         {
             let message = format!("unused provider `{}`", place.name);
-            let diagnostic = Diagnostic::new(LINT.name, place.span, message)
+            let diagnostic = Diagnostic::new(NAME, place.span, message)
                 .help("remove it from `required_providers`");
             out.push(FileDiagnostic { file, diagnostic });
         }

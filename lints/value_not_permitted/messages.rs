@@ -1,13 +1,11 @@
 //! Messages of `value-not-permitted`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
 use crate::span::Span;
 use crate::suggest::did_you_mean;
 use crate::text::listed;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "value-not-permitted";
 
 /// Values that a schema accepts.
 pub(crate) enum Accepted<'a> {

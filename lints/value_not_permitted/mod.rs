@@ -1,19 +1,14 @@
-//! `value-not-permitted` is reported by the modules that use
-//! `crate::messages::value_not_permitted`.
+//! The declaration of `value-not-permitted`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::value_not_permitted::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Schema,
-    codes: &[],
-    scope: Scope::Schema,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "value-not-permitted",
+    group: Schema,
     summary: "value that is not in the `enum` list of the schema",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Nomad, Terragrunt, WithSchema],
+    fix: Unsafe,
+    reported_for: File,
+}

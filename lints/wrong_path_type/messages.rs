@@ -1,12 +1,10 @@
 //! Messages of `wrong-path-type`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::text::with_article;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "wrong-path-type";
 
 /// The code for the `via` of a link.
 pub(crate) const CODE: &str = "VIA_VALUE_SHAPE";

@@ -1,18 +1,15 @@
-//! `wrong-path-type` is reported by the modules that use `crate::messages::wrong_path_type`.
+//! The declaration of `wrong-path-type`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::wrong_path_type::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Suspicious,
-    codes: &["VIA_VALUE_SHAPE"],
-    scope: Scope::Root,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "wrong-path-type",
+    group: Suspicious,
     summary: "path in a rule to a value of a type that Rootform cannot use there",
-    page: include_str!("page.md"),
-    fix: FixKind::Unsafe,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Rootform],
+    codes: ["VIA_VALUE_SHAPE"],
+    fix: Unsafe,
+    reported_for: Unit,
+}

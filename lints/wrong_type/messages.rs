@@ -1,12 +1,10 @@
 //! Messages of `wrong-type`.
 
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::shorten;
 use std::fmt::Display;
-
-/// The name of the lint.
-pub(crate) const NAME: &str = "wrong-type";
 
 /// Reports a value of the attribute `name` that does not match its type. `reason` contains the
 /// expected and the actual type. `missing` is an example of a missing object attribute.

@@ -1,18 +1,13 @@
-//! `wrong-type` is reported by the modules that use `crate::messages::wrong_type`.
+//! The declaration of `wrong-type`. The engine reports it with the functions in `messages.rs`.
 
-use crate::lint::{Check, FixKind, Group, Lint, Scope};
-use crate::messages::wrong_type::NAME;
+pub(crate) mod messages;
 
-/// The entry in the catalogue.
-pub static LINT: Lint = Lint {
-    name: NAME,
-    group: Group::Schema,
-    codes: &[],
-    scope: Scope::Structure,
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "wrong-type",
+    group: Schema,
     summary: "value that does not have the expected type",
-    page: include_str!("page.md"),
-    fix: FixKind::None,
-    fixed_level: false,
-    options: &[],
-    checks: &[Check::Reading],
-};
+    languages: [Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
+    reported_for: File,
+}

@@ -1,10 +1,12 @@
 //! The files that a change of others can break.
 
-use super::{CheckedFile, Registered};
+use super::CheckedFile;
+use crate::analysis::Analyzer;
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
 use crate::languages::{FileType, Semantics};
 use foldhash::{HashMap, HashSet};
+use std::any::Any;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::ptr;
@@ -68,14 +70,14 @@ impl Graph {
         for path in all.chain(changed.iter().copied()) {
             let Some(analyzer) = super::of(path, files) else { continue };
             let Some(unit) = analyzer.unit_of(path, files) else { continue };
-            if seen.insert((ptr::from_ref(analyzer), unit.clone())) {
+            if seen.insert((Any::type_id(analyzer), unit.clone())) {
                 graph.add(analyzer, unit, files);
             }
         }
         graph
     }
 
-    fn add(&mut self, analyzer: &Registered, path: PathBuf, files: Files<'_>) {
+    fn add(&mut self, analyzer: &dyn Analyzer, path: PathBuf, files: Files<'_>) {
         let members = analyzer.members(&path, files);
         let dependencies = analyzer.dependencies(&path, files);
         for needed in members.iter().chain([&path]).chain(&dependencies) {

@@ -1,60 +1,64 @@
 //! The results of checking a file: on its own, and with its unit.
 
-use super::Registered;
 use super::skipped::{Candidate, Cause};
+use crate::analysis::{Analyzer, FileReport, UnitReport};
 use crate::db::{Derived, Files, ParsedFile, Text};
-use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::Semantics;
 use crate::lint::settings::Settings;
-use crate::lint::{LintedFile, is_error, lint_parsed};
+use crate::lint::{Directives, check_file, is_error};
 use crate::messages::syntax_error;
-use crate::omission::Omissions;
 use crate::schema::find::Subject;
 use crate::span::Span;
-use foldhash::HashMap;
-use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// A file with the diagnostics that it has on its own.
 pub(crate) struct Linted {
-    /// The file. It only has its syntax if [`super::Analyzer::needs_syntax`].
-    pub(crate) parsed: Arc<ParsedFile>,
+    pub(crate) report: Arc<FileReport>,
+    pub(crate) directives: Directives,
     pub(crate) settings: Arc<Settings>,
-    pub(crate) found: LintedFile,
-    analyzer: Option<&'static Registered>,
+    /// Whether its syntax errors are merge conflicts.
+    has_conflict: bool,
+    analyzer: Option<&'static dyn Analyzer>,
 }
 
 impl Derived for Linted {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        let file_type = super::file_type(path, files);
-        let (config, analyzer) = (&files.config(path), super::of_type(path, file_type, files));
+        let file_type = files.file_type(path);
+        let config = &files.config(path);
+        let analyzer = super::of_type(path, file_type, files);
         let settings = Settings::of(path, config, files);
-        let lint = |parsed: &ParsedFile| {
-            if analyzer.is_some_and(|analyzer| analyzer.is_attachment(path)) {
-                return LintedFile::default();
-            }
-            let subject = Subject {
-                schemas: files.schemas(),
-                path: files.shown(path),
-                file_type: parsed.file_type,
-                config,
-            };
-            lint_parsed(parsed, Some(&subject), &settings.options, settings.reported)
+        let check = |parsed: &ParsedFile| {
+            let (report, directives) =
+                if analyzer.is_some_and(|analyzer| analyzer.is_attachment(path)) {
+                    (FileReport::without_checks(parsed), Directives::default())
+                } else {
+                    let subject = Subject {
+                        schemas: files.schemas(),
+                        path: files.shown(path),
+                        file_type: parsed.file_type,
+                        config,
+                    };
+                    check_file(parsed, Some(&subject), analyzer, &settings.passes)
+                };
+            let has_conflict = parsed.has_conflict();
+            Self { report: Arc::new(report), directives, settings, has_conflict, analyzer }
         };
         if analyzer.is_some_and(|analyzer| !analyzer.needs_syntax())
             && let Some(text) = files.text(path)
         {
-            let (parsed, found) = ParsedFile::read_once(text, file_type, lint);
-            return Self { parsed: Arc::new(parsed), settings, found, analyzer };
+            return ParsedFile::read_once(text, file_type, check);
         }
-        let parsed = files.get::<ParsedFile>(path);
-        let found = lint(&parsed);
-        Self { parsed, settings, found, analyzer }
+        check(&files.get(path))
     }
 }
 
 impl Linted {
+    pub(crate) fn needs_syntax(&self) -> bool {
+        self.analyzer.is_none_or(Analyzer::needs_syntax)
+    }
+
     /// Does the work for the unit of the file at `path` that other units may wait for.
     pub(crate) fn prepare_unit(path: &Path, files: Files<'_>) {
         if let Some(analyzer) = files.get::<Self>(path).analyzer
@@ -69,43 +73,6 @@ impl Linted {
         if let Some(analyzer) = files.get::<Self>(path).analyzer {
             analyzer.index(path, files);
         }
-    }
-}
-
-impl Derived for RelatedFile {
-    fn derive(path: &Path, files: Files<'_>) -> Self {
-        let linted = files.get::<Linted>(path);
-        let related = Self::new(files.shown(path), &*linted.parsed.text);
-        related.hide(linted.found.sensitive.clone());
-        related
-    }
-}
-
-/// The result of checking a unit.
-#[derive(Default)]
-pub(crate) struct UnitReport {
-    files: HashMap<OsString, (Vec<Diagnostic>, Assumptions)>,
-    /// Files and directories that the check needs and that could not be read.
-    pub(crate) unread: Vec<PathBuf>,
-    /// Sensitive values that only the check of the unit finds.
-    pub(super) sensitive: HashMap<OsString, Vec<Span>>,
-    /// Members that a search for HCL files does not find.
-    pub(crate) attachments: Vec<PathBuf>,
-    pub(crate) omissions: Omissions,
-}
-
-impl UnitReport {
-    pub(super) fn reserve(&mut self, files: usize) {
-        self.files.reserve(files);
-    }
-
-    pub(super) fn add(&mut self, path: &Path, diagnostic: Diagnostic) {
-        self.files.entry(path.into()).or_default().0.push(diagnostic);
-    }
-
-    /// Records that assumptions of the diagnostics of a file do not hold.
-    pub(super) fn refute(&mut self, path: &Path, assumptions: Assumptions) {
-        self.files.entry(path.into()).or_default().1 = assumptions;
     }
 }
 
@@ -137,37 +104,36 @@ impl Derived for CheckedFile {
         let linted = files.get::<Linted>(path);
         let unit = linted.analyzer.and_then(|analyzer| {
             let unit = analyzer.unit_of(path, files)?;
-            let report = (analyzer.report)(&unit, files);
+            let report = analyzer.report(&unit, files);
             Some((unit, report))
         });
-        let found = unit.as_ref().and_then(|(_, report)| report.files.get(path.as_os_str()));
-        let (mut from_unit, refuted) = found.cloned().unwrap_or_default();
-        if linted.parsed.has_conflict() {
+        let member = unit.as_ref().and_then(|(_, report)| report.member(path));
+        let mut from_unit = member.map(|member| member.diagnostics.clone()).unwrap_or_default();
+        if linted.has_conflict {
             from_unit.retain(|found| found.lint == syntax_error::NAME);
         }
-        let is_shared =
-            unit.is_some() && !linted.found.directives.is_empty() && files.aliases(path).len() > 1;
-        let mut sensitive = linted.found.sensitive.clone();
-        sensitive.extend(
-            unit.iter().filter_map(|(_, report)| report.sensitive.get(path.as_os_str())).flatten(),
-        );
+        let refuted = member.map_or(Assumptions::NONE, |member| member.refuted);
+        let mut sensitive = linted.report.sensitive.clone();
+        sensitive.extend(member.iter().flat_map(|member| &member.sensitive));
         sensitive.sort_unstable();
-        let skip_cause = skip_cause(path, &linted, &from_unit, files);
+        let is_shared =
+            unit.is_some() && !linted.directives.is_empty() && files.aliases(path).len() > 1;
+        let skip_cause = skip_cause(path, &linted.report, &from_unit, files);
         Self { linted, unit, from_unit, refuted, is_shared, sensitive, skip_cause }
     }
 }
 
 fn skip_cause(
     path: &Path,
-    linted: &Linted,
+    report: &FileReport,
     from_unit: &[Diagnostic],
     files: Files<'_>,
 ) -> Option<Cause> {
-    let ParsedFile { file_type, text, .. } = &*linted.parsed;
+    let FileReport { file_type, text, .. } = report;
     if text.is_empty() && files.get::<Text>(path).is_git_crypt {
         return Some(Cause::GIT_CRYPT);
     }
-    let all = || linted.found.diagnostics.iter().chain(from_unit);
+    let all = || report.diagnostics.iter().chain(from_unit);
     let errors: Vec<&Diagnostic> = all().filter(|found| is_error(found)).collect();
     let has_suspect_interpolations = match file_type.semantics() {
         Semantics::Unknown => all().next().is_some(),

@@ -1,126 +1,66 @@
-//! The checks of units, with one [`Analyzer`] for each language. A new one only needs a line in
-//! [`ALL`].
+//! The list of the analyzers, and the engine as they see it.
 
 mod affected;
 mod checked;
-pub(crate) mod editor;
-mod rootform;
+pub(crate) mod rootform;
 pub(crate) mod skipped;
-pub(crate) mod symbols;
-mod terraform;
+pub(crate) mod terraform;
 mod terragrunt;
 mod tools;
 
 pub(crate) use affected::affected;
-pub(crate) use checked::{CheckedFile, Linted, UnitReport};
+pub(crate) use checked::{CheckedFile, Linted};
 pub(crate) use rootform::{dialects, is_confined};
 pub(crate) use tools::schema_documents;
 
-use crate::db::{Derived, Files, ParsedFile};
+use crate::analysis::{Analyzer, Engine, FileReport, Passes};
+use crate::db::{Files, Workspace};
 use crate::languages::FileType;
-use crate::schema::{BodyId, Schema};
-use std::marker::PhantomData;
-use std::ops::Deref;
+use crate::lint::settings::Settings;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use symbols::Symbols;
 
-static ALL: &[Registered] = &[
-    register(&rootform::Rootform),
-    register(&terraform::Terraform),
-    register(&tools::Tools),
-    register(&terragrunt::Terragrunt),
-];
+/// A new language only needs a line here. The first that handles a file applies.
+static ALL: &[&dyn Analyzer] =
+    &[&rootform::Rootform, &terraform::Terraform, &tools::Tools, &terragrunt::Terragrunt];
 
-/// Groups the files of a language into units and checks them. A unit is identified by a path,
-/// usually that of its directory.
-pub(crate) trait Analyzer: Symbols + Sync {
-    /// Checks whether it analyzes the file at `path`, which has this type.
-    fn handles(&self, path: &Path, file_type: FileType, files: Files<'_>) -> bool;
-
-    /// Computes what is kept of one file. Files are indexed in parallel, before units are checked.
-    fn index(&self, _path: &Path, _files: Files<'_>) {}
-
-    /// Checks whether units read the syntax of all their files, so that it is kept in memory.
-    fn needs_syntax(&self) -> bool {
-        true
-    }
-
-    /// Computes what other units read of a unit. This also happens in parallel, before the checks.
-    fn build(&self, _unit: &Path, _files: Files<'_>) {}
-
-    /// Returns the unit of a file. A symlink belongs to the unit in which the link is.
-    fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf>;
-
-    /// Returns the files of a unit.
-    fn members(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf>;
-
-    /// Checks whether a member is not HCL, and is only checked with its unit.
-    fn is_attachment(&self, _path: &Path) -> bool {
-        false
-    }
-
-    /// Returns the other units and files, of any language, whose changes can cause errors in a unit.
-    fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf>;
-
-    /// Returns the schema of the language and the top level of the file at `path`, for editors.
-    fn grammar(&self, _path: &Path, _files: Files<'_>) -> Option<(&'static Schema, BodyId)> {
-        None
-    }
-
-    /// Returns the providers that a unit uses.
-    fn providers(&self, _unit: &Path, _files: Files<'_>) -> Vec<crate::providers::Use> {
-        Vec::new()
-    }
-
-    /// Returns what else editors can ask about a position.
-    fn editor(&self) -> &'static dyn editor::Editor {
-        &editor::Basic
-    }
-
-    /// Checks a unit as a whole.
-    fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport;
+/// Connects the languages with each other and with the lints.
+pub(crate) fn install(workspace: &mut Workspace) {
+    workspace.set_option::<&dyn Engine>(&Services);
 }
 
-/// An analyzer with the cache of its results.
-pub(crate) struct Registered {
-    analyzer: &'static dyn Analyzer,
-    report: fn(&Path, Files<'_>) -> Arc<UnitReport>,
-}
+struct Services;
 
-struct Report<A>(Arc<UnitReport>, PhantomData<fn() -> A>);
-
-impl<A: Analyzer + Default + 'static> Derived for Report<A> {
-    fn derive(unit: &Path, files: Files<'_>) -> Self {
-        Self(Arc::new(A::default().check(unit, files)), PhantomData)
+impl Engine for Services {
+    fn analyzer(&self, path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer> {
+        of(path, files)
     }
-}
 
-const fn register<A: Analyzer + Default>(analyzer: &'static A) -> Registered {
-    Registered { analyzer, report: |unit, files| Arc::clone(&files.get::<Report<A>>(unit).0) }
-}
+    fn passes(&self, paths: &mut dyn Iterator<Item = &Path>, files: Files<'_>) -> Arc<Passes> {
+        let mut all = paths.map(|path| Settings::of(path, &files.config(path), files));
+        let first = all.next().unwrap_or_else(|| files.get(Path::new("")));
+        let reported = all.fold(first.reported, |union, settings| union.or(settings.reported));
+        if reported == first.reported {
+            return Arc::clone(&first.passes);
+        }
+        Arc::new(reported.passes(first.passes.options.clone()))
+    }
 
-impl Deref for Registered {
-    type Target = dyn Analyzer;
-
-    fn deref(&self) -> &Self::Target {
-        self.analyzer
+    fn file_report(&self, path: &Path, files: Files<'_>) -> Arc<FileReport> {
+        Arc::clone(&files.get::<Linted>(path).report)
     }
 }
 
 /// Returns the analyzer of the file at `path`, if it has one.
-pub(crate) fn of(path: &Path, files: Files<'_>) -> Option<&'static Registered> {
-    of_type(path, file_type(path, files), files)
+pub(crate) fn of(path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer> {
+    of_type(path, files.file_type(path), files)
 }
 
-/// Returns the type of a file, which is only read if its name leaves a doubt.
-fn file_type(path: &Path, files: Files<'_>) -> FileType {
-    match FileType::of(path) {
-        uncertain if uncertain.is_uncertain() => files.get::<ParsedFile>(path).file_type,
-        file_type => file_type,
-    }
+fn of_type(path: &Path, file_type: FileType, files: Files<'_>) -> Option<&'static dyn Analyzer> {
+    ALL.iter().copied().find(|analyzer| analyzer.handles(path, file_type, files))
 }
 
-fn of_type(path: &Path, file_type: FileType, files: Files<'_>) -> Option<&'static Registered> {
-    ALL.iter().find(|analyzer| analyzer.handles(path, file_type, files))
+/// Returns the file that readers of the unit in `directory` start with, in any language.
+pub(crate) fn main_file(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
+    ALL.iter().find_map(|analyzer| analyzer.editor().main_file(directory, files))
 }

@@ -1,11 +1,11 @@
 //! Terragrunt: each configuration is a unit of its own. What it generates is checked as a part of its
 //! Terraform module.
 
-use super::editor::{Cursor, Editor};
-use super::symbols::{Rename, Symbols};
 use super::tools::Tools;
 use super::tools::symbols::{check_unit, find_word};
-use super::{Analyzer, UnitReport};
+use crate::analysis::editor::{Cursor, Editor};
+use crate::analysis::symbols::{Rename, Symbols};
+use crate::analysis::{Analyzer, UnitReport};
 use crate::db::{Files, ParsedFile, parent};
 use crate::languages::FileType;
 use crate::omission::OmissionKind;
@@ -53,6 +53,10 @@ impl Analyzer for Terragrunt {
 
     fn editor(&self) -> &'static dyn Editor {
         &Self
+    }
+
+    fn report(&self, unit: &Path, files: Files<'_>) -> Arc<UnitReport> {
+        UnitReport::of::<Self>(unit, files)
     }
 
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {

@@ -2,7 +2,7 @@
 //! values. Any change of how it is computed needs a new version of the file.
 
 use crate::diagnostic::{Diagnostic, Level};
-use crate::lint::find;
+use crate::lint::Declaration;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::json;
@@ -39,7 +39,7 @@ impl Key {
     ) -> Vec<Option<Self>> {
         let mut bodies = HashMap::default();
         let key = |(_, found): &(Level, Diagnostic)| {
-            let lint = find(found.lint).filter(|lint| !lint.fixed_level)?;
+            let lint = Declaration::named(found.lint).filter(|lint| !lint.fixed_level)?;
             let Span { start, end } = found.span;
             let secret = sensitive.iter().find(|secret| secret.end > start);
             let visible = secret.map_or(u32::MAX, |secret| secret.start);

@@ -79,9 +79,13 @@ impl Baseline {
 /// Checks whether the same diagnostic of `lint` can appear in another item: it is about a comment,
 /// or is only reported at the first of several blocks.
 fn can_move(lint: &str) -> bool {
-    [&missing_required_version::LINT, &slash_comment::LINT, &unpinned_provider::LINT]
-        .iter()
-        .any(|it| it.name == lint)
+    [
+        &missing_required_version::DECLARATION,
+        &slash_comment::DECLARATION,
+        &unpinned_provider::DECLARATION,
+    ]
+    .iter()
+    .any(|it| it.name == lint)
 }
 
 /// Pairs the `known` keys of a file with the `found` ones. Returns for each found key whether it is

@@ -3,7 +3,7 @@
 use super::args::{Color, ExplainArgs};
 use super::output::Output;
 use super::status::Status;
-use crate::lint::{self, Lint};
+use crate::lint::Declaration;
 use crate::lints;
 use crate::project::discovery_error::CODE_PAGES;
 use crate::report::unchecked;
@@ -15,11 +15,13 @@ pub(super) fn run(args: &ExplainArgs) -> Status {
     let mut output = Output::new(Color::Auto);
     let name = args.name.as_str();
     let code = name.to_ascii_uppercase();
-    let found: Vec<&Lint> = match lint::find(name) {
-        Some(_) => {
-            lints::ALL.iter().copied().filter(|it| lints::renamed::refers_to(name, it)).collect()
-        }
-        None => lint::find_code(&code).collect(),
+    let found: Vec<&Declaration> = match Declaration::named(name) {
+        Some(_) => lints::CATALOGUE
+            .iter()
+            .copied()
+            .filter(|it| lints::renamed::refers_to(name, it))
+            .collect(),
+        None => Declaration::with_code(&code).collect(),
     };
     if found.is_empty() {
         let page = code_pages().find(|(known, _)| *known == code).map(|(_, page)| page);
@@ -53,7 +55,8 @@ fn code_pages() -> impl Iterator<Item = (&'static str, String)> {
 }
 
 fn unknown(name: &str) -> String {
-    let names = lints::ALL.iter().flat_map(|lint| std::iter::once(&lint.name).chain(lint.codes));
+    let names =
+        lints::CATALOGUE.iter().flat_map(|lint| std::iter::once(&lint.name).chain(lint.codes));
     let mut names: Vec<&str> = names.copied().chain(code_pages().map(|(code, _)| code)).collect();
     names.sort_unstable();
     names.dedup();

@@ -6,7 +6,7 @@ use super::output::Output;
 use super::status::Status;
 use super::tflint;
 use crate::config::{EXAMPLE, FILE_NAME, Leveled, json_schema};
-use crate::lint::{self, Group, known_names};
+use crate::lint::{Declaration, Group, known_names};
 use crate::lints::renamed;
 use crate::project::{Overrides, Project};
 use crate::source::sentence;
@@ -61,7 +61,7 @@ pub(super) fn run(args: &InitArgs) -> Status {
 
 /// Returns the lints, groups and other names whose level can be set, with their descriptions.
 fn leveled() -> Vec<Leveled<'static>> {
-    let one = |name| match (lint::find(name), Group::from_name(name)) {
+    let one = |name| match (Declaration::named(name), Group::from_name(name)) {
         (Some(lint), _) => {
             Leveled { name, about: lint.summary, fixed: lint.fixed_level, options: lint.options }
         }

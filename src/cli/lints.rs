@@ -3,8 +3,8 @@
 use super::args::{Color, LintsArgs, TableFormat};
 use super::output::Output;
 use super::status::Status;
-use crate::lint::Lint;
-use crate::lints::ALL;
+use crate::lint::Declaration;
+use crate::lints::{ALL, CATALOGUE};
 use serde_json::json;
 use std::fmt::Write as _;
 
@@ -19,22 +19,20 @@ pub(super) fn run(args: &LintsArgs) -> Status {
     output.finish(Status::Success)
 }
 
-fn row(lint: &Lint) -> [&'static str; 5] {
+fn row(lint: &Declaration) -> [&'static str; 5] {
     [lint.name, lint.group.name(), lint.group.default_level().name(), lint.fix.name(), lint.summary]
 }
 
 /// Returns the languages in which a lint reports something.
-fn languages(lint: &Lint) -> &'static str {
-    include_str!("../../lints/languages.txt")
-        .lines()
-        .find_map(|line| line.strip_prefix(lint.name)?.strip_prefix(": "))
-        .unwrap_or(lint.scope.name())
+fn languages(lint: &Declaration) -> Vec<&'static str> {
+    lint.languages.iter().map(|language| language.name()).collect()
 }
 
 const HEAD: [&str; 5] = ["lint", "group", "level", "fix", "finds"];
 
 fn text() -> String {
-    let rows: Vec<_> = std::iter::once(HEAD).chain(ALL.iter().map(|lint| row(lint))).collect();
+    let rows: Vec<_> =
+        std::iter::once(HEAD).chain(CATALOGUE.iter().map(|lint| row(lint))).collect();
     let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
     let widths: Vec<usize> = (0..4).map(width).collect();
     let mut out = String::new();
@@ -59,30 +57,27 @@ fn markdown() -> String {
     let head = ["lint", "files", "group", "level", "fix", "finds"];
     line(&head.map(str::to_owned));
     line(&head.map(|_| "---".to_owned()));
-    for lint in ALL {
+    for lint in CATALOGUE {
         let [name, group, level, fix, summary] = row(lint);
         let name = format!("`{name}`");
-        let cells = [name.as_str(), languages(lint), group, level, fix, summary];
+        let cells = [name.as_str(), &languages(lint).join(", "), group, level, fix, summary];
         line(&cells.map(|cell| cell.replace('|', "\\|")));
     }
     out
 }
 
 fn json() -> String {
-    let rows: Vec<_> = ALL
-        .iter()
-        .map(|lint| {
-            json!({
-                           "name": lint.name,
-                           "group": lint.group.name(),
-                           "level": lint.group.default_level().name(),
-                           "codes": lint.codes,
-                           "scope": lint.scope.name(),
-            "languages": languages(lint).split(", ").collect::<Vec<_>>(),
-                           "fix": lint.fix.name(),
-                           "summary": lint.summary,
-                       })
+    let rows = CATALOGUE.iter().zip(ALL).map(|(lint, public)| {
+        json!({
+            "name": lint.name,
+            "group": lint.group.name(),
+            "level": lint.group.default_level().name(),
+            "codes": lint.codes,
+            "scope": public.scope.name(),
+            "languages": languages(lint),
+            "fix": lint.fix.name(),
+            "summary": lint.summary,
         })
-        .collect();
-    format!("{:#}\n", serde_json::Value::Array(rows))
+    });
+    format!("{:#}\n", serde_json::Value::Array(rows.collect()))
 }

@@ -111,16 +111,17 @@ fn lints(settings: &mut Settings) -> String {
     let enabled = enabled_rules(settings);
     let mut options = options(settings, &enabled);
     if names_version && enabled.contains("terraform_required_version") {
-        options.push((missing_required_version::LINT.name, "modules", "all".to_owned()));
+        options.push((missing_required_version::NAME, "modules", "all".to_owned()));
     }
     let mut levels = BTreeMap::new();
     for (rule, lint) in rules() {
         levels.entry(lint.name).or_insert((false, lint.group.default_level())).0 |=
             enabled.contains(rule);
     }
-    for (part, lint) in
-        [("source", &legacy_provider_requirement::LINT), ("version", &unpinned_provider::LINT)]
-    {
+    for (part, lint) in [
+        ("source", &legacy_provider_requirement::DECLARATION),
+        ("version", &unpinned_provider::DECLARATION),
+    ] {
         if settings.flag(&format!("rule.terraform_required_providers.{part}")) == Some(false) {
             levels.entry(lint.name).and_modify(|(is_on, _)| *is_on = false);
         }
@@ -151,7 +152,7 @@ fn enabled_rules(settings: &mut Settings) -> BTreeSet<&'static str> {
     let mut rules: BTreeMap<_, _> = rules().copied().collect();
     rules.retain(|rule, lint| {
         let in_preset = match preset {
-            Some("all") => lint.name != full_module_clone::LINT.name,
+            Some("all") => lint.name != full_module_clone::NAME,
             Some(_) => lint.group != Group::Pedantic,
             None => false,
         };
@@ -164,7 +165,7 @@ fn enabled_rules(settings: &mut Settings) -> BTreeSet<&'static str> {
 type LintOption = (&'static str, &'static str, String);
 
 fn options(settings: &mut Settings, enabled: &BTreeSet<&str>) -> Vec<LintOption> {
-    let (module, description) = (unpinned_module::LINT.name, missing_description::LINT.name);
+    let (module, description) = (unpinned_module::NAME, missing_description::NAME);
     let style = settings.word("rule.terraform_module_pinned_source.style", &["flexible", "semver"]);
     let semver = style.filter(|style| *style == "semver");
     let exact =
@@ -188,7 +189,7 @@ fn options(settings: &mut Settings, enabled: &BTreeSet<&str>) -> Vec<LintOption>
 
 fn naming_options(settings: &mut Settings) -> Vec<LintOption> {
     const RULE: &str = "rule.terraform_naming_convention";
-    let lint = &naming_convention::LINT;
+    let lint = &naming_convention::DECLARATION;
     let formats = settings.0.remove(&format!("{RULE}.custom_formats"));
     let custom = |name: &str| field(field(formats.as_ref()?, name)?, "regex")?.as_str();
     let valid = |text: &str| pattern::compile(text).is_ok().then(|| text.to_owned());

@@ -7,10 +7,9 @@ use crate::source::{Documents, ReadError, ReadErrorKind, absolute};
 use foldhash::HashMap;
 use std::collections::BTreeMap;
 use std::ffi::OsString;
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
+use std::{fs, io};
 
 /// Source of the configuration.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

@@ -151,7 +151,8 @@ mod tests {
     #[test]
     #[cfg(unix)]
     fn globs_match_names_that_are_not_utf8() {
-        use std::{ffi::OsStr, os::unix::ffi::OsStrExt};
+        use std::ffi::OsStr;
+        use std::os::unix::ffi::OsStrExt;
         let globs = Globs::new(located(&["*.hcl"])).unwrap();
         assert!(globs.matches(Path::new(OsStr::from_bytes(b"\xff.hcl"))));
     }

@@ -97,12 +97,6 @@ impl Files<'_> {
         self.read(&self.workspace.cache.node::<T>(path))
     }
 
-    /// Returns the value if it was already computed. This is only for saving work: no result may depend on it.
-    pub(crate) fn cached<T: Derived>(self, path: &Path) -> Option<Arc<T>> {
-        let node = self.workspace.cache.find::<T>(path)?;
-        node.value.get().is_some().then(|| self.read(&node))
-    }
-
     /// Returns the paths of the values of type `T` that have read something at one of `paths`, also
     /// through other values.
     pub(crate) fn readers<T: Derived>(self, paths: &[&Path]) -> HashSet<PathBuf> {

@@ -62,18 +62,18 @@ impl ParsedFile {
         file
     }
 
-    /// Parses a text for one call of `read`. Returns the file without its syntax, and the result.
+    /// Parses a text for one call of `read`, which is faster than keeping its syntax.
     pub(crate) fn read_once<T>(
         text: Arc<str>,
         file_type: FileType,
         read: impl FnOnce(&Self) -> T,
-    ) -> (Self, T) {
-        let mut file = Self::in_buffers(text, file_type);
+    ) -> T {
+        let file = Self::in_buffers(text, file_type);
         let result = read(&file);
-        if let Some(reader) = file.native.take() {
+        if let Some(reader) = file.native {
             BUFFERS.set(reader);
         }
-        (Self { json: None, ..file }, result)
+        result
     }
 
     fn in_buffers(text: Arc<str>, file_type: FileType) -> Self {

@@ -2,7 +2,9 @@
 
 mod bake;
 mod content;
+mod family;
 mod hcl;
+pub(crate) mod literal_json;
 mod nomad;
 mod packer;
 mod rootform;
@@ -14,6 +16,8 @@ mod unrelated;
 pub(crate) use content::{UNNAMED, is_template, name_of_stdin, needs_content};
 pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_environment, is_script};
 
+use crate::syntax::json;
+pub(crate) use family::Family;
 use std::path::Path;
 use std::ptr;
 
@@ -114,6 +118,20 @@ impl FileType {
     pub const LEGACY_ROOTFORM: Self = Self { language: &rootform::LEGACY, is_json: false };
     /// A Terraform file.
     pub const TERRAFORM: Self = Self { language: &terraform::TERRAFORM, is_json: false };
+
+    /// Checks whether lints get a model of such a file, in place of its document.
+    pub(crate) fn has_model(self) -> bool {
+        self.semantics() == Semantics::Rootform
+    }
+
+    /// Returns the rules for repeated properties in JSON.
+    pub(crate) fn json_dialect(self) -> json::Dialect {
+        if self.semantics() == Semantics::Rootform {
+            json::Dialect::Rootform
+        } else {
+            json::Dialect::Hcl
+        }
+    }
 
     /// Returns the type of the file at `path`. An unknown name is treated as HCL, in JSON if it
     /// ends with `.json`.

@@ -1,6 +1,6 @@
 //! The level of each lint in a run. Settings are applied in order, so later ones take precedence.
 
-use super::{Group, find};
+use super::{Declaration, Group};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lints;
 use std::fmt;
@@ -10,7 +10,7 @@ const MANY: [&str; 2] = ["warnings", "all"];
 
 /// Returns every name that can be given a level: lints, groups, `warnings` and `all`.
 pub fn known_names() -> impl Iterator<Item = &'static str> {
-    let lints = lints::ALL.iter().map(|lint| lint.name);
+    let lints = lints::CATALOGUE.iter().map(|lint| lint.name);
     lints.chain(Group::ALL.map(Group::name)).chain(MANY)
 }
 
@@ -45,7 +45,8 @@ pub struct Levels {
 
 impl Default for Levels {
     fn default() -> Self {
-        let levels: Vec<Level> = lints::ALL.iter().map(|lint| lint.group.default_level()).collect();
+        let levels: Vec<Level> =
+            lints::CATALOGUE.iter().map(|lint| lint.group.default_level()).collect();
         let mild = levels.iter().map(|level| (*level).min(Level::Warn)).collect();
         Self { levels, mild }
     }
@@ -68,17 +69,17 @@ impl Levels {
     ///
     /// Lints with a fixed level are skipped, unless `name` is the name of one, which is an error.
     pub fn set(&mut self, name: &str, level: Level) -> Result<(), LevelError> {
-        if let Some(lint) = find(name)
+        if let Some(lint) = Declaration::named(name)
             && lint.fixed_level
         {
             return if level == Level::Deny { Ok(()) } else { Err(LevelError::Fixed(lint.name)) };
         }
         let group = Group::from_name(name);
-        if find(name).is_none() && group.is_none() && !MANY.contains(&name) {
+        if Declaration::named(name).is_none() && group.is_none() && !MANY.contains(&name) {
             return Err(LevelError::Unknown(name.to_owned()));
         }
         for levels in [&mut self.levels, &mut self.mild] {
-            for (lint, current) in lints::ALL.iter().zip(levels) {
+            for (lint, current) in lints::CATALOGUE.iter().zip(levels) {
                 let meant = match name {
                     "all" => true,
                     "warnings" => *current == Level::Warn,
@@ -96,14 +97,14 @@ impl Levels {
     /// diagnostic is lost.
     pub fn level(&self, name: &str) -> Level {
         let name = lints::renamed::current(name);
-        let at = lints::ALL.iter().position(|lint| lint.name == name);
+        let at = lints::CATALOGUE.iter().position(|lint| lint.name == name);
         at.map_or(Level::Deny, |at| self.levels[at])
     }
 
     /// Returns the level of a diagnostic: that of its lint or, if it is [`mild`](Diagnostic::mild),
     /// at most a warning unless the level of the lint was set.
     pub fn of(&self, diagnostic: &Diagnostic) -> Level {
-        let at = lints::ALL.iter().position(|lint| lint.name == diagnostic.lint);
+        let at = lints::CATALOGUE.iter().position(|lint| lint.name == diagnostic.lint);
         match at {
             Some(at) if diagnostic.mild => self.mild[at],
             Some(at) => self.levels[at],

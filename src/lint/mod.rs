@@ -1,42 +1,45 @@
-//! Lints: their descriptions ([`Lint`], [`Group`]), levels ([`Levels`]) and selection
-//! ([`Selection`], [`LintSet`]), suppressions ([`Directives`]), and applying fixes ([`fix`]).
+//! Lints: their groups ([`Group`]), levels ([`Levels`]) and selection ([`Selection`], [`LintSet`]),
+//! suppressions ([`Directives`]), and applying fixes ([`fix`]).
 //!
 //! The lints themselves are in the directory `lints/` ([`crate::lints`]).
 
-mod assumptions;
-mod condition;
-mod explanation;
+mod declaration;
 mod expressions;
 mod file;
+mod filter;
 pub mod fix;
 mod group;
 mod level;
-mod literal_json;
-mod one_line;
 mod options;
-mod registry;
-pub mod removal;
 mod selection;
 mod set;
 pub(crate) mod settings;
 mod suppression;
 
-pub use crate::config::{OptionDefault, OptionEntry};
-pub use crate::diagnostic::Level;
-pub use condition::{Condition, ConditionKind, Conditions, quote};
-pub use explanation::without_comment;
+pub use declaration::FixKind;
+pub(crate) use declaration::{Declaration, ReportedFor, declare_lint, is_error, is_syntax_error};
 pub use expressions::{Visitor, visit_expressions};
-pub(crate) use file::lint_parsed;
-pub use file::{LintedFile, Linter};
+pub(crate) use file::check_file;
+pub(crate) use filter::{Filter, add_from_unit};
 pub use group::Group;
 pub use level::{LevelError, Levels, known_names};
-pub use options::{Options, check_options};
-pub(crate) use registry::is_error;
-pub use registry::{
-    Check, Context, FixKind, Lint, Scope, Source, check_document, check_model, check_module,
-    check_presentation, check_root, check_text, find, find_code,
-};
+pub use options::check_options;
 pub use selection::Selection;
 pub use set::LintSet;
 pub(crate) use suppression::TflintComments;
 pub use suppression::{Directives, suppress};
+
+// The public paths of items that are defined elsewhere.
+pub use crate::analysis::Options;
+#[expect(deprecated)]
+pub use crate::compat::checks::{
+    Check, check_document, check_model, check_module, check_presentation, check_root, check_text,
+};
+pub use crate::compat::lint::{Lint, Scope, find, find_code};
+#[expect(deprecated)]
+pub use crate::compat::linter::{LintedFile, Linter};
+pub use crate::config::{OptionDefault, OptionEntry};
+pub use crate::diagnostic::Level;
+pub use crate::rootform::passes::{
+    Condition, ConditionKind, Conditions, Context, Source, quote, removal, without_comment,
+};

@@ -1,20 +1,13 @@
 //! The options of lints for a file ([`Options`]), and validating those in a configuration.
 
-use super::{Lint, find, known_names};
+use super::{Declaration, known_names};
+use crate::analysis::Options;
 use crate::config::{Config, ConfigError, OptionDefault, OptionEntry, OptionValue};
 use crate::lints;
 use crate::lints::renamed::{current, former};
 use crate::syntax::pattern;
 use crate::text::listed;
-use regex::Regex;
 use std::path::Path;
-
-/// The options that are set for a file. Others have their default values.
-#[derive(Clone, PartialEq, Debug, Default)]
-pub struct Options {
-    /// Name of the lint, name of the option, and value.
-    set: Vec<(&'static str, &'static str, OptionValue)>,
-}
 
 impl Options {
     /// Returns the options in `config`, which must be valid, for the file at the absolute `path`.
@@ -23,64 +16,31 @@ impl Options {
         if config.all_lints().all(|setting| setting.options.is_empty()) {
             return options;
         }
-        for lint in lints::ALL.iter().filter(|lint| !lint.options.is_empty()) {
+        for lint in lints::CATALOGUE.iter().filter(|lint| !lint.options.is_empty()) {
             let settings = config.lints_for(path).filter(|it| current(&it.name.value) == lint.name);
             for set in settings.flat_map(|setting| &setting.options) {
                 let known = lint.options.iter().find(|option| option.name == set.name.value);
                 let Some(known) = known else { continue };
-                options.set.retain(|(name, option, _)| (*name, *option) != (lint.name, known.name));
-                options.set.push((lint.name, known.name, set.value.value.clone()));
+                options.set(lint.name, known.name, set.value.value.clone());
             }
         }
         options
     }
-
-    /// Returns the value of an integer option of `lint`.
-    pub fn integer(&self, lint: &Lint, name: &str) -> i64 {
-        match (self.set(lint, name), default(lint, name)) {
-            (Some(OptionValue::Integer(value)), _)
-            | (_, Some(OptionDefault::Integer { value, .. })) => *value,
-            _ => 0,
-        }
-    }
-
-    /// Returns the value of an option of `lint` that is one of several strings.
-    pub fn text(&self, lint: &Lint, name: &str) -> &str {
-        match (self.set(lint, name), default(lint, name)) {
-            (Some(OptionValue::String(value)), _) => value,
-            (_, Some(OptionDefault::OneOf { value, .. })) => value,
-            _ => "",
-        }
-    }
-
-    /// Returns the regular expression in an option of `lint`, if it is set.
-    pub(crate) fn pattern(&self, lint: &Lint, name: &str) -> Option<Regex> {
-        pattern::compile(Some(self.text(lint, name)).filter(|text| !text.is_empty())?).ok()
-    }
-
-    fn set(&self, lint: &Lint, name: &str) -> Option<&OptionValue> {
-        let set = self.set.iter().find(|(of, option, _)| *of == lint.name && *option == name);
-        set.map(|(_, _, value)| value)
-    }
-}
-
-fn default<'l>(lint: &'l Lint, name: &str) -> Option<&'l OptionDefault> {
-    lint.options.iter().find(|option| option.name == name).map(|option| &option.default)
 }
 
 /// Reports options in `config` that do not exist or have an invalid value.
 pub fn check_options(config: &Config) -> Vec<ConfigError> {
     let mut errors = Vec::new();
     for name in known_names().chain(former()) {
-        let options = find(name).into_iter().flat_map(|lint| lint.options);
+        let options = Declaration::named(name).into_iter().flat_map(|lint| lint.options);
         let known: Vec<_> = options.map(|option| (option.name, option.kind())).collect();
         errors.extend(config.check_options(name, &known));
     }
-    errors.extend(lints::ALL.iter().flat_map(|lint| check_ranges(config, lint)));
+    errors.extend(lints::CATALOGUE.iter().flat_map(|lint| check_ranges(config, lint)));
     errors
 }
 
-fn check_ranges(config: &Config, lint: &Lint) -> Vec<ConfigError> {
+fn check_ranges(config: &Config, lint: &Declaration) -> Vec<ConfigError> {
     let mut errors = Vec::new();
     let settings = config.all_lints().filter(|setting| current(&setting.name.value) == lint.name);
     for set in settings.flat_map(|setting| &setting.options) {
@@ -121,7 +81,8 @@ mod tests {
     fn percent(text: &str, path: &str) -> i64 {
         let config = config(text);
         assert!(check_options(&config).is_empty(), "{text}");
-        Options::of(&config, Path::new(path)).integer(find("near-limit").unwrap(), "percent")
+        Options::of(&config, Path::new(path))
+            .integer(crate::lint::find("near-limit").unwrap(), "percent")
     }
 
     #[test]

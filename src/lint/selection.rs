@@ -1,6 +1,6 @@
 //! The lints that `--select` and `--ignore` choose.
 
-use super::{Group, Level, LevelError, Levels, Lint, LintSet, find};
+use super::{Declaration, Group, Level, LevelError, Levels, LintSet};
 use crate::lints;
 
 /// The lints to run. The default is all.
@@ -20,13 +20,13 @@ impl Selection {
     pub fn new(select: &[String], ignore: &[String]) -> Result<Self, LevelError> {
         let mut selection = Self { asked: !select.is_empty(), ..Self::default() };
         if selection.asked {
-            selection.run = LintSet::of(|lint| lint.fixed_level);
+            selection.run = LintSet::matching(|lint| lint.fixed_level);
         }
         for name in select {
             selection.set(name, true)?;
         }
         for name in ignore {
-            if let Some(lint) = find(name).filter(|lint| lint.fixed_level) {
+            if let Some(lint) = Declaration::named(name).filter(|lint| lint.fixed_level) {
                 return Err(LevelError::Fixed(lint.name));
             }
             selection.set(name, false)?;
@@ -36,27 +36,27 @@ impl Selection {
 
     fn set(&mut self, name: &str, run: bool) -> Result<(), LevelError> {
         let group = Group::from_name(name);
-        if name != "all" && group.is_none() && find(name).is_none() {
+        if name != "all" && group.is_none() && Declaration::named(name).is_none() {
             return Err(LevelError::Unknown(name.to_owned()));
         }
         let before = self.run;
-        self.run = LintSet::of(|lint| {
+        self.run = LintSet::matching(|lint| {
             let meant =
                 name == "all" || lints::renamed::refers_to(name, lint) || Some(lint.group) == group;
-            if meant && !lint.fixed_level { run } else { before.contains(lint) }
+            if meant && !lint.fixed_level { run } else { before.has(lint.name) }
         });
         Ok(())
     }
 
     /// Returns every name that can be selected or ignored.
     pub fn known_names() -> impl Iterator<Item = &'static str> {
-        let lints = lints::ALL.iter().map(|lint| lint.name);
+        let lints = lints::CATALOGUE.iter().map(|lint| lint.name);
         lints.chain(Group::ALL.map(Group::name)).chain(["all"])
     }
 
-    /// Checks whether `lint` is run.
-    pub fn contains(&self, lint: &Lint) -> bool {
-        self.run.contains(lint)
+    /// Returns the lints that are run.
+    pub(crate) const fn lints(&self) -> LintSet {
+        self.run
     }
 
     /// Raises the selected lints from allow to warn, if `--select` was given. Otherwise their
@@ -65,8 +65,8 @@ impl Selection {
         if !self.asked {
             return;
         }
-        for lint in lints::ALL {
-            if self.contains(lint) && levels.level(lint.name) == Level::Allow {
+        for lint in lints::CATALOGUE {
+            if self.run.has(lint.name) && levels.level(lint.name) == Level::Allow {
                 // This cannot fail: the lint exists, and lints with a fixed level are never at
                 // allow.
                 let _ = levels.set(lint.name, Level::Warn);

@@ -1,7 +1,9 @@
 //! Sets of lints.
 
-use super::Lint;
-use crate::lints;
+use super::Declaration;
+use crate::analysis::{EnabledPass, Options, Passes};
+use crate::languages::Family;
+use crate::lints::{self, CATALOGUE};
 
 /// A set of lints, with one bit for each, in the order of [`lints::ALL`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -23,9 +25,9 @@ impl LintSet {
     pub const NONE: Self = Self([0; WORDS]);
 
     /// Returns the set of lints for which `is_wanted` returns `true`.
-    pub fn of(is_wanted: impl Fn(&Lint) -> bool) -> Self {
+    pub(crate) fn matching(is_wanted: impl Fn(&Declaration) -> bool) -> Self {
         let mut set = Self::NONE;
-        for (at, lint) in lints::ALL.iter().enumerate() {
+        for (at, lint) in CATALOGUE.iter().enumerate() {
             set.0[at / 64] |= u64::from(is_wanted(lint)) << (at % 64);
         }
         set
@@ -42,20 +44,44 @@ impl LintSet {
         self
     }
 
-    /// Returns the lints of the set, in the order of [`lints::ALL`].
-    pub fn lints(self) -> impl Iterator<Item = &'static Lint> {
-        let all = lints::ALL.iter().enumerate();
-        all.filter(move |(at, _)| self.has(*at)).map(|(_, lint)| *lint)
+    /// Returns the lints of the set, in the order of the catalogue.
+    pub(crate) fn iter(self) -> impl Iterator<Item = &'static Declaration> {
+        (0..CATALOGUE.len()).filter(move |at| self.has_position(*at)).map(|at| CATALOGUE[at])
     }
 
-    /// Checks whether `lint` is in the set.
-    pub fn contains(self, lint: &Lint) -> bool {
-        super::registry::position(lint.name).is_some_and(|at| self.has(at))
+    /// Checks whether the lint with this name is in the set.
+    pub(crate) fn has(self, name: &str) -> bool {
+        Declaration::position(name).is_some_and(|at| self.has_position(at))
     }
 
-    /// Checks whether the lint with this index is in the set.
-    pub(super) const fn has(self, at: usize) -> bool {
+    const fn has_position(self, at: usize) -> bool {
         (self.0[at / 64] >> (at % 64)) & 1 == 1
+    }
+
+    /// Returns what has to run for these lints.
+    pub(crate) fn passes(self, options: Options) -> Passes {
+        let mut passes = Passes {
+            enabled: Vec::new(),
+            options,
+            analyzed: Vec::new(),
+            is_for_all_languages: |name| {
+                Declaration::named(name).is_some_and(|lint| lint.languages == [Family::All])
+            },
+        };
+        for lint in self.iter() {
+            passes.enabled.extend(lint.passes.iter().map(|&pass| EnabledPass {
+                lint: lint.name,
+                languages: lint.languages,
+                option_entries: lint.options,
+                pass,
+            }));
+            for language in lint.languages.iter().filter(|_| lint.reported_for.is_some()) {
+                if !passes.analyzed.contains(language) {
+                    passes.analyzed.push(*language);
+                }
+            }
+        }
+        passes
     }
 }
 

@@ -1,9 +1,10 @@
 //! The lints that run on each file, with their levels: a combination of the command line and the
 //! configuration.
 
+use crate::analysis::{Options, Passes};
 use crate::config::{Config, ConfigError, FILE_NAME};
 use crate::db::{Derived, Files};
-use crate::lint::{self, Level, LevelError, Levels, LintSet, Options, Selection, known_names};
+use crate::lint::{self, Declaration, Level, LevelError, Levels, LintSet, Selection, known_names};
 use crate::lints;
 use std::path::Path;
 use std::sync::Arc;
@@ -31,21 +32,20 @@ impl LintOverrides {
         for (name, level) in &self.levels {
             let _ = levels.set(name, *level);
         }
-        let is_reported = |lint: &lint::Lint| {
-            self.selection.contains(lint) && levels.level(lint.name) != Level::Allow
+        let is_reported = |lint: &Declaration| {
+            self.selection.lints().has(lint.name) && levels.level(lint.name) != Level::Allow
         };
-        let reported = LintSet::of(is_reported);
-        Settings { levels, reported, options: Options::of(config, &path) }
+        let reported = LintSet::matching(is_reported);
+        Settings { levels, reported, passes: Arc::new(reported.passes(Options::of(config, &path))) }
     }
 }
 
 /// The lint settings of a file.
-#[derive(Default, Debug)]
 pub(crate) struct Settings {
     pub(crate) levels: Levels,
     /// The lints whose diagnostics are reported.
     pub(crate) reported: LintSet,
-    pub(crate) options: Options,
+    pub(crate) passes: Arc<Passes>,
 }
 
 impl Derived for Settings {
@@ -74,7 +74,7 @@ impl Settings {
 pub(crate) fn check_config(config: &Config) -> Vec<ConfigError> {
     let known: Vec<&str> = known_names().chain(lints::renamed::former()).collect();
     let fixed: Vec<&str> =
-        lints::ALL.iter().filter(|lint| lint.fixed_level).map(|lint| lint.name).collect();
+        lints::CATALOGUE.iter().filter(|lint| lint.fixed_level).map(|lint| lint.name).collect();
     let mut errors = config.check_names(&known);
     errors.extend(config.check_levels(&fixed));
     errors.extend(lint::check_options(config));

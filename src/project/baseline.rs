@@ -2,15 +2,17 @@
 
 use super::Project;
 use super::file::{File, FileDiagnostics, Purpose, State};
+use crate::analysis::FileReport;
 use crate::baseline::{Baseline, FILE_NAME, Key, pair};
-use crate::db::parent;
-use crate::lint::find;
+use crate::db::{ParsedFile, parent};
 use crate::lint::settings::Settings;
 use crate::source::temp_file::write_whole;
 use crate::source::{Source, sentence};
+use crate::syntax::document::Document;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// The baselines of the repositories that a project was opened in.
 #[derive(Default)]
@@ -40,8 +42,17 @@ impl Baselines {
 }
 
 fn keys(file: &File, found: &FileDiagnostics<'_>) -> Vec<Option<Key>> {
-    let document = file.checked().and_then(|checked| checked.linted.parsed.document());
-    Key::all(&found.diagnostics, found.text, document, found.sensitive)
+    let keys = |document: Option<Document<'_>>| {
+        Key::all(&found.diagnostics, found.text, document, found.sensitive)
+    };
+    // Stored entries have no item if the units of their language do not read the syntax.
+    match file.checked().map(|checked| &checked.linted).filter(|linted| linted.needs_syntax()) {
+        Some(linted) => {
+            let FileReport { text, file_type, .. } = &*linted.report;
+            ParsedFile::read_once(Arc::clone(text), *file_type, |parsed| keys(parsed.document()))
+        }
+        None => keys(None),
+    }
 }
 
 /// The result of comparing the last check with the baselines.
@@ -134,15 +145,15 @@ impl Project {
             }
             let is_complete = self.is_on_disk()
                 && file.purpose != Purpose::Affected
-                && file.checked().is_some_and(|checked| checked.linted.parsed.document().is_some())
+                && !is_skipped
+                && self.workspace.files().text(&file.key).is_some()
                 && !broken.contains(file.unit().unwrap_or(&file.key));
             let remaining = pair(known, &found).1;
             result.hidden += known.len() - remaining.len();
             let reported =
                 Settings::of(&file.key, &file.entry.config, self.workspace.files()).reported;
-            let (fixed, kept): (Vec<_>, Vec<_>) = remaining.into_iter().partition(|key| {
-                is_complete && find(&key.lint).is_some_and(|lint| reported.contains(lint))
-            });
+            let (fixed, kept): (Vec<_>, Vec<_>) =
+                remaining.into_iter().partition(|key| is_complete && reported.has(&key.lint));
             result.fixed += fixed.len();
             let entries = found.into_iter().flatten().chain(kept.into_iter().cloned()).collect();
             result.updated.entry(root.to_owned()).or_default().0.insert(name, entries);

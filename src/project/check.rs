@@ -3,7 +3,8 @@
 use super::discover::{FileEntry, LeavesOut, by_path, discover};
 use super::file::{File, FileDiagnostics, Purpose, State};
 use super::{Problem, Project};
-use crate::analyzers::{self, CheckedFile, Linted, UnitReport};
+use crate::analysis::UnitReport;
+use crate::analyzers::{self, CheckedFile, Linted};
 use crate::db::{Storage, Text, parent};
 use crate::rootform::root::Root;
 use foldhash::HashSet;
@@ -120,12 +121,12 @@ impl Project {
     fn check_file(&self, file: &File) -> (State, Option<Problem>) {
         let files = self.workspace.files();
         let checked = files.get::<CheckedFile>(&file.key);
-        let directives = &checked.linted.found.directives;
+        let directives = &checked.linted.directives;
         if let Some(skip) = checked.skip_cause.and_then(|cause| self.skip(file, cause, directives))
         {
             return (State::Skipped(skip), None);
         }
-        let may_be_unread = checked.linted.parsed.text.is_empty() && file.is_requested();
+        let may_be_unread = checked.linted.report.text.is_empty() && file.is_requested();
         let error = may_be_unread.then(|| files.get::<Text>(&file.key).take_error()).flatten();
         (State::Checked(AssertUnwindSafe(checked)), error.map(Problem::from))
     }

@@ -10,10 +10,9 @@ use crate::source::Source;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, HashMap};
 use std::ffi::{OsStr, OsString};
-use std::fs;
-use std::io;
 use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
+use std::{fs, io};
 
 /// Files that are skipped in directories, in addition to hidden files.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

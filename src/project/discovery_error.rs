@@ -2,10 +2,9 @@
 
 use crate::languages::has_hcl_name;
 use crate::source::{ReadError, sentence};
-use std::fmt;
-use std::io;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
+use std::{fmt, io};
 
 /// The codes of these errors and of those that only Rootform reports, with their documentation.
 pub const CODE_PAGES: [(&str, &str); 6] = [

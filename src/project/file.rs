@@ -5,7 +5,7 @@ use super::skipped::Skip;
 use crate::analyzers::{CheckedFile, Linted};
 use crate::diagnostic::Diagnostic;
 use crate::fmt::canonical;
-use crate::lint::{Level, is_error};
+use crate::lint::{Filter, Level, add_from_unit, is_error};
 use crate::messages::{invalid_index, invalid_repetition, skipped_file, wrong_type};
 use crate::schema::find::{Schemas, Subject};
 use crate::span::Span;
@@ -82,7 +82,7 @@ impl File {
 
     /// Returns the text of the last check.
     pub(super) fn text(&self) -> Option<&str> {
-        Some(&self.checked()?.linted.parsed.text)
+        Some(&self.checked()?.linted.report.text)
     }
 
     pub(super) fn unit(&self) -> Option<&Path> {
@@ -103,15 +103,19 @@ impl File {
             return self.skip_diagnostic(skip);
         }
         let checked = self.checked()?;
-        let Linted { parsed, settings, found: own, .. } = &*checked.linted;
-        if own.is_empty() && checked.from_unit.is_empty() {
+        let Linted { report, directives, settings, .. } = &*checked.linted;
+        if report.diagnostics.is_empty() && directives.is_empty() && checked.from_unit.is_empty() {
             return None;
         }
-        let mut found = own.clone();
-        found.add(&checked.from_unit);
-        found.refuted = checked.refuted;
-        let found =
-            found.apply(|lint| settings.reported.contains(lint), with_unit && !checked.is_shared);
+        let mut found = report.diagnostics.clone();
+        add_from_unit(&mut found, &checked.from_unit, &report.sensitive);
+        let filter = Filter {
+            directives,
+            is_wanted: &|lint| settings.reported.has(lint.name),
+            has_unit: with_unit && !checked.is_shared,
+            refuted: checked.refuted,
+        };
+        let found = filter.apply(found);
         let mut diagnostics: Vec<_> =
             found.into_iter().map(|found| (settings.levels.of(&found), found)).collect();
         diagnostics.retain(|(level, _)| self.purpose != Purpose::Affected || *level == Level::Deny);
@@ -123,7 +127,7 @@ impl File {
         }
         Some(FileDiagnostics {
             path: &self.entry.path,
-            text: &parsed.text,
+            text: &report.text,
             diagnostics,
             sensitive: &checked.sensitive,
         })
@@ -142,7 +146,7 @@ impl File {
     /// number.
     pub(super) fn errors(&self) -> impl Iterator<Item = &Diagnostic> {
         self.checked().into_iter().flat_map(|checked| {
-            let found = checked.linted.found.diagnostics.iter();
+            let found = checked.linted.report.diagnostics.iter();
             found.filter(|found| is_error(found) && !found.assumptions.meet(checked.refuted))
         })
     }

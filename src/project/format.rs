@@ -5,11 +5,12 @@ use super::file::{File, Purpose, State};
 use super::skipped::{Skip, SkippedFile};
 use super::{Change, Problem, Project, Text};
 use crate::analyzers::skipped::{Candidate, Cause};
+use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
 use crate::languages::Form;
-use crate::lint::{Directives, LintSet, Linter, Options};
+use crate::lint::{Directives, LintSet, Options, check_file};
 use crate::schema::redact::hide;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
@@ -171,7 +172,9 @@ impl Project {
     /// Returns the spans of sensitive values in `text`, the text of `file`.
     fn sensitive(&self, file: &File, text: &str) -> Vec<Span> {
         let subject = file.subject(&self.workspace.schemas);
-        let (options, none) = (Options::default(), LintSet::NONE);
-        Linter::default().lint_file(text, &subject, &options, none).sensitive
+        let parsed = ParsedFile::new(text.into(), subject.file_type);
+        let (report, _) =
+            check_file(&parsed, Some(&subject), None, &LintSet::NONE.passes(Options::default()));
+        report.sensitive
     }
 }

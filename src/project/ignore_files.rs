@@ -3,10 +3,9 @@
 use super::discovery_error::{Problem, ProblemKind};
 use super::walk::shown;
 use ignore::WalkBuilder;
-use std::fs;
-use std::mem;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
+use std::{fs, mem};
 
 /// The ignore files that are read in every directory.
 const NAMES: [&str; 2] = [".ignore", ".gitignore"];

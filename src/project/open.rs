@@ -117,6 +117,7 @@ impl Project {
         let mut workspace = Workspace::new(documents, finder, schemas);
         workspace.boundaries = boundaries;
         workspace.set_option(overrides.lints.clone());
+        crate::analyzers::install(&mut workspace);
         Self {
             paths: paths.to_vec(),
             overrides,

@@ -5,7 +5,6 @@ use super::file::{File, State};
 use crate::analyzers::skipped::Cause;
 use crate::lint::settings::Settings;
 use crate::lint::{Directives, Level};
-use crate::lints::skipped_file::LINT;
 use crate::messages::skipped_file;
 use std::path::PathBuf;
 
@@ -44,9 +43,10 @@ impl Project {
             return None;
         }
         let settings = Settings::of(&file.key, &file.entry.config, self.workspace.files());
-        let (unsuppressed, _) = directives.apply(vec![skipped_file::skipped(&cause)], |_| false);
-        let is_reported = settings.reported.contains(&LINT) && !unsuppressed.is_empty();
-        let level = if is_reported { settings.levels.level(LINT.name) } else { Level::Allow };
+        let (unsuppressed, _) = directives.suppress(vec![skipped_file::skipped(&cause)], |_| false);
+        let is_reported = settings.reported.has(skipped_file::NAME) && !unsuppressed.is_empty();
+        let level =
+            if is_reported { settings.levels.level(skipped_file::NAME) } else { Level::Allow };
         Some(Skip { cause, level })
     }
 

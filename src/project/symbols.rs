@@ -1,8 +1,8 @@
 //! Symbols across the files of a project, for editors.
 
 use super::Project;
+use crate::analysis::symbols::{Rename, Uses, home, occurrences};
 use crate::analyzers;
-use crate::analyzers::symbols::{Rename, Uses, home, occurrences};
 use crate::db::ParsedFile;
 use crate::edit::Edit;
 use crate::symbol::{Occurrence, Role, Symbol};

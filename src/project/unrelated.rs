@@ -3,7 +3,8 @@
 use super::Project;
 use super::discover::FileEntry;
 use super::file::{Purpose, State};
-use crate::analyzers::{self, skipped::Cause};
+use crate::analyzers::skipped::Cause;
+use crate::analyzers::{self};
 use crate::db::ParsedFile;
 use crate::languages::{self, FileType};
 use crate::lint::Directives;

@@ -11,12 +11,10 @@ use ignore::{DirEntry, ParallelVisitor, ParallelVisitorBuilder, WalkBuilder, Wal
 use memchr::memchr;
 use std::collections::HashMap;
 use std::ffi::OsStr;
-use std::fs;
-use std::io;
-use std::mem;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
+use std::{fs, io, mem};
 
 /// A directory to search.
 pub(super) struct Root {

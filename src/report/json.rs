@@ -4,7 +4,7 @@ use super::related::RelatedLines;
 use super::{Counts, FileReport, unchecked};
 use crate::diagnostic::{Diagnostic, Related};
 use crate::edit::{Fix, Safety};
-use crate::lint::{Level, find};
+use crate::lint::{Declaration, Level};
 use crate::omission::Omission;
 use crate::source::text::LineIndex;
 use crate::span::Span;
@@ -97,7 +97,7 @@ fn json_diagnostic<'a>(
 ) -> JsonDiagnostic<'a> {
     JsonDiagnostic {
         lint: diagnostic.lint,
-        group: find(diagnostic.lint)
+        group: Declaration::named(diagnostic.lint)
             .map(|lint| lint.group.name())
             .or_else(|| unchecked::group(diagnostic.lint)),
         level: level.word(),

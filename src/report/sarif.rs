@@ -7,7 +7,7 @@ use super::related::RelatedLines;
 use super::{FileReport, Root, advice, masked};
 use crate::diagnostic::{Diagnostic, Related};
 use crate::edit::{Edit, Fix, Safety};
-use crate::lint::{Level, Lint};
+use crate::lint::{Declaration, Level};
 use crate::lints;
 use crate::source::text::{BOM, LineIndex, has_bom};
 use crate::span::Span;
@@ -15,7 +15,8 @@ use serde::Serialize;
 
 /// Returns the start of the report, with the rules.
 pub(super) fn begin() -> String {
-    let rules = lints::ALL.iter().map(|lint| written(&rule(lint))).collect::<Vec<_>>().join(",\n");
+    let rules =
+        lints::CATALOGUE.iter().map(|lint| written(&rule(lint))).collect::<Vec<_>>().join(",\n");
     let version = env!("CARGO_PKG_VERSION");
     let about = env!("CARGO_PKG_DESCRIPTION");
     format!(
@@ -217,13 +218,13 @@ struct Replacement<'a> {
 
 /// Returns the first paragraph of the page of a lint, or its summary if that paragraph only
 /// introduces a list.
-fn description(lint: &Lint) -> String {
+fn description(lint: &Declaration) -> String {
     let lines = lint.page.lines().skip_while(|line| line.is_empty() || line.starts_with('#'));
     let text = lines.take_while(|line| !line.is_empty()).collect::<Vec<_>>().join(" ");
     if text.ends_with('.') { text } else { lint.summary.to_owned() }
 }
 
-fn rule(lint: &Lint) -> Rule {
+fn rule(lint: &Declaration) -> Rule {
     let level = lint.group.default_level();
     Rule {
         id: lint.name,
@@ -257,7 +258,7 @@ fn result<'a>(
     let related = diagnostic.related.iter().enumerate();
     SarifResult {
         rule_id: diagnostic.lint,
-        rule_index: lints::ALL.iter().position(|lint| lint.name == diagnostic.lint),
+        rule_index: lints::CATALOGUE.iter().position(|lint| lint.name == diagnostic.lint),
         level: level.word(),
         message: Text { text: message },
         locations: [location(file, diagnostic.span, &diagnostic.label, None)],

@@ -9,6 +9,7 @@ pub mod expression;
 pub mod grammar;
 pub mod graph;
 pub mod model;
+pub(crate) mod passes;
 pub mod root;
 pub(crate) mod run_time_codes;
 pub mod symbols;

@@ -6,9 +6,8 @@ mod own;
 
 use super::load::{self, Loaded, beside, digest};
 use super::meta_schema::LANGUAGE;
-use super::recover;
 use super::validate::{Checked, check_document};
-use super::{BodyId, Schema};
+use super::{BodyId, Schema, recover};
 use crate::config::Config;
 use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Semantics};

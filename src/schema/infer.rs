@@ -2,8 +2,9 @@
 //! with the types that all samples have in common. Everything else is left unrestricted.
 
 use super::bundle::META_SCHEMA;
+use super::evaluate::value_of;
 use super::types::Type;
-use super::{Body, BodyId, Schema, evaluate::value_of};
+use super::{Body, BodyId, Schema};
 use crate::eval::Value;
 use crate::syntax::document::{BodyRef, Document, Item};
 use crate::syntax::escape::in_quotes;

@@ -1,8 +1,7 @@
 //! Removal of sensitive values from diagnostics. Most lints do not know the schema, so their
 //! messages are redacted afterwards. Source excerpts are redacted by [`crate::report`].
 
-use crate::diagnostic::Diagnostic;
-use crate::diagnostic::HIDDEN;
+use crate::diagnostic::{Diagnostic, HIDDEN};
 use crate::span::Span;
 
 /// Removes the `sensitive` values of a text from the messages of its `diagnostics`, and removes

@@ -6,7 +6,7 @@ use super::required;
 use super::session::{Opened, Session};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::edit::{Safety, apply};
-use crate::lint::find;
+use crate::lint::Declaration;
 use crate::span::Span;
 use gen_lsp_types::{
     CodeAction, CodeActionKind, CodeActionParams, CodeActionResponse, TextDocumentIdentifier,
@@ -161,7 +161,7 @@ fn quick_fixes(
                 Change::AddRequired(this.clone()),
             ));
         }
-        if find(diagnostic.lint).is_some_and(|lint| !lint.fixed_level) {
+        if Declaration::named(diagnostic.lint).is_some_and(|lint| !lint.fixed_level) {
             let title = format!("Allow `{}` here", diagnostic.lint);
             allows.push((action(title, false), Change::Allow(this)));
         }

@@ -7,7 +7,7 @@ use super::session::{Folder, Session, View};
 use crate::config::ConfigError;
 use crate::diagnostic::{Diagnostic, Level, Related};
 use crate::edit::Edit;
-use crate::lint::{Group, find};
+use crate::lint::{Declaration, Group};
 use gen_lsp_types::{
     Code, DiagnosticRelatedInformation, DiagnosticSeverity, DiagnosticTag, Location, Message,
     Notification as _, PublishDiagnosticsNotification, PublishDiagnosticsParams,
@@ -188,7 +188,7 @@ fn message(found: &Diagnostic) -> String {
 /// Returns the tag with which editors fade or strike out the code. Code is unnecessary if it is
 /// unused or if the fix removes all of it.
 fn tag(found: &Diagnostic) -> Option<DiagnosticTag> {
-    if find(found.lint).is_some_and(|lint| lint.group == Group::Deprecated) {
+    if Declaration::named(found.lint).is_some_and(|lint| lint.group == Group::Deprecated) {
         return Some(DiagnosticTag::Deprecated);
     }
     let removes = |edit: &Edit| {

@@ -6,7 +6,7 @@ use super::syntax::Syntax;
 use crate::diagnostic::HIDDEN;
 use crate::eval;
 use crate::languages::FileType;
-use crate::lint::{Group, find};
+use crate::lint::{Declaration, Group};
 use crate::schema::docs::{description, sentences};
 use crate::schema::evaluate::value_of;
 use crate::schema::{Attribute, Block, Item, Value};
@@ -104,7 +104,7 @@ fn lint_page(syntax: &Syntax<'_>, offset: usize) -> Option<(String, Span)> {
     let start = comment.get(..at)?.rfind(|c| !is_name(c)).map_or(0, |at| at + 1);
     let end = comment[at..].find(|c| !is_name(c)).map_or(comment.len(), |end| at + end);
     let name = &comment[start..end];
-    let page = find(name).map(|lint| lint.page.to_owned());
+    let page = Declaration::named(name).map(|lint| lint.page.to_owned());
     let page = page.or_else(|| Group::from_name(name).map(|group| group.about().to_owned()))?;
     let from = token.span.start as usize;
     Some((page, Span::new(from + start, from + end)))

@@ -1,8 +1,7 @@
 //! What the client can do and wants: initialization options and capabilities.
 
-use super::pages;
 use super::positions::Encoding;
-use super::semantic_tokens;
+use super::{pages, semantic_tokens};
 use gen_lsp_types::{
     ChangeNotifications, ClientCapabilities, CodeActionKind, CodeActionOptions, CodeActionProvider,
     CompletionOptions, DefinitionProvider, DocumentFormattingProvider, DocumentHighlightProvider,

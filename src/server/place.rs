@@ -3,7 +3,7 @@
 
 use super::session::Opened;
 use super::syntax::Syntax;
-use crate::analyzers::editor::{Cursor, Editor, Header};
+use crate::analysis::editor::{Cursor, Editor, Header};
 use crate::schema::Item;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind as T};

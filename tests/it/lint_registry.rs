@@ -107,6 +107,7 @@ fn every_lint_has_fixtures() {
             let known = known
                 || is_code
                 || name == "page.md"
+                || name == "messages"
                 || FileType::of(Path::new(&name)).semantics() == Semantics::Schema;
             assert!(known, "{}: what is {name} for?", lint.name);
         }
@@ -136,11 +137,4 @@ fn the_documentation_lists_all_lints() {
         "the table of lints in docs/lints.md is outdated: replace it with the output of \
          `cargo run -- lints --format markdown`:\n{printed}"
     );
-}
-
-#[test]
-fn the_list_of_languages_names_lints() {
-    for line in include_str!("../../lints/languages.txt").lines().skip(1) {
-        assert!(line.split_once(": ").and_then(|(name, _)| lint::find(name)).is_some(), "{line}");
-    }
 }

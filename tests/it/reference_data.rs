@@ -6,6 +6,8 @@
 //! may be constant strings (`static_strings.jsonl`), and Terraform files with the output of
 //! `terraform fmt` (`terraform.jsonl`).
 
+#![expect(deprecated, reason = "also tests the released functions for single texts")]
+
 use rf_lint::fmt::canonical::{Options, format};
 use rf_lint::fmt::layout::{Scratch, layout};
 use rf_lint::fmt::{Formatted, Formatter};

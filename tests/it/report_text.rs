@@ -1,5 +1,7 @@
 //! Snapshots of diagnostics in the text format, in `snapshots/`.
 
+#![expect(deprecated, reason = "also tests the released functions for single texts")]
+
 use crate::snapshot::assert_snapshot;
 use rf_lint::diagnostic::{Diagnostic, Related, RelatedFile};
 use rf_lint::edit::{Edit, Fix, Safety};

@@ -1,6 +1,8 @@
 //! Integration tests of schemas: selection, sensitive values, imports, recursion, JSON, and the
 //! output of `rf schema`.
 
+#![expect(deprecated, reason = "also tests the released functions for single texts")]
+
 use crate::program::{TestDir, command, finish};
 use std::fmt::Write as _;
 

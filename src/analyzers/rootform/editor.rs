@@ -1,8 +1,8 @@
 //! Completion of the types and paths in rules, from the schemas of the providers.
 
 use super::Rootform;
-use crate::analyzers::Analyzer;
-use crate::analyzers::editor::{Cursor, Editor};
+use crate::analysis::Analyzer;
+use crate::analysis::editor::{Cursor, Editor};
 use crate::db::ParsedFile;
 use crate::providers::Kind;
 use crate::rootform::evidence::{Providers, type_at, type_kind};

@@ -5,18 +5,18 @@ mod editor;
 mod roots;
 mod symbols;
 
-use super::editor::Editor;
-use super::{Analyzer, Linted, Report, UnitReport};
+use crate::analysis::editor::Editor;
+use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
 use crate::languages::{FileType, Semantics};
-use crate::lint::{Context, LintSet, check_presentation, check_root};
 use crate::messages::{missing_manifest, nested_root};
 use crate::omission::OmissionKind;
 use crate::path::file_name;
 use crate::providers::{Catalog, Use};
 use crate::rootform::evidence::{self, Providers};
 use crate::rootform::grammar::STRUCTURE;
+use crate::rootform::passes::{check_presentation, check_root, check_source};
 use crate::rootform::root::{Linked, Root, RootKind};
 use crate::schema::{BodyId, Schema};
 use dialects::Dialects;
@@ -29,13 +29,17 @@ use std::sync::Arc;
 const PRESENTATION: &str = "presentation.json";
 
 #[derive(Default)]
-pub(super) struct Rootform;
+pub(crate) struct Rootform;
 
 impl Analyzer for Rootform {
     fn handles(&self, path: &Path, file_type: FileType, files: Files<'_>) -> bool {
         let is_in_root = || files.get::<RootOf>(parent(path)).0.as_deref() == Some(parent(path));
         file_type.semantics() == Semantics::Rootform
             || (file_type.is_json && self.is_attachment(path) && is_in_root())
+    }
+
+    fn check_file(&self, file: &SingleFile<'_>, report: &mut FileReport) {
+        report.summary = Some(Arc::new(check_source(file, &mut report.diagnostics)));
     }
 
     fn needs_syntax(&self) -> bool {
@@ -45,7 +49,7 @@ impl Analyzer for Rootform {
     fn build(&self, unit: &Path, files: Files<'_>) {
         // A dialect rarely needs others, and is checked faster while it is in the processor's cache.
         if files.get::<SourceRoot>(unit).root.kind == RootKind::Dialect {
-            files.get::<Report<Self>>(unit);
+            self.report(unit, files);
         }
     }
 
@@ -83,6 +87,10 @@ impl Analyzer for Rootform {
         &Self
     }
 
+    fn report(&self, unit: &Path, files: Files<'_>) -> Arc<UnitReport> {
+        UnitReport::of::<Self>(unit, files)
+    }
+
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
         let source = files.get::<SourceRoot>(unit);
         let SourceRoot { root, paths, .. } = &*source;
@@ -91,15 +99,12 @@ impl Analyzer for Rootform {
         let mut found;
         if source.has_manifest && !paths.is_empty() {
             report.unread.clone_from(&source.unread);
+            let manifest_path = &paths[root.manifest().map_or(0, |(file, _)| file)];
             let read = paths.iter().filter(|path| !source.unread.contains(path));
-            let wanted = read
-                .map(|path| files.get::<Linted>(path).settings.reported)
-                .fold(LintSet::NONE, LintSet::or);
-            let manifest = files.get::<Linted>(&paths[root.manifest().map_or(0, |(file, _)| file)]);
-            let context = Context { texts: &texts, options: &manifest.settings.options };
-            found = check_root(root, false, &context, wanted);
+            let mut configured = [manifest_path].into_iter().chain(read).map(PathBuf::as_path);
+            found = check_root(root, &texts, &files.engine().passes(&mut configured, files));
             if let Some((file, header)) = root.manifest()
-                && manifest.parsed.file_type == FileType::LEGACY_ROOTFORM
+                && FileType::of(manifest_path) == FileType::LEGACY_ROOTFORM
             {
                 found.push(FileDiagnostic {
                     file,
@@ -120,9 +125,8 @@ impl Analyzer for Rootform {
                 );
             }
             let by_dialects = link(&source, files, &mut found, &mut report);
-            report.reserve(paths.len());
             for (path, refuted) in paths.iter().zip(root.refuted()) {
-                report.refute(path, refuted.and(by_dialects));
+                report.member_mut(path).refuted = refuted.and(by_dialects);
             }
         } else {
             found = root.check(true, &texts);
@@ -132,8 +136,9 @@ impl Analyzer for Rootform {
             report.add(&paths[file], diagnostic);
         }
         if let Some(path) = presentation(unit, &source, files) {
-            let Linted { parsed, settings, .. } = &*files.get(&path);
-            for diagnostic in check_presentation(&parsed.text, root, settings.reported) {
+            let text = files.text(&path).unwrap_or_default();
+            let passes = files.engine().passes(&mut [&*path].into_iter(), files);
+            for diagnostic in check_presentation(&text, root, &passes) {
                 report.add(&path, diagnostic);
             }
             report.attachments.push(path);

@@ -1,6 +1,5 @@
 //! Source roots: a directory with a manifest, and the sources below it that are in no other root.
 
-use crate::analyzers::Linted;
 use crate::db::{Derived, Entry, EntryKind, Files, Listing};
 use crate::languages::{FileType, Semantics};
 use crate::rootform::root::{FileIndex, Root};
@@ -12,7 +11,10 @@ fn is_source(entry: &Entry) -> bool {
 }
 
 pub(super) fn index(path: &Path, files: Files<'_>) -> Arc<FileIndex> {
-    files.get::<Linted>(path).found.index.clone().unwrap_or_else(|| Arc::new(FileIndex::unread()))
+    let summary = files.engine().file_report(path, files).summary.clone();
+    summary
+        .and_then(|summary| summary.downcast().ok())
+        .unwrap_or_else(|| Arc::new(FileIndex::unread()))
 }
 
 /// The directory of the source root that the sources in a directory belong to.
@@ -24,10 +26,7 @@ impl Derived for RootOf {
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let is_manifest = |Entry { path, .. }: &Entry| {
-            let cached = files.cached::<Linted>(path);
-            cached.is_none_or(|linted| {
-                linted.found.index.as_ref().is_some_and(|index| index.has_manifest())
-            }) && (files.may_contain(path, "dialect") || files.may_contain(path, "policy_pack"))
+            (files.may_contain(path, "dialect") || files.may_contain(path, "policy_pack"))
                 && index(path, files).has_manifest()
         };
         if files

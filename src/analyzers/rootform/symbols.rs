@@ -3,8 +3,8 @@
 use super::Rootform;
 use super::dialects::Dialects;
 use super::roots::RootOf;
-use crate::analyzers::Analyzer;
-use crate::analyzers::symbols::{Symbols, occurrences};
+use crate::analysis::Analyzer;
+use crate::analysis::symbols::{Symbols, occurrences};
 use crate::db::{Files, ParsedFile, parent};
 use crate::rootform::builtins;
 use crate::rootform::model::decode;

@@ -2,7 +2,7 @@
 
 use super::symbols::{follow, owning_module};
 use super::{Terraform, providers};
-use crate::analyzers::editor::{Cursor, Editor, Header};
+use crate::analysis::editor::{Cursor, Editor, Header};
 use crate::db::Files;
 use crate::eval;
 use crate::schema::evaluate::value_of;

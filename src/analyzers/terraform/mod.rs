@@ -14,13 +14,11 @@ mod shared;
 mod symbols;
 mod types;
 
-use super::editor::Editor;
-use super::{Analyzer, UnitReport};
+use crate::analysis::editor::Editor;
+use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};
 use crate::db::{Derived, Files};
 use crate::diagnostic::{Assumptions, FileDiagnostic};
 use crate::languages::{FileType, Semantics};
-use crate::lint::settings::Settings;
-use crate::lint::{Context, LintSet, check_module};
 use crate::lints;
 use crate::messages::unknown_symbol;
 use crate::omission::{OmissionKind, Omissions};
@@ -28,7 +26,8 @@ use crate::path::file_name;
 use crate::schema::{BodyId, Schema};
 use crate::terraform::providers::{LOCK_FILE, Locks};
 use crate::terraform::{
-    Callers, Calls, Gap, Index, ModuleFiles, grammar, module_directory, structure,
+    Callers, Calls, Gap, Index, ModuleContext, ModuleFiles, ModulePass, grammar, module_directory,
+    structure,
 };
 use crate::terragrunt::Units;
 use foldhash::HashMap;
@@ -36,7 +35,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 #[derive(Default)]
-pub(super) struct Terraform;
+pub(crate) struct Terraform;
 
 impl Analyzer for Terraform {
     fn handles(&self, path: &Path, file_type: FileType, _: Files<'_>) -> bool {
@@ -45,6 +44,12 @@ impl Analyzer for Terraform {
 
     fn is_attachment(&self, path: &Path) -> bool {
         file_name(path).is_some_and(|name| name == LOCK_FILE)
+    }
+
+    fn check_file(&self, file: &SingleFile<'_>, report: &mut FileReport) {
+        if let Some(path) = file.grammar_path {
+            report.diagnostics.extend(grammar::check_blocks(file.document, path));
+        }
     }
 
     fn index(&self, path: &Path, files: Files<'_>) {
@@ -89,6 +94,10 @@ impl Analyzer for Terraform {
         &Self
     }
 
+    fn report(&self, unit: &Path, files: Files<'_>) -> Arc<UnitReport> {
+        UnitReport::of::<Self>(unit, files)
+    }
+
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
         let checked = files.get::<CheckedModule>(unit);
         let mut report = UnitReport::default();
@@ -99,7 +108,7 @@ impl Analyzer for Terraform {
         }
         if opentofu::is_for_opentofu(&checked.module, files) {
             for file in &checked.module.files {
-                report.refute(&file.path, Assumptions::TERRAFORM);
+                report.member_mut(&file.path).refuted = Assumptions::TERRAFORM;
             }
         }
         let own = checked
@@ -111,11 +120,7 @@ impl Analyzer for Terraform {
             own.filter(|file| file.index.names.incomplete && files.text(&file.path).is_none());
         report.unread.extend(unread.map(|file| file.path.clone()));
         for (file, span) in &files.get::<crate::terraform::typing::Analysis>(unit).sensitive {
-            report
-                .sensitive
-                .entry(checked.module.files[*file].path.clone().into())
-                .or_default()
-                .push(*span);
+            report.member_mut(&checked.module.files[*file].path).sensitive.push(*span);
         }
         for found in checked.found.chunk_by(|a, b| a.file == b.file) {
             let file = &checked.module.files[found[0].file];
@@ -150,10 +155,10 @@ pub(super) fn attach_broken_lock_file(directory: &Path, files: Files<'_>, report
 /// Checks whether files outside of the module can show that a diagnostic is wrong.
 fn is_refutable(found: &FileDiagnostic) -> bool {
     let local = [
-        &lints::missing_description::LINT,
-        &lints::naming_convention::LINT,
-        &lints::unpinned_module::LINT,
-        &lints::untyped_variable::LINT,
+        &lints::missing_description::DECLARATION,
+        &lints::naming_convention::DECLARATION,
+        &lints::unpinned_module::DECLARATION,
+        &lints::untyped_variable::DECLARATION,
     ];
     local.iter().all(|lint| lint.name != found.diagnostic.lint)
 }
@@ -194,13 +199,11 @@ fn run_lints(
     files: Files<'_>,
     omissions: &mut Omissions,
 ) -> Vec<FileDiagnostic> {
-    let Some(first) = unit.files.first() else { return Vec::new() };
-    let settings = |path| Settings::of(path, &files.config(path), files);
-    // Without a configuration, all files have the same settings.
-    let count = if files.config(&first.path).path.is_some() { usize::MAX } else { 1 };
-    let own = unit.files.iter().filter(|file| !file.is_generated);
-    let wanted =
-        own.take(count).map(|file| settings(&file.path).reported).fold(LintSet::NONE, LintSet::or);
+    if unit.files.is_empty() {
+        return Vec::new();
+    }
+    let mut own = unit.files.iter().filter(|file| !file.is_generated).map(|file| &*file.path);
+    let passes = files.engine().passes(&mut own, files);
     let mut module = unit.module();
     let mut found = Vec::new();
     if !unit.has_terragrunt_unit
@@ -222,8 +225,10 @@ fn run_lints(
     let called: HashMap<_, _> =
         called.iter().map(|(source, unit)| (*source, unit.module())).collect();
     let texts = |at: usize| generated::related(&unit.files[at], files);
-    let context = Context { texts: &texts, options: &settings(&first.path).options };
-    found.extend(check_module(&module, &|source| called.get(source), &context, wanted));
+    let context = ModuleContext { texts: &texts, options: &passes.options };
+    for (_, ModulePass(check)) in passes.of_type() {
+        check(&module, &|source| called.get(source), &context, &mut found);
+    }
     types::check(unit, files, &mut found, omissions);
     omissions::add_names(unit, &module, omissions);
     omissions::add_values(unit, omissions);

@@ -1,6 +1,6 @@
 //! The `moved` block with which a renamed resource or module call keeps its state.
 
-use crate::analyzers::symbols::Rename;
+use crate::analysis::symbols::Rename;
 use crate::db::{Files, ParsedFile};
 use crate::edit::Edit;
 use crate::span::Span;

@@ -1,6 +1,5 @@
 //! Evidence that a module with `*.tf` files is run with OpenTofu.
 
-use crate::analyzers::Linted;
 use crate::db::Files;
 use crate::diagnostic::Assumptions;
 use crate::terraform::providers::LOCK_FILE;
@@ -21,8 +20,8 @@ pub(super) fn is_for_opentofu(module: &ModuleFiles, files: Files<'_>) -> bool {
     let assumes_terraform = |file: &ModuleFile| {
         !file.is_generated
             && files
-                .get::<Linted>(&file.path)
-                .found
+                .engine()
+                .file_report(&file.path, files)
                 .diagnostics
                 .iter()
                 .any(|found| found.assumptions.meet(Assumptions::TERRAFORM))

@@ -1,6 +1,6 @@
 //! What editors show of the schemas of providers.
 
-use crate::analyzers::editor::{Cursor, Header};
+use crate::analysis::editor::{Cursor, Header};
 use crate::providers::{Kind, Member, Provider, flag};
 use crate::schema::Item;
 use crate::span::Span;

@@ -1,7 +1,7 @@
 //! Possible uses of a symbol that cannot be resolved. Any of them prevents a rename.
 
 use super::symbols::{follow, owning_module};
-use crate::analyzers::symbols::Rename;
+use crate::analysis::symbols::Rename;
 use crate::db::Files;
 use crate::languages::{FileType, Semantics};
 use crate::span::Span;

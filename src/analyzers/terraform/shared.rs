@@ -36,8 +36,7 @@ pub(super) fn reconcile(
             && !module.files.iter().filter(is_own).any(|own| own.index.names.backend.is_some())
     };
     if is_template && is_storage {
-        let unknown =
-            found.iter().filter(|diagnostic| diagnostic.lint == unknown_symbol::LINT.name);
+        let unknown = found.iter().filter(|diagnostic| diagnostic.lint == unknown_symbol::NAME);
         let names: BTreeSet<_> = unknown
             .map(|diagnostic| file.parsed.text[diagnostic.span.range()].to_owned())
             .collect();
@@ -59,11 +58,11 @@ pub(super) fn reconcile(
         }
         if is_storage && common.is_none() {
             false
-        } else if diagnostic.lint == unused_definition::LINT.name {
+        } else if diagnostic.lint == unused_definition::NAME {
             !is_template && !sharing.used.contains(&diagnostic.span)
         } else {
             // A shared value only has to be for one of the modules.
-            !(is_values && diagnostic.lint == unknown_argument::LINT.name) || common.is_some()
+            !(is_values && diagnostic.lint == unknown_argument::NAME) || common.is_some()
         }
     });
 }

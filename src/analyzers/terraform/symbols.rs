@@ -1,7 +1,7 @@
 //! Symbols of Terraform modules.
 
 use super::{Terraform, rename};
-use crate::analyzers::symbols::{Rename, Symbols, check_identifier};
+use crate::analysis::symbols::{Rename, Symbols, check_identifier};
 use crate::db::{Files, ParsedFile};
 use crate::symbol::{Occurrence, Symbol};
 use crate::terraform::grammar::RESERVED;

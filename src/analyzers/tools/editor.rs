@@ -1,7 +1,7 @@
 //! Types and functions for editors.
 
 use super::{Tools, analysis, tool_of};
-use crate::analyzers::editor::{Cursor, Editor};
+use crate::analysis::editor::{Cursor, Editor};
 use crate::schema::Item;
 use crate::span::Span;
 use crate::syntax::parse::expression;

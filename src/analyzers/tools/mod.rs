@@ -5,8 +5,8 @@
 mod editor;
 pub(super) mod symbols;
 
-use super::editor::Editor;
-use super::{Analyzer, UnitReport};
+use crate::analysis::editor::Editor;
+use crate::analysis::{Analyzer, UnitReport};
 use crate::db::{Derived, Files, Listing, ParsedFile, Storage, parent};
 use crate::languages::FileType;
 use crate::schema::{BodyId, Schema};
@@ -19,8 +19,7 @@ pub(super) struct Tools;
 
 /// Returns the description of a file of this analyzer or that of Terragrunt.
 fn tool_of(path: &Path, files: Files<'_>) -> &'static Tool {
-    Tool::named(super::file_type(path, files).language.name)
-        .unwrap_or_else(|| terragrunt::tool_of(path))
+    Tool::named(files.file_type(path).language.name).unwrap_or_else(|| terragrunt::tool_of(path))
 }
 
 /// The files of a directory, by their language.
@@ -34,7 +33,7 @@ impl Derived for Members {
         for entry in
             files.get::<Listing>(directory).entries.iter().filter(|it| it.file_type.is_some())
         {
-            all.entry(super::file_type(&entry.path, files).language.name)
+            all.entry(files.file_type(&entry.path).language.name)
                 .or_default()
                 .push(entry.path.clone());
         }
@@ -100,6 +99,10 @@ impl Analyzer for Tools {
 
     fn editor(&self) -> &'static dyn Editor {
         &Self
+    }
+
+    fn report(&self, unit: &Path, files: Files<'_>) -> Arc<UnitReport> {
+        UnitReport::of::<Self>(unit, files)
     }
 
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {

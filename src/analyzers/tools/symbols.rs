@@ -1,7 +1,7 @@
 //! Symbols for editors, and the reasons to refuse a rename.
 
 use super::{Tools, analysis, members, tool_of};
-use crate::analyzers::symbols::{Rename, Symbols};
+use crate::analysis::symbols::{Rename, Symbols};
 use crate::db::{Files, ParsedFile, Storage, parent};
 use crate::source::Source;
 use crate::span::Span;
@@ -201,7 +201,7 @@ fn check_scripts(rename: &Rename<'_>, home: &Path, files: Files<'_>) -> Result<(
             continue;
         };
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        let is_source = crate::analyzers::file_type(path, files).language.name == tool.language;
+        let is_source = files.file_type(path).language.name == tool.language;
         let is_relevant = if is_source {
             !tool.rules.is_separate(home, path, &files.get(path))
         } else {

@@ -2,10 +2,11 @@
 //! without fractions or exponents. The type of an attribute in the schema decides which of these
 //! apply.
 
+use super::Document;
 use super::meaning::Tree;
 use super::passes::{as_integer, integers, literal, unwrap};
+use super::skip::is_skipped;
 use super::value::Field;
-use super::{Document, skip::is_skipped};
 use crate::edit::Edit;
 use crate::schema::{BodyId, Schema, Value};
 use crate::syntax::literal::is_trivia;

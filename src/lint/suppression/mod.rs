@@ -18,7 +18,7 @@ mod tflint;
 pub use insert::suppress;
 pub(crate) use tflint::TflintComments;
 
-use super::{Lint, find};
+use super::Declaration;
 use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
 use crate::fmt::skip::MARK;
@@ -97,10 +97,10 @@ impl Directives {
     ///
     /// `ran` returns whether a lint was run on the text. Names of other lints are not reported as
     /// unused, and neither are any in a text with syntax errors.
-    pub fn apply(
+    pub(crate) fn suppress(
         &self,
         diagnostics: Vec<Diagnostic>,
-        ran: impl Fn(&Lint) -> bool,
+        ran: impl Fn(&Declaration) -> bool,
     ) -> (Vec<Diagnostic>, Vec<Diagnostic>) {
         let (mut kept, unused) = self.apply_allows(diagnostics, ran);
         if !self.foreign.is_empty() {
@@ -113,12 +113,14 @@ impl Directives {
     fn apply_allows(
         &self,
         diagnostics: Vec<Diagnostic>,
-        ran: impl Fn(&Lint) -> bool,
+        ran: impl Fn(&Declaration) -> bool,
     ) -> (Vec<Diagnostic>, Vec<Diagnostic>) {
         if self.allows.is_empty() {
             return (diagnostics, Vec::new());
         }
-        let unread = diagnostics.iter().any(|f| find(f.lint).is_some_and(|lint| lint.fixed_level));
+        let unread = diagnostics
+            .iter()
+            .any(|f| Declaration::named(f.lint).is_some_and(|lint| lint.fixed_level));
         let mut used: Vec<Vec<bool>> =
             self.allows.iter().map(|allow| vec![false; allow.names.len()]).collect();
         let kept = self.silence(diagnostics, &mut used);
@@ -128,8 +130,9 @@ impl Directives {
         // A suppression can also apply to `unused-allow`, even to its own diagnostic. Those that do
         // are checked after all others and from last to first, because a suppression comes before
         // the ones that it covers.
-        let late =
-            |target: Target| find(unused_allow::NAME).is_some_and(|lint| target.covers(lint));
+        let late = |target: Target| {
+            Declaration::named(unused_allow::NAME).is_some_and(|lint| target.covers(lint))
+        };
         let allows = self.allows.iter().zip(&used);
         let early = allows.filter_map(|(allow, used)| allow.unused(used, &ran, |t| !late(t)));
         let early = early.collect();
@@ -161,7 +164,7 @@ impl Directives {
         }
         let mut silencing = HashMap::new();
         for (name, spans) in places {
-            let Some(lint) = find(name) else { continue };
+            let Some(lint) = Declaration::named(name) else { continue };
             let named = |target: Target| target.covers(lint);
             let found = Inside::of(&spans);
             for (allow, used) in self.allows.iter().zip(&mut *used) {
@@ -261,7 +264,7 @@ impl Allow {
     fn unused(
         &self,
         used: &[bool],
-        ran: impl Fn(&Lint) -> bool,
+        ran: impl Fn(&Declaration) -> bool,
         looked_at: impl Fn(Target) -> bool,
     ) -> Option<Diagnostic> {
         let in_vain = |name: &Name, used: bool| {

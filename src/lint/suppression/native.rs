@@ -40,7 +40,7 @@ pub(super) fn collect(text: &str, tokens: &[Token], outline: &Outline) -> Direct
                 };
                 if let Cover::Span(cover) = cover {
                     // A missing version does not belong to one item.
-                    let version = missing_required_version::LINT.name;
+                    let version = missing_required_version::NAME;
                     let is_settings =
                         way.after(at).is_some_and(|next| tokens[next].text(text) == "terraform");
                     if lints.contains(&version)

@@ -4,7 +4,7 @@
 //! `rf-lint: schema(path)` is accepted too; its path is read by [`crate::schema`].
 
 use crate::diagnostic::Diagnostic;
-use crate::lint::{Group, Lint, find};
+use crate::lint::{Declaration, Group};
 use crate::lints;
 use crate::messages::unknown_directive;
 use crate::span::Span;
@@ -21,7 +21,7 @@ pub(super) type ToSpan<'a> = &'a dyn Fn(Range<usize>) -> Span;
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Target {
     /// One lint.
-    Lint(&'static Lint),
+    Lint(&'static Declaration),
     /// The lints of a group.
     Group(Group),
     /// The lints of a rule of `tflint`.
@@ -39,12 +39,12 @@ impl Target {
     }
 
     /// Returns the lints that it refers to, except for those that cannot be allowed.
-    pub(super) fn lints(self) -> impl Iterator<Item = &'static Lint> {
-        lints::ALL.iter().copied().filter(move |lint| self.covers(lint))
+    pub(super) fn lints(self) -> impl Iterator<Item = &'static Declaration> {
+        lints::CATALOGUE.iter().copied().filter(move |lint| self.covers(lint))
     }
 
     /// Checks whether it refers to `lint`, and `lint` can be allowed.
-    pub(super) fn covers(self, lint: &Lint) -> bool {
+    pub(super) fn covers(self, lint: &Declaration) -> bool {
         !lint.fixed_level
             && match self {
                 Self::Rule(rule) => lints::renamed::refers_to(rule, lint),
@@ -174,11 +174,12 @@ fn target(name: &str, span: Span, faults: &mut Vec<Diagnostic>) -> Option<Target
     if let Some((rule, _)) = lints::tflint::rules().find(|(rule, _)| *rule == name) {
         return Some(Target::Rule(rule));
     }
-    faults.push(match find(name) {
+    faults.push(match Declaration::named(name) {
         Some(lint) if lint.fixed_level => unknown_directive::not_allowable(span, name),
         Some(lint) => return Some(Target::Lint(lint)),
         None => {
-            let names = lints::ALL.iter().filter(|lint| !lint.fixed_level).map(|lint| lint.name);
+            let names =
+                lints::CATALOGUE.iter().filter(|lint| !lint.fixed_level).map(|lint| lint.name);
             let names: Vec<_> = names.chain(Group::ALL.map(Group::name)).collect();
             unknown_directive::unknown_lint(span, name, similar_name(name, &names))
         }

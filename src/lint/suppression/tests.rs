@@ -1,5 +1,7 @@
 //! Tests of what suppressions cover, when they are unused, and how they are removed.
 
+#![expect(deprecated)]
+
 use super::*;
 use crate::edit::apply;
 use crate::languages::FileType;

@@ -6,7 +6,6 @@ use super::spans::Around;
 use crate::db::ParsedFile;
 use crate::diagnostic::{Diagnostic, Texts};
 use crate::languages::FileType;
-use crate::lint::Lint;
 use crate::lints::tflint::rules;
 use crate::span::Span;
 use crate::syntax::document::Document;
@@ -74,11 +73,11 @@ impl<'a> TflintComments<'a> {
     }
 
     /// Checks whether a diagnostic of `lint` at this place would be suppressed.
-    pub(crate) fn suppress(&mut self, lint: &Lint, file: usize, span: Span) -> bool {
+    pub(crate) fn suppress(&mut self, lint: &str, file: usize, span: Span) -> bool {
         let read = || {
             let source = Some((self.texts)(file)).filter(|it| it.text.contains(MARK))?;
             let is_json = source.path.extension().is_some_and(|it| it == "json");
-            let file_type = FileType { is_json, ..FileType::TERRAFORM };
+            let file_type = FileType { is_json, ..FileType::HCL };
             let parsed = ParsedFile::new(source.text.clone().into(), file_type);
             Some(Covers::of(&match parsed.document()? {
                 Document::Native { text, tokens, outline } => {
@@ -87,10 +86,7 @@ impl<'a> TflintComments<'a> {
                 Document::Json { text, value } => super::json::collect(text, value),
             }))
         };
-        self.files
-            .entry(file)
-            .or_insert_with(|| read().unwrap_or_default())
-            .contain(lint.name, span)
+        self.files.entry(file).or_insert_with(|| read().unwrap_or_default()).contain(lint, span)
     }
 }
 

@@ -1,8 +1,7 @@
 //! Shared state of the decoder, and checks of bodies against the schema.
 
-use super::Broken;
-use super::EmissionKeywords;
 use super::misplaced_items::Enclosing;
+use super::{Broken, EmissionKeywords};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{missing_attribute, unknown_attribute};
 use crate::rootform::grammar::{STRUCTURE, Structure};

@@ -8,8 +8,7 @@ use crate::messages::{
     disclosure_without_external, invalid_fact, invalid_reference, missing_null_policy,
     prefix_without_match,
 };
-use crate::rootform::typing::Static;
-use crate::rootform::typing::{PathPosition, Position};
+use crate::rootform::typing::{PathPosition, Position, Static};
 use crate::schema;
 use crate::schema::match_body::BodyContents;
 use crate::syntax::comments::with_comments;

@@ -1,8 +1,7 @@
 //! Decoding of the top level of a file, including recovery from syntax errors.
 
-use super::EmissionKeywords;
 use super::decoder::Decoder;
-use super::{Broken, Definition, EmissionKind, File};
+use super::{Broken, Definition, EmissionKeywords, EmissionKind, File};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_definition, nesting_too_deep, syntax_error};
 use crate::rootform::typing::SymbolKind;

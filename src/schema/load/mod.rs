@@ -15,11 +15,10 @@ mod refs;
 
 use super::match_body::check;
 use super::meta_schema::LANGUAGE;
-use super::recover;
 use super::redact::hide;
 use super::rules::Origin;
 use super::validate::check_document;
-use super::{BodyId, Schema};
+use super::{BodyId, Schema, recover};
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::languages::FileType;
 use crate::messages::{duplicate_attribute, invalid_schema};

@@ -12,8 +12,7 @@ use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::syntax::document::{Block, BodyRef};
 use crate::syntax::escape::in_quotes;
-use crate::text::spelled;
-use crate::text::to_identifier;
+use crate::text::{spelled, to_identifier};
 use std::borrow::Cow;
 
 impl<'t, 's> Walk<'t, 's> {

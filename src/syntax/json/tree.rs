@@ -3,8 +3,7 @@
 
 use super::string::JsonString;
 use crate::span::Span;
-use std::fmt;
-use std::mem;
+use std::{fmt, mem};
 
 /// A valid JSON text.
 #[derive(Debug)]

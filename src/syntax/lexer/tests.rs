@@ -1,5 +1,4 @@
-use super::TokenKind as T;
-use super::*;
+use super::{TokenKind as T, *};
 
 fn kinds(text: &str) -> Vec<T> {
     lex(text).into_iter().map(|t| t.kind).collect()

@@ -3,7 +3,8 @@
 use super::checker::{Checker, Evaluation, Section};
 use super::entry::Entry;
 use crate::diagnostic::FileDiagnostic;
-use crate::messages::{exposed_value, invalid_reference::terraform as reference, wrong_type};
+use crate::messages::invalid_reference::terraform as reference;
+use crate::messages::{exposed_value, wrong_type};
 use crate::syntax::document::ValueRef;
 use crate::syntax::token::TokenKind;
 use crate::terraform::providers;

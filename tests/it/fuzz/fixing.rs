@@ -2,6 +2,8 @@
 //! comments except suppressions, and produces text that `rf fmt` accepts. The result of safe fixes
 //! does not depend on whether the text is formatted before or after them.
 
+#![expect(deprecated, reason = "also tests the released functions for single texts")]
+
 use super::comments::lasting_comments;
 use rf_lint::config::ConfigChoice;
 use rf_lint::diagnostic::Diagnostic;

@@ -1,6 +1,8 @@
 //! Lints for a single file in every language, with suppressions: the diagnostics are valid, and
 //! their number is proportional to the length of the text.
 
+#![expect(deprecated, reason = "also tests the released functions for single texts")]
+
 use super::sound::diagnostics_are_sound;
 use rf_lint::languages::{FileType, Semantics};
 use rf_lint::lint::Linter;

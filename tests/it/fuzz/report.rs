@@ -1,6 +1,8 @@
 //! Reports: the diagnostics of any text can be printed in every format, and the JSON formats are
 //! valid JSON.
 
+#![expect(deprecated, reason = "also tests the released functions for single texts")]
+
 use rf_lint::languages::FileType;
 use rf_lint::lint::{Level, Levels, Linter};
 use rf_lint::report::{FileReport, Format, Reporter, Style};

@@ -1,6 +1,8 @@
 //! Source roots with several files, a dialect and a policy pack: the diagnostics are valid and do
 //! not depend on the order of the roots.
 
+#![expect(deprecated, reason = "also tests the released functions for single texts")]
+
 use super::FILE_SEPARATOR;
 use super::sound::diagnostics_are_sound;
 use rf_lint::diagnostic::{FileDiagnostic, RelatedFile};

@@ -1,6 +1,8 @@
 //! Terraform modules with several files: the spans of all names are valid, and so are the
 //! diagnostics.
 
+#![expect(deprecated, reason = "also tests the released functions for single texts")]
+
 use super::FILE_SEPARATOR;
 use super::sound::diagnostics_are_sound;
 use rf_lint::diagnostic::{FileDiagnostic, RelatedFile};

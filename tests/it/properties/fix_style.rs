@@ -2,6 +2,8 @@
 //! keeps all comments, and produces text that `rf fmt` accepts. The result does not depend on
 //! whether the document is formatted before or after.
 
+#![expect(deprecated, reason = "also tests the released functions for single texts")]
+
 use super::hcl_documents;
 use super::rootform_documents::Maker;
 use super::rootform_packs::Writer;

@@ -1,6 +1,8 @@
 //! Properties of formatting any text: the layout of valid documents is stable and keeps everything,
 //! invalid texts are reported and not changed, and nothing panics.
 
+#![expect(deprecated, reason = "also tests the released functions for single texts")]
+
 use super::hcl_documents::documents;
 use crate::cases::config;
 use proptest::prelude::*;

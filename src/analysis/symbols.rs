@@ -1,5 +1,6 @@
 //! Symbols across files, for editors. Only files that contain a name are searched for it.
 
+use super::Analyzer;
 use crate::db::{Files, ParsedFile, parent};
 use crate::edit::Edit;
 use crate::source::text::LineIndex;
@@ -42,7 +43,7 @@ pub(crate) trait Symbols {
     }
 }
 
-pub(super) fn check_identifier(name: &str) -> Result<(), String> {
+pub(crate) fn check_identifier(name: &str) -> Result<(), String> {
     match &lex(name)[..] {
         [token] if token.kind == TokenKind::Identifier && token.span.len() == name.len() => Ok(()),
         _ => Err(format!(
@@ -54,40 +55,39 @@ pub(super) fn check_identifier(name: &str) -> Result<(), String> {
 /// All occurrences of a symbol.
 pub(crate) struct Uses {
     /// The units that define it. There are several if they share a file in which it occurs.
-    pub(super) homes: BTreeSet<PathBuf>,
+    pub(crate) homes: BTreeSet<PathBuf>,
     /// The occurrences by file. A file with symlinks is listed once for each of its paths.
-    pub(super) found: BTreeMap<PathBuf, Vec<Occurrence>>,
+    pub(crate) found: BTreeMap<PathBuf, Vec<Occurrence>>,
 }
 
 /// A rename that is being prepared.
 pub(crate) struct Rename<'a> {
-    pub(super) symbol: &'a Symbol,
-    pub(super) name: &'a str,
+    pub(crate) symbol: &'a Symbol,
+    pub(crate) name: &'a str,
     /// The occurrences that are replaced.
-    pub(super) uses: Uses,
+    pub(crate) uses: Uses,
     /// The files that were searched.
-    pub(super) searched: Vec<PathBuf>,
+    pub(crate) searched: Vec<PathBuf>,
     /// Further edits.
-    pub(super) edits: Vec<(PathBuf, Edit)>,
+    pub(crate) edits: Vec<(PathBuf, Edit)>,
 }
 
 /// Returns all names that define or refer to a symbol in the file at `path`.
 pub(crate) fn occurrences(path: &Path, files: Files<'_>) -> Vec<Occurrence> {
-    let find = |analyzer: &super::Registered| analyzer.occurrences(path, &files.get(path), files);
-    super::of(path, files).map(find).unwrap_or_default()
+    let find = |analyzer: &dyn Analyzer| analyzer.occurrences(path, &files.get(path), files);
+    files.engine().analyzer(path, files).map(find).unwrap_or_default()
 }
 
 /// Returns the unit that defines a symbol of the file at `path`, if it is known.
 pub(crate) fn home(path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<PathBuf> {
-    super::of(path, files)?.home(path, symbol, files)
+    files.engine().analyzer(path, files)?.home(path, symbol, files)
 }
 
 /// Returns the files of the unit of the file at `path`.
 fn siblings(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
-    let members = |analyzer: &super::Registered| {
-        Some(analyzer.members(&analyzer.unit_of(path, files)?, files))
-    };
-    super::of(path, files).and_then(members).unwrap_or(vec![path.to_owned()])
+    let members =
+        |analyzer: &dyn Analyzer| Some(analyzer.members(&analyzer.unit_of(path, files)?, files));
+    files.engine().analyzer(path, files).and_then(members).unwrap_or(vec![path.to_owned()])
 }
 
 /// Returns the files that can define or use a symbol of the file at `path`.
@@ -96,7 +96,7 @@ fn candidates(path: &Path, home: &Path, files: Files<'_>) -> Vec<PathBuf> {
     all.extend(files.tree(parent(path)).files().map(|entry| entry.path.clone()));
     all.extend(siblings(path, files));
     if home.is_absolute()
-        && let Some(analyzer) = super::of(path, files)
+        && let Some(analyzer) = files.engine().analyzer(path, files)
     {
         all.extend(analyzer.members(home, files));
     }
@@ -112,7 +112,7 @@ impl Uses {
         Some(Self::search(symbol, &candidates(path, &home, files), [home].into(), files))
     }
 
-    pub(super) fn search(
+    pub(crate) fn search(
         symbol: &Symbol,
         paths: &[PathBuf],
         mut homes: BTreeSet<PathBuf>,
@@ -148,7 +148,7 @@ impl Uses {
         }
     }
 
-    pub(super) fn all(&self) -> impl Iterator<Item = (&Path, &Occurrence)> {
+    pub(crate) fn all(&self) -> impl Iterator<Item = (&Path, &Occurrence)> {
         self.found.iter().flat_map(|(path, all)| all.iter().map(move |found| (&**path, found)))
     }
 
@@ -181,7 +181,7 @@ impl<'a> Rename<'a> {
         let homes = BTreeSet::from_iter(home(path, symbol, files));
         let searched = homes.first().map(|home| candidates(path, home, files)).unwrap_or_default();
         let uses = Uses::search(symbol, &searched, homes, files);
-        if let Some(analyzer) = super::of(uses.definition().unwrap_or(path), files) {
+        if let Some(analyzer) = files.engine().analyzer(uses.definition().unwrap_or(path), files) {
             analyzer.check_name(symbol, name)?;
         }
         let rename = Self { symbol, name, uses, searched, edits: Vec::new() };
@@ -192,13 +192,13 @@ impl<'a> Rename<'a> {
         Ok(rename)
     }
 
-    pub(super) fn uses_of_new_name(&self, files: Files<'_>) -> Uses {
+    pub(crate) fn uses_of_new_name(&self, files: Files<'_>) -> Uses {
         let new = Symbol { name: self.name.to_owned(), ..self.symbol.clone() };
         Uses::search(&new, &self.searched, self.uses.homes.clone(), files)
     }
 
     /// Returns the message that refuses the rename because of a place in a file.
-    pub(super) fn refusal(
+    pub(crate) fn refusal(
         &self,
         reason: &str,
         path: &Path,
@@ -212,7 +212,7 @@ impl<'a> Rename<'a> {
     }
 
     /// Refuses the rename if a part of the file at `path` cannot be read.
-    pub(super) fn check_syntax(&self, path: &Path, files: Files<'_>) -> Result<(), String> {
+    pub(crate) fn check_syntax(&self, path: &Path, files: Files<'_>) -> Result<(), String> {
         let file = files.get::<ParsedFile>(path);
         match (file.errors().next(), file.document()) {
             (Some(error), _) => {
@@ -230,7 +230,7 @@ impl<'a> Rename<'a> {
         mut self,
         files: Files<'_>,
     ) -> Result<BTreeMap<PathBuf, Vec<Edit>>, String> {
-        let analyzer = self.uses.definition().and_then(|path| super::of(path, files));
+        let analyzer = self.uses.definition().and_then(|path| files.engine().analyzer(path, files));
         let Some(analyzer) = analyzer else {
             let Symbol { kind, name, .. } = self.symbol;
             return Err(format!("the {kind} `{name}` is not defined in these files"));

@@ -52,6 +52,8 @@ fn in_one_line(tokens: &[Token], outline: &Outline, at: u32) -> bool {
 
 #[cfg(test)]
 mod tests {
+    #![expect(deprecated)]
+
     use crate::edit::Safety;
     use crate::languages::FileType;
     use crate::lint::Linter;

@@ -1,8 +1,7 @@
 //! The conditions of a Rootform source with their suspicious parts, and the edits that fix them.
 //! Shared by the lints about conditions.
 
-use super::Source;
-use super::removal;
+use super::{Source, removal};
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix, Safety};
 use crate::rootform::condition::{Observation, Part, Term, is_independent, review};
@@ -184,6 +183,8 @@ fn mended(
 
 #[cfg(test)]
 mod tests {
+    #![expect(deprecated)]
+
     use crate::languages::FileType;
     use crate::lint::Linter;
 

@@ -1,9 +1,5 @@
 //! Strings in JSON files that are plain text and not templates, so that `${…}` has no meaning.
 
-use crate::diagnostic::Diagnostic;
-use crate::lints::{
-    constant_conditional, empty_collection_comparison, legacy_index, legacy_lookup,
-};
 use crate::span::{Areas, Span};
 use crate::syntax::document::Document;
 use crate::syntax::json::{Kind, Value};
@@ -17,34 +13,21 @@ const LITERALS: [&[&str]; 4] = [
     &["terraform", "backend"],
 ];
 
-/// Removes the diagnostics about expressions in such strings of the file at `path`.
-pub(super) fn drop_in_literals(
-    document: Document<'_>,
-    path: &Path,
-    diagnostics: &mut Vec<Diagnostic>,
-) {
-    let Document::Json { text, value } = document else { return };
-    let extension = path.file_stem().and_then(|stem| Path::new(stem).extension()?.to_str());
+/// Returns the values with such strings in the file at `path`.
+pub(crate) fn literal_values(document: Document<'_>, path: &Path) -> Areas {
     let mut spans = Vec::new();
-    match extension {
-        Some("tfvars" | "pkrvars") => spans.push(value.span),
-        Some("tf" | "tofu") => {
-            for names in LITERALS {
-                collect(text, value, names, &mut spans);
+    if let Document::Json { text, value } = document {
+        match path.file_stem().and_then(|stem| Path::new(stem).extension()?.to_str()) {
+            Some("tfvars" | "pkrvars") => spans.push(value.span),
+            Some("tf" | "tofu") => {
+                for names in LITERALS {
+                    collect(text, value, names, &mut spans);
+                }
             }
+            _ => {}
         }
-        _ => return,
     }
-    let literals = Areas::of(spans);
-    let lints = [
-        &constant_conditional::LINT,
-        &empty_collection_comparison::LINT,
-        &legacy_index::LINT,
-        &legacy_lookup::LINT,
-    ];
-    diagnostics.retain(|found| {
-        literals.around(found.span).is_none() || lints.iter().all(|lint| lint.name != found.lint)
-    });
+    Areas::of(spans)
 }
 
 /// Appends the spans of the values at the path `names`.

@@ -1,7 +1,7 @@
 //! Assumptions of diagnostics in a Rootform source about its source root, mainly that the block
 //! around them is allowed there.
 
-use super::{Scope, find};
+use crate::analysis::Passes;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::rootform::model::{File, Manifest};
 use crate::span::{Areas, Span};
@@ -9,20 +9,32 @@ use std::collections::HashMap;
 
 /// Removes the `diagnostics` from the index `from` on that are in one of the `refused` blocks,
 /// except for those of lints that check any HCL.
-pub(super) fn keep_outside(refused: &[Span], from: usize, diagnostics: &mut Vec<Diagnostic>) {
+pub(super) fn keep_outside(
+    refused: &[Span],
+    from: usize,
+    passes: &Passes,
+    diagnostics: &mut Vec<Diagnostic>,
+) {
     if refused.is_empty() {
         return;
     }
     let refused = Areas::of(refused.to_vec());
     let found = diagnostics.split_off(from);
-    let stays = |f: &Diagnostic| of_any_file(f) || refused.around(f.span).is_none();
+    let stays = |found: &Diagnostic| {
+        (passes.is_for_all_languages)(found.lint) || refused.around(found.span).is_none()
+    };
     diagnostics.extend(found.into_iter().filter(stays));
 }
 
 /// Removes the `diagnostics` from the index `from` on whose assumptions are refuted by the file
 /// itself, and adds the assumptions of the enclosing block to the others. Lints that check any HCL
 /// do not depend on these.
-pub(super) fn rest_on_root(file: &File, from: usize, diagnostics: &mut Vec<Diagnostic>) {
+pub(super) fn rest_on_root(
+    file: &File,
+    from: usize,
+    passes: &Passes,
+    diagnostics: &mut Vec<Diagnostic>,
+) {
     if diagnostics.len() == from {
         return;
     }
@@ -32,16 +44,14 @@ pub(super) fn rest_on_root(file: &File, from: usize, diagnostics: &mut Vec<Diagn
     }
     let blocks: HashMap<Span, Assumptions> = blocks(file).collect();
     let areas = Areas::of(blocks.keys().copied().collect());
-    for diagnostic in found.iter_mut().filter(|diagnostic| !of_any_file(diagnostic)) {
+    for diagnostic in
+        found.iter_mut().filter(|diagnostic| !(passes.is_for_all_languages)(diagnostic.lint))
+    {
         if let Some(block) = areas.around(diagnostic.span) {
             diagnostic.assumptions = diagnostic.assumptions.and(blocks[&block]);
         }
     }
     diagnostics.append(&mut found);
-}
-
-fn of_any_file(diagnostic: &Diagnostic) -> bool {
-    find(diagnostic.lint).is_some_and(|lint| lint.scope == Scope::All)
 }
 
 /// Returns the spans of the top-level blocks and their headers, with the assumptions of each.

@@ -75,8 +75,3 @@ pub(crate) trait Editor {
 pub(crate) struct Basic;
 
 impl Editor for Basic {}
-
-/// Returns the file that readers of the unit in `directory` start with, in any language.
-pub(crate) fn main_file(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
-    super::ALL.iter().find_map(|analyzer| analyzer.editor().main_file(directory, files))
-}

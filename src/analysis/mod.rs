@@ -1,0 +1,119 @@
+//! What the engine and the languages know of each other.
+//!
+//! A language implements [`Analyzer`]. It gets the [`Passes`] of the enabled lints, and everything else
+//! from above, through [`Engine`]. So it imports neither the lints nor the other languages.
+
+pub(crate) mod editor;
+mod options;
+mod pass;
+mod report;
+pub(crate) mod symbols;
+
+pub(crate) use options::LintOptions;
+pub use options::Options;
+pub(crate) use pass::{DocumentPass, EnabledPass, FallbackPass, Pass, Passes, TextPass};
+pub(crate) use report::{FileReport, UnitReport};
+
+use crate::db::{Files, ParsedFile};
+use crate::diagnostic::Diagnostic;
+use crate::languages::FileType;
+use crate::providers::Use;
+use crate::schema::{BodyId, Schema};
+use crate::syntax::document::Document;
+use std::any::Any;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use symbols::Symbols;
+
+/// Groups the files of a language into units and checks them. A unit is identified by a path,
+/// usually that of its directory.
+pub(crate) trait Analyzer: Symbols + Any + Sync {
+    /// Checks whether it analyzes the file at `path`, which has this type.
+    fn handles(&self, path: &Path, file_type: FileType, files: Files<'_>) -> bool;
+
+    /// Checks a file as far as that does not depend on other files.
+    fn check_file(&self, _file: &SingleFile<'_>, _report: &mut FileReport) {}
+
+    /// Computes what is kept of one file. Files are indexed in parallel, before units are checked.
+    fn index(&self, _path: &Path, _files: Files<'_>) {}
+
+    /// Checks whether units read the syntax of their files, and not only [`FileReport::summary`].
+    fn needs_syntax(&self) -> bool {
+        true
+    }
+
+    /// Computes what other units read of a unit. This also happens in parallel, before the checks.
+    fn build(&self, _unit: &Path, _files: Files<'_>) {}
+
+    /// Returns the unit of a file. A symlink belongs to the unit in which the link is.
+    fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf>;
+
+    /// Returns the files of a unit.
+    fn members(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf>;
+
+    /// Checks whether a member is not HCL, and is only checked with its unit.
+    fn is_attachment(&self, _path: &Path) -> bool {
+        false
+    }
+
+    /// Returns the other units and files, of any language, whose changes can cause errors in a unit.
+    fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf>;
+
+    /// Returns the schema of the language and the top level of the file at `path`, for editors.
+    fn grammar(&self, _path: &Path, _files: Files<'_>) -> Option<(&'static Schema, BodyId)> {
+        None
+    }
+
+    /// Returns the providers that a unit uses.
+    fn providers(&self, _unit: &Path, _files: Files<'_>) -> Vec<Use> {
+        Vec::new()
+    }
+
+    /// Returns what else editors can ask about a position.
+    fn editor(&self) -> &'static dyn editor::Editor {
+        &editor::Basic
+    }
+
+    /// Checks a unit as a whole. Call it through [`UnitReport::of`], which keeps the result.
+    fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport;
+
+    /// Returns [`UnitReport::of`] for this analyzer.
+    fn report(&self, unit: &Path, files: Files<'_>) -> Arc<UnitReport>;
+}
+
+/// A file that is checked without its unit.
+pub(crate) struct SingleFile<'a> {
+    pub(crate) document: Document<'a>,
+    pub(crate) file_type: FileType,
+    /// The errors after which items can be missing.
+    pub(crate) syntax_errors: &'a [Diagnostic],
+    /// The path, if the grammar of the language applies. A schema of the user replaces it.
+    pub(crate) grammar_path: Option<&'a Path>,
+    pub(crate) passes: &'a Passes,
+}
+
+/// The services of the layers above the languages.
+pub(crate) trait Engine: Sync {
+    /// Returns the analyzer of the file at `path`, if it has one.
+    fn analyzer(&self, path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer>;
+
+    /// Returns the passes that are enabled for any of `paths`, with the options of the first.
+    fn passes(&self, paths: &mut dyn Iterator<Item = &Path>, files: Files<'_>) -> Arc<Passes>;
+
+    /// Returns the result of checking the file at `path` without its unit.
+    fn file_report(&self, path: &Path, files: Files<'_>) -> Arc<FileReport>;
+}
+
+impl Files<'_> {
+    pub(crate) fn engine(self) -> &'static dyn Engine {
+        *self.option().expect("a project gives its workspace the engine")
+    }
+
+    /// Returns the type of a file, which is only read if its name leaves a doubt.
+    pub(crate) fn file_type(self, path: &Path) -> FileType {
+        match FileType::of(path) {
+            uncertain if uncertain.is_uncertain() => self.get::<ParsedFile>(path).file_type,
+            file_type => file_type,
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! The values of the options of lints.
+
+use crate::config::{OptionDefault, OptionEntry, OptionValue};
+use crate::syntax::pattern;
+use regex::Regex;
+
+/// The options that are set for a file. Others have their default values.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Options(Vec<SetOption>);
+
+#[derive(Clone, PartialEq, Debug)]
+struct SetOption {
+    lint: &'static str,
+    name: &'static str,
+    value: OptionValue,
+}
+
+impl Options {
+    /// Sets an option of a lint, or replaces its value.
+    pub(crate) fn set(&mut self, lint: &'static str, name: &'static str, value: OptionValue) {
+        self.0.retain(|option| (option.lint, option.name) != (lint, name));
+        self.0.push(SetOption { lint, name, value });
+    }
+
+    /// Returns the options of a lint, which declares `entries`.
+    pub(crate) fn of_lint(
+        &self,
+        lint: &'static str,
+        entries: &'static [OptionEntry],
+    ) -> LintOptions<'_> {
+        LintOptions { all: self, lint, entries }
+    }
+}
+
+/// The options of one lint, with their defaults.
+#[derive(Clone, Copy)]
+pub(crate) struct LintOptions<'a> {
+    all: &'a Options,
+    lint: &'static str,
+    entries: &'static [OptionEntry],
+}
+
+impl<'a> LintOptions<'a> {
+    pub(crate) fn integer(self, name: &str) -> i64 {
+        match (self.value(name), self.default(name)) {
+            (Some(OptionValue::Integer(value)), _)
+            | (_, Some(OptionDefault::Integer { value, .. })) => *value,
+            _ => 0,
+        }
+    }
+
+    /// Returns the value of an option that is one of several strings.
+    pub(crate) fn text(self, name: &str) -> &'a str {
+        match (self.value(name), self.default(name)) {
+            (Some(OptionValue::String(value)), _) => value,
+            (_, Some(OptionDefault::OneOf { value, .. })) => value,
+            _ => "",
+        }
+    }
+
+    /// Returns the regular expression in an option, if it is set.
+    pub(crate) fn pattern(self, name: &str) -> Option<Regex> {
+        let text = self.text(name);
+        if text.is_empty() { None } else { pattern::compile(text).ok() }
+    }
+
+    fn value(self, name: &str) -> Option<&'a OptionValue> {
+        let option =
+            self.all.0.iter().find(|option| option.lint == self.lint && option.name == name)?;
+        Some(&option.value)
+    }
+
+    fn default(self, name: &str) -> Option<&'static OptionDefault> {
+        let entry = self.entries.iter().find(|entry| entry.name == name)?;
+        Some(&entry.default)
+    }
+}

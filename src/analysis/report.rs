@@ -1,0 +1,98 @@
+//! The results of checking a file on its own, and of checking a unit.
+
+use super::Analyzer;
+use crate::db::{Derived, Files, ParsedFile};
+use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
+use crate::languages::FileType;
+use crate::omission::Omissions;
+use crate::span::Span;
+use foldhash::HashMap;
+use std::any::Any;
+use std::ffi::OsString;
+use std::marker::PhantomData;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The result of checking a file without its unit.
+pub(crate) struct FileReport {
+    /// The type, by the name and the content.
+    pub(crate) file_type: FileType,
+    /// The text; empty if the file cannot be read.
+    pub(crate) text: Arc<str>,
+    /// The diagnostics of all levels, before suppressions are applied.
+    pub(crate) diagnostics: Vec<Diagnostic>,
+    /// The spans of sensitive values, in order.
+    pub(crate) sensitive: Vec<Span>,
+    /// What the analyzer keeps of the file for the check of its unit.
+    pub(crate) summary: Option<Arc<dyn Any + Send + Sync>>,
+}
+
+impl FileReport {
+    pub(crate) fn without_checks(file: &ParsedFile) -> Self {
+        Self {
+            file_type: file.file_type,
+            text: Arc::clone(&file.text),
+            diagnostics: Vec::new(),
+            sensitive: Vec::new(),
+            summary: None,
+        }
+    }
+}
+
+impl Derived for RelatedFile {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let report = files.engine().file_report(path, files);
+        let related = Self::new(files.shown(path), &*report.text);
+        related.hide(report.sensitive.clone());
+        related
+    }
+}
+
+/// The result of checking a unit.
+#[derive(Default)]
+pub(crate) struct UnitReport {
+    members: HashMap<OsString, MemberReport>,
+    /// Files and directories that the check needs and that could not be read.
+    pub(crate) unread: Vec<PathBuf>,
+    /// Members that a search for HCL files does not find.
+    pub(crate) attachments: Vec<PathBuf>,
+    pub(crate) omissions: Omissions,
+}
+
+/// What the check of a unit finds in one of its files.
+#[derive(Default)]
+pub(crate) struct MemberReport {
+    pub(crate) diagnostics: Vec<Diagnostic>,
+    /// The assumptions of its diagnostics that do not hold.
+    pub(crate) refuted: Assumptions,
+    /// The spans of the sensitive values that the file does not show on its own.
+    pub(crate) sensitive: Vec<Span>,
+}
+
+/// The report of the analyzer `A`. A directory can be a unit of several analyzers.
+struct ReportOf<A>(Arc<UnitReport>, PhantomData<fn() -> A>);
+
+impl<A: Analyzer + Default + 'static> Derived for ReportOf<A> {
+    fn derive(unit: &Path, files: Files<'_>) -> Self {
+        Self(Arc::new(A::default().check(unit, files)), PhantomData)
+    }
+}
+
+impl UnitReport {
+    /// Checks a unit with the analyzer `A`, unless the last result still holds.
+    pub(crate) fn of<A: Analyzer + Default + 'static>(unit: &Path, files: Files<'_>) -> Arc<Self> {
+        Arc::clone(&files.get::<ReportOf<A>>(unit).0)
+    }
+
+    pub(crate) fn member(&self, path: &Path) -> Option<&MemberReport> {
+        self.members.get(path.as_os_str())
+    }
+
+    pub(crate) fn member_mut(&mut self, path: &Path) -> &mut MemberReport {
+        self.members.entry(path.into()).or_default()
+    }
+
+    pub(crate) fn add(&mut self, path: &Path, diagnostic: Diagnostic) {
+        self.member_mut(path).diagnostics.push(diagnostic);
+    }
+}

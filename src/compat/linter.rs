@@ -1,0 +1,126 @@
+//! Linting a single text, without a project.
+
+use super::lint::{Lint, described};
+use crate::analysis::{Analyzer, Options};
+use crate::db::ParsedFile;
+use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::languages::{FileType, Semantics};
+use crate::lint::{self, Directives, LintSet};
+use crate::rootform::root::FileIndex;
+use crate::schema::find::Subject;
+use crate::span::Span;
+use crate::terraform;
+use std::sync::Arc;
+
+/// Lints single texts, without the other files of their units.
+#[derive(Default)]
+#[non_exhaustive]
+#[deprecated(note = "use `project::Project::in_memory`, which also checks units")]
+pub struct Linter {}
+
+/// The diagnostics of one file, before suppressions are applied.
+#[derive(Clone, Default, Debug)]
+pub struct LintedFile {
+    /// The diagnostics of all levels, in no particular order. Those of the source root can be added
+    /// later.
+    pub diagnostics: Vec<Diagnostic>,
+    /// The suppressions in the text.
+    pub directives: Directives,
+    /// The index of a Rootform source, for the check of its source root.
+    pub index: Option<Arc<FileIndex>>,
+    /// The index of a Terraform file, for the check of its module.
+    pub terraform: Option<Arc<terraform::FileIndex>>,
+    /// The spans of sensitive values, in order.
+    pub sensitive: Vec<Span>,
+    /// Assumptions of diagnostics that are refuted by the source root.
+    pub refuted: Assumptions,
+}
+
+impl LintedFile {
+    /// Checks whether there is nothing to report, at any level.
+    pub fn is_empty(&self) -> bool {
+        self.diagnostics.is_empty() && self.directives.is_empty()
+    }
+
+    /// Adds diagnostics of the source root.
+    pub fn add(&mut self, diagnostics: &[Diagnostic]) {
+        lint::add_from_unit(&mut self.diagnostics, diagnostics, &self.sensitive);
+    }
+
+    /// Applies the suppressions. Returns the diagnostics of the `wanted` lints that are not
+    /// suppressed, and those about unused suppressions.
+    ///
+    /// `whole_root` is whether the diagnostics of the source root were added. Otherwise
+    /// suppressions of lints that check roots are not reported as unused; see
+    /// [`Directives::apply`].
+    pub fn apply(self, wanted: impl Fn(&Lint) -> bool, whole_root: bool) -> Vec<Diagnostic> {
+        let filter = lint::Filter {
+            directives: &self.directives,
+            is_wanted: &|lint| wanted(described(lint)),
+            has_unit: whole_root,
+            refuted: self.refuted,
+        };
+        filter.apply(self.diagnostics)
+    }
+}
+
+impl Linter {
+    /// Lints `text`, the text of a file of this type.
+    ///
+    /// If the text has syntax errors, its diagnostics have no fixes, because it is not certain what
+    /// is a value and what is syntax.
+    pub fn lint(&mut self, text: &str, file_type: FileType) -> LintedFile {
+        self.lint_with(text, file_type, &Options::default())
+    }
+
+    /// Lints `text` with these options.
+    pub fn lint_with(&mut self, text: &str, file_type: FileType, options: &Options) -> LintedFile {
+        check(&ParsedFile::new(text.into(), file_type), None, options, LintSet::ALL)
+    }
+
+    /// Lints `text`, the text of `subject`, and checks it against its schema. Lints that are not
+    /// `wanted` may be skipped, but can still report diagnostics.
+    pub fn lint_file(
+        &mut self,
+        text: &str,
+        subject: &Subject<'_>,
+        options: &Options,
+        wanted: LintSet,
+    ) -> LintedFile {
+        let file = ParsedFile::new(text.into(), subject.file_type);
+        let terraform = match file.file_type.semantics() {
+            Semantics::Terraform => Some(terraform::Index::new(&file, subject.path).names),
+            Semantics::Terragrunt => file.document().and_then(terraform::FileIndex::of_terragrunt),
+            _ => None,
+        };
+        LintedFile {
+            terraform: terraform.map(Arc::new),
+            ..check(&file, Some(subject), options, wanted)
+        }
+    }
+}
+
+fn check(
+    file: &ParsedFile,
+    subject: Option<&Subject<'_>>,
+    options: &Options,
+    wanted: LintSet,
+) -> LintedFile {
+    let semantics = file.file_type.semantics();
+    let analyzer: Option<&dyn Analyzer> = match semantics {
+        Semantics::Rootform => Some(&crate::analyzers::rootform::Rootform),
+        Semantics::Terraform => Some(&crate::analyzers::terraform::Terraform),
+        _ => None,
+    };
+    let (report, directives) =
+        lint::check_file(file, subject, analyzer, &wanted.passes(options.clone()));
+    let index = report.summary.and_then(|summary| summary.downcast().ok());
+    let unread = || (semantics == Semantics::Rootform).then(|| Arc::new(FileIndex::unread()));
+    LintedFile {
+        diagnostics: report.diagnostics,
+        directives,
+        index: index.or_else(unread),
+        sensitive: report.sensitive,
+        ..LintedFile::default()
+    }
+}

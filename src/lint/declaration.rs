@@ -1,0 +1,186 @@
+//! The declaration of a lint, and finding lints by name or code.
+
+use super::Group;
+use crate::analysis::{LintOptions, Options, Pass};
+use crate::config::OptionEntry;
+use crate::diagnostic::Diagnostic;
+use crate::languages::Family;
+use crate::lints::{CATALOGUE, renamed};
+use foldhash::HashMap;
+use std::sync::LazyLock;
+
+/// Declares the lint of a folder, as the constant `NAME` and the static `DECLARATION`.
+///
+/// The fields are those of [`Declaration`], in its order. Those after `languages` can be left out.
+macro_rules! declare_lint {
+    (
+        name: $name:literal,
+        group: $group:ident,
+        summary: $summary:expr,
+        languages: [$($language:ident),+],
+        $(codes: $codes:expr,)?
+        $(fix: $fix:ident,)?
+        $(fixed_level: $fixed_level:literal,)?
+        $(options: $options:expr,)?
+        $(reported_for: $reported_for:ident,)?
+        $(passes: [$($pass:ident($check:path)),+ $(,)?],)?
+    ) => {
+        pub(crate) const NAME: &str = $name;
+
+        pub(crate) static DECLARATION: $crate::lint::Declaration = $crate::lint::Declaration {
+            name: NAME,
+            group: $crate::lint::Group::$group,
+            summary: $summary,
+            page: include_str!("page.md"),
+            languages: &[$($crate::languages::Family::$language),+],
+            $(codes: &$codes,)?
+            $(fix: $crate::lint::FixKind::$fix,)?
+            $(fixed_level: $fixed_level,)?
+            $(options: &$options,)?
+            $(reported_for: Some($crate::lint::ReportedFor::$reported_for),)?
+            $(passes: &[$(&$pass($check)),+],)?
+            ..$crate::lint::Declaration::DEFAULT
+        };
+
+        $crate::compat::public_lint!(DECLARATION, [$($reported_for)?], [$($($pass($check)),+)?]);
+    };
+}
+
+pub(crate) use declare_lint;
+
+/// Everything that the engine knows of a lint.
+pub(crate) struct Declaration {
+    /// The name in kebab-case, as in `allow(NAME)`.
+    pub(crate) name: &'static str,
+    /// The group, which determines the default level.
+    pub(crate) group: Group,
+    pub(crate) summary: &'static str,
+    /// The documentation in Markdown, as `rf explain` prints it, with at most 80 columns.
+    pub(crate) page: &'static str,
+    pub(crate) languages: &'static [Family],
+    /// The codes with which Rootform's compiler reports the same errors.
+    pub(crate) codes: &'static [&'static str],
+    pub(crate) fix: FixKind,
+    /// Whether its level is always deny, because a file with such an error cannot be read further.
+    pub(crate) fixed_level: bool,
+    /// The options that can be set in addition to the level.
+    pub(crate) options: &'static [OptionEntry],
+    /// What the engine has read when it reports the lint's `messages.rs`, if there is such a file.
+    pub(crate) reported_for: Option<ReportedFor>,
+    pub(crate) passes: &'static [&'static dyn Pass],
+}
+
+/// What a check reads.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ReportedFor {
+    File,
+    Unit,
+}
+
+/// Kinds of fixes that the diagnostics of a lint can have. Not every diagnostic has one.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum FixKind {
+    /// No fixes.
+    None,
+    /// Safe fixes.
+    Safe,
+    /// Unsafe fixes.
+    Unsafe,
+    /// Safe and unsafe fixes.
+    Either,
+}
+
+impl FixKind {
+    /// Returns the name that is shown in tables; empty for none.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::None => "",
+            Self::Safe => "safe",
+            Self::Unsafe => "unsafe",
+            Self::Either => "safe or unsafe",
+        }
+    }
+}
+
+impl Declaration {
+    /// The values of the fields that [`declare_lint`] can leave out.
+    pub(crate) const DEFAULT: Self = Self {
+        name: "",
+        group: Group::Pedantic,
+        summary: "",
+        page: "",
+        languages: &[],
+        codes: &[],
+        fix: FixKind::None,
+        fixed_level: false,
+        options: &[],
+        reported_for: None,
+        passes: &[],
+    };
+
+    /// Returns the lint with this current or former name.
+    pub(crate) fn named(name: &str) -> Option<&'static Self> {
+        Some(CATALOGUE[Self::position(name)?])
+    }
+
+    /// Returns the index in [`CATALOGUE`] of the lint with this current or former name.
+    pub(crate) fn position(name: &str) -> Option<usize> {
+        static BY_NAME: LazyLock<HashMap<&str, usize>> =
+            LazyLock::new(|| CATALOGUE.iter().map(|lint| lint.name).zip(0..).collect());
+        BY_NAME.get(renamed::current(name)).copied()
+    }
+
+    /// Returns the lints that report Rootform's diagnostic `code`, which is in upper case.
+    pub(crate) fn with_code(code: &str) -> impl Iterator<Item = &'static Self> {
+        CATALOGUE.iter().copied().filter(move |lint| lint.codes.contains(&code))
+    }
+
+    /// Checks whether it finds nothing, or not everything, in a file without its unit.
+    pub(crate) fn needs_unit(&self) -> bool {
+        self.reported_for == Some(ReportedFor::Unit)
+            || self.passes.iter().any(|pass| pass.reads_unit())
+    }
+
+    /// Checks whether what it reports makes a file invalid.
+    pub(crate) fn finds_errors(&self) -> bool {
+        matches!(self.group, Group::Correctness | Group::Schema)
+    }
+
+    pub(crate) fn options_in<'a>(&self, options: &'a Options) -> LintOptions<'a> {
+        options.of_lint(self.name, self.options)
+    }
+}
+
+impl std::fmt::Debug for Declaration {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(self.name)
+    }
+}
+
+/// Checks whether a diagnostic is an error at the default levels.
+pub(crate) fn is_error(diagnostic: &Diagnostic) -> bool {
+    !diagnostic.mild && Declaration::named(diagnostic.lint).is_some_and(Declaration::finds_errors)
+}
+
+/// Checks whether a diagnostic means that the rest of its file may have been misread.
+pub(crate) fn is_syntax_error(diagnostic: &Diagnostic) -> bool {
+    Declaration::named(diagnostic.lint).is_some_and(|lint| lint.fixed_level)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn code_can_belong_to_several_lints() {
+        let names: Vec<_> = Declaration::with_code("HCL_PARSE").map(|lint| lint.name).collect();
+        assert_eq!(names, ["syntax-error", "duplicate-attribute"]);
+        assert_eq!(Declaration::with_code("hcl_parse").count(), 0);
+    }
+
+    #[test]
+    fn only_complete_names_are_found() {
+        assert_eq!(Declaration::named("byte-order-mark").unwrap().group, Group::Style);
+        assert!(Declaration::named("byte-order").is_none());
+    }
+}

@@ -1,0 +1,46 @@
+//! From everything that was found in a file to what is reported.
+
+use super::{Declaration, Directives};
+use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::schema::redact::hide;
+use crate::span::Span;
+
+/// Adds the diagnostics of the check of a unit to those of a file with these sensitive values.
+pub(crate) fn add_from_unit(
+    all: &mut Vec<Diagnostic>,
+    from_unit: &[Diagnostic],
+    sensitive: &[Span],
+) {
+    // The unit can know a better fix for the same problem.
+    let added: foldhash::HashSet<_> =
+        from_unit.iter().map(|new| (new.span, &*new.message)).collect();
+    all.retain(|old| old.fix.is_none() || !added.contains(&(old.span, &*old.message)));
+    let first = all.len();
+    all.extend_from_slice(from_unit);
+    hide(&mut all[first..], sensitive);
+}
+
+/// What decides whether a diagnostic of a file is reported.
+pub(crate) struct Filter<'a> {
+    pub(crate) directives: &'a Directives,
+    pub(crate) is_wanted: &'a dyn Fn(&Declaration) -> bool,
+    /// Whether the whole unit was checked. If not, a suppression of a lint that needs it may be in use.
+    pub(crate) has_unit: bool,
+    /// The assumptions of diagnostics that do not hold.
+    pub(crate) refuted: Assumptions,
+}
+
+impl Filter<'_> {
+    /// Returns the diagnostics that are reported, with those about unused suppressions.
+    pub(crate) fn apply(&self, mut diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
+        let is_wanted =
+            |found: &Diagnostic| Declaration::named(found.lint).is_none_or(self.is_wanted);
+        let has_run =
+            |lint: &Declaration| (self.is_wanted)(lint) && (self.has_unit || !lint.needs_unit());
+        diagnostics.retain(is_wanted);
+        let (mut kept, unused) = self.directives.suppress(diagnostics, has_run);
+        kept.retain(|found| !found.assumptions.meet(self.refuted));
+        kept.extend(unused.into_iter().filter(is_wanted));
+        kept
+    }
+}

@@ -1,0 +1,118 @@
+//! The passes of lints for Rootform, what they get, and what they share.
+
+mod assumptions;
+mod condition;
+mod explanation;
+mod one_line;
+pub mod removal;
+
+pub use condition::{Condition, ConditionKind, Conditions, quote};
+pub use explanation::without_comment;
+
+use super::bodies::{SourceBody, bodies};
+use super::model::{File, decode_with_keywords};
+use super::root::{FileIndex, Root};
+use crate::analysis::{Options, Pass, Passes, SingleFile};
+use crate::diagnostic::{Diagnostic, FileDiagnostic, Texts};
+use crate::languages::FileType;
+use crate::syntax::document::Document;
+use std::cell::OnceCell;
+
+/// Checks the model of a source. Blocks with syntax errors are not part of it.
+pub(crate) struct SourcePass(pub(crate) fn(&Source<'_, '_>, &mut Vec<Diagnostic>));
+
+/// Checks all files of a source root together.
+pub(crate) struct RootPass(pub(crate) fn(&Root, &Context<'_>, &mut Vec<FileDiagnostic>));
+
+/// Checks the text of the `presentation.json` of a dialect.
+pub(crate) struct PresentationPass(pub(crate) fn(&str, &Root, &mut Vec<Diagnostic>));
+
+impl Pass for SourcePass {}
+
+impl Pass for RootPass {
+    fn reads_unit(&self) -> bool {
+        true
+    }
+}
+
+impl Pass for PresentationPass {
+    fn reads_unit(&self) -> bool {
+        true
+    }
+}
+
+/// What a lint gets in addition to files that are checked together.
+#[derive(Clone, Copy)]
+pub struct Context<'a> {
+    /// Returns the texts of the files.
+    pub texts: Texts<'a>,
+    /// The options of the file that contains the manifest, or of the first file.
+    pub options: &'a Options,
+}
+
+/// A Rootform source, as it is passed to lints.
+pub struct Source<'a, 't> {
+    /// The document.
+    pub document: Document<'t>,
+    /// The type of the file.
+    pub file_type: FileType,
+    /// The model.
+    pub file: &'a File<'t>,
+    /// The options of lints for this file.
+    pub options: &'a Options,
+    /// Cache for [`Source::conditions`].
+    pub conditions: Conditions<'a, 't>,
+    /// Cache for [`Source::bodies`].
+    pub bodies: OnceCell<Vec<SourceBody<'t>>>,
+}
+
+impl<'t> Source<'_, 't> {
+    /// Returns all bodies that the language declares; see [`bodies`]. Computed once for all lints.
+    pub fn bodies(&self) -> &[SourceBody<'t>] {
+        self.bodies.get_or_init(|| bodies(self.document, &self.file.broken))
+    }
+}
+
+/// Decodes a source, and runs the passes for its model. Returns its index.
+pub(crate) fn check_source(single: &SingleFile<'_>, out: &mut Vec<Diagnostic>) -> FileIndex {
+    let SingleFile { document, file_type, syntax_errors, passes, .. } = *single;
+    let first_of_decoding = out.len();
+    let (file, keywords) = decode_with_keywords(document, syntax_errors, out);
+    let first_of_passes = out.len();
+    let source = Source {
+        document,
+        file_type,
+        file: &file,
+        options: &passes.options,
+        conditions: Conditions::default(),
+        bodies: OnceCell::new(),
+    };
+    for (_, SourcePass(check)) in passes.of_type() {
+        check(&source, out);
+    }
+    assumptions::keep_outside(&file.refused, first_of_passes, passes, out);
+    assumptions::rest_on_root(&file, first_of_decoding, passes, out);
+    if let Document::Native { text, tokens, outline } = document {
+        one_line::choose(text, tokens, outline, out);
+    }
+    FileIndex::with_keywords(&file, &keywords)
+}
+
+/// Checks the files of a source root together, and runs the passes that do so.
+pub(crate) fn check_root(root: &Root, texts: Texts<'_>, passes: &Passes) -> Vec<FileDiagnostic> {
+    let mut out = root.check(false, texts);
+    let context = Context { texts, options: &passes.options };
+    for (_, RootPass(check)) in passes.of_type() {
+        check(root, &context, &mut out);
+    }
+    out
+}
+
+/// Runs the passes for the presentation of a dialect, whose text is `text`.
+pub(crate) fn check_presentation(text: &str, root: &Root, passes: &Passes) -> Vec<Diagnostic> {
+    let mut out = Vec::new();
+    for (_, PresentationPass(check)) in passes.of_type() {
+        check(text, root, &mut out);
+    }
+    out
+}

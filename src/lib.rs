@@ -20,7 +20,7 @@ mod cases;
 mod manual {}
 
 mod analysis;
-mod analyzers;
+mod bake;
 mod baseline;
 pub mod cli;
 mod compat;
@@ -34,7 +34,9 @@ pub mod languages;
 pub mod lint;
 #[path = "../lints/mod.rs"]
 pub mod lints;
+mod nomad;
 mod omission;
+mod packer;
 mod path;
 pub mod project;
 mod providers;
@@ -47,10 +49,10 @@ pub mod span;
 pub mod suggest;
 pub mod symbol;
 pub mod syntax;
+mod table_checker;
 pub mod terraform;
 mod terragrunt;
 pub mod text;
-mod tools;
 mod types;
 mod version;
 

@@ -1,6 +1,8 @@
 //! The arguments of every command, with their help.
 
-use super::reports::{self, Wanted};
+use super::reports::{
+    Wanted, {self},
+};
 use super::{graph, migrate, providers};
 use crate::lint::Level;
 use crate::report::Format;

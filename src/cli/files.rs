@@ -8,7 +8,9 @@ use crate::config::{ConfigChoice, ConfigError};
 use crate::lint::Level;
 use crate::project::{OpenError, Overrides, Problem, Project, SkippedFile, Stdin};
 use crate::report::unchecked::Unchecked;
-use crate::report::{self, LabeledSpan};
+use crate::report::{
+    LabeledSpan, {self},
+};
 use std::path::Path;
 
 /// Maximum number of errors in the configuration that are shown, each with its lines.

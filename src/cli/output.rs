@@ -7,9 +7,13 @@ use super::args::Color;
 use super::diff::DiffStyle;
 use super::status::Status;
 use crate::lint::Level;
-use crate::report::{self, Style, logs};
+use crate::report::{
+    Style, logs, {self},
+};
 use crate::source::sentence;
-use std::io::{self, ErrorKind, IsTerminal, Write};
+use std::io::{
+    ErrorKind, IsTerminal, Write, {self},
+};
 
 /// Standard output and standard error of one run.
 pub(super) struct Output {

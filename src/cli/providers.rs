@@ -1,7 +1,9 @@
 //! `rf providers`: lists the providers in use, and the options that select their schemas.
 
 use super::args::FileArgs;
-use super::files::{self, Input};
+use super::files::{
+    Input, {self},
+};
 use super::output::Output;
 use super::status::Status;
 use crate::project::Project;

@@ -1,6 +1,8 @@
 //! Conversion of `.tflint.hcl` to the table `[lints]`.
 
-use crate::config::{self, EXAMPLE};
+use crate::config::{
+    EXAMPLE, {self},
+};
 use crate::db::{ParsedFile, parent};
 use crate::languages::FileType;
 use crate::lint::{Group, Level};

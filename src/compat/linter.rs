@@ -5,7 +5,9 @@ use crate::analysis::{Analyzer, Options};
 use crate::db::ParsedFile;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::{FileType, Semantics};
-use crate::lint::{self, Directives, LintSet};
+use crate::lint::{
+    Directives, LintSet, {self},
+};
 use crate::rootform::root::FileIndex;
 use crate::schema::find::Subject;
 use crate::span::Span;
@@ -108,8 +110,8 @@ fn check(
 ) -> LintedFile {
     let semantics = file.file_type.semantics();
     let analyzer: Option<&dyn Analyzer> = match semantics {
-        Semantics::Rootform => Some(&crate::analyzers::rootform::Rootform),
-        Semantics::Terraform => Some(&crate::analyzers::terraform::Terraform),
+        Semantics::Rootform => Some(&crate::rootform::analyzer::Rootform),
+        Semantics::Terraform => Some(&crate::terraform::analyzer::Terraform),
         _ => None,
     };
     let (report, directives) =

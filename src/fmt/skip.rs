@@ -1,7 +1,9 @@
 //! `# rf-fmt: skip` in the comment lines directly above an item: the lines of the item stay
 //! unchanged.
 
-use super::layout::{self, layout};
+use super::layout::{
+    layout, {self},
+};
 use crate::source::text::strip_bom;
 use crate::syntax::comments::above;
 use crate::syntax::native::Reader;

@@ -3,7 +3,9 @@
 use super::Declaration;
 use crate::analysis::{EnabledPass, Options, Passes};
 use crate::languages::Family;
-use crate::lints::{self, CATALOGUE};
+use crate::lints::{
+    CATALOGUE, {self},
+};
 
 /// A set of lints, with one bit for each, in the order of [`lints::ALL`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,10 +1,11 @@
 //! Checking the files of a project: each by itself, then with its unit.
 
+use super::analyzers::{self};
+use super::checked::{CheckedFile, Linted};
 use super::discover::{FileEntry, LeavesOut, by_path, discover};
 use super::file::{File, FileDiagnostics, Purpose, State};
 use super::{Problem, Project};
 use crate::analysis::UnitReport;
-use crate::analyzers::{self, CheckedFile, Linted};
 use crate::db::{Storage, Text, parent};
 use crate::rootform::root::Root;
 use foldhash::HashSet;
@@ -184,7 +185,7 @@ impl Project {
         let others = self.changed.iter().flatten().chain(&unreadable);
         let changed: Vec<&Path> =
             self.files.iter().map(|file| &file.key).chain(others).map(PathBuf::as_path).collect();
-        let affected = analyzers::affected(&changed, files);
+        let affected = super::affected::affected(&changed, files);
         // A search applies the ignore files and the configuration.
         let mut roots: Vec<_> =
             affected.iter().map(|path| files.repository(parent(path))).collect();
@@ -211,7 +212,7 @@ impl Project {
 
     /// Returns the dialects that contain requested files, with their directories.
     pub fn dialect_roots(&self) -> Vec<(PathBuf, Arc<Root>)> {
-        analyzers::dialects(self.workspace.files())
+        crate::rootform::analyzer::dialects(self.workspace.files())
     }
 
     pub(super) fn is_on_disk(&self) -> bool {

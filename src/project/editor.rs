@@ -1,14 +1,13 @@
 //! Operations that editors need: files that are opened while the project is open, results for
 //! single files, and changes on the disk.
 
+use super::analyzers::main_file;
 use super::discover::FileEntry;
 use super::file::{FileDiagnostics, Purpose};
 use super::fix::{Selected, formatted};
 use super::open::directory_of;
-use super::{Overrides, Project};
+use super::{Overrides, Project, analyzers};
 use crate::analysis::editor::{Basic, Cursor, Editor, Header};
-use crate::analyzers;
-use crate::analyzers::main_file;
 use crate::config::{ConfigChoice, ConfigError, ConfigFinder, FILE_NAME, FmtSettings};
 use crate::db::{Stamps, Tree};
 use crate::diagnostic::Diagnostic;

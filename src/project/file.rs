@@ -1,8 +1,8 @@
 //! A requested file, with the results of its checks.
 
+use super::checked::{CheckedFile, Linted};
 use super::discover::FileEntry;
 use super::skipped::Skip;
-use crate::analyzers::{CheckedFile, Linted};
 use crate::diagnostic::Diagnostic;
 use crate::fmt::canonical;
 use crate::lint::{Filter, Level, add_from_unit, is_error};

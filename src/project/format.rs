@@ -2,9 +2,9 @@
 
 use super::discovery_error::ProblemKind;
 use super::file::{File, Purpose, State};
+use super::not_hcl::{Candidate, Cause};
 use super::skipped::{Skip, SkippedFile};
 use super::{Change, Problem, Project, Text};
-use crate::analyzers::skipped::{Candidate, Cause};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::fmt::canonical::Rejection;

@@ -3,8 +3,11 @@
 //! A [`Project`] finds the requested files ([`discover`]), checks each of them with its unit, and
 //! applies fixes in memory until none remains. Unsaved texts are used everywhere.
 
+mod affected;
+mod analyzers;
 mod baseline;
 mod check;
+mod checked;
 pub mod discover;
 pub mod discovery_error;
 mod editor;
@@ -13,6 +16,7 @@ mod fix;
 mod format;
 mod ignore_files;
 mod migrate;
+mod not_hcl;
 mod omissions;
 mod open;
 mod providers;

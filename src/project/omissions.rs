@@ -1,9 +1,9 @@
 //! What the last check of the requested files has left out.
 
 use super::Project;
+use super::checked::CheckedFile;
 use super::discover::by_path;
 use super::file::State;
-use crate::analyzers::CheckedFile;
 use crate::omission::{Omission, OmissionKind};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};

@@ -1,13 +1,17 @@
 //! Opening a project: which files are requested.
 
-use super::discover::{self, Discovered, FileEntry, LeavesOut, discover_with};
+use super::discover::{
+    Discovered, FileEntry, LeavesOut, discover_with, {self},
+};
 use super::file::{File, Purpose, State};
 use super::{OpenError, Overrides, Problem, Project, Stdin};
-use crate::analyzers::is_confined;
-use crate::config::{self, ConfigError, ConfigFinder};
+use crate::config::{
+    ConfigError, ConfigFinder, {self},
+};
 use crate::db::{EntryKind, Request, Storage, Workspace, parent};
 use crate::languages::{FileType, UNNAMED, is_template, name_of_stdin};
 use crate::lint::settings::check_config;
+use crate::rootform::analyzer::is_confined;
 use crate::schema::find::Schemas;
 use crate::source::{Documents, Source};
 use std::path::{Path, PathBuf};
@@ -117,7 +121,7 @@ impl Project {
         let mut workspace = Workspace::new(documents, finder, schemas);
         workspace.boundaries = boundaries;
         workspace.set_option(overrides.lints.clone());
-        crate::analyzers::install(&mut workspace);
+        crate::project::analyzers::install(&mut workspace);
         Self {
             paths: paths.to_vec(),
             overrides,

@@ -1,7 +1,6 @@
 //! The schemas of providers for a run, and the providers that the requested files use.
 
-use super::Project;
-use crate::analyzers;
+use super::{Project, analyzers};
 use crate::providers::{Catalog, Options, Use};
 use foldhash::HashSet;
 use std::path::PathBuf;

@@ -2,7 +2,7 @@
 
 use super::Project;
 use super::file::{File, State};
-use crate::analyzers::skipped::Cause;
+use super::not_hcl::Cause;
 use crate::lint::settings::Settings;
 use crate::lint::{Directives, Level};
 use crate::messages::skipped_file;

@@ -1,8 +1,7 @@
 //! Symbols across the files of a project, for editors.
 
-use super::Project;
+use super::{Project, analyzers};
 use crate::analysis::symbols::{Rename, Uses, home, occurrences};
-use crate::analyzers;
 use crate::db::ParsedFile;
 use crate::edit::Edit;
 use crate::symbol::{Occurrence, Role, Symbol};

@@ -1,7 +1,9 @@
 //! Attributes and blocks of providers, as types and as schema bodies.
 
 use super::flag;
-use crate::schema::{self, BodyId, Item, Labels, Schema};
+use crate::schema::{
+    BodyId, Item, Labels, Schema, {self},
+};
 use crate::types::{Collection, Field, Type};
 use std::sync::{Arc, OnceLock};
 

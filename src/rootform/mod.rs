@@ -1,5 +1,6 @@
 //! Rootform language: schema, expressions, types and cross-file checks.
 
+pub(crate) mod analyzer;
 pub mod bodies;
 pub mod builtins;
 pub mod condition;

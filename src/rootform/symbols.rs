@@ -1,7 +1,9 @@
 //! Symbols of a Rootform file for editors.
 
 use super::model::{File, Reference};
-use super::typing::{self, SymbolKind};
+use super::typing::{
+    SymbolKind, {self},
+};
 use crate::span::{Name, Span};
 use crate::symbol::{Occurrence, Role, Symbol};
 

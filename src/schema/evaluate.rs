@@ -2,18 +2,24 @@
 //! parts, and the source code of expressions that are not evaluated, such as types.
 
 use super::types::fit::Step;
-use crate::eval::{self, Constant, Number, Value, evaluate};
+use crate::eval::{
+    Constant, Number, Value, evaluate, {self},
+};
 use crate::span::Span;
 use crate::syntax::document::ValueRef;
 use crate::syntax::duplicates::ObjectKeys;
-use crate::syntax::json::{self, Kind};
+use crate::syntax::json::{
+    Kind, {self},
+};
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{quoted, span_of, trimmed};
 use crate::syntax::parse::{expression, unwrapped};
 use crate::syntax::template::JsonTemplate;
 use crate::syntax::token::TokenKind;
 use crate::syntax::validator::check_value;
-use crate::types::{self, NoScope, infer, infer_json, infer_tokens};
+use crate::types::{
+    NoScope, infer, infer_json, infer_tokens, {self},
+};
 use hcl_edit::expr::{Expression, ObjectKey};
 use std::borrow::Cow;
 use std::collections::BTreeMap;

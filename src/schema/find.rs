@@ -4,7 +4,9 @@
 
 mod own;
 
-use super::load::{self, Loaded, beside, digest};
+use super::load::{
+    Loaded, beside, digest, {self},
+};
 use super::meta_schema::LANGUAGE;
 use super::validate::{Checked, check_document};
 use super::{BodyId, Schema, recover};

@@ -6,7 +6,11 @@
 //! before the first write.
 
 #[cfg(unix)]
-use std::sync::{Once, PoisonError, RwLock};
+use std::sync::Once;
+#[cfg(unix)]
+use std::sync::PoisonError;
+#[cfg(unix)]
+use std::sync::RwLock;
 
 /// Locked for reading during each write, and for writing when the process is terminated.
 #[cfg(unix)]

@@ -2,7 +2,9 @@
 //! runs.
 
 use super::signals::undivided;
-use std::fs::{self, File};
+use std::fs::{
+    File, {self},
+};
 use std::io;
 use std::path::Path;
 use tempfile::{Builder, NamedTempFile};

@@ -11,7 +11,9 @@ use hcl_edit::expr::{
     TraversalOperator,
 };
 use hcl_edit::template::ForTemplateExpr;
-use hcl_edit::visit::{self, Visit};
+use hcl_edit::visit::{
+    Visit, {self},
+};
 use hcl_edit::{Decorated, Ident};
 use std::mem;
 use std::ops::Range;

@@ -4,7 +4,10 @@
 //! of a directory, as [`crate::rootform::root`] does for source roots.
 
 mod address;
+pub(crate) mod analyzer;
+pub(crate) mod checks;
 mod connections;
+pub(crate) mod editor;
 mod expression;
 mod file_index;
 mod gaps;
@@ -15,7 +18,6 @@ mod pass;
 mod pinned;
 pub(crate) mod providers;
 mod role;
-pub(crate) mod structure;
 mod symbols;
 #[cfg(test)]
 mod tests;

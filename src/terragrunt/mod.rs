@@ -1,5 +1,7 @@
 //! Terragrunt: which Terraform module a unit runs, which files it reads, and which it adds to the module.
 
+pub(crate) mod analyzer;
+pub(crate) mod checks;
 pub(crate) mod readers;
 mod stacks;
 pub(crate) mod strings;

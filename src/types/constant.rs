@@ -2,7 +2,9 @@
 
 use super::unify::is_same;
 use super::value::{Collection, Field, Shape, Type};
-use crate::eval::{self, Value};
+use crate::eval::{
+    Value, {self},
+};
 use std::cmp::Ordering;
 
 /// Compares two constants of the same type in the order of sets, in which `null` is last.

@@ -6,7 +6,9 @@ use super::scope::{Access, Problem, Scope, Step};
 use super::value::{Collection, Field, Type};
 use crate::eval::Number;
 use crate::span::Span;
-use crate::syntax::json::{self, JsonString, Kind};
+use crate::syntax::json::{
+    JsonString, Kind, {self},
+};
 use crate::syntax::literal::{quoted, span_of, trimmed};
 use crate::syntax::parse::expression;
 use crate::syntax::template::JsonTemplate;

@@ -3,7 +3,9 @@
 use crate::program::TestDir;
 use proptest::prelude::*;
 use serde_json::Value;
-use std::fs::{self, File};
+use std::fs::{
+    File, {self},
+};
 
 /// Returns a file with `comment` in all kinds of comments around an attribute.
 fn file(comment: &[u8], attribute: &str) -> Vec<u8> {

@@ -5,7 +5,9 @@
 //! code.
 
 use super::cursor::Way;
-use super::format::{self, Stands};
+use super::format::{
+    Stands, {self},
+};
 use super::{Cover, Directives, parse, tflint};
 use crate::edit::Edit;
 use crate::fmt::skip::speaks_of;

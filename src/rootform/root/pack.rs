@@ -3,7 +3,9 @@
 use super::{Check, Root};
 use crate::diagnostic::FileDiagnostic;
 use crate::messages::invalid_policy;
-use crate::messages::limit_exceeded::{self, Limit};
+use crate::messages::limit_exceeded::{
+    Limit, {self},
+};
 use crate::span::Span;
 use std::collections::BTreeSet;
 

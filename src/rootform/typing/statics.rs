@@ -2,8 +2,12 @@
 
 use super::Report;
 use crate::diagnostic::Diagnostic;
-use crate::eval::{self, NotConstant, StaticFault, Value};
-use crate::messages::invalid_value::{self, not_constant};
+use crate::eval::{
+    NotConstant, StaticFault, Value, {self},
+};
+use crate::messages::invalid_value::{
+    not_constant, {self},
+};
 use crate::span::Span;
 use crate::syntax::json;
 use crate::syntax::literal::{quoted, trimmed};

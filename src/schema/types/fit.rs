@@ -2,7 +2,9 @@
 
 use super::{Field, Type};
 use crate::eval::Value;
-use crate::types::{self, Collection, Key, Mismatch, convert};
+use crate::types::{
+    Collection, Key, Mismatch, convert, {self},
+};
 use std::sync::Arc;
 
 /// Mismatch between a part of a value and its type.

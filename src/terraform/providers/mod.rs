@@ -22,7 +22,9 @@ pub(crate) use versions::{Providers, local_name, usage};
 use crate::diagnostic::Diagnostic;
 use crate::messages::unknown_attribute;
 use crate::providers::{CORE, Fit, Kind, Provider, is_misspelled};
-use crate::schema::{self, BodyId, Labels, Schema};
+use crate::schema::{
+    BodyId, Labels, Schema, {self},
+};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item};
 use crate::version::Version;

@@ -8,7 +8,9 @@ use crate::messages::{deprecated_block, too_few_blocks, too_many_blocks, unknown
 use crate::omission::OmissionKind;
 use crate::providers::{Kind, Member, flag, is_misspelled};
 use crate::schema::Schema;
-use crate::schema::match_body::{self, BodyContents, Fault, FaultContext};
+use crate::schema::match_body::{
+    BodyContents, Fault, FaultContext, {self},
+};
 use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, Block, Document, ValueRef};
 use crate::syntax::token::TokenKind;

@@ -2,7 +2,9 @@
 
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueRef, is_bodies};
-use crate::syntax::json::{self, Kind};
+use crate::syntax::json::{
+    Kind, {self},
+};
 use crate::syntax::token::TokenKind;
 use crate::terraform::ModuleFiles;
 use crate::types::{Inferred, NoScope, Scope, Type, infer, infer_json, infer_tokens};

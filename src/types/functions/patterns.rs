@@ -1,6 +1,8 @@
 //! Regular expressions in calls. Each is parsed and compiled once, and only if it is needed.
 
-use crate::syntax::pattern::{self, Groups};
+use crate::syntax::pattern::{
+    Groups, {self},
+};
 use foldhash::HashMap;
 use regex::Regex;
 use std::cell::{OnceCell, RefCell};

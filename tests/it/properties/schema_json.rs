@@ -3,7 +3,9 @@
 //! is tested with twelve JSON files.
 
 use super::schema_documents::{document, loaded};
-use super::schema_instances::{self, Random, Written};
+use super::schema_instances::{
+    Random, Written, {self},
+};
 use crate::cases::config;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;

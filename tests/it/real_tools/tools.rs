@@ -1,7 +1,9 @@
 //! Lets the tools judge the cases of [`crate::tools`], with commands that work offline.
 
 use super::Tool;
-use crate::tools::{self, cases};
+use crate::tools::{
+    cases, {self},
+};
 
 fn judge(program: &'static str, commands: &[&[&str]], table: &'static str) {
     for case in cases(table) {

@@ -1,0 +1,61 @@
+//! The list of the analyzers, and the engine as they see it.
+
+use super::checked::Linted;
+use crate::analysis::{Analyzer, Engine, FileReport, Passes};
+use crate::db::{Files, Workspace};
+use crate::languages::FileType;
+use crate::lint::settings::Settings;
+use crate::rootform::analyzer::Rootform;
+use crate::table_checker::analyzer::Tools;
+use crate::terraform::analyzer::Terraform;
+use crate::terragrunt::analyzer::Terragrunt;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// A new language only needs a line here. The first that handles a file applies.
+static ALL: &[&dyn Analyzer] = &[&Rootform, &Terraform, &Tools, &Terragrunt];
+
+/// Connects the languages with each other and with the lints.
+pub(crate) fn install(workspace: &mut Workspace) {
+    workspace.set_option::<&dyn Engine>(&Services);
+}
+
+struct Services;
+
+impl Engine for Services {
+    fn analyzer(&self, path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer> {
+        of(path, files)
+    }
+
+    fn passes(&self, paths: &mut dyn Iterator<Item = &Path>, files: Files<'_>) -> Arc<Passes> {
+        let mut all = paths.map(|path| Settings::of(path, &files.config(path), files));
+        let first = all.next().unwrap_or_else(|| files.get(Path::new("")));
+        let reported = all.fold(first.reported, |union, settings| union.or(settings.reported));
+        if reported == first.reported {
+            return Arc::clone(&first.passes);
+        }
+        Arc::new(reported.passes(first.passes.options.clone()))
+    }
+
+    fn file_report(&self, path: &Path, files: Files<'_>) -> Arc<FileReport> {
+        Arc::clone(&files.get::<Linted>(path).report)
+    }
+}
+
+/// Returns the analyzer of the file at `path`, if it has one.
+pub(crate) fn of(path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer> {
+    of_type(path, files.file_type(path), files)
+}
+
+pub(super) fn of_type(
+    path: &Path,
+    file_type: FileType,
+    files: Files<'_>,
+) -> Option<&'static dyn Analyzer> {
+    ALL.iter().copied().find(|analyzer| analyzer.handles(path, file_type, files))
+}
+
+/// Returns the file that readers of the unit in `directory` start with, in any language.
+pub(crate) fn main_file(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
+    ALL.iter().find_map(|analyzer| analyzer.editor().main_file(directory, files))
+}

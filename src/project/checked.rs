@@ -1,0 +1,146 @@
+//! The results of checking a file: on its own, and with its unit.
+
+use super::not_hcl::{Candidate, Cause};
+use crate::analysis::{Analyzer, FileReport, UnitReport};
+use crate::db::{Derived, Files, ParsedFile, Text};
+use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::languages::Semantics;
+use crate::lint::settings::Settings;
+use crate::lint::{Directives, check_file, is_error};
+use crate::messages::syntax_error;
+use crate::schema::find::Subject;
+use crate::span::Span;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// A file with the diagnostics that it has on its own.
+pub(crate) struct Linted {
+    pub(crate) report: Arc<FileReport>,
+    pub(crate) directives: Directives,
+    pub(crate) settings: Arc<Settings>,
+    /// Whether its syntax errors are merge conflicts.
+    has_conflict: bool,
+    analyzer: Option<&'static dyn Analyzer>,
+}
+
+impl Derived for Linted {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let file_type = files.file_type(path);
+        let config = &files.config(path);
+        let analyzer = super::analyzers::of_type(path, file_type, files);
+        let settings = Settings::of(path, config, files);
+        let check = |parsed: &ParsedFile| {
+            let (report, directives) =
+                if analyzer.is_some_and(|analyzer| analyzer.is_attachment(path)) {
+                    (FileReport::without_checks(parsed), Directives::default())
+                } else {
+                    let subject = Subject {
+                        schemas: files.schemas(),
+                        path: files.shown(path),
+                        file_type: parsed.file_type,
+                        config,
+                    };
+                    check_file(parsed, Some(&subject), analyzer, &settings.passes)
+                };
+            let has_conflict = parsed.has_conflict();
+            Self { report: Arc::new(report), directives, settings, has_conflict, analyzer }
+        };
+        if analyzer.is_some_and(|analyzer| !analyzer.needs_syntax())
+            && let Some(text) = files.text(path)
+        {
+            return ParsedFile::read_once(text, file_type, check);
+        }
+        check(&files.get(path))
+    }
+}
+
+impl Linted {
+    pub(crate) fn needs_syntax(&self) -> bool {
+        self.analyzer.is_none_or(Analyzer::needs_syntax)
+    }
+
+    /// Does the work for the unit of the file at `path` that other units may wait for.
+    pub(crate) fn prepare_unit(path: &Path, files: Files<'_>) {
+        if let Some(analyzer) = files.get::<Self>(path).analyzer
+            && let Some(unit) = analyzer.unit_of(path, files)
+        {
+            analyzer.build(&unit, files);
+        }
+    }
+
+    /// Does all work for the file at `path` that does not need its unit.
+    pub(crate) fn prepare(path: &Path, files: Files<'_>) {
+        if let Some(analyzer) = files.get::<Self>(path).analyzer {
+            analyzer.index(path, files);
+        }
+    }
+}
+
+/// A file with all of its diagnostics.
+pub(crate) struct CheckedFile {
+    pub(crate) linted: Arc<Linted>,
+    pub(crate) unit: Option<(PathBuf, Arc<UnitReport>)>,
+    /// The diagnostics of the check of its unit.
+    pub(crate) from_unit: Vec<Diagnostic>,
+    /// Assumptions of diagnostics that its unit refutes.
+    pub(crate) refuted: Assumptions,
+    /// Whether it has suppressions that other units with this file may need.
+    pub(crate) is_shared: bool,
+    /// The spans of sensitive values, in order.
+    pub(crate) sensitive: Vec<Span>,
+    /// Why it should be skipped, and its diagnostics dropped.
+    pub(crate) skip_cause: Option<Cause>,
+}
+
+impl CheckedFile {
+    /// Checks whether its language has units, and that of this file is not known.
+    pub(crate) fn lacks_unit(&self) -> bool {
+        self.linted.analyzer.is_some() && self.unit.is_none()
+    }
+}
+
+impl Derived for CheckedFile {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let linted = files.get::<Linted>(path);
+        let unit = linted.analyzer.and_then(|analyzer| {
+            let unit = analyzer.unit_of(path, files)?;
+            let report = analyzer.report(&unit, files);
+            Some((unit, report))
+        });
+        let member = unit.as_ref().and_then(|(_, report)| report.member(path));
+        let mut from_unit = member.map(|member| member.diagnostics.clone()).unwrap_or_default();
+        if linted.has_conflict {
+            from_unit.retain(|found| found.lint == syntax_error::NAME);
+        }
+        let refuted = member.map_or(Assumptions::NONE, |member| member.refuted);
+        let mut sensitive = linted.report.sensitive.clone();
+        sensitive.extend(member.iter().flat_map(|member| &member.sensitive));
+        sensitive.sort_unstable();
+        let is_shared =
+            unit.is_some() && !linted.directives.is_empty() && files.aliases(path).len() > 1;
+        let skip_cause = skip_cause(path, &linted.report, &from_unit, files);
+        Self { linted, unit, from_unit, refuted, is_shared, sensitive, skip_cause }
+    }
+}
+
+fn skip_cause(
+    path: &Path,
+    report: &FileReport,
+    from_unit: &[Diagnostic],
+    files: Files<'_>,
+) -> Option<Cause> {
+    let FileReport { file_type, text, .. } = report;
+    if text.is_empty() && files.get::<Text>(path).is_git_crypt {
+        return Some(Cause::GIT_CRYPT);
+    }
+    let all = || report.diagnostics.iter().chain(from_unit);
+    let errors: Vec<&Diagnostic> = all().filter(|found| is_error(found)).collect();
+    let has_suspect_interpolations = match file_type.semantics() {
+        Semantics::Unknown => all().next().is_some(),
+        // The names of a template are errors here, but fixes also have to fit the version.
+        Semantics::Terraform => all().any(|found| found.fix.is_some()),
+        _ => false,
+    };
+    Candidate { path, file_type: *file_type, text, errors: &errors, has_suspect_interpolations }
+        .cause(files)
+}

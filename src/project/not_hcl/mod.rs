@@ -1,0 +1,226 @@
+//! Files that are named like HCL, but are not HCL 2 or not HCL yet. All are recognized here.
+//!
+//! A template is only skipped if it has an error that its tags explain. Other errors are typos.
+
+mod generators;
+mod rendered;
+
+use crate::db::{Files, ParsedFile, parent};
+use crate::diagnostic::Diagnostic;
+use crate::languages::{FileType, Semantics, is_template};
+use crate::messages::{invalid_label, invalid_source, invalid_version, syntax_error};
+use crate::schema::find::Subject;
+use crate::span::Span;
+use crate::syntax::other_format::OtherFormat;
+use crate::syntax::tags::{
+    Syntax, {self},
+};
+use crate::syntax::{conflict, hcl1, json};
+use crate::terraform::{Index, ModuleFiles, Place, pinned_version};
+use crate::terragrunt::Readers;
+use crate::version::Constraint;
+use memchr::memmem;
+use std::fmt;
+use std::path::{Path, PathBuf};
+
+/// The starts of files whose content is kept elsewhere or encrypted.
+const HEADERS: [(&str, Cause); 5] = [
+    ("version https://git-lfs.github.com/spec/", Cause::LfsPointer),
+    ("$ANSIBLE_VAULT;", Cause::Encrypted("Ansible Vault")),
+    ("-----BEGIN AGE ENCRYPTED FILE-----", Cause::Encrypted("age")),
+    ("-----BEGIN PGP MESSAGE-----", Cause::Encrypted("PGP")),
+    ("# STRONGBOX ENCRYPTED RESOURCE", Cause::Encrypted("Strongbox")),
+];
+
+/// The start of a value that SOPS has encrypted.
+const SOPS_VALUE: &str = "ENC[AES256_GCM,";
+
+/// Reason why a file is skipped.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Cause {
+    /// It is valid HCL 1.
+    Hcl1,
+    /// Its module is for a version of Terraform that reads HCL 1, where fixes and formatting break it.
+    OldTerraform,
+    /// It has errors in the tags of a template engine.
+    Tags,
+    /// Its name is that of a text template.
+    TemplateName,
+    /// The program with this name renders it.
+    RenderedBy(&'static str),
+    /// It is encrypted with the program of this name.
+    Encrypted(&'static str),
+    LfsPointer,
+    /// Its name or its first line shows a format that has nothing to do with HCL.
+    Unrelated,
+}
+
+impl Cause {
+    pub(crate) const GIT_CRYPT: Self = Self::Encrypted("git-crypt");
+
+    /// Checks whether only the syntax suggests it. The errors of such a file are reported on request.
+    pub(crate) const fn is_guess(self) -> bool {
+        matches!(self, Self::Hcl1 | Self::Tags)
+    }
+
+    pub(crate) const fn format(self) -> OtherFormat {
+        if matches!(self, Self::Hcl1 | Self::OldTerraform) {
+            OtherFormat::Hcl1
+        } else {
+            OtherFormat::Template
+        }
+    }
+}
+
+impl fmt::Display for Cause {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Hcl1 | Self::Tags | Self::TemplateName => {
+                write!(f, "looks like {}", self.format())
+            }
+            Self::OldTerraform => f.write_str("is HCL 1 for Terraform 0.11 or older"),
+            Self::RenderedBy(program) => write!(f, "is a template that {program} renders"),
+            Self::Encrypted(program) => write!(f, "is encrypted with {program}"),
+            Self::LfsPointer => f.write_str("is a Git LFS pointer; run `git lfs pull`"),
+            Self::Unrelated => f.write_str("is not an HCL file"),
+        }
+    }
+}
+
+/// A file that may have to be skipped.
+pub(crate) struct Candidate<'a> {
+    /// The absolute path.
+    pub(crate) path: &'a Path,
+    pub(crate) file_type: FileType,
+    pub(crate) text: &'a str,
+    /// Its errors, of any lint.
+    pub(crate) errors: &'a [&'a Diagnostic],
+    /// Whether a change or a warning is about to assume that its interpolations are those of HCL 2.
+    pub(crate) has_suspect_interpolations: bool,
+}
+
+impl Candidate<'_> {
+    /// Returns why the file is skipped, if it is.
+    pub(crate) fn cause(&self, files: Files<'_>) -> Option<Cause> {
+        if is_template(self.path) {
+            return Some(Cause::TemplateName);
+        }
+        let cause = self.hidden_content().or_else(|| generators::by_path(self.path, files));
+        let has_errors = !self.errors.is_empty();
+        if cause.is_some() || !(has_errors || self.has_suspect_interpolations) {
+            return cause;
+        }
+        if has_errors && !conflict::find(self.text).is_empty() {
+            return None;
+        }
+        let has_sequences = self.text.contains("${") || self.text.contains("%{");
+        if has_sequences && rendered::is_rendered(self.path, files) {
+            return Some(Cause::RenderedBy("`templatefile`"));
+        }
+        if self.is_old_terraform(files) {
+            return Some(Cause::OldTerraform);
+        }
+        if !has_errors {
+            return None;
+        }
+        generators::by_marker(self.path, self.text, files).or_else(|| self.by_syntax(files))
+    }
+
+    fn hidden_content(&self) -> Option<Cause> {
+        let header = HEADERS.iter().find(|(start, _)| self.text.starts_with(start));
+        let cause = header.map(|(_, cause)| *cause);
+        cause.or_else(|| self.is_sops().then_some(Cause::Encrypted("SOPS")))
+    }
+
+    /// Checks for the metadata of SOPS at the top level. A heredoc can contain it too.
+    fn is_sops(&self) -> bool {
+        let text = self.text;
+        if text.starts_with('{') {
+            let has_metadata = |document: json::Document| {
+                let properties = document.value.as_object().unwrap_or_default();
+                properties.iter().any(|property| property.name.raw(text) == "sops")
+            };
+            return memmem::find(text.as_bytes(), SOPS_VALUE.as_bytes()).is_some()
+                && json::parse(text).is_ok_and(has_metadata);
+        }
+        let is_metadata = |line: &str| line == "sops:" || line.starts_with("sops_mac=");
+        !self.errors.is_empty()
+            && text.contains(SOPS_VALUE)
+            && !text.contains("<<")
+            && text.lines().any(is_metadata)
+    }
+
+    fn syntax_errors(&self) -> Vec<Span> {
+        let errors = self.errors.iter().filter(|error| error.lint == syntax_error::NAME);
+        errors.map(|error| error.span).collect()
+    }
+
+    fn is_old_terraform(&self, files: Files<'_>) -> bool {
+        let errors = self.syntax_errors();
+        self.file_type.semantics() == Semantics::Terraform
+            && (errors.is_empty() || hcl1::explains(self.text, &errors))
+            && is_for_terraform_0_11(parent(self.path), files)
+    }
+
+    fn by_syntax(&self, files: Files<'_>) -> Option<Cause> {
+        // After a typo such as `<EOT`, the tags in a text for another program cause errors too.
+        let mut syntax_errors = self.errors.iter().filter(|error| error.lint == syntax_error::NAME);
+        let first = syntax_errors.find_map(|error| self.is_in_tag(error));
+        let any = || self.errors.iter().any(|error| self.is_in_tag(error) == Some(true));
+        if first.unwrap_or_else(any) {
+            return Some(Cause::Tags);
+        }
+        let errors = self.syntax_errors();
+        let cause = if self.file_type != FileType::HCL {
+            None
+        } else if tags::are_hcl_sequences(self.text, &errors) {
+            Some(Cause::Tags)
+        } else {
+            hcl1::explains(self.text, &errors).then_some(Cause::Hcl1)
+        };
+        cause.filter(|_| !self.has_known_reader(files))
+    }
+
+    /// Checks whether a tag causes an error. Returns `None` if the error does not show it.
+    fn is_in_tag(&self, error: &Diagnostic) -> Option<bool> {
+        const CAUSED_BY_TAGS: [&str; 4] =
+            [syntax_error::NAME, invalid_label::NAME, invalid_source::NAME, invalid_version::NAME];
+        let Some(tag) = tags::at_error(self.text, error.span) else { return Some(false) };
+        match (error.lint, tag.syntax) {
+            (_, Syntax::Erb | Syntax::Token) => Some(true),
+            // A string for consul-template or Helm whose quotes are not escaped looks the same.
+            (syntax_error::NAME, Syntax::Braces) if tag.is_quoted => {
+                (self.file_type == FileType::HCL).then_some(true)
+            }
+            (lint, _) => Some(CAUSED_BY_TAGS.contains(&lint)),
+        }
+    }
+
+    /// Checks whether a file without a language is known to be read as HCL 2: it has a schema or
+    /// local values, or belongs to Terragrunt.
+    fn has_known_reader(&self, files: Files<'_>) -> bool {
+        let config = &files.config(self.path);
+        let path = files.shown(self.path);
+        let subject = Subject { schemas: files.schemas(), path, file_type: self.file_type, config };
+        let parsed = files.get::<ParsedFile>(self.path);
+        subject.has_given_schema()
+            || parsed.document().is_some_and(|document| subject.schema_link(document).is_some())
+            || self.text.lines().any(|line| line.trim_end() == "locals {")
+            || Readers::around(self.path, files).is_used(self.path)
+    }
+}
+
+/// Checks whether a module is run with a version before 0.12, or excludes all others.
+fn is_for_terraform_0_11(directory: &Path, files: Files<'_>) -> bool {
+    let only_allows_old = |path: &PathBuf| {
+        let excludes_new = |versions: &Place| {
+            let newer = format!("{}, >= 0.12", versions.name);
+            Constraint::parse(&newer).is_ok_and(|newer| newer.is_contradictory())
+                && Constraint::parse(&versions.name).is_ok_and(|own| !own.is_contradictory())
+        };
+        files.may_contain(path, "required_version")
+            && files.get::<Index>(path).connections.required_versions.iter().any(excludes_new)
+    };
+    pinned_version(directory, files).is_some_and(|pinned| (pinned.major, pinned.minor) < (0, 12))
+        || ModuleFiles::paths(directory, files).iter().any(only_allows_old)
+}

@@ -1,0 +1,237 @@
+//! Rootform: checks each source root, and the policies of a pack against the dialects.
+
+mod dialects;
+mod editor;
+mod roots;
+mod symbols;
+
+use crate::analysis::editor::Editor;
+use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};
+use crate::db::{Files, ParsedFile, parent};
+use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
+use crate::languages::{FileType, Semantics};
+use crate::messages::{missing_manifest, nested_root};
+use crate::omission::OmissionKind;
+use crate::path::file_name;
+use crate::providers::{Catalog, Use};
+use crate::rootform::evidence::{
+    Providers, {self},
+};
+use crate::rootform::grammar::STRUCTURE;
+use crate::rootform::passes::{check_presentation, check_root, check_source};
+use crate::rootform::root::{Linked, Root, RootKind};
+use crate::schema::{BodyId, Schema};
+use dialects::Dialects;
+use roots::{RootOf, SourceRoot};
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The file next to the manifest of a dialect that describes how it is drawn.
+const PRESENTATION: &str = "presentation.json";
+
+#[derive(Default)]
+pub(crate) struct Rootform;
+
+impl Analyzer for Rootform {
+    fn handles(&self, path: &Path, file_type: FileType, files: Files<'_>) -> bool {
+        let is_in_root = || files.get::<RootOf>(parent(path)).0.as_deref() == Some(parent(path));
+        file_type.semantics() == Semantics::Rootform
+            || (file_type.is_json && self.is_attachment(path) && is_in_root())
+    }
+
+    fn check_file(&self, file: &SingleFile<'_>, report: &mut FileReport) {
+        report.summary = Some(Arc::new(check_source(file, &mut report.diagnostics)));
+    }
+
+    fn needs_syntax(&self) -> bool {
+        false
+    }
+
+    fn build(&self, unit: &Path, files: Files<'_>) {
+        // A dialect rarely needs others, and is checked faster while it is in the processor's cache.
+        if files.get::<SourceRoot>(unit).root.kind == RootKind::Dialect {
+            self.report(unit, files);
+        }
+    }
+
+    fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf> {
+        let root = files.get::<RootOf>(parent(path)).0.clone();
+        root.or_else(|| files.named_directory(path).map(Path::to_owned))
+    }
+
+    fn members(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        let source = files.get::<SourceRoot>(unit);
+        source.paths.iter().cloned().chain(presentation(unit, &source, files)).collect()
+    }
+
+    fn is_attachment(&self, path: &Path) -> bool {
+        file_name(path).is_some_and(|name| name == PRESENTATION)
+    }
+
+    fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        let source = files.get::<SourceRoot>(unit);
+        let pack = source.paths.first().filter(|_| source.root.kind == RootKind::Pack);
+        pack.into_iter()
+            .flat_map(|path| Dialects::of_pack(path, &source.root, files).roots.clone().into_keys())
+            .collect()
+    }
+
+    fn grammar(&self, _: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {
+        Some((&STRUCTURE.schema, STRUCTURE.file))
+    }
+
+    fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<Use> {
+        providers(&files.get(unit), files).unwrap_or_default()
+    }
+
+    fn editor(&self) -> &'static dyn Editor {
+        &Self
+    }
+
+    fn report(&self, unit: &Path, files: Files<'_>) -> Arc<UnitReport> {
+        UnitReport::of::<Self>(unit, files)
+    }
+
+    fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
+        let source = files.get::<SourceRoot>(unit);
+        let SourceRoot { root, paths, .. } = &*source;
+        let mut report = UnitReport::default();
+        let texts = |at: usize| files.get(&paths[at]);
+        let mut found;
+        if source.has_manifest && !paths.is_empty() {
+            report.unread.clone_from(&source.unread);
+            let manifest_path = &paths[root.manifest().map_or(0, |(file, _)| file)];
+            let read = paths.iter().filter(|path| !source.unread.contains(path));
+            let mut configured = [manifest_path].into_iter().chain(read).map(PathBuf::as_path);
+            found = check_root(root, &texts, &files.engine().passes(&mut configured, files));
+            if let Some((file, header)) = root.manifest()
+                && FileType::of(manifest_path) == FileType::LEGACY_ROOTFORM
+            {
+                found.push(FileDiagnostic {
+                    file,
+                    diagnostic: missing_manifest::unread(header, root.kind.block_type()),
+                });
+            }
+            found.extend(nesting(unit, root, files));
+            if root.kind == RootKind::Dialect {
+                let read = |unit: &PathBuf| Arc::clone(&files.get::<SourceRoot>(unit).root);
+                let others = || Dialects::all(&paths[0], files).roots.keys().map(read).collect();
+                root.check_built_in_identities(others, &mut found);
+                evidence::check(
+                    root,
+                    &Providers::new(self.providers(unit, files)),
+                    &texts,
+                    &mut found,
+                    &mut report.omissions,
+                );
+            }
+            let by_dialects = link(&source, files, &mut found, &mut report);
+            for (path, refuted) in paths.iter().zip(root.refuted()) {
+                report.member_mut(path).refuted = refuted.and(by_dialects);
+            }
+        } else {
+            found = root.check(true, &texts);
+            found.retain(|found| found.diagnostic.lint == missing_manifest::NAME);
+        }
+        for FileDiagnostic { file, diagnostic } in found {
+            report.add(&paths[file], diagnostic);
+        }
+        if let Some(path) = presentation(unit, &source, files) {
+            let text = files.text(&path).unwrap_or_default();
+            let passes = files.engine().passes(&mut [&*path].into_iter(), files);
+            for diagnostic in check_presentation(&text, root, &passes) {
+                report.add(&path, diagnostic);
+            }
+            report.attachments.push(path);
+        }
+        report
+    }
+}
+
+fn manifest(source: &SourceRoot, files: Files<'_>) -> Option<Location> {
+    let (file, span) = source.root.manifest()?;
+    Some(Location { file: Some(files.get(&source.paths[file])), span })
+}
+
+/// Returns the providers of a dialect with exactly one valid manifest.
+fn providers(source: &SourceRoot, files: Files<'_>) -> Option<Vec<Use>> {
+    source.root.names.owner.as_ref()?;
+    let path = &source.paths[source.root.manifest()?.0];
+    Providers::declared(files.get::<ParsedFile>(path).document()?, &Catalog::of(path, files))
+}
+
+/// Reports a root that Rootform also reads as a part of another one.
+fn nesting(unit: &Path, root: &Root, files: Files<'_>) -> Option<FileDiagnostic> {
+    let outer =
+        files.get::<RootOf>(unit.parent().filter(|_| !files.is_git_root(unit))?).0.clone()?;
+    let mut between = unit.strip_prefix(&outer).ok()?.iter();
+    if between.any(|name| name.as_encoded_bytes().starts_with(b".")) {
+        return None;
+    }
+    let (file, span) = root.manifest()?;
+    let outer = manifest(&files.get(&outer), files)?;
+    Some(FileDiagnostic { file, diagnostic: nested_root::nested(span, outer) })
+}
+
+fn presentation(unit: &Path, source: &SourceRoot, files: Files<'_>) -> Option<PathBuf> {
+    let is_dialect = source.has_manifest && source.root.kind == RootKind::Dialect;
+    let target = is_dialect.then(|| files.file(unit, PRESENTATION))??;
+    target.starts_with(unit).then(|| unit.join(PRESENTATION))
+}
+
+/// Checks the policies of a pack against the dialects. Returns the assumptions that these refute.
+fn link(
+    pack: &SourceRoot,
+    files: Files<'_>,
+    found: &mut Vec<FileDiagnostic>,
+    report: &mut UnitReport,
+) -> Assumptions {
+    if pack.root.kind != RootKind::Pack {
+        return Assumptions::NONE;
+    }
+    let known = Dialects::of_pack(&pack.paths[0], &pack.root, files);
+    report.unread.extend_from_slice(&known.missing);
+    let is_complete = files.config(&pack.paths[0]).settings.link.complete && !known.is_partial;
+    for name in
+        pack.root.used_dialects().into_iter().filter(|name| !is_complete && !known.contains(name))
+    {
+        let reason = "it is not in the repository; add its directory to `[link] dialects`";
+        report.omissions.add(OmissionKind::Dialect, reason, [name.to_owned()]);
+    }
+    let needed = pack.root.needed_dialects(is_complete);
+    let roots = known.roots.iter().filter(|(_, name)| {
+        needed.as_ref().zip(name.as_deref()).is_none_or(|(needed, name)| needed.contains(name))
+    });
+    let dialects: Vec<Arc<SourceRoot>> = roots.map(|(root, _)| files.get(root)).collect();
+    let locate = |dialect: &Root| {
+        let source =
+            dialects.iter().find(|source| std::ptr::eq(Arc::as_ptr(&source.root), dialect))?;
+        manifest(source, files)
+    };
+    let linked = Linked::new(dialects.iter().map(|source| &*source.root), is_complete, &locate);
+    found.extend(linked.check(&pack.root));
+    linked.refuted
+}
+
+/// Checks whether symlinks to files of this type must stay in the directory that is searched.
+pub(crate) fn is_confined(file_type: FileType) -> bool {
+    file_type.semantics() == Semantics::Rootform
+}
+
+/// Returns the dialects that contain requested files, with the directories of their manifests as
+/// they are shown.
+pub(crate) fn dialects(files: Files<'_>) -> Vec<(PathBuf, Arc<Root>)> {
+    let requested = files.requested();
+    let sources =
+        requested.0.iter().filter(|path| FileType::of(path).semantics() == Semantics::Rootform);
+    let roots: BTreeSet<_> =
+        sources.filter_map(|path| files.get::<RootOf>(parent(path)).0.clone()).collect();
+    let dialect = |directory: &PathBuf| {
+        let SourceRoot { root, paths, .. } = &*files.get(directory);
+        let manifest = root.files.iter().position(|file| file.has_manifest())?;
+        let shown = parent(files.shown(&paths[manifest])).to_owned();
+        (root.kind == RootKind::Dialect).then(|| (shown, Arc::clone(root)))
+    };
+    roots.iter().filter_map(dialect).collect()
+}

@@ -126,7 +126,7 @@ catalogue! {
     duplicate_object_key + messages
     unpinned_module
     missing_file + messages
-    empty_collection_comparison + messages
+    empty_collection_comparison
     skipped_file + messages
     // deprecated
     deprecated_block + messages

@@ -45,6 +45,26 @@ impl Level {
     }
 }
 
+/// How sure a check is that a problem makes the real tool fail. It decides this when it reports one.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub(crate) enum Severity {
+    /// The tool may accept it. By default it is a warning, even if its lint is denied.
+    Warning,
+    /// It has the level of its lint.
+    #[default]
+    Error,
+}
+
+impl Severity {
+    pub(crate) const fn error_if(is_certain: bool) -> Self {
+        if is_certain { Self::Error } else { Self::Warning }
+    }
+
+    pub(crate) const fn warning_if(is_uncertain: bool) -> Self {
+        Self::error_if(!is_uncertain)
+    }
+}
+
 /// A problem at one place in a file.
 ///
 /// Its texts are on one line each, even if they contain names with line breaks. Only the message
@@ -211,9 +231,26 @@ impl Diagnostic {
 
     /// Makes it a warning by default, even if its lint is denied by default.
     #[must_use]
-    pub fn mild(mut self) -> Self {
-        self.mild = true;
+    pub fn warning(self) -> Self {
+        self.at_most(Severity::Warning)
+    }
+
+    /// The former name of [`Self::warning`].
+    #[must_use]
+    #[deprecated(note = "use `warning`")]
+    pub fn mild(self) -> Self {
+        self.warning()
+    }
+
+    /// Lowers the severity to `severity`, unless it is lower already.
+    #[must_use]
+    pub(crate) fn at_most(mut self, severity: Severity) -> Self {
+        self.mild |= severity == Severity::Warning;
         self
+    }
+
+    pub(crate) const fn severity(&self) -> Severity {
+        Severity::warning_if(self.mild)
     }
 
     /// Assigns it to another lint, with the code of that lint.

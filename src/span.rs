@@ -53,6 +53,16 @@ impl Span {
     pub fn to(self, other: Self) -> Self {
         Self { start: self.start.min(other.start), end: self.end.max(other.end) }
     }
+
+    /// Checks whether the byte at `offset` is in the span.
+    pub(crate) fn contains(self, offset: usize) -> bool {
+        self.range().contains(&offset)
+    }
+
+    /// Checks whether all of `other` is in the span.
+    pub(crate) fn covers(self, other: Self) -> bool {
+        self.start <= other.start && other.end <= self.end
+    }
 }
 
 impl From<Range<usize>> for Span {

@@ -144,6 +144,15 @@ pub(crate) fn contains_rare(text: &str, part: &str) -> bool {
     start.is_some_and(|start| text[start..].contains(part))
 }
 
+/// Returns the first occurrence of `word` that is not a part of a longer name.
+pub(crate) fn find_word(text: &str, word: &str) -> Option<std::ops::Range<usize>> {
+    let is_name_part = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
+    let mut ranges = text.match_indices(word).map(|(start, _)| start..start + word.len());
+    ranges.find(|range| {
+        !text[..range.start].ends_with(is_name_part) && !text[range.end..].starts_with(is_name_part)
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -76,6 +76,18 @@ pub(crate) enum Operator {
     Pessimistic,
 }
 
+/// The signs of the operators, each before those that it starts with.
+const OPERATORS: [(&str, Operator); 8] = [
+    ("~>", Operator::Pessimistic),
+    (">=", Operator::GreaterOrEqual),
+    ("<=", Operator::LessOrEqual),
+    ("!=", Operator::NotEqual),
+    (">", Operator::Greater),
+    ("<", Operator::Less),
+    ("=", Operator::Equal),
+    ("", Operator::Equal),
+];
+
 /// One comparison of a constraint, such as `>= 1.5`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Clause {
@@ -87,17 +99,7 @@ pub(crate) struct Clause {
 
 impl Clause {
     fn parse(text: &str) -> Option<Self> {
-        let operators = [
-            ("~>", Operator::Pessimistic),
-            (">=", Operator::GreaterOrEqual),
-            ("<=", Operator::LessOrEqual),
-            ("!=", Operator::NotEqual),
-            (">", Operator::Greater),
-            ("<", Operator::Less),
-            ("=", Operator::Equal),
-            ("", Operator::Equal),
-        ];
-        let (sign, operator) = operators.into_iter().find(|(sign, _)| text.starts_with(sign))?;
+        let (sign, operator) = OPERATORS.into_iter().find(|(sign, _)| text.starts_with(sign))?;
         let (version, precision) = Version::with_precision(text[sign.len()..].trim_start())?;
         Some(Self { operator, version, precision })
     }
@@ -116,6 +118,28 @@ impl Clause {
                 order.is_ge() && version.numbers()[..fixed] == self.version.numbers()[..fixed]
             }
         }
+    }
+}
+
+impl fmt::Display for Clause {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (sign, _) = OPERATORS
+            .into_iter()
+            .find(|(_, operator)| *operator == self.operator)
+            .ok_or(fmt::Error)?;
+        let Version { major, minor, .. } = self.version;
+        match self.precision {
+            1 => write!(f, "{sign} {major}"),
+            2 => write!(f, "{sign} {major}.{minor}"),
+            _ => write!(f, "{sign} {}", self.version),
+        }
+    }
+}
+
+impl fmt::Display for Constraint {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let clauses: Vec<String> = self.clauses.iter().map(ToString::to_string).collect();
+        f.write_str(&clauses.join(", "))
     }
 }
 

@@ -12,10 +12,7 @@ use crate::rootform::passes::{Source, SourcePass, quote, removal};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::escape::in_quotes;
-use crate::syntax::json::{Kind, Value};
 use crate::syntax::literal::{span_of, trimmed};
-use crate::syntax::parse;
-use crate::syntax::template::JsonTemplate;
 use crate::syntax::token::{Token, TokenKind};
 use crate::text::shorten;
 use found::{Conditional, Conditionals};
@@ -43,7 +40,7 @@ fn check_model(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 fn check(document: Document<'_>, _language: &Language, out: &mut Vec<Diagnostic>) {
     match document {
         Document::Native { .. } => native(document, &|_| true, false, out),
-        Document::Json { text, value } => json(document, text, value, out),
+        Document::Json { .. } => json(document, out),
     }
 }
 
@@ -95,28 +92,15 @@ fn native(
 }
 
 /// Checks the strings of a JSON document, which are templates.
-fn json(document: Document<'_>, text: &str, value: &Value, out: &mut Vec<Diagnostic>) {
-    let mut left = vec![value];
-    while let Some(value) = left.pop() {
-        match &value.kind {
-            Kind::Object(properties) => {
-                let comment = |name: &str| name == "//";
-                let kept = properties.iter().filter(|p| !comment(&p.name.value(text)));
-                left.extend(kept.map(|property| &property.value).rev());
+fn json(document: Document<'_>, out: &mut Vec<Diagnostic>) {
+    document.visit_trees(
+        |source| source.contains(['?', '%']),
+        |tree| {
+            for conditional in Conditionals::in_expression(tree.expression(), tree.source()) {
+                out.push(diagnostic(document, &conditional, &|part| tree.place(part.into()), &[]));
             }
-            Kind::Array(elements) => left.extend(elements.iter().rev()),
-            Kind::String(string) if string.raw(text).contains(['?', '%']) => {
-                let decoded = string.decode(text);
-                let template = JsonTemplate::of(&decoded.value);
-                let Some(expr) = parse::expression(&template.text) else { continue };
-                for conditional in Conditionals::in_expression(&expr, &template.text) {
-                    let place = |part: Range<usize>| decoded.span(template.range(part.into()));
-                    out.push(diagnostic(document, &conditional, &place, &[]));
-                }
-            }
-            _ => {}
-        }
-    }
+        },
+    );
 }
 
 fn diagnostic(

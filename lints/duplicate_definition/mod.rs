@@ -1,11 +1,11 @@
-//! `duplicate-definition`: a definition with the same name as another one. In Rootform sources, it
-//! is reported by the modules that use `crate::messages::duplicate_definition`.
+//! `duplicate-definition`: a definition with the same name as another one. In languages other than
+//! Terraform, the engine reports it with the functions in `messages.rs`.
 
 pub(crate) mod messages;
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic, Location};
+use crate::diagnostic::{Diagnostic, Location};
 use crate::lint::declare_lint;
-use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "duplicate-definition",
@@ -17,20 +17,15 @@ declare_lint! {
     passes: [ModulePass(in_module)],
 }
 
-fn in_module(
-    module: &Module<'_>,
-    _local: LocalModules<'_>,
-    context: &ModuleContext<'_>,
-    out: &mut Vec<FileDiagnostic>,
-) {
-    for (file, definition, known) in module.duplicates() {
-        let symbol = &definition.symbol;
+fn in_module(context: &ModuleContext<'_>) {
+    for again in context.module.duplicates() {
+        let first = &context.module.declarations[again.first];
+        let symbol = &again.symbol;
         let message = format!("{} `{}` is already defined", symbol.kind.noun(), symbol.full_name());
-        let related = (known.file != file).then(|| (context.texts)(known.file));
-        let first = Location { file: related, span: known.first.header };
-        let diagnostic = Diagnostic::new(NAME, definition.header, message)
-            .related_at(first, "first defined here")
+        let other_file = (first.file != again.file).then(|| context.related(first.file));
+        let diagnostic = Diagnostic::new(NAME, again.header, message)
+            .related_at(Location { file: other_file, span: first.header }, "first defined here")
             .help("rename or remove one of them");
-        out.push(FileDiagnostic { file, diagnostic });
+        context.report(again.file, diagnostic);
     }
 }

@@ -1,12 +1,15 @@
 //! `empty-collection-comparison`: a comparison with `[]` or `{}` that is never true.
 
-pub(crate) mod messages;
-
-use crate::diagnostic::FileDiagnostic;
+use crate::analysis::{UnitContext, UnitPass};
+use crate::diagnostic::Diagnostic;
+use crate::edit::{Edit, Fix};
 use crate::lint::declare_lint;
-use crate::messages::empty_collection_comparison::never_equal;
-use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass};
-use crate::text::with_article;
+use crate::span::Span;
+use crate::syntax::document::ValueTree;
+use crate::syntax::parse::unwrapped;
+use crate::types::Collection;
+use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
+use hcl_edit::visit::{Visit, visit_binary_op};
 
 declare_lint! {
     name: "empty-collection-comparison",
@@ -14,27 +17,124 @@ declare_lint! {
     summary: "comparison of a list, set or map with `[]` or `{}`",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
-    reported_for: Unit,
-    passes: [ModulePass(check)],
+    passes: [UnitPass(check)],
 }
 
-/// Checks comparisons of whole variables, which needs only the index. Inference reports the others.
-fn check(
-    module: &Module<'_>,
-    _local: LocalModules<'_>,
-    _context: &ModuleContext<'_>,
-    out: &mut Vec<FileDiagnostic>,
-) {
-    for (file, index) in module.files.iter().enumerate() {
-        for comparison in &index.comparisons {
-            let variable = module.symbol(&comparison.variable);
-            let Some(collection) = variable.and_then(|it| it.variable().collection) else {
-                continue;
-            };
-            let (operand, literal) = (comparison.operand, comparison.literal);
-            let empty = if collection == "map" { "{}" } else { "[]" };
-            let diagnostic = never_equal(operand, &with_article(collection), literal, empty);
-            out.push(FileDiagnostic { file, diagnostic });
+/// Functions that build a new collection, and so never return `null`.
+const BUILDERS: [&str; 16] = [
+    "chunklist",
+    "compact",
+    "concat",
+    "distinct",
+    "flatten",
+    "keys",
+    "range",
+    "regexall",
+    "setintersection",
+    "setproduct",
+    "setsubtract",
+    "setunion",
+    "slice",
+    "sort",
+    "split",
+    "values",
+];
+
+fn check(context: &UnitContext<'_>) {
+    context.visit_values(may_compare, |file, tree| {
+        find_comparisons(tree.expression(), |comparison| {
+            if let Some(diagnostic) = diagnostic(context, file, tree, &comparison) {
+                context.report(file, diagnostic);
+            }
+        });
+    });
+}
+
+fn diagnostic(
+    context: &UnitContext<'_>,
+    file: usize,
+    tree: &ValueTree<'_>,
+    comparison: &Comparison<'_>,
+) -> Option<Diagnostic> {
+    let operand = tree.span_of(comparison.operand);
+    let literal = tree.span_of(comparison.literal);
+    if comparison.operand.is_array() && comparison.literal.is_array() {
+        let message = "this comparison with `[]` always has the same result";
+        let help = "the length of `[…]` is fixed; to test a collection, write `length(…) == 0`";
+        return Some(Diagnostic::new(NAME, operand.to(literal), message).help(help));
+    }
+    let value = context.type_at(file, operand);
+    if !value.kind().is_some_and(Collection::is_exact) {
+        return None;
+    }
+    let empty = if comparison.literal.is_array() { "[]" } else { "{}" };
+    let is_built = unwrapped(comparison.operand)
+        .as_func_call()
+        .is_some_and(|call| BUILDERS.contains(&call.name.name.as_str()));
+    // `length` fails for `null`.
+    let can_fix = value.is_present() || is_built || context.is_never_null(comparison.operand);
+    Some(never_equal(operand, value.noun(), literal, empty, can_fix))
+}
+
+/// Reports a comparison of `operand`, which is `noun`, with the literal `empty`.
+pub(crate) fn never_equal(
+    operand: Span,
+    noun: &str,
+    literal: Span,
+    empty: &str,
+    can_fix: bool,
+) -> Diagnostic {
+    let diagnostic = Diagnostic::new(NAME, literal, format!("{noun} is never equal to `{empty}`"))
+        .about(operand.to(literal));
+    if !can_fix {
+        return diagnostic.help("compare the length with 0, after a test for `null`");
+    }
+    let edits = [
+        Edit::insert(operand.start as usize, "length("),
+        Edit::insert(operand.end as usize, ")"),
+        Edit::replace(literal, "0"),
+    ];
+    diagnostic.fix(Fix::risky("compare the length with 0", edits))
+}
+
+/// Checks quickly whether a text has `==` or `!=` next to a bracket, a brace or a comment.
+pub(crate) fn may_compare(source: &str) -> bool {
+    let bytes = source.as_bytes();
+    memchr::memchr_iter(b'=', bytes).any(|end| {
+        end > 0
+            && matches!(bytes[end - 1], b'=' | b'!')
+            && (source[..end - 1].trim_end().ends_with([']', '}', '/'])
+                || source[end + 1..].trim_start().starts_with(['[', '{', '/', '#']))
+    })
+}
+
+/// A comparison of something with `[]` or `{}`.
+pub(crate) struct Comparison<'e> {
+    pub(crate) operand: &'e Expression,
+    pub(crate) literal: &'e Expression,
+}
+
+/// Calls `found` for each comparison in an expression.
+pub(crate) fn find_comparisons(expression: &Expression, found: impl FnMut(Comparison<'_>)) {
+    Comparisons(found).visit_expr(expression);
+}
+
+struct Comparisons<F>(F);
+
+impl<F: FnMut(Comparison<'_>)> Visit for Comparisons<F> {
+    fn visit_binary_op(&mut self, node: &BinaryOp) {
+        let is_empty = |side: &Expression| match side {
+            Expression::Array(array) => array.is_empty(),
+            Expression::Object(object) => object.is_empty(),
+            _ => false,
+        };
+        if matches!(node.operator.value(), BinaryOperator::Eq | BinaryOperator::NotEq) {
+            if is_empty(&node.rhs_expr) {
+                self.0(Comparison { operand: &node.lhs_expr, literal: &node.rhs_expr });
+            } else if is_empty(&node.lhs_expr) {
+                self.0(Comparison { operand: &node.rhs_expr, literal: &node.lhs_expr });
+            }
         }
+        visit_binary_op(self, node);
     }
 }

@@ -68,5 +68,5 @@ pub(crate) fn undefined_import(span: Span, address: &str) -> Diagnostic {
     let message = format!("the imported resource `{address}` is not defined");
     Diagnostic::new(NAME, span, message)
         .help("define it, or run `plan` with `-generate-config-out`")
-        .mild()
+        .warning()
 }

@@ -113,6 +113,6 @@ pub(crate) fn unknown_type(name: &Name<'_>, block_type: &str, meant: Option<&str
     let diagnostic = Diagnostic::new(NAME, name.span, message);
     match meant {
         Some(meant) => diagnostic.fix(Fix::rename(name.span, &format!("\"{meant}\""))),
-        None => diagnostic.mild(),
+        None => diagnostic.warning(),
     }
 }

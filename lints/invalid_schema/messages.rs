@@ -159,14 +159,14 @@ pub(crate) fn function_in_condition(span: Span, name: &str) -> Diagnostic {
         format!("this condition is not checked: functions such as `{name}` are not supported"),
     )
     .help("use `min`, `max` or `pattern` instead")
-    .mild()
+    .warning()
 }
 
 /// Reports a condition that does not depend on the value.
 pub(crate) fn without_self(span: Span) -> Diagnostic {
     error(span, "this condition does not use `self`, so its result is always the same")
         .help(CONDITION)
-        .mild()
+        .warning()
 }
 
 /// Reports a condition that does not evaluate to a boolean, with the `reason` if it is known.
@@ -216,7 +216,7 @@ pub(crate) fn duplicate(span: Span, what: &str, name: &str, first: Option<Span>)
 pub(crate) fn ignored_duplicate(span: Span, what: &str, name: &str, first: Span) -> Diagnostic {
     duplicate(span, what, name, Some(first))
         .help("remove this one; it is ignored, and an error in later drafts")
-        .mild()
+        .warning()
 }
 
 /// Reports a `label_names` list whose length differs from the number of `label` blocks.

@@ -30,3 +30,33 @@ pub(crate) fn not_exact(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "expected an exact version, such as `\"1.2.3\"`")
         .help("remove this block, and run `terraform init`")
 }
+
+/// Reports two constraints that no version meets, for a provider or else for Terraform.
+pub(crate) fn conflict(
+    span: Span,
+    provider: Option<&str>,
+    first: &str,
+    second: &str,
+) -> Diagnostic {
+    let subject =
+        provider.map_or("Terraform".to_owned(), |address| format!("provider `{address}`"));
+    Diagnostic::new(
+        NAME,
+        span,
+        format!("no version of {subject} satisfies both `{first}` and `{second}`"),
+    )
+    .help("change one of them; a module and all that it calls run with one version")
+}
+
+/// Reports a constraint that the version in the lock file does not meet.
+pub(crate) fn excluded_lock(
+    span: Span,
+    provider: &str,
+    locked: &str,
+    constraint: &str,
+) -> Diagnostic {
+    let message = format!(
+        "the locked version {locked} of provider `{provider}` does not satisfy `{constraint}`"
+    );
+    Diagnostic::new(NAME, span, message).help("run `terraform init -upgrade`").warning()
+}

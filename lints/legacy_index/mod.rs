@@ -8,10 +8,11 @@ use crate::lint::declare_lint;
 use crate::rootform::passes::{Source, SourcePass};
 use crate::schema::Value;
 use crate::span::{Areas, Span};
+use crate::syntax::document::json::string_values;
 use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::json;
 use crate::syntax::literal::{is_trivia, span_of};
-use crate::syntax::template::JsonTemplate;
+use crate::syntax::template::{JsonTemplate, is_template};
 use crate::syntax::token::{Token, TokenKind as T};
 use std::cell::LazyCell;
 
@@ -122,26 +123,13 @@ fn placeholders(text: &str, tokens: &[Token], language: &Language) -> Areas {
 
 /// Checks the strings of a JSON file, which are templates.
 fn in_json(text: &str, value: &json::Value, out: &mut Vec<Diagnostic>) {
-    let mut left = vec![value];
-    while let Some(value) = left.pop() {
-        match &value.kind {
-            json::Kind::Object(properties) => {
-                let values = properties.iter().filter(|p| p.name.value(text) != "//");
-                left.extend(values.map(|property| &property.value));
-            }
-            json::Kind::Array(elements) => left.extend(elements),
-            json::Kind::String(string) => in_string(text, string, out),
-            json::Kind::Number | json::Kind::Bool(_) | json::Kind::Null => {}
+    for string in string_values(text, value) {
+        let decoded = string.decode(text);
+        if is_template(&decoded.value) {
+            let template = JsonTemplate::of(&decoded.value);
+            let place = |span: Span| decoded.span(template.range(span));
+            in_tokens(&template.text, &template.tokens, &place, out);
         }
-    }
-}
-
-fn in_string(text: &str, string: &json::JsonString, out: &mut Vec<Diagnostic>) {
-    let decoded = string.decode(text);
-    if decoded.value.contains("${") || decoded.value.contains("%{") {
-        let template = JsonTemplate::of(&decoded.value);
-        let place = |span: Span| decoded.span(template.range(span));
-        in_tokens(&template.text, &template.tokens, &place, out);
     }
 }
 

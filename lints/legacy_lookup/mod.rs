@@ -1,12 +1,14 @@
 //! `legacy-lookup`: a call of Terraform's `lookup` function without a default value.
 
-use crate::analysis::FallbackPass;
+use crate::analysis::{UnitContext, UnitPass};
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix, Safety};
-use crate::languages::{Language, Semantics};
-use crate::lint::{declare_lint, visit_expressions};
-use crate::span::Span;
-use crate::syntax::document::Document;
+use crate::types::{Collection, Marks};
+use memchr::memmem;
+
+use crate::lint::declare_lint;
+
+use crate::syntax::document::ValueTree;
 use hcl_edit::expr::{Expression, FuncCall, ObjectKey, TraversalOperator};
 use hcl_edit::visit::{Visit, visit_func_call, visit_object_key};
 use std::ops::Range;
@@ -17,48 +19,42 @@ declare_lint! {
     summary: "`lookup` without a default value",
     languages: [Terraform],
     fix: Either,
-    passes: [FallbackPass(check)],
+    is_self_contained: true,
+    passes: [UnitPass(check)],
 }
 
-fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
-    if language.semantics == Semantics::Terraform {
-        check_with_maps(document, &|_| false, out);
-    }
-}
-
-/// Reports the calls in a document. `is_map` returns whether the expression at a span is known to be
-/// a map, for which an index equals `lookup` with any key.
-pub(crate) fn check_with_maps(
-    document: Document<'_>,
-    is_map: &dyn Fn(Span) -> bool,
-    out: &mut Vec<Diagnostic>,
-) {
-    visit_expressions(document, "lookup", &mut |expr, text, place| {
-        Lookups { text, place, is_map, out, is_in_try: false, key_start: None }.visit_expr(expr);
-    });
+fn check(context: &UnitContext<'_>) {
+    let name = memmem::Finder::new("lookup");
+    context.visit_values(
+        |source| name.find(source.as_bytes()).is_some(),
+        |file, tree| {
+            Lookups { context, file, tree, is_in_try: false, key_start: None }
+                .visit_expr(tree.expression());
+        },
+    );
 }
 
 /// Visitor that reports the calls.
-struct Lookups<'a> {
-    text: &'a str,
-    place: &'a dyn Fn(Range<usize>) -> Span,
-    is_map: &'a dyn Fn(Span) -> bool,
-    out: &'a mut Vec<Diagnostic>,
+struct Lookups<'a, 'u> {
+    context: &'a UnitContext<'u>,
+    file: usize,
+    tree: &'a ValueTree<'a>,
     /// Whether this is in `try` or `can`, which turn errors into values.
     is_in_try: bool,
     /// The offset of the last object key.
     key_start: Option<usize>,
 }
 
-impl Visit for Lookups<'_> {
+impl Visit for Lookups<'_, '_> {
     fn visit_func_call(&mut self, node: &FuncCall) {
         if node.name.namespace.is_empty()
             && node.name.name.as_str() == "lookup"
             && let (Some(map), Some(key), None) =
                 (node.args.get(0), node.args.get(1), node.args.get(2))
             && !node.args.expand_final()
+            && let Some(diagnostic) = self.diagnostic(node, map, key)
         {
-            self.out.extend(self.diagnostic(node, map, key));
+            self.context.report(self.file, diagnostic);
         }
         let outer = self.is_in_try;
         self.is_in_try |= matches!(node.name.name.as_str(), "try" | "can");
@@ -72,26 +68,28 @@ impl Visit for Lookups<'_> {
     }
 }
 
-impl Lookups<'_> {
+impl Lookups<'_, '_> {
     fn diagnostic(
         &self,
         call: &FuncCall,
         map: &Expression,
         key: &Expression,
     ) -> Option<Diagnostic> {
-        let is_map = (self.is_map)((self.place)(self.range(map)?));
+        // For a map, an index equals `lookup` with any key.
+        let of = self.context.type_at(self.file, self.tree.span_of(map));
+        let is_map = of.kind() == Some(Collection::Map) && !of.marks().has(Marks::DEFERRED);
         let is_safe =
             !self.is_in_try && (is_map || is_attribute_name(key)) && !may_have_instances(map);
         let safety = if is_safe { Safety::Safe } else { Safety::Unsafe };
         let [call, inner, key] = [self.range(call)?, self.range(map)?, self.range(key)?];
         let message = "`lookup` without a default value";
-        let diagnostic = Diagnostic::new(NAME, (self.place)(call.clone()), message);
+        let diagnostic = Diagnostic::new(NAME, self.tree.place(call.clone().into()), message);
         let gaps = [call.start..inner.start, inner.end..key.start, key.end..call.end];
         let has_comment = gaps.iter().any(|gap| {
-            let gap = &self.text[gap.clone()];
+            let gap = &self.tree.source()[gap.clone()];
             ["#", "//", "/*"].iter().any(|comment| gap.contains(comment))
         });
-        let written = |range: &Range<usize>| &self.text[range.clone()];
+        let written = |range: &Range<usize>| &self.tree.source()[range.clone()];
         // A heredoc must be followed by a line break.
         if has_comment || written(&inner).contains("<<") || written(&key).contains("<<") {
             return Some(diagnostic.help("write the key in brackets after the map"));
@@ -103,14 +101,14 @@ impl Lookups<'_> {
         let texts = if is_key { ["(", "[", "])"] } else { [open, close, "]"] };
         let edits = gaps.into_iter().zip(texts);
         let edits: Vec<Edit> =
-            edits.map(|(gap, text)| Edit::replace((self.place)(gap), text)).collect();
+            edits.map(|(gap, text)| Edit::replace(self.tree.place(gap.into()), text)).collect();
         Some(diagnostic.fix(Fix { message: "write the key in brackets".to_owned(), safety, edits }))
     }
 
     /// Returns the range of a node without surrounding whitespace.
     fn range(&self, node: &impl hcl_edit::Span) -> Option<Range<usize>> {
         let range = node.span()?;
-        let text = self.text.get(range.clone())?;
+        let text = self.tree.source().get(range.clone())?;
         let start = range.start + (text.len() - text.trim_start().len());
         Some(start..(range.start + text.trim_end().len()).max(start))
     }

@@ -1,9 +1,10 @@
 //! `legacy-provider-requirement`: a provider that is required as before Terraform 0.13.
 
 use super::unpinned_provider::uses;
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
-use crate::terraform::{Details, LocalModules, Module, ModuleContext, ModulePass, Role};
+use crate::terraform::model::Role;
+use crate::terraform::pass::{ModuleContext, ModulePass};
 use foldhash::HashSet;
 use std::cell::LazyCell;
 
@@ -15,36 +16,37 @@ declare_lint! {
     passes: [ModulePass(check)],
 }
 
-fn check(
-    module: &Module<'_>,
-    _local: LocalModules<'_>,
-    context: &ModuleContext<'_>,
-    out: &mut Vec<FileDiagnostic>,
-) {
-    let used =
-        LazyCell::new(|| uses(module, context).map(|(_, it)| it.name).collect::<HashSet<_>>());
+fn check(context: &ModuleContext<'_>) {
+    let module = context.module;
+    let used = LazyCell::new(|| {
+        uses(context).into_iter().map(|used| used.provider).collect::<HashSet<_>>()
+    });
     let overrides = module.files.iter().filter(|file| file.role == Role::Override);
-    let replaced: HashSet<_> =
-        overrides.flat_map(|file| &file.requirements).map(|it| &it.name.name).collect();
-    for (file, index) in module.files.iter().enumerate().filter(|(_, it)| it.role != Role::Test) {
-        for place in module.connections.get(file).into_iter().flat_map(|it| &it.without_source) {
-            let name = &place.name;
-            let applies = index.role == Role::Override || !replaced.contains(name);
+    let replaced: HashSet<_> = overrides
+        .flat_map(|file| &file.required_providers)
+        .map(|provider| &provider.name.name)
+        .collect();
+    for (index, file) in module.configuration() {
+        for provider in file.required_providers.iter().filter(|provider| provider.lacks_source()) {
+            let name = &provider.name.name;
+            let applies = file.role == Role::Override || !replaced.contains(name);
             if applies && &**name != "terraform" && used.contains(name) {
                 let message = format!("missing `source` for provider `{name}`");
                 let help = format!(
                     "write `{{ source = …, version = … }}`; the default source is `hashicorp/{name}`"
                 );
-                let diagnostic = Diagnostic::new(NAME, place.span, message).help(help);
-                out.push(FileDiagnostic { file, diagnostic });
+                context
+                    .report(index, Diagnostic::new(NAME, provider.name.span, message).help(help));
             }
         }
-        for definition in &index.definitions {
-            if matches!(definition.details, Details::Provider { has_version: true, .. }) {
+        for definition in &file.definitions {
+            if definition.provider().is_some_and(|provider| provider.version.is_some()) {
                 let message = "`version` in a `provider` block is deprecated";
-                let diagnostic = Diagnostic::new(NAME, definition.header, message)
-                    .help("move it to `required_providers`");
-                out.push(FileDiagnostic { file, diagnostic });
+                context.report(
+                    index,
+                    Diagnostic::new(NAME, definition.header, message)
+                        .help("move it to `required_providers`"),
+                );
             }
         }
     }

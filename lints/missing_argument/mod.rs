@@ -2,10 +2,10 @@
 
 pub(crate) mod messages;
 
-use crate::diagnostic::FileDiagnostic;
 use crate::lint::declare_lint;
 use crate::messages::missing_argument;
-use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass, Role, SymbolKind};
+use crate::terraform::model::{Role, SymbolKind};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 use foldhash::HashSet;
 
 declare_lint! {
@@ -17,36 +17,30 @@ declare_lint! {
     passes: [ModulePass(check)],
 }
 
-fn check(
-    module: &Module<'_>,
-    local: LocalModules<'_>,
-    _context: &ModuleContext<'_>,
-    out: &mut Vec<FileDiagnostic>,
-) {
+fn check(context: &ModuleContext<'_>) {
+    let module = context.module;
     // An override file that cannot be read may set the argument.
-    if module.files.iter().any(|file| file.incomplete && file.role == Role::Override) {
+    if module.files.iter().any(|file| file.is_broken() && file.role == Role::Override) {
         return;
     }
     for call in module.symbols(SymbolKind::Module) {
+        let Some(called) = context.called(call) else { continue };
         // A file that is not there yet can add variables, but only a broken one can hide a default.
-        let is_read = |called: &&Module<'_>| {
-            called.files.iter().all(|file| !file.incomplete || !file.role.is_configuration())
-        };
-        let called = call.path().and_then(local).filter(is_read);
-        let Some(called) = called else { continue };
-        let arguments = call.calls().flat_map(|call| &call.arguments);
-        let set: HashSet<&str> = arguments.map(|argument| &*argument.name).collect();
-        let variables = called.symbols(SymbolKind::Variable);
-        let required = variables.filter(|variable| !variable.variable().has_default);
-        let mut missing: Vec<&str> = required
-            .map(|variable| variable.first.symbol.name())
-            .filter(|name| !set.contains(name))
-            .collect();
-        if missing.is_empty() {
+        if called.configuration().any(|(_, file)| file.is_broken()) {
             continue;
         }
-        missing.sort_unstable();
-        let diagnostic = missing_argument::missing(call.first.header, "argument", &missing);
-        out.push(FileDiagnostic { file: call.file, diagnostic });
+        let arguments = call.call().into_iter().flat_map(|call| &call.arguments);
+        let set: HashSet<&str> = arguments.map(|argument| &*argument.name.name).collect();
+        let required = called
+            .symbols(SymbolKind::Variable)
+            .filter(|found| found.variable().is_some_and(|variable| !variable.has_default));
+        let mut missing: Vec<&str> = required
+            .map(|variable| variable.symbol.name())
+            .filter(|name| !set.contains(name))
+            .collect();
+        if !missing.is_empty() {
+            missing.sort_unstable();
+            context.report(call.file, missing_argument::missing(call.header, "argument", &missing));
+        }
     }
 }

@@ -1,15 +1,14 @@
 //! `missing-description`: a definition without a `description`.
 
 use crate::config::OptionEntry;
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::passes::{Source, SourcePass};
 use crate::rootform::typing::SymbolKind;
 use crate::syntax::document::Item;
-use crate::terraform::{
-    Details, LocalModules, Module, ModuleContext, ModulePass, SymbolKind as TerraformKind,
-};
+use crate::terraform::model::Details;
+use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "missing-description",
@@ -21,6 +20,7 @@ declare_lint! {
         &["all", "variables", "outputs"],
         "the Terraform definitions to check",
     )],
+    is_self_contained: true,
     passes: [SourcePass(check), ModulePass(in_module)],
 }
 
@@ -53,27 +53,21 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 /// Checks the variables and outputs of a Terraform module.
-fn in_module(
-    module: &Module<'_>,
-    _local: LocalModules<'_>,
-    context: &ModuleContext<'_>,
-    out: &mut Vec<FileDiagnostic>,
-) {
-    let wanted = DECLARATION.options_in(context.options).text("terraform");
-    let variables = module.symbols(TerraformKind::Variable).filter(|_| wanted != "outputs");
-    let outputs = module.symbols(TerraformKind::Output).filter(|_| wanted != "variables");
-    for found in variables.chain(outputs) {
-        let is_described = match found.first.details {
-            Details::Output { has_description } => has_description,
-            _ => found.variable().has_description,
+fn in_module(context: &ModuleContext<'_>) {
+    let wanted = context.options.text("terraform");
+    for declaration in context.module.declarations.iter().filter(|found| found.first == found.id) {
+        let lacks_description = match declaration.details {
+            Details::Variable(variable) => wanted != "outputs" && !variable.has_description,
+            Details::Output { has_description } => wanted != "variables" && !has_description,
+            _ => false,
         };
-        if !is_described {
-            let symbol = &found.first.symbol;
+        if lacks_description {
+            let symbol = &declaration.symbol;
             let message =
                 format!("missing description for {} `{}`", symbol.kind.noun(), symbol.name());
-            let diagnostic = Diagnostic::new(NAME, found.first.header, message)
+            let diagnostic = Diagnostic::new(NAME, declaration.header, message)
                 .help("add a `description` that explains it in one sentence");
-            out.push(FileDiagnostic { file: found.file, diagnostic });
+            context.report(declaration.file, diagnostic);
         }
     }
 }

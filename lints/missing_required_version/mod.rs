@@ -1,10 +1,11 @@
 //! `missing-required-version`: a Terraform root module that any version of Terraform can apply.
 
 use crate::config::OptionEntry;
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::lint::{TflintComments, declare_lint};
 use crate::span::Span;
-use crate::terraform::{Details, FileIndex, LocalModules, Module, ModuleContext, ModulePass};
+use crate::terraform::model::{Module, ModuleFile};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "missing-required-version",
@@ -15,44 +16,50 @@ declare_lint! {
     passes: [ModulePass(check)],
 }
 
-fn check(
-    module: &Module<'_>,
-    _local: LocalModules<'_>,
-    context: &ModuleContext<'_>,
-    out: &mut Vec<FileDiagnostic>,
-) {
-    if !module.is_complete || module.files.iter().any(|file| file.has_required_version) {
+fn check(context: &ModuleContext<'_>) {
+    let module = context.module;
+    if !module.is_complete || module.files.iter().any(|file| !file.required_versions.is_empty()) {
         return;
     }
-    let files = || module.files.iter().enumerate().filter(|(_, it)| it.role.is_configuration());
-    // `tflint` reports a `terraform` block, or else the start of the main file.
-    let settings = module.connections.iter().enumerate();
-    let settings = settings.flat_map(|(at, it)| it.settings.iter().map(move |span| (at, *span)));
-    let named = |stem| files().find(|(_, file)| &*file.stem == stem);
-    let main = named("terraform").or_else(|| named("main")).or_else(|| files().next());
-    let mut places: Vec<_> = settings.collect();
-    if places.is_empty() {
-        places.extend(main.map(|(at, _)| (at, Span::at(0))));
-    }
-    let (first, noun) = if DECLARATION.options_in(context.options).text("modules") == "all" {
+    let places = places_of_tflint(module);
+    let (first, noun) = if context.options.text("modules") == "all" {
         (places.first().copied(), "module")
     } else {
-        (files().find_map(|(at, file)| Some((at, root_block(file)?))), "root module")
+        (
+            module.configuration().find_map(|(index, file)| Some((index, root_block(file)?))),
+            "root module",
+        )
     };
-    let mut comments = TflintComments::new(context.texts);
-    if let Some((file, span)) = first
-        && !places.iter().any(|(file, span)| comments.suppress(NAME, *file, *span))
-    {
+    let Some((file, span)) = first else { return };
+    let texts = |file| context.related(file);
+    let mut comments = TflintComments::new(&texts);
+    if !places.iter().any(|(file, span)| comments.suppress(NAME, *file, *span)) {
         let diagnostic = Diagnostic::new(NAME, span, format!("{noun} without `required_version`"))
             .help("add `required_version = \">= …\"` to the `terraform` block");
-        out.push(FileDiagnostic { file, diagnostic });
+        context.report(file, diagnostic);
     }
 }
 
+/// Returns where `tflint` reports the module: at a `terraform` block, or else at the start of the main file.
+fn places_of_tflint(module: &Module) -> Vec<(usize, Span)> {
+    let files = module.files.iter().enumerate();
+    let mut places: Vec<_> = files
+        .flat_map(|(index, file)| file.settings.iter().map(move |span| (index, *span)))
+        .collect();
+    if places.is_empty() {
+        let named = |stem| module.configuration().find(|(_, file)| &*file.stem == stem);
+        let main =
+            named("terraform").or_else(|| named("main")).or_else(|| module.configuration().next());
+        places.extend(main.map(|(index, _)| (index, Span::at(0))));
+    }
+    places
+}
+
 /// Returns the header of the first block that only a root module should have.
-fn root_block(file: &FileIndex) -> Option<Span> {
-    let is_provider =
-        |details: &Details| matches!(details, Details::Provider { is_passed: false, .. });
-    let providers = file.definitions.iter().filter(|found| is_provider(&found.details));
-    file.backend.or(providers.map(|provider| provider.header).next())
+fn root_block(file: &ModuleFile) -> Option<Span> {
+    let mut providers = file
+        .definitions
+        .iter()
+        .filter(|found| found.provider().is_some_and(|provider| !provider.is_passed));
+    file.backend.or(providers.next().map(|provider| provider.header))
 }

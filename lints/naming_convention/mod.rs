@@ -1,9 +1,10 @@
 //! `naming-convention`: a name in a Terraform module that does not follow the convention.
 
 use crate::config::OptionEntry;
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
-use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass, SymbolKind};
+use crate::terraform::model::SymbolKind;
+use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "naming-convention",
@@ -25,26 +26,21 @@ declare_lint! {
         OptionEntry::pattern("resource-pattern", "for resources"),
         OptionEntry::pattern("variable-pattern", "for variables"),
     ],
+    is_self_contained: true,
     passes: [ModulePass(check)],
 }
 
-fn check(
-    module: &Module<'_>,
-    _local: LocalModules<'_>,
-    context: &ModuleContext<'_>,
-    out: &mut Vec<FileDiagnostic>,
-) {
-    let format = DECLARATION.options_in(context.options).text("format");
-    let patterns: Vec<_> = (DECLARATION.options.iter())
-        .filter_map(|it| {
-            Some((
-                it.name.strip_suffix("-pattern")?,
-                DECLARATION.options_in(context.options).pattern(it.name)?,
-            ))
+fn check(context: &ModuleContext<'_>) {
+    let format = context.options.text("format");
+    let patterns: Vec<_> = DECLARATION
+        .options
+        .iter()
+        .filter_map(|option| {
+            Some((option.name.strip_suffix("-pattern")?, context.options.pattern(option.name)?))
         })
         .collect();
-    let general = DECLARATION.options_in(context.options).pattern("pattern");
-    let mut check = |file, block: &str, noun: &str, name: &str, span| {
+    let general = context.options.pattern("pattern");
+    let check = |file, block: &str, noun: &str, name: &str, span| {
         let own = patterns.iter().find(|(of, _)| *of == block).map(|(_, pattern)| pattern);
         let problem = match own.or(general.as_ref()) {
             Some(pattern) if !pattern.is_match(name) => format!("does not match `{pattern}`"),
@@ -59,10 +55,10 @@ fn check(
         };
         let message = format!("the name of {noun} `{name}` {problem}");
         let diagnostic = Diagnostic::new(NAME, span, message).help(help);
-        out.push(FileDiagnostic { file, diagnostic });
+        context.report(file, diagnostic);
     };
-    for (file, index) in module.files.iter().enumerate() {
-        for definition in &index.definitions {
+    for (file, source) in context.module.files.iter().enumerate() {
+        for definition in &source.definitions {
             let symbol = &definition.symbol;
             let block = match symbol.kind {
                 SymbolKind::Provider => continue,
@@ -72,7 +68,7 @@ fn check(
             };
             check(file, block, symbol.kind.noun(), symbol.name(), definition.name);
         }
-        for label in module.connections.get(file).into_iter().flat_map(|it| &it.checks) {
+        for label in &source.checks {
             check(file, "check", "check", &label.name, label.span);
         }
     }

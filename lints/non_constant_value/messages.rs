@@ -23,5 +23,5 @@ pub(crate) fn only_in_opentofu(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, message)
         .label("only OpenTofu evaluates this")
         .help("set it with `init -backend-config`, or move the block to a `*.tofu` file")
-        .mild()
+        .warning()
 }

@@ -9,7 +9,7 @@ use crate::text::spelled;
 /// Reports a value without a variable, which the tool ignores.
 pub(crate) fn ignored(span: Span, name: &str, meant: Option<&str>) -> Diagnostic {
     let diagnostic =
-        Diagnostic::new(NAME, span, format!("unknown variable `{}`", spelled(name))).mild();
+        Diagnostic::new(NAME, span, format!("unknown variable `{}`", spelled(name))).warning();
     match meant {
         Some(meant) => diagnostic.fix(Fix::rename(span, meant)),
         None => diagnostic.help("define the variable or remove the value"),

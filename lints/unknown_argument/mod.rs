@@ -2,14 +2,13 @@
 
 pub(crate) mod messages;
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
 use crate::lint::declare_lint;
 use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::Budget;
-use crate::terraform::{
-    Absence, LocalModules, Module, ModuleContext, ModulePass, Place, SymbolKind,
-};
+use crate::terraform::model::{Absence, Module, Place, SymbolKind};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "unknown-argument",
@@ -21,45 +20,43 @@ declare_lint! {
     passes: [ModulePass(check)],
 }
 
-fn check(
-    module: &Module<'_>,
-    local: LocalModules<'_>,
-    _context: &ModuleContext<'_>,
-    out: &mut Vec<FileDiagnostic>,
-) {
+fn check(context: &ModuleContext<'_>) {
+    let module = context.module;
     let mut budget = Budget::default();
-    for (file, call, merged) in module.merged_calls() {
-        let Some(called) = merged.path().and_then(local) else { continue };
-        let arguments = call.arguments.iter();
-        let unknown = arguments.filter_map(|argument| {
-            let path = merged.path().unwrap_or_default();
-            let message = || format!("module `{path}` has no variable `{}`", argument.name);
-            unknown(called, argument, message, &mut budget)
-        });
-        out.extend(unknown.map(|diagnostic| FileDiagnostic { file, diagnostic }));
+    for block in module.call_blocks() {
+        let Some((source, called)) = block.merged.source().zip(context.called(block.merged)) else {
+            continue;
+        };
+        for argument in &block.call.arguments {
+            let message =
+                || format!("module `{}` has no variable `{}`", source.text, argument.name.name);
+            if let Some(diagnostic) = unknown(&called, &argument.name, message, &mut budget) {
+                context.report(block.file, diagnostic);
+            }
+        }
     }
-    for (file, index) in module.files.iter().enumerate() {
-        // Terraform only warns about these.
-        let unknown = index.values.iter().filter_map(|value| {
-            let message = || format!("unknown variable `{}`", value.name);
-            Some(unknown(module, value, message, &mut budget)?.mild())
-        });
-        out.extend(unknown.map(|diagnostic| FileDiagnostic { file, diagnostic }));
+    for (index, file) in module.files.iter().enumerate() {
+        for value in &file.values {
+            let message = || format!("unknown variable `{}`", value.name.name);
+            if let Some(diagnostic) = unknown(module, &value.name, message, &mut budget) {
+                // Terraform only warns about these.
+                context.report(index, diagnostic.warning());
+            }
+        }
     }
 }
 
 /// Returns a diagnostic with this message if `module` has no variable for `argument`.
 fn unknown(
-    module: &Module<'_>,
+    module: &Module,
     argument: &Place,
     message: impl Fn() -> String,
     budget: &mut Budget,
 ) -> Option<Diagnostic> {
     let name = &argument.name;
-    if module.symbol(&format!("var.{name}")).is_some() {
+    if module.named(SymbolKind::Variable, &[name]).is_some() {
         return None;
     }
-    let known = module.symbols(SymbolKind::Variable).map(|known| known.first.symbol.name());
     let diagnostic = Diagnostic::new(NAME, argument.span, message());
     match module.absence(name) {
         Absence::Certain | Absence::Probable => {}
@@ -71,8 +68,9 @@ fn unknown(
         }
         _ => return None,
     }
+    let known = module.symbols(SymbolKind::Variable).map(|known| known.symbol.name());
     Some(match budget.similar_name(name, known) {
-        Some(meant) => diagnostic.fix(Fix::rename(argument.span, meant)),
+        Some(suggestion) => diagnostic.fix(Fix::rename(argument.span, suggestion)),
         None => diagnostic.help(format!("define `variable \"{name}\"` in the module")),
     })
 }

@@ -122,7 +122,7 @@ pub(crate) fn of_other_value(span: Span, name: &str, noun: &str, of_elements: bo
 /// `is_name` says whether `span` is its name.
 pub(crate) fn dropped(span: Span, path: &str, meant: &str, is_name: bool) -> Diagnostic {
     let diagnostic =
-        Diagnostic::new(NAME, span, format!("unknown attribute `{path}` is ignored")).mild();
+        Diagnostic::new(NAME, span, format!("unknown attribute `{path}` is ignored")).warning();
     if is_name {
         diagnostic.fix(Fix::rename(span, meant))
     } else {

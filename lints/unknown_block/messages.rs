@@ -72,7 +72,7 @@ pub(crate) fn import_in_called_module(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, message)
         .label("OpenTofu and older versions of Terraform reject this")
         .help("move it to the root module")
-        .mild()
+        .warning()
 }
 
 /// Reports a type of blocks that is not known. Without a similar one, it may be new.
@@ -81,6 +81,6 @@ pub(crate) fn unknown_type(name: &Name<'_>, body: Option<&str>, meant: Option<&s
     let diagnostic = Diagnostic::new(NAME, name.span, message);
     match meant {
         Some(meant) => diagnostic.help(crate::suggest::did_you_mean(meant)),
-        None => diagnostic.mild(),
+        None => diagnostic.warning(),
     }
 }

@@ -83,12 +83,12 @@ pub(crate) fn too_late(span: Span, word: &str) -> Diagnostic {
 pub(crate) fn misplaced_skip(span: Span) -> Diagnostic {
     error(span, "`rf-fmt: skip` has no effect here")
         .help("move it to the line above an attribute or a block")
-        .mild()
+        .warning()
 }
 
 /// Reports a `rf-fmt: skip` in JSON.
 pub(crate) fn skip_in_json(span: Span) -> Diagnostic {
     error(span, "`rf-fmt: skip` has no effect in JSON")
         .help("remove it, and use `exclude` in `rf-lint.toml` to skip the file")
-        .mild()
+        .warning()
 }

@@ -56,7 +56,7 @@ pub(crate) fn fragment(span: Span) -> Diagnostic {
         "names are not checked: this directory uses variables but defines none",
     )
     .help("if it is a whole module, define the variables or add a `terraform` block")
-    .mild()
+    .warning()
 }
 
 /// Completes the diagnostic of a name that is close to `meant`, but that an unknown part of the module
@@ -65,7 +65,7 @@ pub(crate) fn probable_typo(diagnostic: Diagnostic, meant: &str) -> Diagnostic {
     diagnostic
         .label("not defined in the files that could be read")
         .help(crate::suggest::did_you_mean(meant))
-        .mild()
+        .warning()
 }
 
 /// Reports a definition that is only in override files.

@@ -1,11 +1,11 @@
-//! `unknown-symbol`: a reference to something that is not defined. In Rootform sources, it is
-//! reported by the modules that use `crate::messages::unknown_symbol`.
+//! `unknown-symbol`: a reference to something that is not defined. In languages other than Terraform,
+//! the engine reports it with the functions in `messages.rs`.
 
 pub(crate) mod messages;
 mod terraform;
 
 use crate::lint::declare_lint;
-use crate::terraform::ModulePass;
+use crate::terraform::pass::ModulePass;
 
 declare_lint! {
     name: "unknown-symbol",

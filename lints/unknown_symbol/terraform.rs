@@ -1,27 +1,27 @@
 //! References in a Terraform module to symbols that it does not define.
 
 use super::NAME;
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::edit::Fix;
 use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::{Budget, did_you_mean, similar_name};
-use crate::terraform::{
-    Absence, LocalModules, Module, ModuleContext, Place, Reference, Symbol, SymbolKind as Kind,
-    Usage,
+use crate::terraform::model::{
+    Absence, Declaration, Module, Place, Reference, Symbol, SymbolKind as Kind, Usage,
 };
+use crate::terraform::pass::ModuleContext;
 use foldhash::HashMap;
 
-pub(super) fn check(
-    module: &Module<'_>,
-    local: LocalModules<'_>,
-    _context: &ModuleContext<'_>,
-    out: &mut Vec<FileDiagnostic>,
-) {
-    let mut report = |file, diagnostic| out.push(FileDiagnostic { file, diagnostic });
+pub(super) fn check(context: &ModuleContext<'_>) {
+    let module = context.module;
+    let references = context.references();
+    let report = |file, diagnostic: Diagnostic| {
+        let severity = context.severity_at(file, diagnostic.span);
+        context.report(file, diagnostic.at_most(severity));
+    };
     let mut budget = Budget::default();
     // A module with gaps can use the same undefined name many times.
     let mut verdicts = HashMap::default();
-    for (file, reference) in module.undefined() {
+    for (file, reference) in references.undefined(module) {
         let symbol = &reference.symbol;
         let verdict = verdicts.entry(symbol).or_insert_with(|| {
             let absence = module.absence(symbol.name());
@@ -31,34 +31,38 @@ pub(super) fn check(
         });
         match *verdict {
             (Absence::Certain, _) | (Absence::Probable, Some(_)) => {
-                report(file, unknown(module, reference, &mut budget));
+                report(file, unknown(module, reference, &mut budget))
             }
             (Absence::Probable, None) => {
                 let label = "not defined, unless an ignored file is generated here";
-                report(file, undefined(reference).label(label).help(definition(symbol)).mild());
+                report(file, undefined(reference).label(label).help(definition(symbol)).warning());
             }
-            (_, Some(meant)) => report(file, probable_typo(undefined(reference), &meant.address)),
+            (_, Some(suggestion)) => {
+                report(file, probable_typo(undefined(reference), &suggestion.address))
+            }
             _ => {}
         }
     }
-    for (file, reference) in module.references() {
+    for (file, reference) in references.all() {
         if reference.symbol.kind == Kind::Data
             && reference.usage != Usage::Address
             && let Some(known) = module.symbol(&reference.symbol.address)
-            && let Some(scope) = known.first.scope
-            && (known.file != file || !(scope.start..scope.end).contains(&reference.span.start))
+            && let Some(block) = known.resource().and_then(|data| data.check_block)
+            && (known.file != file || !block.covers(reference.span))
         {
             report(file, out_of_scope(reference));
         }
     }
-    for required in module.required_outputs() {
-        let call = module.symbol(&format!("module.{}", required.call));
-        let called = call.and_then(|call| local(call.path()?));
-        if let Some(mut found) = called
-            .and_then(|called| unknown_output(called, required.call, required.output, &mut budget))
+    for required in references.required_outputs(module) {
+        // Inference reports the outputs that an installed module does not have.
+        let is_local =
+            |call: &&Declaration| call.source().is_some_and(|source| source.local_path().is_some());
+        if let Some(call) = module.named(Kind::Module, &[required.call]).filter(is_local)
+            && let Some(called) = context.called(call)
+            && let Some(found) =
+                unknown_output(&called, required.call, required.output, &mut budget)
         {
-            found.mild |= required.is_dependency;
-            report(required.file, found);
+            report(required.file, found.at_most(Severity::warning_if(required.is_dependency)));
         }
     }
 }
@@ -67,7 +71,7 @@ fn undefined(Reference { symbol, span, .. }: &Reference) -> Diagnostic {
     Diagnostic::new(NAME, *span, format!("unknown {} `{}`", symbol.kind.noun(), symbol.full_name()))
 }
 
-fn unknown(module: &Module<'_>, reference: &Reference, budget: &mut Budget) -> Diagnostic {
+fn unknown(module: &Module, reference: &Reference, budget: &mut Budget) -> Diagnostic {
     let symbol = &reference.symbol;
     let diagnostic = undefined(reference);
     if !budget.spend() {
@@ -86,8 +90,8 @@ fn unknown(module: &Module<'_>, reference: &Reference, budget: &mut Budget) -> D
 }
 
 /// Returns a similar address whose first part differs, such as `var.region` for `vars.region`.
-fn similar_address(module: &Module<'_>, symbol: &Symbol) -> Option<String> {
-    let known = module.symbols(symbol.kind).map(|known| known.first.symbol.full_name());
+fn similar_address(module: &Module, symbol: &Symbol) -> Option<String> {
+    let known = module.symbols(symbol.kind).map(|known| known.symbol.full_name());
     if let Some(meant) = similar_name(symbol.full_name(), &known.collect::<Vec<_>>()) {
         return Some(meant.to_owned());
     }
@@ -128,13 +132,12 @@ fn out_of_scope(reference: &Reference) -> Diagnostic {
 
 /// Reports an output that a local module does not have.
 fn unknown_output(
-    called: &Module<'_>,
+    called: &Module,
     module: &str,
     output: &Place,
     budget: &mut Budget,
 ) -> Option<Diagnostic> {
-    let address = format!("output.{}", output.name);
-    if called.symbol(&address).is_some() {
+    if called.named(Kind::Output, &[&output.name]).is_some() {
         return None;
     }
     let name = &output.name;
@@ -147,7 +150,7 @@ fn unknown_output(
         }
         _ => return None,
     }
-    let known = called.symbols(Kind::Output).map(|known| known.first.symbol.name());
+    let known = called.symbols(Kind::Output).map(|known| known.symbol.name());
     Some(match budget.similar_name(name, known) {
         Some(meant) => diagnostic.fix(Fix::rename(output.span, meant)),
         None => diagnostic.help(format!("define `output \"{name}\"` in the module")),

@@ -1,12 +1,12 @@
 //! `unpinned-provider`: a Terraform provider in use without a version constraint.
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::lint::{TflintComments, declare_lint};
 use crate::span::Span;
-use crate::terraform::{
-    Definition, Details, LocalModules, Module, ModuleContext, ModulePass, Place, Role, SymbolKind,
-};
+use crate::terraform::model::{Reference, SymbolKind};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 use foldhash::HashSet;
+use std::cell::LazyCell;
 
 declare_lint! {
     name: "unpinned-provider",
@@ -16,92 +16,96 @@ declare_lint! {
     passes: [ModulePass(check)],
 }
 
-fn check(
-    module: &Module<'_>,
-    _local: LocalModules<'_>,
-    context: &ModuleContext<'_>,
-    out: &mut Vec<FileDiagnostic>,
-) {
+fn check(context: &ModuleContext<'_>) {
+    let module = context.module;
     if !module.is_complete {
         return;
     }
-    let files = || module.files.iter().enumerate().filter(|(_, file)| file.role != Role::Test);
     let definitions =
-        || files().flat_map(|(at, file)| file.definitions.iter().map(move |found| (at, found)));
-    // The provider `terraform` is built in.
-    let mut pinned: HashSet<&str> = HashSet::from_iter(["terraform"]);
-    pinned.extend(definitions().filter_map(|(_, found)| match found.details {
-        Details::Provider { has_version: true, .. } => provider(found),
-        _ => None,
-    }));
-    let requirements = files().flat_map(|(_, file)| &file.requirements);
-    pinned.extend(requirements.filter(|found| found.has_version).map(|found| &*found.name.name));
-    let mut report = |file: usize, name: &str, span: Span, help: String| {
-        let message = format!("no version constraint for provider `{name}`");
-        let diagnostic = Diagnostic::new(NAME, span, message).help(help);
-        out.push(FileDiagnostic { file, diagnostic });
+        || module.definitions().filter(|(file, _)| module.files[*file].role.is_configuration());
+    let required = || {
+        module.configuration().flat_map(|(index, file)| {
+            file.required_providers.iter().map(move |provider| (index, provider))
+        })
     };
-    for (file, index) in files() {
-        for requirement in &index.requirements {
-            let name = &*requirement.name.name;
-            if pinned.insert(name) {
-                report(file, name, requirement.name.span, "add a `version`".to_owned());
-            }
+    // These need no further diagnostic. The provider `terraform` is built in.
+    let mut done: HashSet<&str> = HashSet::from_iter(["terraform"]);
+    let with_version = definitions()
+        .filter(|(_, found)| found.provider().is_some_and(|provider| provider.version.is_some()));
+    done.extend(with_version.filter_map(|(_, found)| found.provider_name()));
+    done.extend(
+        required()
+            .filter(|(_, provider)| provider.is_pinned())
+            .map(|(_, provider)| &*provider.name.name),
+    );
+    let report = |file: usize, name: &str, span: Span, help: String| {
+        let message = format!("no version constraint for provider `{name}`");
+        context.report(file, Diagnostic::new(NAME, span, message).help(help));
+    };
+    for (file, provider) in required() {
+        if done.insert(&provider.name.name) {
+            report(file, &provider.name.name, provider.name.span, "add a `version`".to_owned());
         }
     }
-    let is_missing = |name| !pinned.contains(name);
-    if !definitions().any(|(_, found)| provider(found).is_some_and(is_missing)) {
-        return;
-    }
-    // `tflint` reports a provider at another use than the first.
-    let mut comments = TflintComments::new(context.texts);
-    let ignored: HashSet<_> = uses(module, context)
-        .filter_map(|(file, it)| comments.suppress(NAME, file, it.span).then_some(it.name))
-        .collect();
+    let ignored = LazyCell::new(|| ignored_for_tflint(context));
     for (file, definition) in definitions() {
-        if let Some(name) = provider(definition)
+        if let Some(name) = definition.provider_name()
+            && done.insert(name)
             && !ignored.contains(name)
-            && pinned.insert(name)
         {
-            let help = format!("add `{name}` with a `version` to `required_providers`");
-            report(file, name, definition.header, help);
+            report(
+                file,
+                name,
+                definition.header,
+                format!("add `{name}` with a `version` to `required_providers`"),
+            );
         }
     }
 }
 
-/// Returns the places that use or configure a provider, with its name and the index of the file.
-pub(super) fn uses(
-    module: &Module<'_>,
-    context: &ModuleContext<'_>,
-) -> impl Iterator<Item = (usize, Place)> {
+/// Returns the providers with a comment for `tflint` at any use. It reports another one than the first.
+fn ignored_for_tflint(context: &ModuleContext<'_>) -> HashSet<Box<str>> {
+    let has_comments = |file| context.text(file).contains("tflint-ignore");
+    if !(0..context.module.files.len()).any(has_comments) {
+        return HashSet::default();
+    }
+    let texts = |file| context.related(file);
+    let mut comments = TflintComments::new(&texts);
+    let ignored =
+        uses(context).into_iter().filter(|used| comments.suppress(NAME, used.file, used.span));
+    ignored.map(|used| used.provider).collect()
+}
+
+/// A place that uses or configures a provider.
+pub(super) struct ProviderUse {
+    pub(super) provider: Box<str>,
+    file: usize,
+    span: Span,
+}
+
+pub(super) fn uses(context: &ModuleContext<'_>) -> Vec<ProviderUse> {
     let mut found = Vec::new();
-    for (file, index) in module.files.iter().enumerate() {
-        let mut add = |name: &str, span| found.push((file, Place { name: name.into(), span }));
-        for definition in &index.definitions {
-            if let Some(name) = provider(definition) {
-                add(name, definition.header);
-            }
+    let mut add = |provider: &str, file, span| {
+        found.push(ProviderUse { provider: provider.into(), file, span })
+    };
+    for (file, definition) in context.module.definitions() {
+        if let Some(name) = definition.provider_name() {
+            add(name, file, definition.header);
         }
-        for it in index.references.iter().filter(|it| it.symbol.kind == SymbolKind::Provider) {
-            add(it.symbol.type_name().unwrap_or(it.symbol.name()), it.span);
+    }
+    for (file, Reference { symbol, span, .. }) in context.references().all() {
+        if symbol.kind == SymbolKind::Provider {
+            add(symbol.type_name().unwrap_or(symbol.name()), file, *span);
         }
-        let source = (context.texts)(file);
-        for (at, prefix) in source.text.match_indices("provider::") {
-            if let Some((name, _)) = source.text[at + prefix.len()..].split_once("::") {
-                add(name, Span::new(at, at + prefix.len()));
+    }
+    for file in 0..context.module.files.len() {
+        let text = context.text(file);
+        for (start, prefix) in text.match_indices("provider::") {
+            let end = start + prefix.len();
+            if let Some((name, _)) = text[end..].split_once("::") {
+                add(name, file, Span::new(start, end));
             }
         }
     }
-    found.into_iter()
-}
-
-/// Returns the name of the provider that a definition uses or configures.
-fn provider(definition: &Definition) -> Option<&str> {
-    let symbol = &definition.symbol;
-    match &definition.details {
-        Details::Provider { .. } => Some(symbol.type_name().unwrap_or(symbol.full_name())),
-        Details::Resource { provider: Some(provider), .. } => Some(provider),
-        Details::Resource { provider: None, .. } => symbol.type_name()?.split('_').next(),
-        _ => None,
-    }
+    found
 }

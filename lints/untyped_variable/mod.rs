@@ -1,34 +1,33 @@
 //! `untyped-variable`: a Terraform variable without a type.
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
-use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass, SymbolKind};
+use crate::terraform::model::SymbolKind;
+use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "untyped-variable",
     group: Style,
     summary: "variable without a type",
     languages: [Terraform],
+    is_self_contained: true,
     passes: [ModulePass(check)],
 }
 
-fn check(
-    module: &Module<'_>,
-    _local: LocalModules<'_>,
-    _context: &ModuleContext<'_>,
-    out: &mut Vec<FileDiagnostic>,
-) {
-    for variable in module.symbols(SymbolKind::Variable) {
-        if !variable.variable().has_type {
-            let message = format!("missing type for variable `{}`", variable.first.symbol.name());
-            let diagnostic = Diagnostic::new(NAME, variable.first.header, message).help(
-                if variable.variable().has_default {
-                    "add a `type` that fits the default value"
-                } else {
-                    "add a `type`, such as `type = string`"
-                },
-            );
-            out.push(FileDiagnostic { file: variable.file, diagnostic });
-        }
+fn check(context: &ModuleContext<'_>) {
+    for declaration in context.module.symbols(SymbolKind::Variable) {
+        let Some(variable) = declaration.variable().filter(|variable| !variable.has_type) else {
+            continue;
+        };
+        let message = format!("missing type for variable `{}`", declaration.symbol.name());
+        let help = if variable.has_default {
+            "add a `type` that fits the default value"
+        } else {
+            "add a `type`, such as `type = string`"
+        };
+        context.report(
+            declaration.file,
+            Diagnostic::new(NAME, declaration.header, message).help(help),
+        );
     }
 }

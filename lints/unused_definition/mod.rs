@@ -9,7 +9,7 @@ use crate::rootform::passes::{Context, RootPass};
 use crate::rootform::root::Root;
 use crate::rootform::typing::SymbolKind;
 use crate::suggest::similar_name;
-use crate::terraform::ModulePass;
+use crate::terraform::pass::ModulePass;
 use foldhash::HashSet;
 
 declare_lint! {

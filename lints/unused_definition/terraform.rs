@@ -1,60 +1,44 @@
 //! Variables, local values, data sources and providers that a Terraform module never refers to.
 
 use super::NAME;
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::suggest::Budget;
-use crate::terraform::{
-    Absence, Definition, Details, LocalModules, Module, ModuleContext, Reference, Role, SymbolKind,
-};
+use crate::terraform::model::{Absence, Definition, Details, Role, SymbolKind};
+use crate::terraform::pass::ModuleContext;
 use foldhash::HashSet;
 
-pub(super) fn check(
-    module: &Module<'_>,
-    _local: LocalModules<'_>,
-    context: &ModuleContext<'_>,
-    out: &mut Vec<FileDiagnostic>,
-) {
-    if module.files.iter().any(|file| file.incomplete) {
+pub(super) fn check(context: &ModuleContext<'_>) {
+    let module = context.module;
+    if module.files.iter().any(|file| file.is_broken()) {
         return;
     }
-    let Some(unread) = unread_words(module, context) else { return };
-    let (mut used, mut used_by_tests) = (HashSet::default(), HashSet::default());
-    for (file, Reference { symbol, .. }) in module.references() {
-        // In a test, `var` refers to the variables that the test sets.
-        if symbol.kind == SymbolKind::Variable && module.files[file].role == Role::Test {
-            used_by_tests.insert(symbol);
-        } else {
-            used.insert(symbol);
-        }
-    }
+    let Some(unread) = unread_words(context) else { return };
+    let references = context.references();
+    let mut used: HashSet<_> = references.all().map(|(_, reference)| &reference.symbol).collect();
     // A misspelled reference is reported instead of the definition.
     let mut budget = Budget::default();
-    for (_, reference) in module.undefined() {
+    for (_, reference) in references.undefined(module) {
         if !budget.spend() {
             return;
         }
         used.extend(module.intended(&reference.symbol));
     }
-    for (file, index) in module.files.iter().enumerate() {
-        for definition in &index.definitions {
-            let symbol = &definition.symbol;
-            // A test passes its variables and providers to the module.
-            let is_passed = index.role == Role::Test && module.symbol(&symbol.address).is_some();
-            // A test can read the default of a variable.
-            let is_read_by_test = used_by_tests.contains(symbol);
-            if !can_be_unused(definition)
-                || is_read_by_test
-                || used.contains(symbol)
-                || is_passed
-                || unread.contains(symbol.name())
-                || matches!(module.absence(symbol.name()), Absence::Possible | Absence::Unlikely)
-            {
-                continue;
-            }
+    for (file, definition) in module.definitions() {
+        let symbol = &definition.symbol;
+        if !can_be_unused(definition) || used.contains(symbol) || unread.contains(symbol.name()) {
+            continue;
+        }
+        // A test passes its variables and providers to the module.
+        let is_passed =
+            module.files[file].role == Role::Test && module.symbol(&symbol.address).is_some();
+        if !is_passed
+            && matches!(module.absence(symbol.name()), Absence::Certain | Absence::Probable)
+        {
             let message = format!("unused {} `{}`", symbol.kind.noun(), symbol.full_name());
-            let diagnostic =
-                Diagnostic::new(NAME, definition.header, message).help("use it or remove it");
-            out.push(FileDiagnostic { file, diagnostic });
+            context.report(
+                file,
+                Diagnostic::new(NAME, definition.header, message).help("use it or remove it"),
+            );
         }
     }
 }
@@ -63,29 +47,29 @@ pub(super) fn check(
 fn can_be_unused(definition: &Definition) -> bool {
     match &definition.details {
         Details::Variable(_) | Details::Local => true,
-        Details::Resource { has_conditions, .. } => {
+        Details::Resource(resource) => {
             definition.symbol.kind == SymbolKind::Data
-                && !has_conditions
-                && definition.scope.is_none()
+                && !resource.has_conditions
+                && resource.check_block.is_none()
         }
         // Resources use the provider without an alias.
-        Details::Provider { is_passed, .. } => {
-            !is_passed && definition.symbol.type_name().is_some()
+        Details::Provider(provider) => {
+            !provider.is_passed && definition.symbol.type_name().is_some()
         }
         Details::Output { .. } | Details::Call(_) => false,
     }
 }
 
-/// Returns the words in the values that could not be parsed, such as objects with a duplicate key.
-/// Each may be a reference. Returns `None` if they are not known.
-fn unread_words(module: &Module<'_>, context: &ModuleContext<'_>) -> Option<HashSet<String>> {
+/// Returns the words in the values that could not be parsed. Each may be a reference. Returns `None` if
+/// they are not known.
+fn unread_words(context: &ModuleContext<'_>) -> Option<HashSet<String>> {
     let is_separator = |c: char| c != '-' && !unicode_ident::is_xid_continue(c);
     let mut words = HashSet::default();
-    for (file, _) in module.files.iter().enumerate().filter(|(_, it)| it.has_unread_values) {
-        let source = (context.texts)(file);
-        for span in &module.connections.get(file)?.unread {
+    for (file, references) in context.references().files.iter().enumerate() {
+        for span in &references.unread {
+            let text = context.text(file);
             // JSON can escape any character of a name.
-            let value = source.text.get(span.range()).filter(|value| !value.contains("\\u"))?;
+            let value = text.get(span.range()).filter(|value| !value.contains("\\u"))?;
             words.extend(value.split(is_separator).map(str::to_owned));
         }
     }

@@ -1,9 +1,9 @@
 //! `unused-provider`: required provider that the module does not use.
 
 use super::unpinned_provider::uses;
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
-use crate::terraform::{LocalModules, Module, ModuleContext, ModulePass};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 use foldhash::HashSet;
 
 declare_lint! {
@@ -14,25 +14,22 @@ declare_lint! {
     passes: [ModulePass(check)],
 }
 
-fn check(
-    module: &Module<'_>,
-    _local: LocalModules<'_>,
-    context: &ModuleContext<'_>,
-    out: &mut Vec<FileDiagnostic>,
-) {
+fn check(context: &ModuleContext<'_>) {
+    let module = context.module;
     // A requirement also constrains the version in called modules.
-    if !module.is_complete || module.calls().next().is_some() {
+    if !module.is_complete || module.call_blocks().next().is_some() {
         return;
     }
-    let used: HashSet<_> = uses(module, context).map(|(_, it)| it.name).collect();
-    for (file, index) in module.files.iter().enumerate() {
-        for place in
-            index.requirements.iter().map(|it| &it.name).filter(|it| !used.contains(&*it.name))
-        {
-            let message = format!("unused provider `{}`", place.name);
-            let diagnostic = Diagnostic::new(NAME, place.span, message)
-                .help("remove it from `required_providers`");
-            out.push(FileDiagnostic { file, diagnostic });
+    let used: HashSet<_> = uses(context).into_iter().map(|used| used.provider).collect();
+    for (index, file) in module.files.iter().enumerate() {
+        let required = file.required_providers.iter().map(|provider| &provider.name);
+        for unused in required.filter(|provider| !used.contains(&provider.name)) {
+            let message = format!("unused provider `{}`", unused.name);
+            context.report(
+                index,
+                Diagnostic::new(NAME, unused.span, message)
+                    .help("remove it from `required_providers`"),
+            );
         }
     }
 }

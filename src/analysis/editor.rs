@@ -25,6 +25,24 @@ impl Cursor<'_> {
     pub(crate) fn block_types(&self) -> Vec<&str> {
         self.blocks.iter().map(|block| &*block.block_type).collect()
     }
+
+    /// Like [`Self::block_types`], with `x` in place of the `content` of each `dynamic "x"`.
+    pub(crate) fn generated_block_types(&self) -> Vec<&str> {
+        let mut types = Vec::new();
+        let mut blocks = self.blocks.iter().peekable();
+        while let Some(block) = blocks.next() {
+            let is_content = |inner: &&Header| inner.block_type == "content";
+            types.push(match &block.labels[..] {
+                [label]
+                    if block.block_type == "dynamic" && blocks.next_if(is_content).is_some() =>
+                {
+                    label
+                }
+                _ => &*block.block_type,
+            });
+        }
+        types
+    }
 }
 
 /// What editors need besides the grammar and the symbols of a language.

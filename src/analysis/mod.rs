@@ -3,16 +3,21 @@
 //! A language implements [`Analyzer`]. It gets the [`Passes`] of the enabled lints, and everything else
 //! from above, through [`Engine`]. So it imports neither the lints nor the other languages.
 
+pub(crate) mod cycles;
 pub(crate) mod editor;
 mod options;
 mod pass;
 mod report;
 pub(crate) mod symbols;
+mod unit_pass;
 
 pub(crate) use options::LintOptions;
 pub use options::Options;
-pub(crate) use pass::{DocumentPass, EnabledPass, FallbackPass, Pass, Passes, TextPass};
-pub(crate) use report::{FileReport, UnitReport};
+pub(crate) use pass::{
+    BuiltInLint, CountsErrors, DocumentPass, EnabledPass, FallbackPass, Pass, Passes, TextPass,
+};
+pub(crate) use report::{FileReport, MemberReport, UnitReport};
+pub(crate) use unit_pass::{Resource, TypedUnit, UnitContext, UnitFile, UnitPass};
 
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
@@ -34,7 +39,7 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
     /// Checks a file as far as that does not depend on other files.
     fn check_file(&self, _file: &SingleFile<'_>, _report: &mut FileReport) {}
 
-    /// Computes what is kept of one file. Files are indexed in parallel, before units are checked.
+    /// Does the work for a unit that only needs one of its files. For a large unit, it runs in parallel.
     fn index(&self, _path: &Path, _files: Files<'_>) {}
 
     /// Checks whether units read the syntax of their files, and not only [`FileReport::summary`].
@@ -42,8 +47,11 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
         true
     }
 
-    /// Computes what other units read of a unit. This also happens in parallel, before the checks.
-    fn build(&self, _unit: &Path, _files: Files<'_>) {}
+    /// Returns the units that the check of a unit reads. They are checked first, so that their syntax is
+    /// freed early.
+    fn prerequisites(&self, _unit: &Path, _files: Files<'_>) -> Vec<PathBuf> {
+        Vec::new()
+    }
 
     /// Returns the unit of a file. A symlink belongs to the unit in which the link is.
     fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf>;

@@ -2,11 +2,13 @@
 
 use super::{LintOptions, Options};
 use crate::config::OptionEntry;
+use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::languages::{Family, Language};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use std::any::Any;
+use std::path::Path;
 
 /// A function of a lint. Its type says what it gets, and so which part of the engine runs it.
 pub(crate) trait Pass: Any + Sync {
@@ -35,17 +37,41 @@ pub(crate) struct EnabledPass {
     pub(crate) lint: &'static str,
     pub(crate) languages: &'static [Family],
     pub(crate) option_entries: &'static [OptionEntry],
+    pub(crate) is_self_contained: bool,
     pub(crate) pass: &'static dyn Pass,
+}
+
+/// A lint with messages for analyzers.
+pub(crate) struct BuiltInLint {
+    pub(crate) name: &'static str,
+    pub(crate) languages: &'static [Family],
 }
 
 /// What has to run for a file or a unit.
 pub(crate) struct Passes {
     pub(crate) enabled: Vec<EnabledPass>,
     pub(crate) options: Options,
-    /// The languages whose analyzers report one of the enabled lints themselves.
-    pub(crate) analyzed: Vec<Family>,
+    /// The enabled lints that analyzers report themselves.
+    pub(crate) built_in: Vec<BuiltInLint>,
     /// Checks whether the lint with a name is for files of any language.
     pub(crate) is_for_all_languages: fn(&str) -> bool,
+}
+
+/// Whether errors are needed even if their lints are off. As an option of a workspace, it is set before
+/// fixes are applied, since these must not cause any.
+#[derive(Clone, Copy)]
+pub(crate) struct CountsErrors {
+    pub(crate) is_set: bool,
+}
+
+impl Derived for CountsErrors {
+    fn derive(_: &Path, files: Files<'_>) -> Self {
+        files.option().copied().unwrap_or(Self { is_set: false })
+    }
+}
+
+fn counts_errors(files: Files<'_>) -> bool {
+    files.get::<CountsErrors>(Path::new("")).is_set
 }
 
 impl Passes {
@@ -59,8 +85,29 @@ impl Passes {
 
     /// Checks whether an enabled lint needs the checks that the analyzer of a language has built in:
     /// grammar, types and the like.
-    pub(crate) fn need_analysis_of(&self, language: Family) -> bool {
-        self.analyzed.contains(&language)
+    pub(crate) fn need_analysis_of(&self, language: Family, files: Files<'_>) -> bool {
+        self.built_in.iter().any(|lint| lint.languages.contains(&language)) || counts_errors(files)
+    }
+
+    /// Like [`Self::need_analysis_of`], for the lints that have no pass of the type `P`.
+    pub(crate) fn need_analysis_besides<P: Pass>(
+        &self,
+        language: Family,
+        files: Files<'_>,
+    ) -> bool {
+        let has_pass =
+            |lint: &BuiltInLint| self.of_type::<P>().any(|(enabled, _)| enabled.lint == lint.name);
+        self.built_in.iter().any(|lint| lint.languages.contains(&language) && !has_pass(lint))
+            || counts_errors(files)
+    }
+
+    /// Returns the names of the lints whose diagnostics nothing outside of a unit can refute.
+    pub(crate) fn self_contained(&self) -> Vec<&'static str> {
+        self.enabled
+            .iter()
+            .filter(|enabled| enabled.is_self_contained)
+            .map(|enabled| enabled.lint)
+            .collect()
     }
 
     /// Returns the options of the lint of a pass.

@@ -40,6 +40,8 @@ impl FileReport {
 }
 
 impl Derived for RelatedFile {
+    const IS_TEMPORARY: bool = true;
+
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let report = files.engine().file_report(path, files);
         let related = Self::new(files.shown(path), &*report.text);
@@ -60,7 +62,7 @@ pub(crate) struct UnitReport {
 }
 
 /// What the check of a unit finds in one of its files.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct MemberReport {
     pub(crate) diagnostics: Vec<Diagnostic>,
     /// The assumptions of its diagnostics that do not hold.
@@ -90,6 +92,15 @@ impl UnitReport {
 
     pub(crate) fn member_mut(&mut self, path: &Path) -> &mut MemberReport {
         self.members.entry(path.into()).or_default()
+    }
+
+    pub(crate) fn set_member(&mut self, path: &Path, member: MemberReport) {
+        let is_empty = member.diagnostics.is_empty()
+            && member.sensitive.is_empty()
+            && member.refuted == Assumptions::NONE;
+        if !is_empty {
+            self.members.insert(path.into(), member);
+        }
     }
 
     pub(crate) fn add(&mut self, path: &Path, diagnostic: Diagnostic) {

@@ -1,8 +1,8 @@
 //! Files outside of a directory's Bake files that can be combined with them.
 
+use super::BAKE;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::FileType;
-use crate::syntax::document::Item;
 use crate::syntax::token::TokenKind;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
@@ -37,27 +37,15 @@ pub(crate) struct Others {
 impl Derived for Others {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let mut others = Self::default();
-        let is_readable =
-            |it: FileType| it == FileType::HCL || it.language.name == crate::bake::BAKE.language;
-        for entry in files.tree(root).files().filter(|it| it.file_type.is_some_and(is_readable)) {
-            let (path, file) = (Arc::new(entry.path.clone()), files.get::<ParsedFile>(&entry.path));
-            let Some(document) = file.document().filter(|_| is_readable(file.file_type)) else {
-                continue;
-            };
-            let add = |names: &mut HashMap<String, Vec<_>>, name: &str| {
-                names.entry(name.to_owned()).or_default().push(Arc::clone(&path));
-            };
-            let (schema, top) = crate::bake::BAKE.schema.root();
-            for item in document.items(document.root(), schema, schema.body(top)) {
-                let label =
-                    if let Item::Block(block) = &item { block.labels.first() } else { None };
-                add(&mut others.defined, &label.unwrap_or(item.name()).text);
-            }
-            let tokens = file.native.iter().flat_map(|it| it.tokens.windows(2));
-            for pair in tokens
-                .filter(|it| it[0].kind == TokenKind::Identifier && it[1].text(&file.text) != "=")
-            {
-                add(&mut others.mentioned, pair[0].text(&file.text));
+        let is_readable = |file_type: FileType| {
+            file_type == FileType::HCL || file_type.language.name == BAKE.language
+        };
+        for entry in
+            files.tree(root).files().filter(|entry| entry.file_type.is_some_and(is_readable))
+        {
+            let file = files.get::<ParsedFile>(&entry.path);
+            if is_readable(file.file_type) {
+                others.add(&Arc::new(entry.path.clone()), &file);
             }
         }
         others
@@ -65,6 +53,35 @@ impl Derived for Others {
 }
 
 impl Others {
+    fn add(&mut self, path: &Arc<PathBuf>, file: &ParsedFile) {
+        let Some(document) = file.document() else { return };
+        let add = |names: &mut HashMap<String, Vec<_>>, name: &str| {
+            names.entry(name.to_owned()).or_default().push(Arc::clone(path));
+        };
+        for item in document.top_level().iter() {
+            let is_block = if item.is_json() {
+                BAKE.top_level().block(&item.name()).is_some()
+            } else {
+                item.is_block()
+            };
+            if !is_block {
+                add(&mut self.defined, &item.name());
+                continue;
+            }
+            for block in item.blocks(1) {
+                add(&mut self.defined, &block.label().unwrap_or(block.key()).text);
+            }
+        }
+        for pair in file.native.iter().flat_map(|reader| reader.tokens.windows(2)) {
+            if let [name, next] = pair
+                && name.kind == TokenKind::Identifier
+                && next.kind != TokenKind::Equal
+            {
+                add(&mut self.mentioned, name.text(&file.text));
+            }
+        }
+    }
+
     pub(crate) fn around(path: &Path, files: Files<'_>) -> Arc<Self> {
         files.get(&files.repository(parent(path)))
     }

@@ -1,47 +1,40 @@
 //! Targets and groups: their names, matrices and references to each other.
 
-use crate::bake::TARGET;
-use crate::diagnostic::Diagnostic;
+use super::{BAKE, TARGET};
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{invalid_label, missing_companion, unknown_attribute, wrong_type};
+use crate::schema::match_body::names;
 use crate::span::Span;
-use crate::table_checker::{Checker, Node, failure, has_placeholder, step};
+use crate::table_checker::{Checker, Item, WrittenString, failure, has_placeholder, named_step};
 use crate::types::{Problem, Reference, Type};
 
 /// Attributes whose elements are strings or objects.
 const LISTS: [&str; 7] = ["attest", "cache-from", "cache-to", "output", "policy", "secret", "ssh"];
 
-pub(crate) fn check(checker: &mut Checker<'_>) {
-    for block in checker.tree.top_level().filter(|it| matches!(it.name(), "target" | "group")) {
-        let is_valid = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
-        if let Some(label) = block
-            .labels()
-            .first()
-            .filter(|it| !it.text.chars().all(is_valid) && !has_placeholder(&it.text))
-        {
-            checker.report_structure(
-                block,
-                invalid_label::invalid_name(
-                    label,
-                    block.name(),
-                    "only letters, digits, `_` and `-` are allowed",
-                ),
-            );
-        }
-        matrix(checker, block);
-        for at in block.children().filter(|it| it.rules.is_some()) {
-            match at.name() {
-                "targets" | "inherits" => names(checker, at, ""),
-                "contexts" => names(checker, at, "target:"),
-                name if LISTS.contains(&name) => {
-                    checker.expect_kind(at, Type::is_sequence, "a list");
-                }
-                _ => {}
+/// Checks a `target` or a `group` block.
+pub(super) fn check<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
+    let is_valid = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
+    if let Some(label) = block.labels().first()
+        && !label.text.chars().all(is_valid)
+        && !has_placeholder(&label.text)
+    {
+        let reason = "only letters, digits, `_` and `-` are allowed";
+        checker.report_structure(block, invalid_label::invalid_name(label, block.name(), reason));
+    }
+    check_matrix(checker, block);
+    for attribute in block.children().filter(|item| item.rules.is_some()) {
+        match attribute.name() {
+            "targets" | "inherits" => check_names(checker, attribute, ""),
+            "contexts" => check_names(checker, attribute, "target:"),
+            name if LISTS.contains(&name) => {
+                checker.expect_kind(attribute, Type::is_sequence, "a list")
             }
+            _ => {}
         }
     }
 }
 
-fn matrix<'a>(checker: &mut Checker<'a>, block: Node<'a>) {
+fn check_matrix<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
     let name = block.attribute("name");
     let Some(matrix) = block.attribute("matrix") else {
         if let Some(name) = name {
@@ -54,92 +47,92 @@ fn matrix<'a>(checker: &mut Checker<'a>, block: Node<'a>) {
     };
     checker.expect_kind(matrix, Type::is_keyed, "an object");
     for field in checker.type_of(matrix).fields().unwrap_or_default() {
-        if field.of.is_primitive() {
-            checker.report_structure(
-                matrix,
-                wrong_type::mismatch(
-                    matrix.span(),
-                    &field.name,
-                    &field.of.instead_of("a list"),
-                    None,
-                ),
-            );
+        let diagnostic = if field.of.is_primitive() {
+            wrong_type::mismatch(matrix.span(), &field.name, &field.of.instead_of("a list"), None)
         } else if name.is_none() && field.of.length() > Some(1) {
-            checker.report_structure(
-                matrix,
-                missing_companion::missing(matrix.key().span, "matrix", "name"),
-            );
-        }
+            missing_companion::missing(matrix.key().span, "matrix", "name")
+        } else {
+            continue;
+        };
+        checker.report_structure(matrix, diagnostic);
     }
 }
 
 /// Checks the strings of an attribute that name a target after `prefix`.
-fn names<'a>(checker: &mut Checker<'a>, at: Node<'a>, prefix: &str) {
-    for (text, span) in checker.strings(at) {
-        let Some(text) = text.filter(|it| !it.contains(['*', '?'])) else {
-            checker.names.computed.push((TARGET.noun, at.file, span));
+fn check_names<'a>(checker: &mut Checker<'a>, attribute: Item<'a>, prefix: &str) {
+    for WrittenString { text, span } in checker.strings(attribute) {
+        let Some(text) = text.filter(|text| !text.contains(['*', '?'])) else {
+            checker.names.add_computed(&TARGET, attribute.file, span);
             continue;
         };
         let Some(name) = text.strip_prefix(prefix) else { continue };
-        if let Some(found) = refer(checker, at, name, span) {
-            checker.report(at, found);
-        } else if let Some(id) =
-            checker.definition(&TARGET, name, at.file).filter(|_| !prefix.is_empty())
+        if let Some(unknown) = add_use(checker, attribute, name, span) {
+            checker.report(attribute, unknown);
+        } else if !prefix.is_empty()
+            && let Some(id) = checker.definition(&TARGET, name, attribute.file)
         {
-            checker.depend(at, id, span);
+            checker.add_dependency(attribute, id, span);
         }
     }
 }
 
 /// Checks a reference such as `target.app.tags`.
-pub(crate) fn reference<'a>(
+pub(super) fn check_reference<'a>(
     checker: &mut Checker<'a>,
-    at: Node<'a>,
+    attribute: Item<'a>,
     reference: &Reference<'_>,
     problems: &mut Vec<Problem>,
 ) {
-    if let Some((name, span)) = step(reference, 0) {
-        problems.extend(refer(checker, at, name, span).map(failure));
+    let target = named_step(reference, 0);
+    let selected = target.and(named_step(reference, 1));
+    if let Some(target) = target {
+        problems.extend(add_use(checker, attribute, target.name, target.span).map(failure));
     }
-    if let Some((block, (name, span))) = step(reference, 0).zip(step(reference, 1))
-        && let Some(id) = checker.definition(&TARGET, block.0, at.file)
+    if let Some((target, selected)) = target.zip(selected)
+        && let Some(id) = checker.definition(&TARGET, target.name, attribute.file)
         && let Some(body) = checker.defining(id).body
+        && let known = names(BAKE.body(body), false)
+        && !known.contains(&selected.name)
     {
-        let known =
-            crate::schema::match_body::names(checker.tool.schema.root().0.body(body), false);
-        if !known.contains(&name) {
-            let found = unknown_attribute::of_object(span, name, &known);
-            problems.push(failure(Diagnostic { mild: found.fix.is_none(), ..found }));
-        }
+        let unknown = unknown_attribute::of_object(selected.span, selected.name, &known);
+        problems.push(failure(error_if_typo(unknown)));
     }
     // The name of the target becomes a value.
-    if step(reference, 0).and(step(reference, 1)).is_none_or(|it| it.0 == "name") {
-        checker.names.computed.push((TARGET.noun, at.file, reference.span));
+    if selected.is_none_or(|selected| selected.name == "name") {
+        checker.names.add_computed(&TARGET, attribute.file, reference.span);
     }
 }
 
-fn refer<'a>(
+/// Other files and versions can have more names, so only one with a similar name is certainly wrong.
+fn error_if_typo(unknown: Diagnostic) -> Diagnostic {
+    let severity = Severity::error_if(unknown.fix.is_some());
+    unknown.at_most(severity)
+}
+
+/// Records a use of a target. Returns a diagnostic if nothing defines it.
+fn add_use<'a>(
     checker: &mut Checker<'a>,
-    at: Node<'a>,
+    attribute: Item<'a>,
     name: &str,
     span: Span,
 ) -> Option<Diagnostic> {
-    let found = checker.refer(&TARGET, name, at, span)?;
-    // A matrix makes targets whose names start and end like its template.
-    let may_make = |template: Node<'_>| {
-        let Some(text) =
-            template.text(template.span()).strip_prefix('"').and_then(|it| it.strip_suffix('"'))
-        else {
-            return true;
-        };
-        let (start, end) = (text.split(['$', '%']).next(), text.rsplit('}').next());
-        template.expression().is_some_and(hcl_edit::expr::Expression::is_conditional)
-            || (name.starts_with(start.unwrap_or_default())
-                && name.ends_with(end.unwrap_or_default()))
-    };
-    let find = || checker.tree.top_level().filter_map(|it| it.attribute("name")).collect();
-    let is_made = checker.name_templates.get_or_insert_with(find).iter().copied().any(may_make);
+    let unknown = checker.add_use(&TARGET, name, attribute, span)?;
+    let find_templates =
+        || checker.unit.top_level().filter_map(|block| block.attribute("name")).collect();
+    let templates = checker.name_templates.get_or_insert_with(find_templates);
+    let is_from_matrix = templates.iter().any(|template| may_produce(*template, name));
     // The GitHub action of this name writes the target to a file of its own.
-    (name != "docker-metadata-action" && !is_made)
-        .then(|| Diagnostic { mild: found.fix.is_none(), ..found })
+    (name != "docker-metadata-action" && !is_from_matrix).then(|| error_if_typo(unknown))
+}
+
+/// Checks whether the `name` of a matrix may produce a target, whose name starts and ends like it.
+fn may_produce(template: Item<'_>, target: &str) -> bool {
+    let written = template.node.text(template.span());
+    let Some(text) = written.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) else {
+        return true;
+    };
+    let start = text.split(['$', '%']).next().unwrap_or_default();
+    let end = text.rsplit('}').next().unwrap_or_default();
+    (target.starts_with(start) && target.ends_with(end))
+        || template.node.tree().is_some_and(|tree| tree.expression().is_conditional())
 }

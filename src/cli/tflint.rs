@@ -218,5 +218,5 @@ fn naming_options(settings: &mut Settings) -> Vec<LintOption> {
 
 /// Returns the value of the key `name` in an object.
 fn field<'e>(object: &'e Expression, name: &str) -> Option<&'e Expression> {
-    keys(object).find_map(|(key, _, value)| (key == name).then_some(value))
+    keys(object).find_map(|key| (key.name == name).then_some(key.value))
 }

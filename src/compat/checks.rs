@@ -1,13 +1,16 @@
 //! Running the lints of one kind, without a project.
 
+use crate::analysis::{Options, TypedUnit, UnitFile, UnitPass};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::languages::{FileType, Language, Semantics};
-use crate::lint::LintSet;
+use crate::lint::{Declaration, LintSet};
+use crate::lints::empty_collection_comparison;
 use crate::rootform::passes::{Context, Source};
 use crate::rootform::root::Root;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::terraform::{LocalModules, Module};
+use std::path::Path;
 
 /// How a lint is checked.
 #[derive(Clone, Copy, Debug)]
@@ -112,6 +115,9 @@ pub fn check_module(
             check(module, local, context, &mut out);
         }
     }
+    if wanted.has(empty_collection_comparison::NAME) {
+        out.extend(module.empty_comparisons());
+    }
     out
 }
 
@@ -126,3 +132,23 @@ pub fn check_presentation(text: &str, root: &Root, wanted: LintSet) -> Vec<Diagn
     }
     out
 }
+
+/// Runs a pass for units on a Terraform document, in which all types are unknown.
+pub(crate) fn run_without_types(
+    lint: &Declaration,
+    pass: &UnitPass,
+    document: Document<'_>,
+    language: &Language,
+) -> Vec<Diagnostic> {
+    if language.semantics != Semantics::Terraform {
+        return Vec::new();
+    }
+    let file = UnitFile { index: 0, path: Path::new(""), document };
+    let found = pass.run(&[file], &Untyped, lint.options_in(&Options::default()));
+    found.into_iter().map(|found| found.diagnostic).collect()
+}
+
+/// A unit of which nothing is known.
+pub(super) struct Untyped;
+
+impl TypedUnit for Untyped {}

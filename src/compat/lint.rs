@@ -42,9 +42,24 @@ macro_rules! public_check {
     };
     (ModulePass($check:path)) => {
         $crate::lint::Check::Module(|module, local, context, out| {
-            let context =
-                $crate::terraform::ModuleContext { texts: context.texts, options: context.options };
-            $check(module, local, &context, out);
+            let pass = $crate::terraform::pass::ModulePass($check);
+            out.extend(module.run(
+                &pass,
+                local,
+                context.texts,
+                DECLARATION.options_in(context.options),
+            ));
+        })
+    };
+    (UnitPass($check:path)) => {
+        $crate::lint::Check::Other(|document, language, out| {
+            let pass = $crate::analysis::UnitPass($check);
+            out.extend($crate::compat::checks::run_without_types(
+                &DECLARATION,
+                &pass,
+                document,
+                language,
+            ));
         })
     };
     ($($other:tt)*) => {
@@ -114,12 +129,13 @@ pub enum Scope {
 }
 
 /// The lints that were released with another scope than their languages imply.
-const RELEASED_SCOPES: [(&str, Scope); 17] = [
+const RELEASED_SCOPES: [(&str, Scope); 18] = [
     (lints::attribute_group::NAME, Scope::Schema),
     (lints::conflicting_attributes::NAME, Scope::Schema),
     (lints::contradictory_target::NAME, Scope::Roots),
     (lints::duplicate_block::NAME, Scope::RfAndModule),
     (lints::duplicate_labels::NAME, Scope::Schema),
+    (lints::empty_collection_comparison::NAME, Scope::Module),
     (lints::invalid_reference::NAME, Scope::RfAndModule),
     (lints::invalid_value::NAME, Scope::Rf),
     (lints::legacy_lookup::NAME, Scope::Module),

@@ -1,10 +1,11 @@
 //! Linting a single text, without a project.
 
+use super::checks::Untyped;
 use super::lint::{Lint, described};
-use crate::analysis::{Analyzer, Options};
+use crate::analysis::{Analyzer, Options, UnitFile};
 use crate::db::ParsedFile;
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::languages::{FileType, Semantics};
+use crate::languages::{Family, FileType, Semantics};
 use crate::lint::{
     Directives, LintSet, {self},
 };
@@ -12,6 +13,7 @@ use crate::rootform::root::FileIndex;
 use crate::schema::find::Subject;
 use crate::span::Span;
 use crate::terraform;
+use std::path::Path;
 use std::sync::Arc;
 
 /// Lints single texts, without the other files of their units.
@@ -91,7 +93,7 @@ impl Linter {
     ) -> LintedFile {
         let file = ParsedFile::new(text.into(), subject.file_type);
         let terraform = match file.file_type.semantics() {
-            Semantics::Terraform => Some(terraform::Index::new(&file, subject.path).names),
+            Semantics::Terraform => Some(terraform::FileIndex::of_file(&file, subject.path)),
             Semantics::Terragrunt => file.document().and_then(terraform::FileIndex::of_terragrunt),
             _ => None,
         };
@@ -114,8 +116,19 @@ fn check(
         Semantics::Terraform => Some(&crate::terraform::analyzer::Terraform),
         _ => None,
     };
-    let (report, directives) =
-        lint::check_file(file, subject, analyzer, &wanted.passes(options.clone()));
+    let passes = wanted.passes(options.clone());
+    let (mut report, directives) = lint::check_file(file, subject, analyzer, &passes);
+    if semantics == Semantics::Terraform
+        && let Some(document) = file.valid_document()
+    {
+        let path = subject.map_or(Path::new(""), |subject| subject.path);
+        let found = passes.run_on_unit(
+            Family::Terraform,
+            &[UnitFile { index: 0, path, document }],
+            &Untyped,
+        );
+        report.diagnostics.extend(found.into_iter().map(|found| found.diagnostic));
+    }
     let index = report.summary.and_then(|summary| summary.downcast().ok());
     let unread = || (semantics == Semantics::Rootform).then(|| Arc::new(FileIndex::unread()));
     LintedFile {

@@ -6,7 +6,12 @@
 #![allow(deprecated, reason = "these items are built from each other")]
 
 pub(crate) mod checks;
+mod conversions;
+pub(crate) mod file_index;
 pub(crate) mod lint;
 pub(crate) mod linter;
+pub(crate) mod module;
+#[cfg(test)]
+mod tests;
 
 pub(crate) use lint::{public_check, public_lint};

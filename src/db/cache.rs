@@ -10,7 +10,7 @@ use std::hash::BuildHasher;
 use std::mem;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 
 /// A value that is computed for a path, such as the index of a file or the module in a directory.
 ///
@@ -20,6 +20,10 @@ pub(crate) trait Derived: Send + Sync + Sized + 'static {
     /// Comparison of an old and a new value. With it, a change that leaves the value as it was does
     /// not affect the values that have read it.
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = None;
+
+    /// Whether the value is large, and only needed while its unit is checked. [`Files::release`] frees
+    /// it, and it is computed again if it is needed after that. Other values must not keep it.
+    const IS_TEMPORARY: bool = false;
 
     /// Computes the value for an absolute `path`. Everything has to be read through `files`.
     fn derive(path: &Path, files: Files<'_>) -> Self;
@@ -43,7 +47,9 @@ pub(super) struct Cache([Mutex<Shard>; SHARDS]);
 pub(super) struct Node {
     kind: TypeId,
     path: Arc<OsStr>,
-    value: OnceLock<Arc<dyn Any + Send + Sync>>,
+    /// It is locked while it is computed.
+    value: Mutex<Option<Arc<dyn Any + Send + Sync>>>,
+    is_temporary: bool,
     readers: Mutex<SmallVec<[Weak<Node>; 3]>>,
     confirm: Option<Confirm>,
 }
@@ -63,7 +69,8 @@ impl Node {
 
     fn value<T: Derived>(self: &Arc<Self>, workspace: &Workspace) -> Arc<T> {
         let files = Files { workspace, reader: Some(self) };
-        let value = self.value.get_or_init(|| Arc::new(T::derive(self.path(), files)));
+        let mut value = lock(&self.value);
+        let value = value.get_or_insert_with(|| Arc::new(T::derive(self.path(), files)));
         Arc::clone(value).downcast().expect("a node has the value of its kind")
     }
 
@@ -84,17 +91,29 @@ impl Node {
 }
 
 fn confirm<T: Derived>(old: &Node, workspace: &Workspace) -> Option<Arc<Node>> {
-    let before = old.value.get()?.downcast_ref::<T>()?;
+    let before = lock(&old.value).clone()?.downcast::<T>().ok()?;
     let new = workspace.cache.node::<T>(old.path());
     // A panic happens again, and is reported, when a reader needs the value.
     let after = catch_unwind(AssertUnwindSafe(|| new.value::<T>(workspace))).ok()?;
-    T::IS_SAME?(before, &after).then_some(new)
+    T::IS_SAME?(&before, &after).then_some(new)
 }
 
 impl Files<'_> {
     /// Returns the value for an absolute `path` without `.` and `..`.
     pub(crate) fn get<T: Derived>(self, path: &Path) -> Arc<T> {
         self.read(&self.workspace.cache.node::<T>(path))
+    }
+
+    /// Frees the [temporary](Derived::IS_TEMPORARY) values of `path`. What depends on them stays valid.
+    pub(crate) fn release(self, path: &Path) {
+        if !self.workspace.frees_units {
+            return;
+        }
+        for node in self.workspace.cache.nodes_at(path).iter().filter(|node| node.is_temporary) {
+            // A value that is being computed is still needed.
+            let value = node.value.try_lock().ok().and_then(|mut value| value.take());
+            drop(value);
+        }
     }
 
     /// Returns the paths of the values of type `T` that have read something at one of `paths`, also
@@ -133,7 +152,8 @@ impl Cache {
             Arc::new(Node {
                 kind: TypeId::of::<T>(),
                 path,
-                value: OnceLock::new(),
+                value: Mutex::default(),
+                is_temporary: T::IS_TEMPORARY,
                 readers: Mutex::default(),
                 confirm: T::IS_SAME.map(|_| confirm::<T> as Confirm),
             })

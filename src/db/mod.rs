@@ -58,6 +58,8 @@ pub(crate) struct Workspace {
     pub(crate) named_directories: Vec<PathBuf>,
     /// The state of everything that was read, if changes on the disk have to be detected.
     pub(crate) stamps: Option<Stamps>,
+    /// Whether [`Files::release`] frees anything.
+    pub(crate) frees_units: bool,
     /// Options of the run, at most one of each type.
     options: AssertUnwindSafe<Vec<Arc<dyn Any + Send + Sync>>>,
     /// In the order of the requests, which is nearly sorted.
@@ -97,6 +99,7 @@ impl Workspace {
             boundaries: Vec::new(),
             named_directories: Vec::new(),
             stamps: None,
+            frees_units: false,
             options: AssertUnwindSafe::default(),
             requested: IndexMap::default(),
             overlay: HashMap::default(),
@@ -190,7 +193,8 @@ impl Workspace {
         self.outdated.0 = self.cache.filter(|_| true);
     }
 
-    fn outdate<T: Derived>(&mut self, path: &Path) {
+    /// Discards a value, after a change of the option that it is computed from.
+    pub(crate) fn outdate<T: Derived>(&mut self, path: &Path) {
         let node = self.cache.find::<T>(path);
         self.outdated.extend(node);
     }
@@ -239,6 +243,12 @@ impl<'a> Files<'a> {
 
     pub(crate) fn requested(self) -> Arc<Requested> {
         self.get(Path::new(""))
+    }
+
+    /// Checks whether a file is requested. This is not recorded as an input, so it may only decide when
+    /// work is done, and not what the result is.
+    pub(crate) fn is_requested(self, path: &Path) -> bool {
+        self.workspace.requested.contains_key(path.as_os_str())
     }
 
     fn is_named(self, path: &Path) -> bool {

@@ -32,6 +32,8 @@ thread_local! {
 }
 
 impl Derived for ParsedFile {
+    const IS_TEMPORARY: bool = true;
+
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let file_type = FileType::of(path);
         match files.text(path) {

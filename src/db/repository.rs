@@ -1,8 +1,10 @@
 //! The repository around a file. Paths in files and symlinks are only followed inside of it.
 
 use super::{Derived, Entry, EntryKind, Files, Listing, Storage, parent};
-use crate::source::absolute;
+use crate::languages::FileType;
+use crate::source::{Source, absolute};
 use foldhash::HashMap;
+use ignore::WalkBuilder;
 use ignore::gitignore::GitignoreBuilder;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -115,6 +117,12 @@ impl Files<'_> {
         })
     }
 
+    /// Returns `directory` and those above it, up to the root of its repository.
+    pub(crate) fn ancestors(self, directory: &Path) -> impl Iterator<Item = &Path> {
+        let root = self.repository(directory);
+        directory.ancestors().take_while(move |above| above.starts_with(&root))
+    }
+
     /// Checks whether `directory` contains a `.git`.
     pub(crate) fn is_git_root(self, directory: &Path) -> bool {
         self.get::<RepositoryRoot>(directory).0.as_deref() == Some(directory)
@@ -153,6 +161,27 @@ impl Files<'_> {
         let tree = self.tree(parent(path));
         let links = tree.links.get(real).into_iter().flatten().cloned();
         [real.to_owned()].into_iter().chain(links).collect()
+    }
+
+    /// Checks whether symlinks point to the file at `path`. Searches the repository.
+    pub(crate) fn is_target_of_links(self, path: &Path) -> bool {
+        matches!(&self.aliases(path)[..], [real, _, ..] if real == path)
+    }
+
+    /// Reads the small files in the repository of `directory` that are not HCL, such as scripts. They are
+    /// not recorded as inputs, so no [`Derived`] value may depend on them.
+    pub(crate) fn other_texts(self, directory: &Path) -> impl Iterator<Item = Source> {
+        const MAX_SIZE: u64 = 1 << 20;
+        let mut walk = WalkBuilder::new(self.repository(directory));
+        walk.hidden(false)
+            .max_filesize(Some(MAX_SIZE))
+            .filter_entry(|entry| entry.file_name() != ".git");
+        let entries =
+            (self.storage() == Storage::Disk).then(|| walk.build()).into_iter().flatten().flatten();
+        entries
+            .filter(|entry| entry.file_type().is_some_and(|kind| kind.is_file()))
+            .filter(|entry| FileType::recognize(entry.path()).is_none())
+            .filter_map(|entry| Source::read(entry.path()).ok())
     }
 
     /// Returns `path` without the symlinks inside its repository.

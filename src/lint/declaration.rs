@@ -3,7 +3,7 @@
 use super::Group;
 use crate::analysis::{LintOptions, Options, Pass};
 use crate::config::OptionEntry;
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::Family;
 use crate::lints::{CATALOGUE, renamed};
 use foldhash::HashMap;
@@ -23,6 +23,7 @@ macro_rules! declare_lint {
         $(fixed_level: $fixed_level:literal,)?
         $(options: $options:expr,)?
         $(reported_for: $reported_for:ident,)?
+        $(is_self_contained: $is_self_contained:literal,)?
         $(passes: [$($pass:ident($check:path)),+ $(,)?],)?
     ) => {
         pub(crate) const NAME: &str = $name;
@@ -38,6 +39,7 @@ macro_rules! declare_lint {
             $(fixed_level: $fixed_level,)?
             $(options: &$options,)?
             $(reported_for: Some($crate::lint::ReportedFor::$reported_for),)?
+            $(is_self_contained: $is_self_contained,)?
             $(passes: &[$(&$pass($check)),+],)?
             ..$crate::lint::Declaration::DEFAULT
         };
@@ -67,6 +69,8 @@ pub(crate) struct Declaration {
     pub(crate) options: &'static [OptionEntry],
     /// What the engine has read when it reports the lint's `messages.rs`, if there is such a file.
     pub(crate) reported_for: Option<ReportedFor>,
+    /// Whether nothing outside of a unit can refute what its passes report. That saves a search.
+    pub(crate) is_self_contained: bool,
     pub(crate) passes: &'static [&'static dyn Pass],
 }
 
@@ -115,6 +119,7 @@ impl Declaration {
         fixed_level: false,
         options: &[],
         reported_for: None,
+        is_self_contained: false,
         passes: &[],
     };
 
@@ -159,7 +164,8 @@ impl std::fmt::Debug for Declaration {
 
 /// Checks whether a diagnostic is an error at the default levels.
 pub(crate) fn is_error(diagnostic: &Diagnostic) -> bool {
-    !diagnostic.mild && Declaration::named(diagnostic.lint).is_some_and(Declaration::finds_errors)
+    diagnostic.severity() == Severity::Error
+        && Declaration::named(diagnostic.lint).is_some_and(Declaration::finds_errors)
 }
 
 /// Checks whether a diagnostic means that the rest of its file may have been misread.

@@ -7,7 +7,7 @@ use crate::analysis::{
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::languages::literal_json::literal_values;
-use crate::lints::{constant_conditional, legacy_index, legacy_lookup};
+use crate::lints::{constant_conditional, legacy_index};
 use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
 use crate::schema::find::Subject;
 use crate::schema::redact::hide;
@@ -120,8 +120,7 @@ impl FileChecker<'_> {
 
 /// Removes the diagnostics about expressions in strings of JSON that are plain text.
 fn drop_in_literals(document: Document<'_>, path: &Path, diagnostics: &mut Vec<Diagnostic>) {
-    const ABOUT_EXPRESSIONS: [&str; 3] =
-        [constant_conditional::NAME, legacy_index::NAME, legacy_lookup::NAME];
+    const ABOUT_EXPRESSIONS: [&str; 2] = [constant_conditional::NAME, legacy_index::NAME];
     if document.is_json() {
         let literals = literal_values(document, path);
         diagnostics.retain(|found| {

@@ -11,10 +11,6 @@ pub(crate) fn add_from_unit(
     from_unit: &[Diagnostic],
     sensitive: &[Span],
 ) {
-    // The unit can know a better fix for the same problem.
-    let added: foldhash::HashSet<_> =
-        from_unit.iter().map(|new| (new.span, &*new.message)).collect();
-    all.retain(|old| old.fix.is_none() || !added.contains(&(old.span, &*old.message)));
     let first = all.len();
     all.extend_from_slice(from_unit);
     hide(&mut all[first..], sensitive);

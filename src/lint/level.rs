@@ -1,7 +1,7 @@
 //! The level of each lint in a run. Settings are applied in order, so later ones take precedence.
 
 use super::{Declaration, Group};
-use crate::diagnostic::{Diagnostic, Level};
+use crate::diagnostic::{Diagnostic, Level, Severity};
 use crate::lints;
 use std::fmt;
 
@@ -40,15 +40,15 @@ pub struct Levels {
     /// The levels, in the order of [`lints::ALL`].
     levels: Vec<Level>,
     /// The levels of diagnostics that are only warnings by default, in the same order.
-    mild: Vec<Level>,
+    of_warnings: Vec<Level>,
 }
 
 impl Default for Levels {
     fn default() -> Self {
         let levels: Vec<Level> =
             lints::CATALOGUE.iter().map(|lint| lint.group.default_level()).collect();
-        let mild = levels.iter().map(|level| (*level).min(Level::Warn)).collect();
-        Self { levels, mild }
+        let of_warnings = levels.iter().map(|level| (*level).min(Level::Warn)).collect();
+        Self { levels, of_warnings }
     }
 }
 
@@ -78,7 +78,7 @@ impl Levels {
         if Declaration::named(name).is_none() && group.is_none() && !MANY.contains(&name) {
             return Err(LevelError::Unknown(name.to_owned()));
         }
-        for levels in [&mut self.levels, &mut self.mild] {
+        for levels in [&mut self.levels, &mut self.of_warnings] {
             for (lint, current) in lints::CATALOGUE.iter().zip(levels) {
                 let meant = match name {
                     "all" => true,
@@ -101,12 +101,12 @@ impl Levels {
         at.map_or(Level::Deny, |at| self.levels[at])
     }
 
-    /// Returns the level of a diagnostic: that of its lint or, if it is [`mild`](Diagnostic::mild),
+    /// Returns the level of a diagnostic: that of its lint or, if it is a [warning](Diagnostic::warning),
     /// at most a warning unless the level of the lint was set.
     pub fn of(&self, diagnostic: &Diagnostic) -> Level {
         let at = lints::CATALOGUE.iter().position(|lint| lint.name == diagnostic.lint);
         match at {
-            Some(at) if diagnostic.mild => self.mild[at],
+            Some(at) if diagnostic.severity() == Severity::Warning => self.of_warnings[at],
             Some(at) => self.levels[at],
             None => Level::Deny,
         }

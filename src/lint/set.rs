@@ -1,7 +1,7 @@
 //! Sets of lints.
 
 use super::Declaration;
-use crate::analysis::{EnabledPass, Options, Passes};
+use crate::analysis::{BuiltInLint, EnabledPass, Options, Passes};
 use crate::languages::Family;
 use crate::lints::{
     CATALOGUE, {self},
@@ -65,7 +65,7 @@ impl LintSet {
         let mut passes = Passes {
             enabled: Vec::new(),
             options,
-            analyzed: Vec::new(),
+            built_in: Vec::new(),
             is_for_all_languages: |name| {
                 Declaration::named(name).is_some_and(|lint| lint.languages == [Family::All])
             },
@@ -75,12 +75,11 @@ impl LintSet {
                 lint: lint.name,
                 languages: lint.languages,
                 option_entries: lint.options,
+                is_self_contained: lint.is_self_contained,
                 pass,
             }));
-            for language in lint.languages.iter().filter(|_| lint.reported_for.is_some()) {
-                if !passes.analyzed.contains(language) {
-                    passes.analyzed.push(*language);
-                }
+            if lint.reported_for.is_some() {
+                passes.built_in.push(BuiltInLint { name: lint.name, languages: lint.languages });
             }
         }
         passes

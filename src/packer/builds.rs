@@ -1,10 +1,8 @@
 //! The sources that builds and their steps name.
 
-use crate::messages::{
-    conflicting_attributes, duplicate_definition, invalid_label, missing_attribute,
-};
-use crate::packer::SOURCE;
-use crate::table_checker::{Checker, Node, unknown_name};
+use super::SOURCE;
+use crate::messages::{conflicting_attributes, missing_attribute};
+use crate::table_checker::{Checker, Item, WrittenString, unknown_name};
 
 const STEPS: [&str; 4] = [
     "provisioner",
@@ -13,83 +11,80 @@ const STEPS: [&str; 4] = [
     "post-processors.post-processor",
 ];
 
-pub(crate) fn check(checker: &mut Checker<'_>) {
-    for build in checker.tree.select("build").into_iter().filter(|it| it.block().is_some()) {
-        let sources = sources(checker, build);
-        if sources.as_ref().is_some_and(Vec::is_empty) {
-            let example = "sources = [\"source.TYPE.NAME\"]";
-            checker.report_structure(
-                build,
-                missing_attribute::missing(build.span(), "sources", Some("build"), example),
-            );
-        }
-        for step in STEPS.iter().flat_map(|path| build.select(path)) {
-            filters(checker, step, sources.as_deref());
-        }
+pub(super) fn check<'a>(checker: &mut Checker<'a>, build: Item<'a>) {
+    let sources = check_sources(checker, build);
+    if sources.as_ref().is_some_and(Vec::is_empty) {
+        let example = "sources = [\"source.TYPE.NAME\"]";
+        checker.report_structure(
+            build,
+            missing_attribute::missing(build.span(), "sources", Some("build"), example),
+        );
     }
-    // Packer does not look into a source that no build uses.
-    let used = checker.names.used();
-    let all = checker
-        .names
-        .definitions
-        .iter()
-        .enumerate()
-        .filter(|(_, it)| it.at.kind.noun == SOURCE.noun);
-    let unused = all.filter(|(_, it)| !used.contains(&(SOURCE.noun, it.at.name.clone())));
-    let unused: Vec<_> = unused.map(|(id, _)| checker.defining(id)).collect();
-    checker.soften(&unused, |it| {
-        ![duplicate_definition::NAME, invalid_label::NAME].contains(&it.lint)
-    });
+    for step in STEPS.iter().flat_map(|path| build.select(path)) {
+        check_filters(checker, step, sources.as_deref());
+    }
 }
 
 /// Checks the sources of a build. Returns their names in it, if all are known.
-fn sources<'a>(checker: &mut Checker<'a>, build: Node<'a>) -> Option<Vec<String>> {
-    let mut written = Vec::new();
+fn check_sources<'a>(checker: &mut Checker<'a>, build: Item<'a>) -> Option<Vec<String>> {
+    let mut names = Vec::new();
     if let Some(list) = build.attribute("sources") {
-        written.extend(checker.strings(list).into_iter().map(|(text, span)| (list, text, span)));
+        for address in checker.strings(list) {
+            names.push(check_source(checker, list, address));
+        }
     }
     for block in build.select("source") {
-        let span = block.labels().first().map_or(block.span(), |it| it.span);
-        written.push((block, block.label().map(str::to_owned), span));
+        let span = block.labels().first().map_or(block.span(), |label| label.span);
+        let address = WrittenString { text: block.label().map(str::to_owned), span };
+        names.push(check_source(checker, block, address));
     }
-    let names = written.iter().filter_map(|(at, text, span)| {
-        let text = text.as_deref()?;
-        // The first of three parts is ignored.
-        let name =
-            text.split_once('.').map(|it| it.1).filter(|rest| rest.contains('.')).unwrap_or(text);
-        if let Some(found) = checker.refer(&SOURCE, name, *at, *span) {
-            checker.report(*at, found);
-            return None;
-        }
-        match at.attribute("name") {
-            Some(new) => {
-                Some(format!("{}.{}", name.split('.').next()?, checker.type_of(new).as_str()?))
-            }
-            None => Some(name.to_owned()),
-        }
-    });
-    Some(names.collect::<Vec<_>>()).filter(|names| names.len() == written.len())
+    names.into_iter().collect()
+}
+
+/// Checks the address of a source in `item`. Returns the name of the source in the build.
+fn check_source<'a>(
+    checker: &mut Checker<'a>,
+    item: Item<'a>,
+    address: WrittenString,
+) -> Option<String> {
+    let text = address.text?;
+    // The first of three parts is ignored.
+    let name = match text.split_once('.') {
+        Some((_, rest)) if rest.contains('.') => rest,
+        _ => &text,
+    };
+    if let Some(unknown) = checker.add_use(&SOURCE, name, item, address.span) {
+        checker.report(item, unknown);
+        return None;
+    }
+    let Some(new_name) = item.attribute("name") else { return Some(name.to_owned()) };
+    Some(format!("{}.{}", name.split('.').next()?, checker.type_of(new_name).as_str()?))
 }
 
 /// Checks `only` and `except`, whose entries Packer ignores if they match nothing.
-fn filters<'a>(checker: &mut Checker<'a>, step: Node<'a>, sources: Option<&[String]>) {
+fn check_filters<'a>(checker: &mut Checker<'a>, step: Item<'a>, sources: Option<&[String]>) {
     let mut lists: Vec<_> =
         ["only", "except"].iter().filter_map(|name| step.attribute(name)).collect();
-    lists.retain(|it| checker.type_of(*it).items().is_some_and(|items| !items.is_empty()));
+    lists.retain(|list| checker.type_of(*list).items().is_some_and(|items| !items.is_empty()));
     if let [only, except] = lists[..] {
         checker.report_structure(step, conflicting_attributes::conflict(only.key(), except.key()));
     }
     let Some(sources) = sources else { return };
     for list in lists {
-        for (name, span) in checker.strings(list) {
-            let Some(name) = name.filter(|name| !sources.contains(name)) else { continue };
+        for WrittenString { text, span } in checker.strings(list) {
+            let Some(name) = text.filter(|name| !sources.contains(name)) else { continue };
             // Builds often share steps that mention the sources of each other.
-            if checker.refer(&SOURCE, &name, list, span).is_some() {
+            let is_undefined = checker.add_use(&SOURCE, &name, list, span).is_some();
+            if is_undefined {
                 let mut known = sources.iter().map(String::as_str);
-                let meant = checker.budget.similar_name(&name, known.clone());
-                let meant =
-                    meant.or_else(|| known.find(|it| name.ends_with(it) || it.ends_with(&name)));
-                checker.report(list, unknown_name(list, span, SOURCE.noun, &name, meant).mild());
+                let similar = checker.searches.similar_name(&name, known.clone());
+                let has_same_end =
+                    |source: &&str| name.ends_with(source) || source.ends_with(&name);
+                let suggestion = similar.or_else(|| known.find(has_same_end));
+                checker.report(
+                    list,
+                    unknown_name(list, span, SOURCE.noun, &name, suggestion).warning(),
+                );
             }
         }
     }

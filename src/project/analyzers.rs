@@ -2,22 +2,47 @@
 
 use super::checked::Linted;
 use crate::analysis::{Analyzer, Engine, FileReport, Passes};
+use crate::bake::BAKE;
 use crate::db::{Files, Workspace};
 use crate::languages::FileType;
 use crate::lint::settings::Settings;
+use crate::nomad::NOMAD;
+use crate::packer::PACKER;
 use crate::rootform::analyzer::Rootform;
-use crate::table_checker::analyzer::Tools;
+use crate::table_checker::{TableAnalyzer, Tool, Tools};
 use crate::terraform::analyzer::Terraform;
-use crate::terragrunt::analyzer::Terragrunt;
+use crate::terraform::deployment::Orchestrator;
+use crate::terraform::grammar;
+use crate::terraform::model::DataDirectory;
+use crate::terragrunt::{self, STACK, TERRAGRUNT, Terragrunt};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// A new language only needs a line here. The first that handles a file applies.
-static ALL: &[&dyn Analyzer] = &[&Rootform, &Terraform, &Tools, &Terragrunt];
+/// The first analyzer that handles a file applies.
+static ALL: &[&dyn Analyzer] = &[&Rootform, &Terraform, &TableAnalyzer, &Terragrunt];
+
+/// The languages that only consist of tables and rules. A new one only needs an entry here.
+static TOOLS: &[&Tool] = &[&NOMAD, &PACKER, &BAKE];
 
 /// Connects the languages with each other and with the lints.
-pub(crate) fn install(workspace: &mut Workspace) {
+pub(super) fn install(workspace: &mut Workspace) {
     workspace.set_option::<&dyn Engine>(&Services);
+    workspace.set_option::<&dyn Orchestrator>(&Terragrunt);
+    workspace.set_option(Tools { standalone: TOOLS, of_other_file: terragrunt::tool_of });
+    if let Some(directory) =
+        std::env::var_os("TF_DATA_DIR").filter(|directory| !directory.is_empty())
+    {
+        workspace.set_option(DataDirectory(directory.into()));
+    }
+}
+
+/// Returns the names and texts of the built-in schema documents.
+pub(crate) fn schema_documents() -> Vec<(&'static str, &'static str)> {
+    let terraform = [("terraform", "main.tf"), ("terraform-test", "main.tftest.hcl")].into_iter();
+    let terraform =
+        terraform.filter_map(|(name, file)| Some((name, grammar::of_file(file.as_ref())?.text)));
+    let tools = TOOLS.iter().copied().chain([&TERRAGRUNT, &STACK]);
+    terraform.chain(tools.map(|tool| (tool.language, tool.schema.text))).collect()
 }
 
 struct Services;

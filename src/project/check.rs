@@ -1,21 +1,18 @@
 //! Checking the files of a project: each by itself, then with its unit.
 
 use super::analyzers::{self};
-use super::checked::{CheckedFile, Linted};
+use super::checked::CheckedFile;
 use super::discover::{FileEntry, LeavesOut, by_path, discover};
 use super::file::{File, FileDiagnostics, Purpose, State};
+use super::schedule::Outcome;
 use super::{Problem, Project};
 use crate::analysis::UnitReport;
 use crate::db::{Storage, Text, parent};
 use crate::rootform::root::Root;
 use foldhash::HashSet;
-use std::panic::{AssertUnwindSafe, catch_unwind};
+
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
-
-/// Number of files that are read in a row, which is faster than reading and checking in turns.
-const READ_AHEAD: usize = 64;
 
 impl Project {
     /// Returns the diagnostics of the last check, in the order of the paths. Files without any are
@@ -58,15 +55,14 @@ impl Project {
         self.apply_changes();
         while !self.unchecked.is_empty() {
             let unchecked = std::mem::take(&mut self.unchecked);
-            self.prepare(&unchecked);
-            let results = self.map(&unchecked, |at| {
-                let file = &self.files[*at];
-                Problem::catch(&file.entry.path, || self.check_file(file))
-                    .unwrap_or_else(|problem| (State::Failed, Some(problem)))
-            });
+            // What is checked again after an edit is kept, since more edits are likely to follow.
+            self.workspace.frees_units = !self.has_checked;
+            let results = self.check_by_units(&unchecked);
+            self.workspace.frees_units = false;
+            self.has_checked = true;
             let mut units = Vec::new();
             self.rechecked.append(&mut unchecked.iter().copied().collect());
-            for (at, (state, problem)) in unchecked.into_iter().zip(results) {
+            for Outcome { file: at, state, problem } in results {
                 self.files[at].state = state;
                 self.problems.extend(problem);
                 let unit = self.files[at].checked().and_then(|checked| checked.unit.as_ref());
@@ -83,29 +79,6 @@ impl Project {
         }
     }
 
-    /// Checks the files with these indexes by themselves, and builds their units. A panic is ignored,
-    /// because it happens again in [`Self::check_file`].
-    fn prepare(&self, indexes: &[usize]) {
-        let files = self.workspace.files();
-        let mut paths: Vec<_> =
-            indexes.iter().map(|at| &*self.files[*at].key).enumerate().collect();
-        self.map(&paths, |&(at, path)| {
-            let _ = catch_unwind(AssertUnwindSafe(|| {
-                if at % READ_AHEAD == 0 {
-                    for (_, next) in paths[at..].iter().take(READ_AHEAD) {
-                        files.get::<Text>(next);
-                    }
-                }
-                Linted::prepare(path, files);
-            }));
-            self.progress.fetch_add(1, Ordering::Relaxed);
-        });
-        paths.dedup_by_key(|(_, path)| parent(path).as_os_str());
-        self.map(&paths, |(_, path)| {
-            drop(catch_unwind(AssertUnwindSafe(|| Linted::prepare_unit(path, files))));
-        });
-    }
-
     /// Marks the files whose results are outdated.
     pub(super) fn apply_changes(&mut self) {
         for key in self.workspace.apply_changes::<CheckedFile>() {
@@ -116,20 +89,6 @@ impl Project {
                 self.unchecked.push(at);
             }
         }
-    }
-
-    /// Returns the new state of a file, and why it could not be read.
-    fn check_file(&self, file: &File) -> (State, Option<Problem>) {
-        let files = self.workspace.files();
-        let checked = files.get::<CheckedFile>(&file.key);
-        let directives = &checked.linted.directives;
-        if let Some(skip) = checked.skip_cause.and_then(|cause| self.skip(file, cause, directives))
-        {
-            return (State::Skipped(skip), None);
-        }
-        let may_be_unread = checked.linted.report.text.is_empty() && file.is_requested();
-        let error = may_be_unread.then(|| files.get::<Text>(&file.key).take_error()).flatten();
-        (State::Checked(AssertUnwindSafe(checked)), error.map(Problem::from))
     }
 
     /// Adds the files of a unit that a search does not find, if their directory was searched or the

@@ -58,22 +58,6 @@ impl Linted {
     pub(crate) fn needs_syntax(&self) -> bool {
         self.analyzer.is_none_or(Analyzer::needs_syntax)
     }
-
-    /// Does the work for the unit of the file at `path` that other units may wait for.
-    pub(crate) fn prepare_unit(path: &Path, files: Files<'_>) {
-        if let Some(analyzer) = files.get::<Self>(path).analyzer
-            && let Some(unit) = analyzer.unit_of(path, files)
-        {
-            analyzer.build(&unit, files);
-        }
-    }
-
-    /// Does all work for the file at `path` that does not need its unit.
-    pub(crate) fn prepare(path: &Path, files: Files<'_>) {
-        if let Some(analyzer) = files.get::<Self>(path).analyzer {
-            analyzer.index(path, files);
-        }
-    }
 }
 
 /// A file with all of its diagnostics.

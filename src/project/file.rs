@@ -3,7 +3,7 @@
 use super::checked::{CheckedFile, Linted};
 use super::discover::FileEntry;
 use super::skipped::Skip;
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::fmt::canonical;
 use crate::lint::{Filter, Level, add_from_unit, is_error};
 use crate::messages::{invalid_index, invalid_repetition, skipped_file, wrong_type};
@@ -155,7 +155,9 @@ impl File {
     pub(super) fn type_warnings(&self) -> usize {
         let lints = [invalid_index::NAME, invalid_repetition::NAME, wrong_type::NAME];
         let found = self.checked().into_iter().flat_map(|checked| &checked.from_unit);
-        found.filter(|found| found.mild && lints.contains(&found.lint)).count()
+        found
+            .filter(|found| found.severity() == Severity::Warning && lints.contains(&found.lint))
+            .count()
     }
 
     /// Returns the errors of the check of the unit in this file.

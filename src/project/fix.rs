@@ -2,6 +2,7 @@
 
 use super::file::File;
 use super::{Problem, Project};
+use crate::analysis::CountsErrors;
 use crate::edit::Safety;
 use crate::fmt::{Formatted, Formatter};
 use crate::lint::fix::apply_fixes;
@@ -10,7 +11,7 @@ use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::source::text::strip_bom;
 use crate::span::Span;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// Maximum number of rounds of applying fixes and checking the files again.
 const MAX_ROUNDS: usize = 10;
@@ -80,6 +81,7 @@ impl Project {
     pub(super) fn fix_selected(&mut self, selected: Selected<'_>) -> Fixes {
         let mut originals: BTreeMap<usize, (Text, usize)> = BTreeMap::new();
         let mut undone: BTreeMap<PathBuf, BTreeSet<&'static str>> = BTreeMap::new();
+        self.count_errors();
         self.check();
         for _ in 0..MAX_ROUNDS {
             let rounds = self.next_round(selected);
@@ -115,6 +117,14 @@ impl Project {
             is_changed.then_some(Change { path, fixes, before, after: Text { text, sensitive } })
         };
         Fixes { changes: originals.into_iter().filter_map(change).collect(), undone }
+    }
+
+    /// Makes checks look for errors even if their lints are off.
+    fn count_errors(&mut self) {
+        if self.workspace.files().option::<CountsErrors>().is_none() {
+            self.workspace.set_option(CountsErrors { is_set: true });
+            self.workspace.outdate::<CountsErrors>(Path::new(""));
+        }
     }
 
     /// Writes the files that [`Project::fix`] has changed. Files that cannot be written are removed

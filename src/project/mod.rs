@@ -20,6 +20,7 @@ mod not_hcl;
 mod omissions;
 mod open;
 mod providers;
+mod schedule;
 pub mod schemas;
 mod skipped;
 mod symbols;
@@ -87,6 +88,7 @@ pub struct Project {
     positions: HashMap<OsString, usize>,
     /// The indexes of the files that have to be checked.
     unchecked: Vec<usize>,
+    has_checked: bool,
     /// The indexes of the files that were checked since an editor last asked.
     rechecked: BTreeSet<usize>,
     /// The paths through symlinks for which a text was set, by the paths without symlinks.

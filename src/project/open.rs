@@ -128,6 +128,7 @@ impl Project {
             workspace,
             files: Vec::new(),
             positions: Default::default(),
+            has_checked: false,
             unchecked: Vec::new(),
             rechecked: Default::default(),
             opened_as: Default::default(),

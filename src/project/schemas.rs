@@ -1,6 +1,6 @@
 //! Commands for single schema documents: loading a schema, and inferring one from samples.
 
-pub(crate) use crate::table_checker::analyzer::schema_documents;
+pub(crate) use super::analyzers::schema_documents;
 
 use super::{OpenError, Problem};
 use crate::config::{ConfigChoice, ConfigFinder};

@@ -14,7 +14,7 @@ mod store;
 
 pub(crate) use catalog::{Catalog, NoSchema, Options, Upgrade};
 pub(crate) use format::{address, flag};
-pub(crate) use member::{Leaf, Member};
+pub(crate) use member::{Body, Leaf, Member};
 
 use crate::suggest::similar_name;
 use crate::version::{Constraint, Version};

@@ -6,7 +6,7 @@ use crate::eval::{
     Constant, Number, Value, evaluate, {self},
 };
 use crate::span::Span;
-use crate::syntax::document::ValueRef;
+use crate::syntax::document::{ValueRef, ValueTree};
 use crate::syntax::duplicates::ObjectKeys;
 use crate::syntax::json::{
     Kind, {self},
@@ -18,7 +18,7 @@ use crate::syntax::template::JsonTemplate;
 use crate::syntax::token::TokenKind;
 use crate::syntax::validator::check_value;
 use crate::types::{
-    NoScope, infer, infer_json, infer_tokens, {self},
+    NoScope, infer_value, {self},
 };
 use hcl_edit::expr::{Expression, ObjectKey};
 use std::borrow::Cow;
@@ -51,14 +51,11 @@ pub fn value_of(text: &str, value: ValueRef<'_>) -> Option<Value> {
 
 /// Returns what is known about `value` if all names and functions are unknown.
 pub(super) fn type_of(text: &str, value: ValueRef<'_>) -> types::Type {
-    let inferred = match value {
-        ValueRef::Native(tokens) => infer_tokens(&mut NoScope, text, tokens).or_else(|| {
-            let source = text.get(value.span().range())?;
-            Some(infer(&mut NoScope, &expression(source)?, source, &|span| span))
-        }),
-        ValueRef::Json(value) => Some(infer_json(Some(&mut NoScope), text, value)),
-    };
-    inferred.filter(|it| it.problems.is_empty()).map_or(types::Type::UNKNOWN, |it| it.of)
+    let tree = || ValueTree::of_text(text.get(value.span().range())?);
+    let inferred = infer_value(&mut NoScope, text, value, tree);
+    inferred
+        .filter(|inferred| inferred.problems.is_empty())
+        .map_or(types::Type::UNKNOWN, |inferred| inferred.of)
 }
 
 /// Returns the value of the expression `source`.

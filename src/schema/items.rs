@@ -5,7 +5,7 @@
 //! repeated, and `"//"` in a body or next to labels is a comment. The schema of the body determines
 //! which names are blocks; for unknown names, the shape of the value decides.
 
-use super::{Block as BlockSchema, Body, BodyId, Labels, Schema};
+use super::{Block as BlockSchema, Body, Labels, Schema};
 use crate::span::{Name, Span};
 use crate::syntax::document::json::{
     is_bodies, properties, {self},
@@ -43,28 +43,6 @@ impl<'t> Document<'t> {
             }
             _ => {}
         }
-    }
-
-    /// Returns the blocks of one type at the top level, whose schema is `root`.
-    pub(crate) fn top_level_blocks(
-        self,
-        block_type: &str,
-        schema: &Schema,
-        root: BodyId,
-    ) -> Vec<Block<'t>> {
-        let items = match self {
-            Self::Native { text, tokens, outline } => outline
-                .body(None)
-                .filter(|at| tokens[outline.item(*at).name].text(text) == block_type)
-                .map(|at| native_item(text, tokens, outline, at))
-                .collect(),
-            Self::Json { .. } => self.items(self.root(), schema, schema.body(root)),
-        };
-        let block = |item: Item<'t>| match item {
-            Item::Block(block) if block.block_type.text == block_type => Some(block),
-            _ => None,
-        };
-        items.into_iter().filter_map(block).collect()
     }
 }
 

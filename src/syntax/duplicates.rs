@@ -1,10 +1,11 @@
 //! Duplicate attributes of a body and duplicate keys of an object. The reference implementation
 //! reports an error for attributes. For keys, it silently uses the last value.
 
+use super::lexer::lex;
 use super::literal::{number_as_text, quoted};
 use super::outline::Outline;
 use super::token::{Token, TokenKind};
-use super::validator::Events;
+use super::validator::{Events, check};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{duplicate_attribute, duplicate_object_key};
 use crate::span::Span;
@@ -65,19 +66,42 @@ pub struct ObjectKeys<'a> {
     /// Keys of all open objects.
     keys: Vec<(Cow<'a, str>, Span)>,
     objects: Vec<usize>,
-    diagnostics: Vec<Diagnostic>,
+    repeated: Vec<RepeatedKey>,
+}
+
+struct RepeatedKey {
+    name: String,
+    first: Span,
+    again: Span,
 }
 
 impl<'a> ObjectKeys<'a> {
     /// Creates a collector for a text and its tokens.
     pub fn new(text: &'a str, tokens: &'a [Token]) -> Self {
-        Self { text, tokens, keys: Vec::new(), objects: Vec::new(), diagnostics: Vec::new() }
+        Self { text, tokens, keys: Vec::new(), objects: Vec::new(), repeated: Vec::new() }
     }
 
     /// Returns the `duplicate-object-key` diagnostics.
     pub fn diagnostics(self) -> Vec<Diagnostic> {
-        self.diagnostics
+        let report = |key: &RepeatedKey| {
+            let name: String = key.name.escape_debug().take(LONGEST_NAME).collect();
+            duplicate_object_key::duplicate(&name, key.first, key.again)
+        };
+        self.repeated.iter().map(report).collect()
     }
+}
+
+/// Returns the keys in an expression that their object already has, each with its span.
+pub(super) fn repeated_keys(expression: &str) -> Vec<(String, Span)> {
+    const BEFORE: &str = "a = (";
+    let text = format!("{BEFORE}{expression}\n)\n");
+    let tokens = lex(&text);
+    let mut keys = ObjectKeys::new(&text, &tokens);
+    check(&text, &tokens, &mut keys);
+    let in_expression = |span: Span| {
+        Span::new(span.start as usize - BEFORE.len(), span.end as usize - BEFORE.len())
+    };
+    keys.repeated.into_iter().map(|key| (key.name, in_expression(key.again))).collect()
 }
 
 impl Events for ObjectKeys<'_> {
@@ -96,10 +120,8 @@ impl Events for ObjectKeys<'_> {
 
     fn close_object(&mut self) {
         let start = self.objects.pop().unwrap_or(0);
-        let diagnostics = &mut self.diagnostics;
-        for_each_twice(&self.keys[start..], |name, first, second| {
-            let name: String = name.escape_debug().take(LONGEST_NAME).collect();
-            diagnostics.push(duplicate_object_key::duplicate(&name, first, second));
+        for_each_twice(&self.keys[start..], |name, first, again| {
+            self.repeated.push(RepeatedKey { name: name.to_string(), first, again });
         });
         self.keys.truncate(start);
     }
@@ -124,9 +146,8 @@ fn name<'a>(text: &'a str, literal: &[Token], in_parentheses: bool) -> Option<Co
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::syntax::lexer::lex;
+
     use crate::syntax::outline::Outliner;
-    use crate::syntax::validator::check;
 
     fn places(text: &str) -> Vec<(&str, &str, u32, u32)> {
         let tokens = lex(text);

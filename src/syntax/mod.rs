@@ -16,6 +16,7 @@ pub mod other_format;
 pub mod outline;
 pub mod parse;
 pub(crate) mod pattern;
+mod repeated_keys;
 pub(crate) mod tags;
 pub mod template;
 pub mod token;

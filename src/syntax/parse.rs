@@ -33,15 +33,27 @@ pub fn unwrapped(expr: &Expression) -> &Expression {
     }
 }
 
-/// Returns the literal keys of an object, each with its span inside of any quotes and its value.
-pub(crate) fn keys(expr: &Expression) -> impl Iterator<Item = (&str, Span, &Expression)> {
+/// A literal key of an object.
+pub(crate) struct Key<'e> {
+    pub(crate) name: &'e str,
+    /// The span inside of any quotes.
+    pub(crate) span: Span,
+    pub(crate) value: &'e Expression,
+}
+
+/// Returns the literal keys of an object.
+pub(crate) fn keys(expr: &Expression) -> impl Iterator<Item = Key<'_>> {
     expr.as_object().into_iter().flatten().filter_map(|(key, value)| {
         let range = key.span()?;
         let (name, quote) = match key {
             ObjectKey::Ident(name) => (name.as_str(), 0),
             ObjectKey::Expression(key) => (key.as_str()?, 1),
         };
-        Some((name, Span::new(range.start + quote, range.end - quote), value.expr()))
+        Some(Key {
+            name,
+            span: Span::new(range.start + quote, range.end - quote),
+            value: value.expr(),
+        })
     })
 }
 

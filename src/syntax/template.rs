@@ -16,6 +16,11 @@ pub struct JsonTemplate {
     start: usize,
 }
 
+/// Checks whether the content of a JSON string can have interpolations or directives.
+pub(crate) fn is_template(content: &str) -> bool {
+    content.contains("${") || content.contains("%{")
+}
+
 /// Reason why a template is not a single interpolation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WrapperFault {

@@ -1,179 +1,226 @@
 //! The state and the order of the checks of a unit.
 
-use crate::db::Files;
+use super::{Item, Mention, Names, Tool, UnitItems};
+use crate::db::{Files, ParsedFile};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::messages::{
     invalid_value, missing_attribute, unknown_block, value_not_permitted, wrong_type,
 };
+use crate::omission::{OmissionKind, Omissions};
 use crate::schema::Labels;
 use crate::schema::find::Subject;
+use crate::schema::match_body::names;
 use crate::span::Span;
 use crate::suggest::Budget;
-use crate::table_checker::{Mention, Names, Node, Tool, Tree};
-use crate::types::{StepBudget, Type};
+use crate::types::{StepBudget, Type, TypeTable};
 use foldhash::{HashMap, HashSet};
+use std::path::{Path, PathBuf};
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// Starts of placeholders that Levant, Jinja, ERB or `envsubst` replace before the tool reads a file.
 const PLACEHOLDERS: [&str; 4] = ["[[", "{{", "<%", "$"];
 
+/// The names, types and mistakes in files that a tool reads together.
+pub(super) struct Analysis {
+    pub(super) paths: Vec<PathBuf>,
+    pub(super) names: Names,
+    pub(super) types: TypeTable,
+    pub(super) diagnostics: Vec<FileDiagnostic>,
+    pub(super) omissions: Omissions,
+}
+
 pub(crate) struct Checker<'a> {
     pub(crate) tool: &'static Tool,
-    pub(crate) tree: &'a Tree<'a>,
+    pub(crate) unit: &'a UnitItems<'a>,
     pub(crate) files: Files<'a>,
     pub(crate) names: Names,
-    /// The diagnostics of each file.
-    pub(crate) found: Vec<Vec<Diagnostic>>,
-    /// For each file, whether a schema of the user replaces the built-in one.
-    pub(crate) has_schema: Vec<bool>,
-    /// The type of each item, once its inference has started.
-    pub(crate) types: Vec<Option<Type>>,
-    /// The number of inferences that wait for another one.
-    pub(crate) depth: usize,
-    /// The definition that an item makes.
-    pub(crate) owners: HashMap<usize, usize>,
-    /// For each definition, the definitions that it needs.
-    pub(crate) edges: Vec<Vec<(usize, Span)>>,
-    /// The names that misspelled references probably mean.
-    pub(crate) intended: Vec<Mention>,
-    pub(crate) budget: Budget,
-    pub(crate) steps: Rc<StepBudget>,
+    /// Limits the searches for similar names.
+    pub(crate) searches: Budget,
     /// The attributes that compute the names of definitions, once they are needed.
-    pub(crate) name_templates: Option<Vec<Node<'a>>>,
+    pub(crate) name_templates: Option<Vec<Item<'a>>>,
+    /// The mistakes so far, which the [`Judge`](super::Judge) of the language has not seen yet.
+    pub(super) found: Vec<FileDiagnostic>,
+    /// For each file, whether a schema of the user replaces the built-in one.
+    has_user_schema: Vec<bool>,
+    /// The type of each item, once its inference has started.
+    pub(super) item_types: Vec<Option<Type>>,
+    pub(super) expression_types: TypeTable,
+    /// The number of inferences that wait for another one.
+    pub(super) depth: usize,
+    /// The definitions by the ids of their items.
+    pub(super) definition_of_item: HashMap<usize, usize>,
+    /// For each definition, the definitions that it needs, each with the span of the reference.
+    pub(super) dependencies: Vec<Vec<(usize, Span)>>,
+    /// The names that misspelled references probably mean.
+    pub(super) intended: Vec<Mention>,
+    pub(super) steps: Rc<StepBudget>,
+}
+
+impl Analysis {
+    pub(super) fn new(tool: &'static Tool, paths: Vec<PathBuf>, files: Files<'_>) -> Self {
+        let parsed: Vec<Arc<ParsedFile>> = paths.iter().map(|path| files.get(path)).collect();
+        let unit = UnitItems::new(tool, &paths, &parsed);
+        let mut checker = Checker::new(tool, &unit, files);
+        checker.run();
+        let diagnostics = checker.diagnostics();
+        let mut omissions = Omissions::default();
+        if checker.steps.is_exhausted() {
+            omissions.add(OmissionKind::Values, StepBudget::REASON, None);
+        }
+        if !unit.is_complete {
+            omissions.add(OmissionKind::Names, "one of its files cannot be read as HCL", None);
+        }
+        let Checker { names, expression_types, .. } = checker;
+        Self { paths, names, types: expression_types, diagnostics, omissions }
+    }
+}
+
+fn has_user_schema(path: &Path, file: &ParsedFile, files: Files<'_>) -> bool {
+    let subject = Subject {
+        schemas: files.schemas(),
+        path: files.shown(path),
+        file_type: file.file_type,
+        config: &files.config(path),
+    };
+    file.document().and_then(|document| subject.with_schema(document, |_, _| ())).is_some()
 }
 
 impl<'a> Checker<'a> {
-    pub(crate) fn new(tool: &'static Tool, tree: &'a Tree<'a>, files: Files<'a>) -> Self {
-        let names = Names::new(tool, tree);
-        let has_schema = tree.paths.iter().zip(tree.parsed).map(|(path, file)| {
-            let (config, file_type) = (&files.config(path), file.file_type);
-            let subject =
-                Subject { schemas: files.schemas(), path: files.shown(path), file_type, config };
-            file.document().and_then(|it| subject.with_schema(it, |_, _| ())).is_some()
-        });
+    fn new(tool: &'static Tool, unit: &'a UnitItems<'a>, files: Files<'a>) -> Self {
+        let names = Names::new(tool, unit);
+        let members = unit.paths.iter().zip(unit.parsed);
+        let size = unit.parsed.iter().map(|file| file.text.len()).sum();
         Self {
             tool,
-            tree,
+            unit,
             files,
-            found: vec![Vec::new(); tree.paths.len()],
-            has_schema: has_schema.collect(),
-            types: vec![None; tree.nodes().len()],
-            depth: 0,
-            owners: names.definitions.iter().filter_map(|it| it.at.node).zip(0..).collect(),
-            edges: vec![Vec::new(); names.definitions.len()],
-            intended: Vec::new(),
-            budget: Budget::default(),
-            steps: Rc::new(StepBudget::for_size(
-                tree.parsed.iter().map(|file| file.text.len()).sum(),
-            )),
+            searches: Budget::default(),
             name_templates: None,
+            found: Vec::new(),
+            has_user_schema: members
+                .map(|(path, file)| has_user_schema(path, file, files))
+                .collect(),
+            item_types: vec![None; unit.all().len()],
+            expression_types: TypeTable::default(),
+            depth: 0,
+            definition_of_item: names
+                .definitions
+                .iter()
+                .map(|definition| definition.item)
+                .zip(0..)
+                .collect(),
+            dependencies: vec![Vec::new(); names.definitions.len()],
+            intended: Vec::new(),
+            steps: Rc::new(StepBudget::for_size(size)),
             names,
         }
     }
 
-    pub(crate) fn run(mut self) -> (Names, Vec<FileDiagnostic>) {
-        self.structure();
-        for node in self.tree.nodes() {
-            self.check_value(node);
+    fn run(&mut self) {
+        self.check_structure();
+        for item in self.unit.all() {
+            self.check_value(item);
         }
         for id in 0..self.names.definitions.len() {
             self.names.definitions[id].of = self.type_of_definition(id);
         }
-        self.tool.rules.check(&mut self);
-        self.cycles();
-        if self.tree.is_complete {
-            self.unused();
+        self.tool.rules.check(self);
+        self.check_cycles();
+        if self.unit.is_complete {
+            self.check_unused();
         }
-        let mut all = Vec::new();
-        for (file, mut found) in self.found.into_iter().enumerate() {
-            let Some(document) = self.tree.parsed[file].valid_document() else { continue };
-            // The body of a loop is visited for each element, and the schema checks constants too.
-            let mut seen = HashSet::default();
-            found.retain(|it| {
-                let message = (it.lint != wrong_type::NAME).then(|| it.message.clone());
-                !is_about_placeholder(it, document.text()) && seen.insert((it.span, message))
-            });
-            all.extend(
-                found
-                    .into_iter()
-                    .map(|it| FileDiagnostic { file, diagnostic: Diagnostic { code: None, ..it } }),
-            );
-        }
-        (self.names, all)
     }
 
-    fn structure(&mut self) {
-        let (tool, tree) = (self.tool, self.tree);
-        for (file, parsed) in tree.parsed.iter().enumerate() {
+    /// Returns what is reported of the mistakes that were found.
+    fn diagnostics(&mut self) -> Vec<FileDiagnostic> {
+        if self.found.is_empty() {
+            return Vec::new();
+        }
+        let judge = self.tool.rules.judge(self);
+        let is_valid: Vec<bool> =
+            self.unit.parsed.iter().map(|file| file.valid_document().is_some()).collect();
+        let mut seen = HashSet::default();
+        let mut reported = Vec::new();
+        for FileDiagnostic { file, diagnostic } in self.found.drain(..) {
+            if !is_valid[file] || is_about_placeholder(&diagnostic, &self.unit.parsed[file].text) {
+                continue;
+            }
+            let item = self.unit.around(file, diagnostic.span);
+            let Some(diagnostic) = judge(item, diagnostic) else { continue };
+            // The body of a loop is visited for each element. A wrong constant is found by the schema
+            // and by inference, in different words.
+            let wording = (diagnostic.lint != wrong_type::NAME).then(|| diagnostic.message.clone());
+            if seen.insert((file, diagnostic.span, wording)) {
+                reported.push(FileDiagnostic {
+                    file,
+                    diagnostic: Diagnostic { code: None, ..diagnostic },
+                });
+            }
+        }
+        reported
+    }
+
+    fn check_structure(&mut self) {
+        for (file, (path, parsed)) in self.unit.paths.iter().zip(self.unit.parsed).enumerate() {
             if let Some(document) = parsed.valid_document()
                 && !parsed.text.trim().is_empty()
-                && !self.has_schema[file]
-                && tool.rules.describes(&tree.paths[file], parsed)
+                && !self.has_user_schema[file]
+                && self.tool.rules.describes(path, parsed)
             {
-                self.found[file] = tool.schema.check(document, &|_, _| {});
+                self.report_in(file, self.tool.schema.check(document, &|_, _| {}));
             }
         }
-        for node in tree.nodes().filter(|it| it.iterator.is_some() && it.name() != "dynamic") {
-            let Some(block) = node.block().filter(|_| !self.has_schema[node.file]) else {
-                continue;
-            };
-            let outer =
-                node.parent().and_then(|it| it.body).map(|id| tool.schema.root().0.body(id));
-            if let Some(generator) = node.generator().filter(|it| it.attribute("labels").is_none())
-                && outer
-                    .and_then(|it| it.block(node.name()))
-                    .is_some_and(|it| it.labels != Labels::Exactly(0))
-            {
-                self.report(
-                    node,
-                    missing_attribute::missing(
-                        generator.span(),
-                        "labels",
-                        Some("dynamic"),
-                        "labels = […]",
-                    ),
-                );
-            }
-            if let Some(body) = node.body {
-                self.found[node.file].extend(tool.schema.check_block(body, node.document, block));
-            } else if let Some(outer) = outer.filter(|it| !it.open && it.block("dynamic").is_some())
-            {
-                self.unknown_block(node, &crate::schema::match_body::names(outer, true));
+        for item in self.unit.all() {
+            if let Some(generator) = item.generator().filter(|_| !self.has_user_schema[item.file]) {
+                self.check_generated(item, generator);
             }
         }
     }
 
-    pub(crate) fn report(&mut self, at: Node<'_>, diagnostic: Diagnostic) {
-        self.found[at.file].push(diagnostic);
+    /// Checks the `content` of a `dynamic` block as the block that it generates.
+    fn check_generated(&mut self, content: Item<'a>, generator: Item<'a>) {
+        let outer = content.parent().and_then(|parent| parent.body).map(|id| self.tool.body(id));
+        let Some(outer) = outer else { return };
+        let Some(declared) = outer.block(content.name()) else {
+            if !outer.open && outer.block("dynamic").is_some() {
+                self.unknown_block(content, &names(outer, true));
+            }
+            return;
+        };
+        if declared.labels != Labels::Exactly(0) && generator.attribute("labels").is_none() {
+            let missing = missing_attribute::missing(
+                generator.span(),
+                "labels",
+                Some("dynamic"),
+                "labels = […]",
+            );
+            self.report(content, missing);
+        }
+        let block = content.node.to_block();
+        let found = self.tool.schema.check_block(declared.body, content.node.document(), &block);
+        self.report_in(content.file, found);
+    }
+
+    pub(crate) fn report(&mut self, item: Item<'_>, diagnostic: Diagnostic) {
+        self.report_in(item.file, [diagnostic]);
+    }
+
+    pub(crate) fn report_in(&mut self, file: usize, found: impl IntoIterator<Item = Diagnostic>) {
+        self.found.extend(found.into_iter().map(|diagnostic| FileDiagnostic { file, diagnostic }));
     }
 
     /// Reports a mistake that is left to the user's schema, if the file has one.
-    pub(crate) fn report_structure(&mut self, at: Node<'_>, diagnostic: Diagnostic) {
-        if !self.has_schema[at.file] {
-            self.report(at, diagnostic);
+    pub(crate) fn report_structure(&mut self, item: Item<'_>, diagnostic: Diagnostic) {
+        if !self.has_user_schema[item.file] {
+            self.report(item, diagnostic);
         }
     }
 
-    pub(crate) fn unknown_block(&mut self, at: Node<'_>, known: &[&str]) {
-        let meant = self.budget.similar_name(at.name(), known.iter().copied());
-        self.report_structure(
-            at,
-            unknown_block::unknown_type(at.key(), at.parent().map(Node::name), meant),
-        );
-    }
-
-    /// Turns the diagnostics in `items` that match `test` into warnings. The items are in the order of
-    /// the tree, and do not overlap.
-    pub(crate) fn soften(&mut self, items: &[Node<'_>], test: impl Fn(&Diagnostic) -> bool) {
-        for (file, found) in self.found.iter_mut().enumerate() {
-            for found in found.iter_mut().filter(|it| test(it)) {
-                let at = items
-                    .partition_point(|it| (it.file, it.extent().end) <= (file, found.span.start));
-                found.mild |= items
-                    .get(at)
-                    .is_some_and(|it| it.file == file && it.extent().start <= found.span.start);
-            }
-        }
+    pub(crate) fn unknown_block(&mut self, block: Item<'_>, known: &[&str]) {
+        let suggestion = self.searches.similar_name(block.name(), known.iter().copied());
+        let parent = block.parent().map(Item::name);
+        self.report_structure(block, unknown_block::unknown_type(block.key(), parent, suggestion));
     }
 }
 

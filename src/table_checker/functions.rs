@@ -5,7 +5,7 @@ use crate::types::Functions;
 use foldhash::HashMap;
 
 /// The functions that Nomad, Packer and Bake share.
-pub(crate) const COMMON: &str = include_str!("functions.txt");
+pub(crate) const COMMON_FUNCTIONS: &str = include_str!("functions.txt");
 
 /// Reads tables. Later entries replace earlier ones.
 pub(crate) fn functions(tables: &[&'static str]) -> Functions {

@@ -1,41 +1,45 @@
-//! Checks for the languages of tools such as Nomad and Packer. A [`Tool`] describes a language with a
-//! schema, a table of functions and its kinds of names; one [`Checker`] reads that description.
+//! A checker that tables drive, for the languages of tools such as Nomad and Packer. A [`Tool`] describes
+//! a language with a schema, a table of functions and its kinds of names. [`Checker`] reads that.
 
-pub(crate) mod analyzer;
+mod analyzer;
 mod checker;
-pub(crate) mod functions;
-pub(crate) mod names;
+mod definitions;
+mod editor;
+mod functions;
+mod items;
+mod kinds;
+mod names;
+mod rename;
 mod scope;
-mod tree;
-pub(crate) mod values;
+mod symbols;
+mod values;
 mod variables;
 
+pub(crate) use analyzer::{TableAnalyzer, Tools};
 pub(crate) use checker::{Checker, has_placeholder};
-pub(crate) use functions::functions;
-pub(crate) use names::{Definer, Kind, LOCAL, Mention, Names, Repeats};
-pub(crate) use scope::{failure, object, step, unknown_name};
-pub(crate) use tree::{Node, Tree};
-pub(crate) use values::mismatches;
+pub(crate) use functions::{COMMON_FUNCTIONS, functions};
+pub(crate) use items::{Item, UnitItems};
+pub(crate) use kinds::{Definer, Kind, LOCAL, Repeats, VARIABLE};
+pub(crate) use names::{Mention, Names, last_part};
+pub(crate) use rename::{check_unit, find_word};
+pub(crate) use scope::{Call, NamedStep, failure, named_step, object, unknown_name};
+pub(crate) use values::{WrittenString, mismatches};
+pub(crate) use variables::is_default;
 
 use crate::db::{Files, ParsedFile};
-use crate::diagnostic::FileDiagnostic;
-use crate::omission::{OmissionKind, Omissions};
+use crate::diagnostic::Diagnostic;
+use crate::languages::Family;
 use crate::schema::built_in::BuiltIn;
-use crate::span::Span;
-use crate::types::{Functions, Problem, Reference, StepBudget, Type};
-use hcl_edit::expr::FuncCall;
-use std::path::{Path, PathBuf};
-use std::rc::Rc;
-use std::sync::{Arc, LazyLock};
-
-/// The tools that need no analyzer of their own.
-pub(crate) static ALL: &[&Tool] =
-    &[&crate::nomad::NOMAD, &crate::packer::PACKER, &crate::bake::BAKE];
+use crate::schema::{Body, BodyId};
+use crate::types::{Functions, Problem, Reference, Type};
+use std::path::Path;
+use std::sync::LazyLock;
 
 /// Description of a language.
 pub(crate) struct Tool {
     /// The name in [`crate::languages`].
     pub(crate) language: &'static str,
+    pub(crate) family: Family,
     pub(crate) schema: BuiltIn,
     pub(crate) functions: LazyLock<Functions>,
     pub(crate) kinds: &'static [&'static Kind],
@@ -45,6 +49,29 @@ pub(crate) struct Tool {
     pub(crate) reads_directory: bool,
     pub(crate) rules: &'static dyn Rules,
 }
+
+impl Tool {
+    /// Returns a body of the schema.
+    pub(crate) fn body(&'static self, id: BodyId) -> &'static Body {
+        let (schema, _) = self.schema.root();
+        schema.body(id)
+    }
+
+    /// Returns the body of a whole file.
+    pub(crate) fn top_level(&'static self) -> &'static Body {
+        let (schema, root) = self.schema.root();
+        schema.body(root)
+    }
+
+    /// Returns the kind of the names whose references start with `root`.
+    fn kind_with_root(&self, root: &str) -> Option<&'static Kind> {
+        self.kinds.iter().copied().find(|kind| kind.root == Some(root))
+    }
+}
+
+/// Decides how a mistake is reported, given the innermost item around it. Returns `None` if the tool
+/// accepts it.
+pub(crate) type Judge<'a> = Box<dyn Fn(Option<Item<'a>>, Diagnostic) -> Option<Diagnostic> + 'a>;
 
 /// What the tables of a language cannot express.
 pub(crate) trait Rules: Sync {
@@ -58,73 +85,49 @@ pub(crate) trait Rules: Sync {
         self.describes(path, file)
     }
 
-    /// Resolves a reference in the attribute `at`, or leaves it to the kinds of names.
+    /// Resolves a reference in an attribute like [`crate::types::Scope::resolve`], or leaves it to the
+    /// kinds of names.
     fn resolve<'a>(
         &self,
         checker: &mut Checker<'a>,
-        at: Node<'a>,
+        attribute: Item<'a>,
         reference: &Reference<'_>,
         problems: &mut Vec<Problem>,
     ) -> Option<(Type, usize)>;
 
-    /// Looks at a call in the attribute `at`. Returns whether the table of functions does not apply.
+    /// Looks at a call of a function. Returns whether the table of functions does not apply.
     fn call<'a>(
         &self,
-        _checker: &mut Checker<'a>,
-        _at: Node<'a>,
-        _call: (&FuncCall, Span),
-        _problems: &mut Vec<Problem>,
+        checker: &mut Checker<'a>,
+        call: Call<'_, 'a>,
+        problems: &mut Vec<Problem>,
+    ) -> bool;
+
+    /// Returns the directory at which the relative paths in calls of `file` start, if it is known.
+    fn base<'a>(&self, _attribute: Item<'a>) -> Option<&'a Path> {
+        None
+    }
+
+    /// Checks whether a file outside of the unit may define a name that `item` uses.
+    fn is_defined_elsewhere(
+        &self,
+        _item: Item<'_>,
+        _kind: &Kind,
+        _name: &str,
+        _: Files<'_>,
     ) -> bool {
         false
     }
 
-    /// Returns the directory at which the relative paths in calls of `file` start, if it is known.
-    fn base<'a>(&self, _at: Node<'a>) -> Option<&'a Path> {
-        None
-    }
-
-    /// Checks whether a file outside of the unit may define a name that `at` uses.
-    fn is_defined_elsewhere(&self, _at: Node<'_>, _kind: &Kind, _name: &str, _: Files<'_>) -> bool {
-        false
-    }
-
-    /// Checks whether a file outside of the unit may use a name that `at` defines.
-    fn is_used_elsewhere(&self, _at: Node<'_>, _name: &str, _: Files<'_>) -> bool {
+    /// Checks whether a file outside of the unit may use a name that `item` defines.
+    fn is_used_elsewhere(&self, _item: Item<'_>, _name: &str, _: Files<'_>) -> bool {
         false
     }
 
     /// Runs further checks, after all values are inferred.
     fn check(&self, checker: &mut Checker<'_>);
-}
 
-/// The names and the mistakes in files that a tool reads together.
-#[derive(Default)]
-pub(crate) struct Analysis {
-    pub(crate) paths: Vec<PathBuf>,
-    pub(crate) names: Names,
-    pub(crate) diagnostics: Vec<FileDiagnostic>,
-    pub(crate) omissions: Omissions,
-}
-
-impl Tool {
-    /// Returns the tool of the language with this name.
-    pub(crate) fn named(language: &str) -> Option<&'static Self> {
-        ALL.iter().copied().find(|tool| tool.language == language)
-    }
-
-    pub(crate) fn analyze(&'static self, paths: Vec<PathBuf>, files: Files<'_>) -> Analysis {
-        let parsed: Vec<Arc<ParsedFile>> = paths.iter().map(|path| files.get(path)).collect();
-        let tree = Tree::new(self, &paths, &parsed);
-        let checker = Checker::new(self, &tree, files);
-        let steps = Rc::clone(&checker.steps);
-        let (names, diagnostics) = checker.run();
-        let mut omissions = Omissions::default();
-        if steps.is_exhausted() {
-            omissions.add(OmissionKind::Values, StepBudget::REASON, None);
-        }
-        if !tree.is_complete {
-            omissions.add(OmissionKind::Names, "one of its files cannot be read as HCL", None);
-        }
-        Analysis { paths, names, diagnostics, omissions }
-    }
+    /// Returns what reports the mistakes that the checks have found. The tables say what is wrong, but
+    /// each tool overlooks some of it.
+    fn judge<'a>(&self, checker: &Checker<'a>) -> Judge<'a>;
 }

@@ -1,61 +1,45 @@
 //! The types of attributes and definitions, and their checks against the declared types.
 
-use crate::diagnostic::Diagnostic;
+use super::scope::AttributeScope;
+use super::{Checker, Item, has_placeholder};
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{invalid_value, invalid_version, unknown_block, wrong_type};
 use crate::schema::evaluate::place;
+use crate::schema::rules::AttributeRules;
+use crate::schema::types::Type as SchemaType;
 use crate::schema::types::fit::Step;
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueRef};
-use crate::syntax::parse::expression;
-use crate::table_checker::scope::InAttribute;
-use crate::table_checker::{Checker, Node, has_placeholder};
 use crate::types::{
-    Collection, Inferred, Key, Marks, Scope, Type, constraint, convert, infer, infer_json,
-    infer_tokens,
+    Collection, Inferred, Key, Marks, Mismatch, Type, convert, declared_type, infer_attribute,
 };
 use crate::version::Constraint;
 
 /// Maximum length of a chain of definitions that inference follows at once.
 const MAX_DEPTH: usize = 12;
 
-/// Infers a value. Returns `None` if it cannot be parsed.
-pub(crate) fn infer_value(
-    scope: &mut dyn Scope,
-    document: Document<'_>,
-    value: ValueRef<'_>,
-) -> Option<Inferred> {
-    let (text, span) = (document.text(), value.span());
-    match value {
-        ValueRef::Json(value) => Some(infer_json(Some(scope), text, value)),
-        ValueRef::Native(tokens) => infer_tokens(scope, text, tokens).or_else(|| {
-            // Parsing long heredocs would take most of the time.
-            if value.is_plain_text() {
-                return Some(Type::STRING.into());
-            }
-            Some(infer(scope, document.expression(value)?, &text[span.range()], &|it| {
-                it.shifted(span.start)
-            }))
-        }),
-    }
+/// A string in a value.
+pub(crate) struct WrittenString {
+    /// The text, unless it is not known.
+    pub(crate) text: Option<String>,
+    pub(crate) span: Span,
 }
 
-/// Reports the parts of a value of the type `of` that do not fit `target`.
+/// Reports the parts of the `value` of `name`, whose type is `of`, that do not fit `target`.
 pub(crate) fn mismatches(
-    text: &str,
-    (name, value): (&str, ValueRef<'_>),
+    document: Document<'_>,
+    name: &str,
+    value: ValueRef<'_>,
     of: &Type,
     target: &Type,
 ) -> Vec<Diagnostic> {
-    let all = convert(of, target).err().unwrap_or_default().into_iter();
-    all.map(|mismatch| {
-        let span = place(text, value, &Step::path(&mismatch.path));
+    let report = |mismatch: Mismatch| {
+        let span = place(document.text(), value, &Step::path(&mismatch.path));
         let name = format!("{name}{}", Key::written(&mismatch.path));
-        Diagnostic {
-            mild: !mismatch.is_certain,
-            ..wrong_type::mismatch(span, &name, &mismatch.reason, None)
-        }
-    })
-    .collect()
+        wrong_type::mismatch(span, &name, &mismatch.reason, None)
+            .at_most(Severity::error_if(mismatch.is_certain))
+    };
+    convert(of, target).err().into_iter().flatten().map(report).collect()
 }
 
 /// Checks whether Go reads `text` as a duration.
@@ -71,81 +55,98 @@ fn is_duration(text: &str) -> bool {
             && units.all(|unit| ["ns", "us", "µs", "μs", "ms", "s", "m", "h"].contains(&unit)))
 }
 
+/// Returns a string that is known, and that the tool gets as it is.
+fn final_text(of: &Type) -> Option<&str> {
+    of.as_str().filter(|text| !has_placeholder(text))
+}
+
 impl<'a> Checker<'a> {
     /// Returns the type of an attribute. The first call reports the mistakes in its value.
-    pub(crate) fn type_of(&mut self, at: Node<'a>) -> Type {
-        if let Some(known) = &self.types[at.id] {
+    pub(crate) fn type_of(&mut self, attribute: Item<'a>) -> Type {
+        if let Some(known) = &self.item_types[attribute.id] {
             return known.clone();
         }
-        let Some(value) = at.value().filter(|_| self.depth < MAX_DEPTH) else {
+        if attribute.is_block || self.depth >= MAX_DEPTH {
             return Type::UNKNOWN;
-        };
-        self.types[at.id] = Some(Type::UNKNOWN);
+        }
+        // A value that refers to itself sees this.
+        self.item_types[attribute.id] = Some(Type::UNKNOWN);
         self.depth += 1;
-        let of = match (at.parent().map(Node::name), at.name()) {
-            (Some("variable"), "type") if at.rules.is_some() => self.constraint(at),
+        let of = match (attribute.parent().map(Item::name), attribute.name()) {
+            (Some("variable"), "type") if attribute.rules.is_some() => {
+                self.declared_type(attribute)
+            }
             (Some("dynamic"), "iterator")
             | (Some("function"), "params" | "variadic_params" | "variadic_param") => None,
-            _ => self.infer(at, value),
+            _ => self.infer(attribute),
         };
         self.depth -= 1;
-        self.types[at.id].insert(of.unwrap_or(Type::UNKNOWN)).clone()
+        self.item_types[attribute.id].insert(of.unwrap_or(Type::UNKNOWN)).clone()
     }
 
-    fn infer(&mut self, at: Node<'a>, value: ValueRef<'a>) -> Option<Type> {
-        let Some(Inferred { of, problems }) =
-            infer_value(&mut InAttribute { checker: self, at }, at.document, value)
-        else {
-            self.names
-                .computed
-                .extend(self.tool.kinds.iter().map(|kind| (kind.noun, at.file, at.span())));
+    fn infer(&mut self, attribute: Item<'a>) -> Option<Type> {
+        // Parsing long heredocs would take most of the time.
+        if attribute.value()?.is_plain_text() && attribute.node.literal().is_none() {
+            return Some(Type::STRING);
+        }
+        let mut scope = AttributeScope { checker: self, attribute };
+        let Some(Inferred { of, problems }) = infer_attribute(&mut scope, attribute.node) else {
+            for kind in self.tool.kinds {
+                self.names.add_computed(kind, attribute.file, attribute.span());
+            }
             return None;
         };
         // An unknown item is reported as a whole.
-        let schema = self.tool.schema.root().0;
-        let is_unknown = at.ancestors().any(|it| {
-            let is_closed = it.parent().map_or(it.block().is_some(), |outer| {
-                outer.body.is_some_and(|id| !schema.body(id).open)
-            });
-            is_closed && it.rules.is_none() && it.body.is_none()
-        });
-        let mut collections = at.ancestors().filter_map(|it| it.generator()?.attribute("for_each"));
-        let is_optional = collections.any(|it| self.type_of(it).length() < Some(1));
-        for problem in problems.into_iter().filter(|_| !is_unknown) {
-            let found = problem.into_diagnostic(true);
-            self.report(at, if is_optional { found.mild() } else { found });
+        if !problems.is_empty() && !attribute.ancestors().any(|item| self.is_unknown_item(item)) {
+            let severity = Severity::warning_if(self.may_not_be_generated(attribute));
+            let found =
+                problems.into_iter().map(|problem| problem.into_diagnostic(true).at_most(severity));
+            self.report_in(attribute.file, found);
         }
         Some(of)
     }
 
-    fn constraint(&mut self, at: Node<'a>) -> Option<Type> {
-        let (span, out) = (at.span(), &mut self.found[at.file]);
-        if at.document.is_json() {
-            let source = at.value()?.string(at.document.text())?.text;
-            return Some(constraint(&expression(&source)?, &source, &|_| span, out).bounded());
-        }
-        Some(
-            constraint(at.expression()?, at.text(span), &|it| it.shifted(span.start), out)
-                .bounded(),
-        )
+    fn is_unknown_item(&self, item: Item<'a>) -> bool {
+        let is_in_closed_body = match item.parent() {
+            Some(parent) => parent.body.is_some_and(|id| !self.tool.body(id).open),
+            None => item.is_block,
+        };
+        is_in_closed_body && item.rules.is_none() && item.body.is_none()
     }
 
-    pub(crate) fn type_of_definition(&mut self, id: usize) -> Type {
-        let node = self.defining(id);
-        let default = match (node.top().name(), node.value()) {
-            ("locals", Some(_)) => return self.type_of(node),
-            (_, Some(_)) => Some(node),
-            ("local", _) => {
-                return node.attribute("expression").map_or(Type::UNKNOWN, |it| self.type_of(it));
+    /// Checks whether an item is in a `dynamic` block that may have no elements.
+    fn may_not_be_generated(&mut self, item: Item<'a>) -> bool {
+        let mut collections =
+            item.ancestors().filter_map(|block| block.generator()?.attribute("for_each"));
+        collections
+            .any(|collection| self.type_of(collection).length().is_none_or(|length| length == 0))
+    }
+
+    fn declared_type(&mut self, attribute: Item<'a>) -> Option<Type> {
+        let mut errors = Vec::new();
+        let of = declared_type(&attribute.node.tree()?, &mut errors);
+        self.report_in(attribute.file, errors);
+        Some(of)
+    }
+
+    pub(super) fn type_of_definition(&mut self, id: usize) -> Type {
+        let item = self.defining(id);
+        let default = match item.top().name() {
+            "locals" => return self.type_of(item),
+            _ if !item.is_block => Some(item),
+            "local" => {
+                return item
+                    .attribute("expression")
+                    .map_or(Type::UNKNOWN, |value| self.type_of(value));
             }
-            ("variable", _) => match node.attribute("type") {
+            "variable" => match item.attribute("type") {
                 Some(declared) => return self.type_of(declared).without_defaults(),
-                None => node.attribute("default"),
+                None => item.attribute("default"),
             },
             _ => None,
         };
         // Another value can replace a default, but has to be of the same kind.
-        match default.map(|it| self.type_of(it)) {
+        match default.map(|default| self.type_of(default)) {
             Some(of) if of.is_primitive() => of.erased(),
             Some(of) if of.is_keyed() => Type::collection(Collection::Mapping, Type::UNKNOWN),
             Some(of) if of.is_sequence() => Type::collection(Collection::Sequence, Type::UNKNOWN),
@@ -154,117 +155,124 @@ impl<'a> Checker<'a> {
     }
 
     /// Reports the parts of an attribute that do not fit `target`.
-    pub(crate) fn expect(&mut self, at: Node<'a>, target: &Type) {
-        let (of, Some(value)) = (self.type_of(at), at.value()) else { return };
-        if !self.has_schema[at.file] {
-            self.found[at.file].extend(mismatches(
-                at.document.text(),
-                (at.name(), value),
-                &of,
-                target,
-            ));
+    pub(crate) fn expect(&mut self, attribute: Item<'a>, target: &Type) {
+        let of = self.type_of(attribute);
+        let Some(value) = attribute.value() else { return };
+        for diagnostic in
+            mismatches(attribute.node.document(), attribute.name(), value, &of, target)
+        {
+            self.report_structure(attribute, diagnostic);
         }
     }
 
     /// Reports an attribute whose type is known and fails `test`. `noun` describes the expected type.
-    pub(crate) fn expect_kind(&mut self, at: Node<'a>, test: fn(&Type) -> bool, noun: &str) {
-        let of = self.type_of(at);
+    pub(crate) fn expect_kind(&mut self, attribute: Item<'a>, test: fn(&Type) -> bool, noun: &str) {
+        let of = self.type_of(attribute);
         if !of.is_unknown() && !of.is_null() && !test(&of) {
+            let reason = of.instead_of(noun);
             self.report_structure(
-                at,
-                wrong_type::mismatch(at.span(), at.name(), &of.instead_of(noun), None),
+                attribute,
+                wrong_type::mismatch(attribute.span(), attribute.name(), &reason, None),
             );
         }
     }
 
-    pub(crate) fn expect_versions(&mut self, at: Node<'a>) -> Option<Constraint> {
-        let of = self.type_of(at);
-        let parsed =
-            Constraint::parse(of.as_str().filter(|it| !it.is_empty() && !has_placeholder(it))?);
-        parsed.map_err(|clause| self.report(at, invalid_version::invalid(at.span(), clause))).ok()
+    /// Reports an attribute that is not a constraint for versions.
+    pub(crate) fn expect_versions(&mut self, attribute: Item<'a>) {
+        let of = self.type_of(attribute);
+        if let Some(Err(clause)) =
+            final_text(&of).filter(|text| !text.is_empty()).map(Constraint::parse)
+        {
+            self.report(attribute, invalid_version::invalid(attribute.span(), clause));
+        }
     }
 
-    /// Returns the string of an attribute, or the strings in its list or map, each with its span. Those
-    /// that are not known are `None`.
-    pub(crate) fn strings(&mut self, at: Node<'a>) -> Vec<(Option<String>, Span)> {
-        let (of, Some(value)) = (self.type_of(at), at.value()) else { return Vec::new() };
-        let text = |of: &Type| of.as_str().filter(|it| !has_placeholder(it)).map(str::to_owned);
-        if let Some(items) = of.items() {
-            let written = value
-                .elements(at.document.text())
-                .filter(|it| it.len() == items.len())
-                .unwrap_or_default();
-            return items
+    /// Reports an attribute whose value is not what `expected` describes.
+    pub(crate) fn report_invalid(&mut self, attribute: Item<'a>, expected: &str) {
+        self.report_structure(
+            attribute,
+            invalid_value::expected(attribute.span(), attribute.name(), expected),
+        );
+    }
+
+    /// Returns the string of an attribute, or the strings in its list or map.
+    pub(crate) fn strings(&mut self, attribute: Item<'a>) -> Vec<WrittenString> {
+        if attribute.is_block {
+            return Vec::new();
+        }
+        let of = self.type_of(attribute);
+        let string = |of: Option<&Type>, span| WrittenString {
+            text: of.and_then(final_text).map(str::to_owned),
+            span,
+        };
+        if let Some(elements) = of.items() {
+            let written =
+                attribute.node.elements().filter(|written| written.len() == elements.len());
+            let span = |index: usize| {
+                written.as_ref().map_or(attribute.span(), |written| written[index].span())
+            };
+            return elements
                 .iter()
                 .enumerate()
-                .map(|(n, of)| (text(of), written.get(n).unwrap_or(&value).span()))
+                .map(|(index, of)| string(Some(of), span(index)))
                 .collect();
         }
-        match at.document.entries(value).filter(|it| !it.is_empty()) {
+        match attribute.node.entries().filter(|entries| !entries.is_empty()) {
             Some(entries) => entries
                 .iter()
-                .map(|(key, value)| (of.field(&key.text).and_then(text), value.span()))
+                .map(|(key, value)| string(of.field(&key.text), value.span()))
                 .collect(),
-            None => vec![(text(&of), at.span())],
+            None => vec![string(Some(&of), attribute.span())],
         }
     }
 
-    pub(crate) fn check_value(&mut self, at: Node<'a>) {
-        let (of, parent) = (self.type_of(at), at.parent());
-        let in_values =
-            |it: Node<'_>| it.body.is_some() && matches!(it.name(), "locals" | "variables");
-        if at.block().is_some() && parent.is_some_and(in_values) {
-            self.report_structure(at, unknown_block::not_an_attribute(at.key()));
+    pub(super) fn check_value(&mut self, item: Item<'a>) {
+        let of = self.type_of(item);
+        let has_only_values = |block: Item<'_>| {
+            block.body.is_some() && matches!(block.name(), "locals" | "variables")
+        };
+        if item.is_block && item.parent().is_some_and(has_only_values) {
+            self.report_structure(item, unknown_block::not_an_attribute(item.key()));
         }
-        let Some(rules) = at.rules else { return };
-        let declared =
-            parent.filter(|_| at.name() == "default").and_then(|it| it.attribute("type"));
-        let target = declared.map_or_else(|| rules.of.constraint(), |it| self.type_of(it));
-        self.expect(at, &target);
-        match at.name() {
-            "default" => self.validate_default(at, &target),
-            "for_each" => self.expect_kind(at, |of| !of.is_primitive(), "a list or a map"),
+        if let Some(rules) = item.rules {
+            self.check_type(item, rules, &of);
+            self.check_format(item, rules, &of);
+        }
+    }
+
+    fn check_type(&mut self, attribute: Item<'a>, rules: &AttributeRules, of: &Type) {
+        let variable = attribute.parent().filter(|_| attribute.name() == "default");
+        let target = match variable.and_then(|variable| variable.attribute("type")) {
+            Some(declared) => self.type_of(declared),
+            None => rules.of.constraint(),
+        };
+        self.expect(attribute, &target);
+        let is_certainly_null =
+            |element: &Type| element.is_null() && element.marks() == Marks::NONE;
+        match attribute.name() {
+            "default" => self.validate_default(attribute, &target),
+            "for_each" => self.expect_kind(attribute, |of| !of.is_primitive(), "a list or a map"),
             _ if target.is_sequence()
-                && of.items().is_some_and(|all| {
-                    all.iter().any(|it| it.is_null() && it.marks() == Marks::NONE)
-                }) =>
+                && of.items().unwrap_or_default().iter().any(is_certainly_null) =>
             {
-                self.report_structure(
-                    at,
-                    invalid_value::expected(at.span(), at.name(), "a list without `null`"),
-                );
+                self.report_invalid(attribute, "a list without `null`");
             }
             _ => {}
         }
-        let is_integer = matches!(rules.of, crate::schema::types::Type::Number);
-        if !is_integer
-            && self.tool.durations.contains(&at.name())
-            && of
-                .as_str()
-                .is_some_and(|it| !it.is_empty() && !has_placeholder(it) && !is_duration(it))
+    }
+
+    /// Checks durations, and numbers, all of which are whole except for weights.
+    fn check_format(&mut self, attribute: Item<'a>, rules: &AttributeRules, of: &Type) {
+        if matches!(rules.of, SchemaType::Number) {
+            if attribute.name() != "weight"
+                && of.as_number().is_some_and(|number| !number.is_whole())
+            {
+                self.report_invalid(attribute, "a whole number");
+            }
+        } else if self.tool.durations.contains(&attribute.name())
+            && final_text(of).is_some_and(|text| !text.is_empty() && !is_duration(text))
         {
-            self.report_structure(
-                at,
-                invalid_value::expected(
-                    at.span(),
-                    at.name(),
-                    "a duration such as `90s` or `1h30m`",
-                ),
-            );
-        } else if is_integer
-            && at.name() != "weight"
-            && of.as_number().is_some_and(|it| !it.is_whole())
-        {
-            self.report_structure(
-                at,
-                invalid_value::expected(at.span(), at.name(), "a whole number"),
-            );
+            self.report_invalid(attribute, "a duration such as `90s` or `1h30m`");
         }
     }
-}
-
-/// Checks whether an attribute is the default of a variable.
-pub(crate) fn is_default(at: Node<'_>) -> bool {
-    let top = at.top().name();
-    top == "variables" || (top == "variable" && at.name() == "default")
 }

@@ -1,41 +1,27 @@
-//! Terraform and OpenTofu modules: the symbols that the files of a directory define and refer to.
+//! Terraform and OpenTofu.
 //!
-//! [`FileIndex::of`] records them for one file, native or JSON. [`Module::new`] combines the files
-//! of a directory, as [`crate::rootform::root`] does for source roots.
+//! The files of a directory are read into one model of their module. The grammar, the types, the
+//! providers, all other checks, the lints and the editor read that model. The public items here are a
+//! view of it for single files: see [`FileIndex`] and [`Module`].
 
 mod address;
 pub(crate) mod analyzer;
-pub(crate) mod checks;
-mod connections;
+mod checks;
+pub(crate) mod deployment;
 pub(crate) mod editor;
-mod expression;
-mod file_index;
-mod gaps;
 pub(crate) mod grammar;
-mod index;
-mod module;
-mod pass;
-mod pinned;
+pub(crate) mod model;
+pub(crate) mod pass;
 pub(crate) mod providers;
-mod role;
-mod symbols;
-#[cfg(test)]
-mod tests;
 pub(crate) mod typing;
-mod unit;
 
-pub(crate) use connections::{Index, Selector};
-pub use file_index::{
-    Call, Definition, Details, EmptyComparison, FileIndex, Place, Reference, Requirement, Symbol,
-    SymbolKind, Usage, Variable,
-};
-pub(crate) use gaps::Gap;
 pub use grammar::check_blocks;
-pub(crate) use module::Absence;
-pub use module::{Defined, LocalModules, Module};
-pub(crate) use pass::{ModuleContext, ModulePass};
-pub(crate) use pinned::pinned_version;
-pub use role::Role;
-pub(crate) use symbols::all_occurrences;
-pub use symbols::occurrences;
-pub(crate) use unit::{Callers, Calls, ModuleFile, ModuleFiles, module_directory};
+pub use model::{Place, Reference, Role, Symbol, SymbolKind, Usage, Variable};
+
+// The public paths of items that are defined elsewhere.
+#[allow(deprecated)]
+pub use crate::compat::file_index::{
+    Call, Definition, Details, EmptyComparison, FileIndex, Requirement,
+};
+#[allow(deprecated)]
+pub use crate::compat::module::{Defined, LocalModules, Module, occurrences};

@@ -1,22 +1,73 @@
-//! The passes of lints for modules.
+//! Passes that read the model of a module: its declarations, references and calls.
+//!
+//! A lint that needs values or types is a [`crate::analysis::UnitPass`].
 
-use super::{LocalModules, Module};
-use crate::analysis::{Options, Pass};
-use crate::diagnostic::{FileDiagnostic, Texts};
-
-/// What a pass gets besides the module.
-pub(crate) struct ModuleContext<'a> {
-    pub(crate) texts: Texts<'a>,
-    pub(crate) options: &'a Options,
-}
+use super::model::{Declaration, Module, References};
+use crate::analysis::{LintOptions, Pass};
+use crate::diagnostic::{Diagnostic, FileDiagnostic, RelatedFile, Severity};
+use crate::span::Span;
+use std::cell::RefCell;
+use std::ops::Deref;
+use std::sync::Arc;
 
 /// Checks a module.
-pub(crate) struct ModulePass(
-    pub(crate) fn(&Module<'_>, LocalModules<'_>, &ModuleContext<'_>, &mut Vec<FileDiagnostic>),
-);
+pub(crate) struct ModulePass(pub(crate) fn(&ModuleContext<'_>));
 
 impl Pass for ModulePass {
     fn reads_unit(&self) -> bool {
         true
+    }
+}
+
+/// What is only computed for a module if a pass asks for it.
+pub(crate) trait ModuleQueries {
+    fn references(&self) -> &References;
+
+    /// Returns the module that a call runs, if it is local or installed.
+    fn called(&self, call: &Declaration) -> Option<Arc<Module>>;
+
+    fn text(&self, file: usize) -> Arc<str>;
+
+    /// Returns a file, for a diagnostic in another one that refers to it.
+    fn related(&self, file: usize) -> Arc<RelatedFile>;
+
+    /// Returns the severity of a mistake in a value. Terraform may never look at some, such as those
+    /// in a `dynamic` block without elements.
+    fn severity_at(&self, file: usize, span: Span) -> Severity;
+}
+
+/// What a [`ModulePass`] can ask, and where it reports.
+pub(crate) struct ModuleContext<'a> {
+    pub(crate) module: &'a Module,
+    /// The options of the lint.
+    pub(crate) options: LintOptions<'a>,
+    queries: &'a dyn ModuleQueries,
+    found: RefCell<Vec<FileDiagnostic>>,
+}
+
+impl<'a> Deref for ModuleContext<'a> {
+    type Target = dyn ModuleQueries + 'a;
+
+    fn deref(&self) -> &Self::Target {
+        self.queries
+    }
+}
+
+impl ModuleContext<'_> {
+    pub(crate) fn report(&self, file: usize, diagnostic: Diagnostic) {
+        self.found.borrow_mut().push(FileDiagnostic { file, diagnostic });
+    }
+}
+
+impl ModulePass {
+    pub(crate) fn run(
+        &self,
+        module: &Module,
+        queries: &dyn ModuleQueries,
+        options: LintOptions<'_>,
+    ) -> Vec<FileDiagnostic> {
+        let context = ModuleContext { module, options, queries, found: RefCell::default() };
+        (self.0)(&context);
+        context.found.into_inner()
     }
 }

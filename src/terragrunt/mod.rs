@@ -1,14 +1,19 @@
-//! Terragrunt: which Terraform module a unit runs, which files it reads, and which it adds to the module.
+//! Terragrunt: which Terraform module a unit runs, which files it reads and adds to the module, and the
+//! checks of its configurations.
 
-pub(crate) mod analyzer;
-pub(crate) mod checks;
-pub(crate) mod readers;
+mod analyzer;
+mod checks;
+mod editor;
+mod orchestrator;
+mod readers;
+mod rename;
 mod stacks;
-pub(crate) mod strings;
 mod symbols;
+mod texts;
 mod unit;
 
-pub(crate) use readers::{Readers, Reads};
-pub(crate) use stacks::{STACK_FILE, Stacks};
-pub(crate) use symbols::{inputs, occurrences};
-pub(crate) use unit::{Generated, UNKNOWN_NAME, Unit, Units};
+pub(crate) use analyzer::Terragrunt;
+pub(crate) use checks::{STACK, TERRAGRUNT, tool_of};
+pub(crate) use readers::Readers;
+use stacks::{STACK_FILE, Stacks};
+use unit::{Unit, Units};

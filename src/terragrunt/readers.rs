@@ -1,44 +1,100 @@
 //! Which configurations include or read which others.
 
-use super::strings::{Scope, State, UNKNOWN, attribute, blocks};
+use super::texts::{Budget, Scope, Texts, UNKNOWN, tree_of, unknown};
 use super::unit::config_in;
 use super::{STACK_FILE, Stacks, Unit, Units};
 use crate::db::{Derived, Files, ParsedFile, parent};
-use crate::syntax::document::Item;
+use crate::syntax::document::{Document, Node};
+use crate::syntax::token::Token;
 use foldhash::{HashMap, HashSet};
-use hcl_edit::expr::FuncCall;
+use hcl_edit::expr::{Expression, FuncCall};
 use hcl_edit::visit::{Visit, visit_func_call};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-pub(crate) const READ: &str = "read_terragrunt_config";
+/// The function that reads another configuration.
+pub(super) const READ_CONFIG: &str = "read_terragrunt_config";
 
-/// The files whose values the unit or stack in a directory can see, each with the file that reads it.
+/// The files whose values the unit or stack in a directory can see.
 #[derive(Default, PartialEq, Eq)]
-pub(crate) struct Reads {
-    pub(crate) known: Vec<(PathBuf, PathBuf)>,
-    /// The ends of the names of files that were not found.
-    vague: Vec<(String, PathBuf)>,
+pub(super) struct Reads {
+    pub(super) known: Vec<Read>,
+    vague: Vec<VagueRead>,
 }
 
-/// Collects the paths in calls of [`READ`].
-struct Calls<'a>(Scope<'a>, Vec<String>);
+#[derive(PartialEq, Eq)]
+pub(super) struct Read {
+    pub(super) file: PathBuf,
+    reader: PathBuf,
+}
 
-impl Visit for Calls<'_> {
+/// The reading of a file that was not found.
+#[derive(PartialEq, Eq)]
+struct VagueRead {
+    end_of_name: String,
+    reader: PathBuf,
+}
+
+/// A configuration, with the directory of the unit as a part of which it is evaluated.
+struct Evaluated {
+    file: PathBuf,
+    unit: PathBuf,
+}
+
+/// Collects the paths in calls of [`READ_CONFIG`].
+struct ReadCalls<'a> {
+    scope: Scope<'a>,
+    paths: Texts,
+}
+
+/// Returns the name in `find_in_parent_folders("NAME")`.
+fn searched_name(path: &Expression) -> Option<&str> {
+    let call =
+        path.as_func_call().filter(|call| call.name.name.as_str() == "find_in_parent_folders")?;
+    call.args.get(0)?.as_str()
+}
+
+impl Visit for ReadCalls<'_> {
     fn visit_func_call(&mut self, call: &FuncCall) {
-        if let Some(path) = call.args.get(0).filter(|_| call.name.name.as_str() == READ) {
-            let texts = self.0.texts(path);
+        if let Some(path) = call.args.get(0).filter(|_| call.name.name.as_str() == READ_CONFIG) {
+            let texts = self.scope.texts(path);
             // A search that fails here can succeed where the unit is copied to.
-            let name =
-                path.as_func_call().filter(|it| it.name.name.as_str() == "find_in_parent_folders");
-            match name.and_then(|it| it.args.get(0)?.as_str()).filter(|_| texts == [UNKNOWN]) {
-                Some(name) => self.1.push(format!("{UNKNOWN}{name}")),
-                None => self.1.extend(texts),
+            match searched_name(path).filter(|_| texts == [UNKNOWN]) {
+                Some(name) => self.paths.push(format!("{UNKNOWN}{name}")),
+                None => self.paths.extend(texts),
             }
         }
         visit_func_call(self, call);
     }
+}
+
+/// Returns the paths that a configuration gives to [`READ_CONFIG`].
+fn read_paths(document: Document<'_>, scope: Scope<'_>) -> Texts {
+    let mut calls = ReadCalls { scope, paths: Vec::new() };
+    let may_call = |item: &Node<'_>| item.text(item.extent()).contains(READ_CONFIG);
+    let mut left: Vec<_> = document.top_level().iter().filter(may_call).collect();
+    while let Some(item) = left.pop() {
+        if item.is_block() {
+            left.extend(item.items().iter().filter(may_call));
+        } else if let Some(tree) = tree_of(item) {
+            calls.visit_expr(tree.expression());
+        } else {
+            calls.paths.extend(unknown());
+        }
+    }
+    calls.paths
+}
+
+/// Returns the paths of the includes whose values a configuration may see.
+fn exposed_paths(document: Document<'_>, scope: Scope<'_>) -> Texts {
+    let exposed = document
+        .top_level()
+        .blocks("include", 0)
+        .filter(|block| block.text(block.extent()).contains("expose"));
+    exposed
+        .flat_map(|block| block.attribute("path").map_or_else(unknown, |path| scope.texts_of(path)))
+        .collect()
 }
 
 impl Derived for Reads {
@@ -51,54 +107,48 @@ impl Derived for Reads {
             .clone()
             .into_iter()
             .chain(files.file(directory, STACK_FILE));
-        let mut left: Vec<_> = own.map(|file| (file, directory.to_owned())).collect();
-        let (mut reads, mut seen, state) = (Self::default(), HashSet::default(), &State::default());
-        while let Some((file, unit)) = left.pop() {
+        let mut left: Vec<_> =
+            own.map(|file| Evaluated { file, unit: directory.to_owned() }).collect();
+        let mut reads = Self::default();
+        let mut seen = HashSet::default();
+        let budget = Budget::default();
+        while let Some(Evaluated { file, unit }) = left.pop() {
             let parsed = files.get::<ParsedFile>(&file);
             let Some(document) = parsed.document() else { continue };
-            let mut calls =
-                Calls(Scope { files, unit: &unit, file: &file, state, depth: 0 }, Vec::new());
-            let mut items = if document.may_hold(READ) {
-                document.plain_items(document.root())
-            } else {
-                Vec::new()
-            };
-            while let Some(item) = items.pop() {
-                match item {
-                    Item::Block(block) => items.extend(document.plain_items(block.body)),
-                    Item::Attribute(it) if !parsed.text[it.span.range()].contains(READ) => {}
-                    Item::Attribute(it) => match document.expression(it.value) {
-                        Some(expr) => calls.visit_expr(expr),
-                        None => calls.1.push(UNKNOWN.to_owned()),
-                    },
+            let scope = Scope::new(&file, &unit, &budget, files);
+            for path in read_paths(document, scope) {
+                if let Some(found) =
+                    reads.add(&path, scope).filter(|found| seen.insert(found.clone()))
+                {
+                    left.push(Evaluated { unit: parent(&found).to_owned(), file: found });
                 }
             }
-            let read = calls.1.len();
-            for block in blocks(document, "include")
-                .filter(|it| parsed.text[it.span.range()].contains("expose"))
-            {
-                let path = attribute(document, Some(&block), "path");
-                calls.1.extend(path.map_or(vec![UNKNOWN.to_owned()], |it| calls.0.texts(it.0)));
-            }
-            for (at, path) in calls.1.iter().enumerate() {
-                if let Some(found) = config_at(&unit, path, files) {
-                    if at < read && seen.insert(found.clone()) {
-                        left.push((found.clone(), parent(&found).to_owned()));
-                    }
-                    reads.known.push((found, file.clone()));
-                } else {
-                    reads.vague.extend(
-                        path.rsplit(['/', '\0']).next().map(|end| (end.to_owned(), file.clone())),
-                    );
-                }
+            for path in exposed_paths(document, scope) {
+                reads.add(&path, scope);
             }
         }
         reads
     }
 }
 
+impl Reads {
+    /// Records that the file of `scope` reads `path`. Returns the configuration there, if it is found.
+    fn add(&mut self, path: &str, scope: Scope<'_>) -> Option<PathBuf> {
+        let reader = scope.file.to_owned();
+        let found = config_at(scope.unit, path, scope.files);
+        match &found {
+            Some(file) => self.known.push(Read { file: file.clone(), reader }),
+            None => {
+                let end_of_name = path.rsplit(['/', '\0']).next().unwrap_or_default().to_owned();
+                self.vague.push(VagueRead { end_of_name, reader });
+            }
+        }
+        found
+    }
+}
+
 /// Returns the configuration that a path names, which can be that of its directory.
-pub(crate) fn config_at(from: &Path, path: &str, files: Files<'_>) -> Option<PathBuf> {
+pub(super) fn config_at(from: &Path, path: &str, files: Files<'_>) -> Option<PathBuf> {
     let path = Some(path).filter(|path| !path.contains(UNKNOWN))?;
     files.file(from, path).or_else(|| config_in(&files.directory(from, path)?, files))
 }
@@ -108,7 +158,9 @@ pub(crate) fn config_at(from: &Path, path: &str, files: Files<'_>) -> Option<Pat
 pub(crate) struct Readers {
     /// The directories of the units that include a file.
     includers: HashMap<PathBuf, Vec<PathBuf>>,
+    /// The readers of a file.
     known: HashMap<PathBuf, BTreeSet<PathBuf>>,
+    /// The readers of files that were not found, by the ends of their names.
     vague: HashMap<String, BTreeSet<PathBuf>>,
 }
 
@@ -116,23 +168,25 @@ impl Derived for Readers {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        let (units, tree) = (files.get::<Units>(root), files.tree(root));
-        let stacks = tree.files().filter(|entry| entry.path.ends_with(STACK_FILE));
+        let units = files.get::<Units>(root);
+        let tree = files.tree(root);
         let mut all = Self::default();
         for unit in &units.all {
             for file in &unit.configs[1..] {
                 all.includers.entry(file.clone()).or_default().push(unit.directory.clone());
             }
         }
-        for directory in
-            units.all.iter().map(|it| &*it.directory).chain(stacks.map(|entry| parent(&entry.path)))
-        {
+        let stacks = tree
+            .files()
+            .filter(|entry| entry.path.ends_with(STACK_FILE))
+            .map(|entry| parent(&entry.path));
+        for directory in units.all.iter().map(|unit| &*unit.directory).chain(stacks) {
             let reads = files.get::<Reads>(directory);
-            for (file, reader) in reads.known.iter().cloned() {
-                all.known.entry(file).or_default().insert(reader);
+            for Read { file, reader } in &reads.known {
+                all.known.entry(file.clone()).or_default().insert(reader.clone());
             }
-            for (end, reader) in reads.vague.iter().cloned() {
-                all.vague.entry(end).or_default().insert(reader);
+            for VagueRead { end_of_name, reader } in &reads.vague {
+                all.vague.entry(end_of_name.clone()).or_default().insert(reader.clone());
             }
         }
         all
@@ -145,7 +199,7 @@ impl Readers {
         files.get(&files.repository(parent(path)))
     }
 
-    pub(crate) fn is_included(&self, path: &Path) -> bool {
+    pub(super) fn is_included(&self, path: &Path) -> bool {
         self.includers.contains_key(path)
     }
 
@@ -154,7 +208,7 @@ impl Readers {
     }
 
     /// Returns the units as a part of which the file at `path` is evaluated.
-    pub(crate) fn units(&self, path: &Path, files: Files<'_>) -> Vec<Arc<Unit>> {
+    pub(super) fn units(&self, path: &Path, files: Files<'_>) -> Vec<Arc<Unit>> {
         match self.includers.get(path) {
             Some(all) => all.iter().map(|directory| files.get(directory)).collect(),
             None => Vec::from_iter(own_unit(path, files)),
@@ -162,14 +216,15 @@ impl Readers {
     }
 
     /// Returns the files that may see the values of the file at `path`, also through others.
-    pub(crate) fn of<'a>(&'a self, path: &'a Path) -> BTreeSet<&'a Path> {
-        let (mut all, mut left) = (BTreeSet::new(), vec![path]);
+    pub(super) fn of<'a>(&'a self, path: &'a Path) -> BTreeSet<&'a Path> {
+        let mut all = BTreeSet::new();
+        let mut left = vec![path];
         while let Some(path) = left.pop() {
-            let vague = self
-                .vague
-                .iter()
-                .filter(|(end, _)| path.as_os_str().as_encoded_bytes().ends_with(end.as_bytes()));
-            let direct = vague.map(|it| it.1).chain(self.known.get(path)).flatten();
+            let ends_with =
+                |end: &str| path.as_os_str().as_encoded_bytes().ends_with(end.as_bytes());
+            let vague =
+                self.vague.iter().filter_map(|(end, readers)| ends_with(end).then_some(readers));
+            let direct = vague.chain(self.known.get(path)).flatten();
             left.extend(direct.map(PathBuf::as_path).filter(|reader| all.insert(*reader)));
         }
         all
@@ -177,27 +232,29 @@ impl Readers {
 }
 
 /// Returns the unit whose own configuration is at `path`.
-pub(crate) fn own_unit(path: &Path, files: Files<'_>) -> Option<Arc<Unit>> {
+pub(super) fn own_unit(path: &Path, files: Files<'_>) -> Option<Arc<Unit>> {
     path.ends_with("terragrunt.hcl").then(|| files.get(parent(path)))
 }
 
+/// Checks whether a file refers to `values`, which a stack gives to a unit.
+fn uses_values(file: &ParsedFile) -> bool {
+    let is_use = |tokens: &[Token]| matches!([0, 1, 2].map(|index| tokens[index].text(&file.text)), [before, "values", "."] if before != ".");
+    file.text.contains("values")
+        && file.native.as_ref().is_some_and(|reader| reader.tokens.windows(3).any(is_use))
+}
+
 /// Checks whether the file at `path` is copied or linked to the directory in which it is run.
-pub(crate) fn is_template(path: &Path, files: Files<'_>) -> bool {
-    let (file, directory) = (files.get::<ParsedFile>(path), parent(path));
-    let mut tokens = file.native.iter().flat_map(|it| it.tokens.windows(3));
-    let uses_values = tokens.any(|it| {
-        [0, 2].map(|at| it[at].text(&file.text) == ".") == [false, true]
-            && it[1].text(&file.text) == "values"
-    });
-    (uses_values && files.file(directory, "terragrunt.values.hcl").is_none())
-        || ["terragrunt.autoinclude.hcl", "boilerplate.yml"]
-            .iter()
-            .any(|name| files.file(directory, name).is_some())
+pub(super) fn is_template(path: &Path, files: Files<'_>) -> bool {
+    let directory = parent(path);
+    let has_sibling = |name| files.file(directory, name).is_some();
+    (uses_values(&files.get(path)) && !has_sibling("terragrunt.values.hcl"))
+        || has_sibling("terragrunt.autoinclude.hcl")
+        || has_sibling("boilerplate.yml")
         || Stacks::may_copy(directory, files)
-        || matches!(&files.aliases(path)[..], [real, _, ..] if real == path)
+        || files.is_target_of_links(path)
 }
 
 /// Checks whether the configuration of a unit is run where it is. Searches the repository.
-pub(crate) fn runs_in_place(path: &Path, files: Files<'_>) -> bool {
+pub(super) fn runs_in_place(path: &Path, files: Files<'_>) -> bool {
     !Readers::around(path, files).is_included(path) && !is_template(path, files)
 }

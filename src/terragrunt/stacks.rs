@@ -1,12 +1,12 @@
 //! The directories that the stacks of a repository copy and create.
 
-use super::strings::{Scope, State, UNKNOWN, attribute, blocks};
-use super::unit::local_or_subdirectory;
+use super::texts::{Budget, Scope, UNKNOWN};
+use super::unit::SourcePath;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::source::absolute;
 use std::path::{Path, PathBuf};
 
-pub(crate) const STACK_FILE: &str = "terragrunt.stack.hcl";
+pub(super) const STACK_FILE: &str = "terragrunt.stack.hcl";
 
 /// A path of which the start may not be known.
 #[derive(PartialEq, Eq)]
@@ -38,7 +38,7 @@ impl Location {
 
 /// The `unit` and `stack` blocks of all stacks in a repository.
 #[derive(Default, PartialEq, Eq)]
-pub(crate) struct Stacks {
+pub(super) struct Stacks {
     sources: Vec<Location>,
     /// The paths that are generated next to a stack, and not in `.terragrunt-stack`.
     targets: Vec<Location>,
@@ -61,17 +61,21 @@ impl Stacks {
         let parsed = files.get::<ParsedFile>(file);
         let Some(document) = parsed.document() else { return };
         let directory = parent(file);
-        for block in blocks(document, "unit").chain(blocks(document, "stack")) {
-            let state = &State::default();
-            let scope = Scope { files, unit: directory, file, state, depth: 0 };
-            let value = |name| attribute(document, Some(&block), name).map(|(value, _)| value);
-            let texts = |name| value(name).map(|value| scope.texts(value)).unwrap_or_default();
+        let items = document.top_level();
+        for block in items.blocks("unit", 1).chain(items.blocks("stack", 1)) {
+            let budget = Budget::default();
+            let scope = Scope::new(file, directory, &budget, files);
+            let texts = |name| {
+                block.attribute(name).map(|attribute| scope.texts_of(attribute)).unwrap_or_default()
+            };
             for source in texts("source") {
-                let Some((is_remote, path)) = local_or_subdirectory(&source) else { continue };
+                let Some(SourcePath { is_remote, path }) = SourcePath::of(&source) else {
+                    continue;
+                };
                 // A remote source is often this repository.
                 self.sources.extend(Location::new(if is_remote { root } else { directory }, path));
             }
-            if value("no_dot_terragrunt_stack").is_some() {
+            if block.attribute("no_dot_terragrunt_stack").is_some() {
                 self.targets
                     .extend(texts("path").iter().filter_map(|path| Location::new(directory, path)));
             }
@@ -79,13 +83,13 @@ impl Stacks {
     }
 
     /// Checks whether a stack may copy the directory to another place.
-    pub(crate) fn may_copy(directory: &Path, files: Files<'_>) -> bool {
+    pub(super) fn may_copy(directory: &Path, files: Files<'_>) -> bool {
         let stacks = files.get::<Self>(&files.repository(directory));
         stacks.sources.iter().any(|source| source.contains(directory))
     }
 
     /// Checks whether a stack may create `path`, which the unit in the directory `unit` refers to.
-    pub(crate) fn may_create(unit: &Path, path: &Path, files: Files<'_>) -> bool {
+    pub(super) fn may_create(unit: &Path, path: &Path, files: Files<'_>) -> bool {
         let stacks = files.get::<Self>(&files.repository(unit));
         stacks.targets.iter().any(|target| target.contains(path))
     }

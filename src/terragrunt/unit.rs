@@ -1,50 +1,62 @@
 //! Units: directories with a `terragrunt.hcl`.
 
-use super::strings::{Scope, State, Texts, UNKNOWN, attribute, blocks};
+use super::texts::{Budget, Scope, Texts, UNKNOWN, tree_of, unknown};
 use crate::db::{Derived, Files, Listing, ParsedFile};
 use crate::source::absolute;
-use crate::syntax::document::{Block, Document, Item};
-use crate::syntax::parse::{expression, keys};
+use crate::syntax::document::{Document, Items, Node, ValueTree};
+use crate::syntax::parse::keys;
+use crate::terraform::deployment::{Deployment, Generated, UNKNOWN_NAME};
 use foldhash::{HashMap, HashSet};
-use hcl_edit::expr::Expression;
+use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// The identifier that replaces unknown parts of generated files.
-pub(crate) const UNKNOWN_NAME: &str = "__unknown__";
-
 /// A unit, with what it includes.
-#[derive(Default, PartialEq, Eq)]
-pub(crate) struct Unit {
-    pub(crate) directory: PathBuf,
-    /// Its own configuration, followed by those that it includes.
-    pub(crate) configs: Vec<PathBuf>,
-    /// The directories of the local modules that it runs; several if that depends on a condition.
-    pub(crate) modules: Vec<PathBuf>,
-    /// Start and end of the paths of modules that it may run, if the source is partly unknown or
-    /// may be a remote copy of this repository.
-    possible_modules: Vec<(PathBuf, PathBuf)>,
-    pub(crate) generated: Vec<Generated>,
-    /// Whether it may generate further files.
-    pub(crate) is_partial: bool,
-    pub(crate) has_unknown_include: bool,
+#[derive(PartialEq, Eq)]
+pub(super) struct Unit {
+    pub(super) deployment: Arc<Deployment>,
+    /// The modules that it may run, if the source is partly unknown or may be a remote copy of this
+    /// repository.
+    possible_modules: Vec<PathPattern>,
+    pub(super) has_unknown_include: bool,
     /// Whether its source depends on a condition.
     has_several_sources: bool,
-    /// The files whose text it reads.
-    pub(crate) templates: Vec<PathBuf>,
 }
 
-/// A Terraform file that a unit generates.
-#[derive(PartialEq, Eq, Hash)]
-pub(crate) struct Generated {
-    /// The configuration with the `generate` block.
-    pub(crate) origin: PathBuf,
-    pub(crate) name: PathBuf,
-    pub(crate) text: Arc<str>,
+/// The paths that start and end with these.
+#[derive(PartialEq, Eq)]
+struct PathPattern {
+    start: PathBuf,
+    end: PathBuf,
+}
+
+impl Deref for Unit {
+    type Target = Deployment;
+
+    fn deref(&self) -> &Deployment {
+        &self.deployment
+    }
+}
+
+impl Unit {
+    /// Returns the directory of the local module that it certainly runs.
+    pub(super) fn module(&self) -> Option<&Path> {
+        self.modules.first().map(PathBuf::as_path).filter(|_| !self.has_several_sources)
+    }
+
+    /// Checks whether a module is one of its sources.
+    pub(super) fn certainly_runs(&self, module: &Path) -> bool {
+        self.modules.iter().any(|own| own == module)
+    }
+
+    /// Checks whether the file at `path` is its own configuration.
+    pub(super) fn is_configured_by(&self, path: &Path) -> bool {
+        self.configs.first().is_some_and(|own| own == path)
+    }
 }
 
 /// Returns the configuration of the unit in `directory`, if there is one.
-pub(crate) fn config_in(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
+pub(super) fn config_in(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
     let listing = files.get::<Listing>(directory);
     let mut paths =
         ["terragrunt.hcl", "terragrunt.hcl.json"].iter().map(|name| directory.join(name));
@@ -55,107 +67,150 @@ impl Derived for Unit {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let mut unit = Self { directory: directory.to_owned(), ..Self::default() };
-        unit.configs.extend(config_in(directory, files));
-        let (state, mut source, mut at) = (State::default(), None, 0);
-        while let Some(file) = &unit.configs.get(at).cloned() {
-            let scope = Scope { files, unit: directory, file, state: &state, depth: 0 };
-            let parsed = files.get::<ParsedFile>(file);
-            unit.is_partial |= parsed.valid_document().is_none_or(Document::is_json);
-            if let Some(document) = parsed.document() {
-                // Terragrunt allows one level of includes.
-                for block in blocks(document, "include").filter(|_| at == 0) {
-                    let path = attribute(document, Some(&block), "path");
-                    let included = path.and_then(|(path, _)| scope.file_at(path));
-                    unit.is_partial |= included.is_none();
-                    unit.has_unknown_include |= included.is_none();
-                    unit.configs.extend(included);
-                }
-                let own = blocks(document, "terraform")
-                    .find_map(|block| source_of(document, &block, scope));
-                // The unit overrides what it includes, and a later include an earlier one.
-                if own.is_some() && source.as_ref().is_none_or(|(from, _)| *from != 0) {
-                    source = own.map(|texts| (at, texts));
-                }
-                unit.add_generated(document, scope);
+        let budget = Budget::default();
+        let deployment = Deployment { directory: directory.to_owned(), ..Deployment::default() };
+        let mut reader = UnitReader {
+            deployment,
+            possible_modules: Vec::new(),
+            has_unknown_include: false,
+            files,
+        };
+        let mut sources = None;
+        if let Some(own) = config_in(directory, files) {
+            reader.deployment.configs.push(own.clone());
+            reader.add_includes(Scope::new(&own, directory, &budget, files));
+            let configs = reader.deployment.configs.clone();
+            let mut written: Vec<_> = configs
+                .iter()
+                .map(|file| reader.read(Scope::new(file, directory, &budget, files)))
+                .collect();
+            // The unit overrides what it includes, and a later include an earlier one.
+            sources = written.remove(0).or_else(|| written.into_iter().flatten().last());
+            match &sources {
+                Some(texts) => texts.iter().for_each(|source| reader.add_source(source)),
+                None => reader.deployment.modules.push(directory.to_owned()),
             }
-            at += 1;
         }
-        unit.has_several_sources = source.as_ref().is_some_and(|(_, texts)| texts.len() > 1);
-        match source {
-            Some((_, texts)) => texts.iter().for_each(|text| unit.add_source(text, files)),
-            None if unit.configs.is_empty() => {}
-            None => unit.modules.push(directory.to_owned()),
+        let UnitReader { mut deployment, possible_modules, has_unknown_include, .. } = reader;
+        deployment.is_partial |= has_unknown_include;
+        deployment.templates = budget.into_read_files();
+        let has_several_sources = sources.is_some_and(|texts| texts.len() > 1);
+        Self {
+            deployment: Arc::new(deployment),
+            possible_modules,
+            has_unknown_include,
+            has_several_sources,
         }
-        unit.templates = state.read.into_inner();
-        unit
     }
 }
 
-fn source_of<'t>(document: Document<'t>, block: &Block<'t>, scope: Scope<'_>) -> Option<Texts> {
-    let items = document.plain_items(block.body);
-    let Item::Attribute(source) = items.iter().find(|item| item.name().text == "source")? else {
-        return None;
-    };
-    // A JSON string without escapes is also a template in native syntax.
-    let in_json = || expression(&document.text()[source.value.span().range()]);
-    let texts = document.expression(source.value).map(|expr| scope.texts(expr));
-    Some(texts.or_else(|| Some(scope.texts(&in_json()?))).unwrap_or(vec![UNKNOWN.to_owned()]))
+/// A `source` as a path.
+pub(super) struct SourcePath<'a> {
+    pub(super) is_remote: bool,
+    /// The local path, or that in the remote repository.
+    pub(super) path: &'a str,
 }
 
-/// Returns whether a source is remote, and its local path or its path in the remote repository.
-pub(super) fn local_or_subdirectory(source: &str) -> Option<(bool, &str)> {
-    let source = source.split('?').next().unwrap_or(source).trim_start_matches("git::");
-    let source = source.trim_start_matches("file://");
-    let first = source.split('/').next().unwrap_or_default();
-    let is_remote =
-        !Path::new(source).is_absolute() && !first.starts_with('.') && first.contains([':', '.']);
-    if !is_remote {
-        return Some((false, source));
+impl<'a> SourcePath<'a> {
+    /// Returns `None` for the root of a remote repository.
+    pub(super) fn of(source: &'a str) -> Option<Self> {
+        let source = source
+            .split('?')
+            .next()
+            .unwrap_or(source)
+            .trim_start_matches("git::")
+            .trim_start_matches("file://");
+        let first = source.split('/').next().unwrap_or_default();
+        let is_remote = !Path::new(source).is_absolute()
+            && !first.starts_with('.')
+            && first.contains([':', '.']);
+        if !is_remote {
+            return Some(Self { is_remote, path: source });
+        }
+        let address = source.split_once("://").map_or(source, |(_, address)| address);
+        let (_, path) = address.split_once("//")?;
+        Some(Self { is_remote, path })
     }
-    let address = source.split_once("://").map_or(source, |(_, address)| address);
-    Some((true, address.split_once("//")?.1))
 }
 
-impl Unit {
-    /// Returns the directory of the local module that it certainly runs.
-    pub(crate) fn module(&self) -> Option<&Path> {
-        self.modules.first().map(PathBuf::as_path).filter(|_| !self.has_several_sources)
-    }
+/// A unit whose configurations are being read.
+struct UnitReader<'a> {
+    deployment: Deployment,
+    possible_modules: Vec<PathPattern>,
+    has_unknown_include: bool,
+    files: Files<'a>,
+}
 
-    fn add_source(&mut self, source: &str, files: Files<'_>) {
-        let Some((is_remote, path)) = local_or_subdirectory(source) else { return };
-        let start =
-            if is_remote { files.repository(&self.directory) } else { self.directory.clone() };
-        if let Some(((before, _), (_, after))) =
-            path.split_once(UNKNOWN).zip(path.rsplit_once(UNKNOWN))
+impl UnitReader<'_> {
+    /// Adds the files that the unit's own configuration includes. Terragrunt allows only one level.
+    fn add_includes(&mut self, scope: Scope<'_>) {
+        let parsed = self.files.get::<ParsedFile>(scope.file);
+        for block in
+            parsed.document().iter().flat_map(|document| document.top_level().blocks("include", 0))
         {
-            let before = before.rsplit_once('/').map(|(known, _)| absolute(&start, known.as_ref()));
-            let after = after.rsplit("..").next().unwrap_or_default().split('/').skip(1);
-            let after = after.filter(|part| !matches!(*part, "" | ".")).collect();
-            self.possible_modules.push((before.unwrap_or_default(), after));
-        } else if let Some(module) = files.directory(&start, path) {
-            if is_remote {
-                self.possible_modules.push((module.clone(), module));
-            } else if !self.modules.contains(&module) {
-                self.modules.push(module);
+            match block.attribute("path").and_then(|path| scope.file_of(path)) {
+                Some(included) => self.deployment.configs.push(included),
+                None => self.has_unknown_include = true,
             }
         }
     }
 
-    fn add_generated(&mut self, document: Document<'_>, scope: Scope<'_>) {
-        for block in blocks(document, "generate") {
-            let value = |name| Some(attribute(document, Some(&block), name)?.0);
-            if value("disable").and_then(Expression::as_bool) != Some(true) {
-                let texts =
-                    |name| value(name).map_or(vec![UNKNOWN.to_owned()], |expr| scope.texts(expr));
+    /// Adds what a configuration generates, and returns its sources if it has any.
+    fn read(&mut self, scope: Scope<'_>) -> Option<Texts> {
+        let parsed = self.files.get::<ParsedFile>(scope.file);
+        self.deployment.is_partial |= parsed.valid_document().is_none_or(Document::is_json);
+        let items = parsed.document()?.top_level();
+        let source = items.blocks("terraform", 0).find_map(|block| block.attribute("source"));
+        let sources = source.map(|source| {
+            // A JSON string without escapes is also a template in native syntax.
+            let tree =
+                tree_of(source).or_else(|| ValueTree::of_text(source.text(source.value_span())));
+            tree.map_or_else(unknown, |tree| scope.texts(tree.expression()))
+        });
+        self.add_generated(items, scope);
+        self.deployment.is_partial |= items.blocks("terraform", 0).any(may_copy_files);
+        sources
+    }
+
+    fn add_source(&mut self, source: &str) {
+        let Some(SourcePath { is_remote, path }) = SourcePath::of(source) else { return };
+        let directory = &self.deployment.directory;
+        let base = if is_remote { self.files.repository(directory) } else { directory.clone() };
+        if let Some((before, _)) = path.split_once(UNKNOWN)
+            && let Some((_, after)) = path.rsplit_once(UNKNOWN)
+        {
+            let start = before.rsplit_once('/').map(|(known, _)| absolute(&base, known.as_ref()));
+            let names = after.rsplit("..").next().unwrap_or_default().split('/').skip(1);
+            let end = names.filter(|name| !matches!(*name, "" | ".")).collect();
+            self.possible_modules.push(PathPattern { start: start.unwrap_or_default(), end });
+        } else if let Some(module) = self.files.directory(&base, path) {
+            if is_remote {
+                self.possible_modules.push(PathPattern { start: module.clone(), end: module });
+            } else if !self.deployment.modules.contains(&module) {
+                self.deployment.modules.push(module);
+            }
+        }
+    }
+
+    fn add_generated(&mut self, items: Items<'_>, scope: Scope<'_>) {
+        for block in items.blocks("generate", 1) {
+            if block
+                .attribute("disable")
+                .is_none_or(|disable| disable.text(disable.value_span()) != "true")
+            {
+                let texts = |name| {
+                    block
+                        .attribute(name)
+                        .map_or_else(unknown, |attribute| scope.texts_of(attribute))
+                };
                 self.add_file(scope.file, &texts("path"), &texts("contents"));
             }
         }
-        if let Some((all, _)) = attribute(document, None, "generate") {
-            self.is_partial |=
+        if let Some(tree) = items.attribute("generate").and_then(tree_of) {
+            let all = tree.expression();
+            self.deployment.is_partial |=
                 all.as_object().is_none_or(|object| object.len() != keys(all).count());
-            for (_, _, file) in keys(all) {
+            for file in keys(all).map(|key| key.value) {
                 self.add_file(
                     scope.file,
                     &scope.select(file, &["path"]),
@@ -163,22 +218,15 @@ impl Unit {
                 );
             }
         }
-        // A hook can copy files into the module.
-        self.is_partial |= blocks(document, "terraform").any(|block| {
-            let text = &document.text()[block.span.range()];
-            text.contains("_hook")
-                && text.split(['"', ' ']).any(|word| matches!(word, "cp" | "ln" | "rsync"))
-        });
     }
 
     fn add_file(&mut self, origin: &Path, names: &[String], texts: &[String]) {
         for name in names {
-            self.is_partial |= name.ends_with(UNKNOWN);
-            if [".tf", ".tofu", ".tfvars"]
-                .iter()
-                .any(|end| name.trim_end_matches(".json").ends_with(end))
+            self.deployment.is_partial |= name.ends_with(UNKNOWN);
+            let native_name = name.trim_end_matches(".json");
+            if [".tf", ".tofu", ".tfvars"].iter().any(|extension| native_name.ends_with(extension))
             {
-                self.generated.extend(texts.iter().map(|text| Generated {
+                self.deployment.generated.extend(texts.iter().map(|text| Generated {
                     origin: origin.to_owned(),
                     name: name.into(),
                     text: text.replace(UNKNOWN, UNKNOWN_NAME).into(),
@@ -188,24 +236,32 @@ impl Unit {
     }
 }
 
+/// Checks whether a `terraform` block has a hook that may copy files into the module.
+fn may_copy_files(block: Node<'_>) -> bool {
+    let text = block.text(block.extent());
+    text.contains("_hook")
+        && text.split(['"', ' ']).any(|word| matches!(word, "cp" | "ln" | "rsync"))
+}
+
 /// The units of a repository.
 #[derive(Default)]
-pub(crate) struct Units {
-    pub(crate) all: Vec<Arc<Unit>>,
+pub(super) struct Units {
+    pub(super) all: Vec<Arc<Unit>>,
     by_module: HashMap<PathBuf, Vec<Arc<Unit>>>,
     /// The units with [`Unit::possible_modules`].
     uncertain: Vec<Arc<Unit>>,
     /// The files whose text a unit reads.
-    pub(crate) templates: HashSet<PathBuf>,
+    pub(super) templates: HashSet<PathBuf>,
 }
 
 impl Derived for Units {
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        let mut units = Self::default();
         let tree = files.tree(root);
-        let directories =
-            tree.directories.iter().filter(|(directory, _)| config_in(directory, files).is_some());
-        units.all = directories.map(|(directory, _)| files.get(directory)).collect();
+        let directories = tree.directories.iter().map(|(directory, _)| directory);
+        let all = directories
+            .filter(|directory| config_in(directory, files).is_some())
+            .map(|directory| files.get(directory));
+        let mut units = Self { all: all.collect(), ..Self::default() };
         // A `terragrunt.hcl` that others include is not run itself.
         let included: HashSet<PathBuf> =
             units.all.iter().flat_map(|unit| unit.configs.iter().skip(1).cloned()).collect();
@@ -225,21 +281,20 @@ impl Derived for Units {
 
 impl Units {
     /// Searches the repository that contains `directory`.
-    pub(crate) fn around(directory: &Path, files: Files<'_>) -> Arc<Self> {
+    pub(super) fn around(directory: &Path, files: Files<'_>) -> Arc<Self> {
         files.get(&files.repository(directory))
     }
 
     /// Returns the units that run or may run the module in `directory`.
-    pub(crate) fn running<'a>(
+    pub(super) fn running<'a>(
         &'a self,
         directory: &'a Path,
     ) -> impl Iterator<Item = &'a Arc<Unit>> {
-        let matches = move |(start, end): &(PathBuf, PathBuf)| {
+        let matches = |PathPattern { start, end }: &PathPattern| {
             directory.starts_with(start) && directory.ends_with(end)
         };
         let possible = self.uncertain.iter().filter(move |unit| {
-            unit.possible_modules.iter().any(matches)
-                && unit.modules.iter().all(|module| module != directory)
+            unit.possible_modules.iter().any(matches) && !unit.certainly_runs(directory)
         });
         self.by_module.get(directory).into_iter().flatten().chain(possible)
     }

@@ -8,6 +8,7 @@ use super::value::{Collection, Field, Type};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_type, wrong_type};
 use crate::span::Span;
+use crate::syntax::document::ValueTree;
 use hcl_edit::expr::{Expression, FuncCall, ObjectKey};
 use std::sync::Arc;
 
@@ -26,13 +27,18 @@ impl Type {
 
 /// Returns the type that `expr` describes, which was parsed from `text`. Invalid parts are reported
 /// to `out`, and are unknown.
-pub(crate) fn constraint(
+pub(super) fn constraint(
     expr: &Expression,
     text: &str,
     place: Place<'_>,
     out: &mut Vec<Diagnostic>,
 ) -> Type {
     Reader { text, place, out }.read(expr)
+}
+
+/// Like [`constraint`], for the value of a `type` attribute.
+pub(crate) fn declared_type(tree: &ValueTree<'_>, out: &mut Vec<Diagnostic>) -> Type {
+    constraint(tree.expression(), tree.source(), &|span| tree.place(span), out).bounded()
 }
 
 struct Reader<'a> {

@@ -17,17 +17,23 @@ mod loops;
 mod operators;
 mod scope;
 mod source;
+mod table;
 mod template;
 mod template_file;
 mod traversal;
 mod unify;
+mod validation;
 mod value;
 
 pub(crate) use budget::StepBudget;
-pub(crate) use constraint::constraint;
+pub(crate) use constraint::declared_type;
 pub(crate) use convert::{Key, Mismatch, convert, misspelled_attributes};
 pub(crate) use functions::{Functions, Signature};
-pub(crate) use scope::{Access, Certainty, File, NoScope, Problem, Reference, Scope};
-pub(crate) use source::{Inferred, infer, infer_json, infer_tokens};
+pub(crate) use scope::{Access, Certainty, File, NoScope, Problem, Reference, Scope, Step};
+pub(crate) use source::{
+    Inferred, infer, infer_attribute, infer_constant, infer_tree, infer_value,
+};
+pub(crate) use table::TypeTable;
 pub(crate) use template_file::TemplateFile;
+pub(crate) use validation::ValidationScope;
 pub(crate) use value::{Collection, Field, Marks, Shape, Type};

@@ -6,7 +6,7 @@ use super::infer::{Inference, Reach};
 use super::scope::Certainty;
 use super::unify::unify;
 use super::value::{Collection, Marks, Type};
-use crate::messages::{empty_collection_comparison, invalid_call, wrong_type};
+use crate::messages::{invalid_call, wrong_type};
 use crate::syntax::parse::unwrapped;
 use hcl_edit::expr::{
     BinaryOp, BinaryOperator as Op, Conditional, Expression, UnaryOp, UnaryOperator,
@@ -24,29 +24,6 @@ fn is_assertion(expr: &Expression) -> bool {
         matches!(call.name.name.as_str(), "file" | "tobool" | "tonumber")
             && call.args.get(0).and_then(Expression::as_str).is_some_and(|text| text.contains(' '))
     })
-}
-
-/// Checks whether an expression builds a new collection, and does not pass on a value.
-fn is_never_null(expr: &Expression) -> bool {
-    const BUILDERS: [&str; 16] = [
-        "chunklist",
-        "compact",
-        "concat",
-        "distinct",
-        "flatten",
-        "keys",
-        "range",
-        "regexall",
-        "setintersection",
-        "setproduct",
-        "setsubtract",
-        "setunion",
-        "slice",
-        "sort",
-        "split",
-        "values",
-    ];
-    unwrapped(expr).as_func_call().is_some_and(|call| BUILDERS.contains(&call.name.name.as_str()))
 }
 
 impl<'a> Inference<'a> {
@@ -81,28 +58,8 @@ impl<'a> Inference<'a> {
     }
 
     fn equality(&mut self, operation: &'a BinaryOp, is_equal: bool) -> Type {
-        let (left, right) = (&operation.lhs_expr, &operation.rhs_expr);
-        let (a, b) = (self.expression(left), self.expression(right));
-        for (value, operand, literal) in [(&a, left, right), (&b, right, left)] {
-            let empty = match literal {
-                Expression::Array(items) if items.is_empty() => "[]",
-                Expression::Object(items) if items.is_empty() => "{}",
-                _ => continue,
-            };
-            if value.kind().is_some_and(Collection::is_exact) {
-                let (span, literal) = (self.span(operand), self.span(literal));
-                let mut diagnostic =
-                    empty_collection_comparison::never_equal(span, value.noun(), literal, empty);
-                if !value.is_present() && !is_never_null(operand) {
-                    empty_collection_comparison::may_be_null(&mut diagnostic);
-                }
-                self.report(Certainty::Possible, diagnostic);
-            } else if operand.is_array() && literal.is_array() {
-                let span = self.span(operand).to(self.span(literal));
-                self.report(Certainty::Possible, empty_collection_comparison::constant(span));
-                break;
-            }
-        }
+        let a = self.expression(&operation.lhs_expr);
+        let b = self.expression(&operation.rhs_expr);
         let result = equals(&a, &b).map_or(Type::BOOL, |equal| Type::bool(equal == is_equal));
         derived(result, a.all_marks() | b.all_marks())
     }

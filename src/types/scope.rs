@@ -53,9 +53,6 @@ pub(crate) trait Scope {
     /// Receives the type of each expression, and of each traversal up to one of its steps. In a
     /// loop, a span can have several types.
     fn observe(&mut self, _span: Span, _of: &Type) {}
-
-    /// Receives the arguments of each call of a known function, and the span of the first one.
-    fn observe_call(&mut self, _name: &str, _first: Span, _arguments: &[Type]) {}
 }
 
 /// Scope in which all names and functions are unknown.
@@ -152,6 +149,6 @@ impl Problem {
     /// says whether the tool evaluates the value for all inputs.
     pub(crate) fn into_diagnostic(self, is_evaluated: bool) -> Diagnostic {
         let least = if is_evaluated { Certainty::Evaluated } else { Certainty::Always };
-        if self.certainty >= least { self.diagnostic } else { self.diagnostic.mild() }
+        if self.certainty >= least { self.diagnostic } else { self.diagnostic.warning() }
     }
 }

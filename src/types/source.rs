@@ -2,16 +2,16 @@
 
 use super::convert::convert;
 use super::infer::{Inference, Place};
-use super::scope::{Access, Problem, Scope, Step};
+use super::scope::{Access, NoScope, Problem, Scope, Step};
 use super::value::{Collection, Field, Type};
 use crate::eval::Number;
-use crate::span::Span;
+
+use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::json::{
     JsonString, Kind, {self},
 };
 use crate::syntax::literal::{quoted, span_of, trimmed};
-use crate::syntax::parse::expression;
-use crate::syntax::template::JsonTemplate;
+use crate::syntax::template::is_template;
 use crate::syntax::token::{Token, TokenKind};
 use hcl_edit::expr::Expression;
 
@@ -30,6 +30,38 @@ impl From<Type> for Inferred {
     }
 }
 
+/// Infers the type of the value of an attribute. Returns `None` if the parser rejects it.
+pub(crate) fn infer_attribute(scope: &mut dyn Scope, attribute: Node<'_>) -> Option<Inferred> {
+    infer_value(scope, attribute.document().text(), attribute.value()?, || attribute.tree())
+}
+
+/// Infers the type of a value in the file `text`. Its `tree` is only asked for if it is needed.
+pub(crate) fn infer_value<'t>(
+    scope: &mut dyn Scope,
+    text: &str,
+    value: ValueRef<'_>,
+    tree: impl FnOnce() -> Option<ValueTree<'t>>,
+) -> Option<Inferred> {
+    match value {
+        ValueRef::Json(value) => Some(infer_json(Some(scope), text, value)),
+        ValueRef::Native(tokens) => {
+            infer_tokens(scope, text, tokens).or_else(|| Some(infer_tree(scope, &tree()?)))
+        }
+    }
+}
+
+/// Infers a value that is read without any names. In JSON, its strings are not templates.
+pub(crate) fn infer_constant(attribute: Node<'_>) -> Inferred {
+    match attribute.value() {
+        Some(ValueRef::Json(value)) => infer_json(None, attribute.document().text(), value),
+        _ => infer_attribute(&mut NoScope, attribute).unwrap_or_else(|| Type::UNKNOWN.into()),
+    }
+}
+
+pub(crate) fn infer_tree(scope: &mut dyn Scope, tree: &ValueTree<'_>) -> Inferred {
+    infer(scope, tree.expression(), tree.source(), &|span| tree.place(span))
+}
+
 /// Infers the type of `expr`, which was parsed from `text`. `place` converts a span in `text` to
 /// one in the file.
 pub(crate) fn infer(
@@ -45,11 +77,7 @@ pub(crate) fn infer(
 
 /// Infers the type of a value in the file `text` if it is a literal or a name with attributes.
 /// Most values are, and building a tree for them takes much longer.
-pub(crate) fn infer_tokens(
-    scope: &mut dyn Scope,
-    text: &str,
-    tokens: &[Token],
-) -> Option<Inferred> {
+fn infer_tokens(scope: &mut dyn Scope, text: &str, tokens: &[Token]) -> Option<Inferred> {
     use TokenKind::{CloseBrace, CloseBracket, Dot, Identifier, OpenBrace, OpenBracket};
     let tokens = trimmed(tokens);
     let (first, rest) = tokens.split_first()?;
@@ -77,7 +105,7 @@ pub(crate) fn infer_tokens(
 }
 
 /// Infers the type of a value in the JSON file `text`. With a scope, strings are templates.
-pub(crate) fn infer_json(
+pub(super) fn infer_json(
     scope: Option<&mut dyn Scope>,
     text: &str,
     value: &json::Value,
@@ -123,20 +151,17 @@ impl JsonReader<'_, '_> {
 
     fn string(&mut self, string: JsonString) -> Type {
         let value = string.value(self.text);
-        let is_template = value.contains("${") || value.contains("%{");
-        let Some(scope) = self.scope.as_deref_mut().filter(|_| is_template) else {
+        let Some(scope) = self.scope.as_deref_mut().filter(|_| is_template(&value)) else {
             return Type::string(value);
         };
-        let (decoded, template) = (string.decode(self.text), JsonTemplate::of(&value));
-        let inside = template.interpolation().ok().map(span_of);
-        let part = inside.unwrap_or(Span::new(0, template.text.len()));
-        let source = &template.text[part.range()];
-        let Some(tree) = expression(source) else { return Type::UNKNOWN };
-        let place = |span: Span| decoded.span(template.range(span.shifted(part.start)));
-        let Inferred { of, problems } = infer(scope, &tree, source, &place);
+        let Some(tree) = ValueTree::of_template(self.text, &string) else { return Type::UNKNOWN };
+        let Inferred { of, problems } = infer_tree(scope, &tree);
         self.problems.extend(problems);
-        // The heredoc that stands for the template has an additional line break.
-        match of.as_path().and_then(|text| text.strip_suffix('\n')).filter(|_| inside.is_none()) {
+        match of
+            .as_path()
+            .and_then(|text| text.strip_suffix('\n'))
+            .filter(|_| tree.has_added_line_break())
+        {
             Some(text) if of.is_constant() => Type::string(text).marked(of.marks()),
             Some(text) => Type::path(text).marked(of.marks()),
             None => of,

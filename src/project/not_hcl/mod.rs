@@ -16,7 +16,7 @@ use crate::syntax::tags::{
     Syntax, {self},
 };
 use crate::syntax::{conflict, hcl1, json};
-use crate::terraform::{Index, ModuleFiles, Place, pinned_version};
+use crate::terraform::model::{FileDefinitions, VersionText, module_paths, pinned_version};
 use crate::terragrunt::Readers;
 use crate::version::Constraint;
 use memchr::memmem;
@@ -213,14 +213,19 @@ impl Candidate<'_> {
 /// Checks whether a module is run with a version before 0.12, or excludes all others.
 fn is_for_terraform_0_11(directory: &Path, files: Files<'_>) -> bool {
     let only_allows_old = |path: &PathBuf| {
-        let excludes_new = |versions: &Place| {
-            let newer = format!("{}, >= 0.12", versions.name);
-            Constraint::parse(&newer).is_ok_and(|newer| newer.is_contradictory())
-                && Constraint::parse(&versions.name).is_ok_and(|own| !own.is_contradictory())
+        let excludes_new = |versions: Constraint| {
+            let mut newer = versions.clone();
+            newer.clauses.extend(Constraint::parse(">= 0.12").unwrap_or_default().clauses);
+            newer.is_contradictory() && !versions.is_contradictory()
         };
         files.may_contain(path, "required_version")
-            && files.get::<Index>(path).connections.required_versions.iter().any(excludes_new)
+            && files
+                .get::<FileDefinitions>(path)
+                .required_versions
+                .iter()
+                .filter_map(VersionText::constraint)
+                .any(excludes_new)
     };
     pinned_version(directory, files).is_some_and(|pinned| (pinned.major, pinned.minor) < (0, 12))
-        || ModuleFiles::paths(directory, files).iter().any(only_allows_old)
+        || module_paths(directory, files).iter().any(only_allows_old)
 }

@@ -48,13 +48,6 @@ impl Analyzer for Rootform {
         false
     }
 
-    fn build(&self, unit: &Path, files: Files<'_>) {
-        // A dialect rarely needs others, and is checked faster while it is in the processor's cache.
-        if files.get::<SourceRoot>(unit).root.kind == RootKind::Dialect {
-            self.report(unit, files);
-        }
-    }
-
     fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf> {
         let root = files.get::<RootOf>(parent(path)).0.clone();
         root.or_else(|| files.named_directory(path).map(Path::to_owned))

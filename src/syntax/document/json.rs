@@ -2,7 +2,7 @@
 
 use super::{Attribute, Block, BodyRef, Item, ValueRef};
 use crate::span::Name;
-use crate::syntax::json::{Kind, Property, Value};
+use crate::syntax::json::{JsonString, Kind, Property, Value};
 
 /// Name of properties in a body or next to labels that are comments.
 const COMMENT: &str = "//";
@@ -47,4 +47,47 @@ pub(super) fn plain_item<'t>(text: &'t str, property: &'t Property) -> Item<'t> 
 /// Checks whether `value` contains at least one body.
 pub(super) fn is_block(value: &Value) -> bool {
     is_bodies(value) && !value.as_array().is_some_and(<[Value]>::is_empty)
+}
+
+/// A string in a JSON value.
+pub(crate) enum StringIn<'t> {
+    Key(&'t JsonString),
+    Value(&'t JsonString),
+}
+
+/// Returns all strings in `value` at any depth, in order, except for comments.
+pub(crate) fn strings<'t>(text: &'t str, value: &'t Value) -> impl Iterator<Item = StringIn<'t>> {
+    let mut left = vec![(None, value)];
+    std::iter::from_fn(move || {
+        loop {
+            let (key, value) = left.pop()?;
+            if let Some(key) = key {
+                left.push((None, value));
+                return Some(StringIn::Key(key));
+            }
+            match &value.kind {
+                Kind::String(string) => return Some(StringIn::Value(string)),
+                Kind::Array(elements) => {
+                    left.extend(elements.iter().rev().map(|element| (None, element)))
+                }
+                Kind::Object(all) => {
+                    let kept =
+                        all.iter().rev().filter(|property| property.name.value(text) != COMMENT);
+                    left.extend(kept.map(|property| (Some(&property.name), &property.value)));
+                }
+                Kind::Number | Kind::Bool(_) | Kind::Null => {}
+            }
+        }
+    })
+}
+
+/// Returns the [`strings`] that are not keys.
+pub(crate) fn string_values<'t>(
+    text: &'t str,
+    value: &'t Value,
+) -> impl Iterator<Item = &'t JsonString> {
+    strings(text, value).filter_map(|string| match string {
+        StringIn::Value(string) => Some(string),
+        StringIn::Key(_) => None,
+    })
 }

@@ -1,11 +1,15 @@
 //! Attributes and blocks of native and JSON files, with their spans.
 
 pub(crate) mod json;
+mod node;
+mod tree;
 
 pub use json::is_bodies;
+pub(crate) use node::{Dynamic, Items, Node, NodeId};
+pub(crate) use tree::ValueTree;
 
 use crate::span::{Name, Span};
-use crate::syntax::json as tree;
+use crate::syntax::json::Value as JsonValue;
 use crate::syntax::literal::{elements, quoted, span_of, trimmed, unescape, wrapped};
 use crate::syntax::outline::Outline;
 use crate::syntax::token::{Token, TokenKind};
@@ -31,7 +35,7 @@ pub enum Document<'t> {
         /// Text of the file.
         text: &'t str,
         /// Parsed JSON value.
-        value: &'t tree::Value,
+        value: &'t JsonValue,
     },
 }
 
@@ -41,7 +45,7 @@ pub enum BodyRef<'t> {
     /// Index of the block in the outline, or `None` for the whole file.
     Native(Option<usize>),
     /// Object, or array of objects that together form one body.
-    Json(&'t tree::Value),
+    Json(&'t JsonValue),
 }
 
 /// Value of an attribute.
@@ -50,7 +54,7 @@ pub enum ValueRef<'t> {
     /// Tokens of the value, including comments around and inside it.
     Native(&'t [Token]),
     /// JSON value.
-    Json(&'t tree::Value),
+    Json(&'t JsonValue),
 }
 
 /// Attribute or block in a document.
@@ -224,18 +228,27 @@ impl<'t> Document<'t> {
             ValueRef::Native(tokens) => tokens,
         };
         let Some(tree) = self.expression(value) else { return Some(Vec::new()) };
+        let text = self.text();
         let part = |range| {
             let span = Span::from(range).shifted(value.span().start);
-            let [from, to] =
-                [span.start, span.end].map(|at| tokens.partition_point(|it| it.span.start < at));
-            tokens.get(from..to).map(ValueRef::Native)
+            let position = |offset| tokens.partition_point(|token| token.span.start < offset);
+            tokens.get(position(span.start)..position(span.end)).map(ValueRef::Native)
         };
         let entries = tree.as_object()?.iter().filter_map(|(key, value)| {
-            let (text, key) = (self.text(), part(key.span()?)?);
+            let key = part(key.span()?)?;
             let written = Name { text: text[key.span().range()].into(), span: key.span() };
             Some((key.string(text).unwrap_or(written), part(value.expr().span()?)?))
         });
         Some(entries.collect())
+    }
+
+    /// Returns the span of a name or a string without its quotes, if it has any.
+    pub(crate) fn without_quotes(self, span: Span) -> Span {
+        let written = &self.text().as_bytes()[span.range()];
+        match written {
+            [b'"', .., b'"'] => Span { start: span.start + 1, end: span.end - 1 },
+            _ => span,
+        }
     }
 
     /// Checks whether the document is JSON.

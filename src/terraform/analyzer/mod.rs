@@ -1,31 +1,28 @@
-//! Terraform: checks each module.
-//!
-//! A module is first checked with its own files. Only if that finds something is the repository
-//! searched for what can refute it: Terragrunt units, and modules that share its files.
+//! The analyzer of Terraform, whose units are modules.
 
-mod generated;
+mod checked;
+mod deployed;
 mod omissions;
 mod opentofu;
+mod queries;
 mod shared;
-mod types;
 
+use super::deployment::orchestrator;
+use super::grammar;
+use super::model::{
+    FileDefinitions, FileReferences, Module, local_calls, module_directory, module_paths,
+};
+use super::providers::{self, LOCK_FILE, Locks};
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};
-use crate::db::{Derived, Files};
-use crate::diagnostic::{Assumptions, FileDiagnostic};
+use crate::db::Files;
+use crate::diagnostic::Assumptions;
 use crate::languages::{FileType, Semantics};
-use crate::lints;
-use crate::messages::unknown_symbol;
-use crate::omission::{OmissionKind, Omissions};
+use crate::omission::OmissionKind;
 use crate::path::file_name;
+use crate::providers::Use;
 use crate::schema::{BodyId, Schema};
-use crate::terraform::providers::{LOCK_FILE, Locks};
-use crate::terraform::{
-    Callers, Calls, Gap, Index, ModuleContext, ModuleFiles, ModulePass, checks, grammar,
-    module_directory,
-};
-use crate::terragrunt::Units;
-use foldhash::HashMap;
+use checked::CheckedModule;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -49,12 +46,13 @@ impl Analyzer for Terraform {
 
     fn index(&self, path: &Path, files: Files<'_>) {
         if !self.is_attachment(path) {
-            files.get::<Index>(path);
+            files.get::<FileDefinitions>(path);
+            files.get::<FileReferences>(path);
         }
     }
 
-    fn build(&self, unit: &Path, files: Files<'_>) {
-        files.get::<Calls>(unit);
+    fn prerequisites(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        local_calls(unit, files).to_vec()
     }
 
     fn unit_of(&self, path: &Path, _: Files<'_>) -> Option<PathBuf> {
@@ -62,23 +60,24 @@ impl Analyzer for Terraform {
     }
 
     fn members(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
-        ModuleFiles::paths(unit, files)
+        module_paths(unit, files)
     }
 
     fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
-        let mut needed = files.get::<Calls>(unit).0.clone();
-        for runner in Units::around(unit, files).running(unit) {
-            needed.extend(
-                runner.configs.iter().chain(&runner.templates).chain([&runner.directory]).cloned(),
-            );
+        let mut needed = local_calls(unit, files).to_vec();
+        for deployment in orchestrator(files).deployments_of(unit, files) {
+            needed.extend(deployment.configs.iter().chain(&deployment.templates).cloned());
+            needed.push(deployment.directory.clone());
         }
         needed
     }
 
-    fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<crate::providers::Use> {
-        let module = files.get::<ModuleFiles>(unit);
-        let whole = generated::with_generated(&module, files);
-        crate::terraform::providers::usage(whole.as_ref().unwrap_or(&module), files)
+    fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<Use> {
+        let module = files.get::<Module>(unit);
+        providers::usage(
+            deployed::with_added_files(&module, files).as_ref().unwrap_or(&module),
+            files,
+        )
     }
 
     fn grammar(&self, path: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {
@@ -95,43 +94,33 @@ impl Analyzer for Terraform {
 
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
         let checked = files.get::<CheckedModule>(unit);
+        let CheckedModule { module, members, omissions, .. } = &*checked;
         let mut report = UnitReport::default();
-        report.omissions.extend(&checked.omissions);
+        report.omissions.extend(omissions);
         attach_broken_lock_file(unit, files, &mut report);
         for error in &files.get::<Locks>(unit).errors {
             report.add(&unit.join(LOCK_FILE), error.clone());
         }
-        if opentofu::is_for_opentofu(&checked.module, files) {
-            for file in &checked.module.files {
-                report.member_mut(&file.path).refuted = Assumptions::TERRAFORM;
+        let is_for_opentofu = opentofu::is_for_opentofu(module, files);
+        for (file, member) in module.files.iter().zip(members).filter(|(file, _)| file.is_own()) {
+            if file.role.is_configuration() && file.is_broken() && files.text(&file.path).is_none()
+            {
+                report.unread.push(file.path.clone());
             }
-        }
-        let own = checked
-            .module
-            .files
-            .iter()
-            .filter(|file| !file.is_generated && file.index.names.role.is_configuration());
-        let unread =
-            own.filter(|file| file.index.names.incomplete && files.text(&file.path).is_none());
-        report.unread.extend(unread.map(|file| file.path.clone()));
-        for (file, span) in &files.get::<crate::terraform::typing::Analysis>(unit).sensitive {
-            report.member_mut(&checked.module.files[*file].path).sensitive.push(*span);
-        }
-        for found in checked.found.chunk_by(|a, b| a.file == b.file) {
-            let file = &checked.module.files[found[0].file];
-            let mut diagnostics = found.iter().map(|found| found.diagnostic.clone()).collect();
-            if found.iter().any(is_refutable) {
+            let mut member = member.clone();
+            if member.diagnostics.iter().any(|found| checked.may_depend_on_others(found)) {
                 shared::reconcile(
-                    &checked.module,
+                    &checked,
                     file,
-                    &mut diagnostics,
+                    &mut member.diagnostics,
                     &mut report.omissions,
                     files,
                 );
             }
-            for diagnostic in diagnostics {
-                report.add(&file.path, diagnostic);
+            if is_for_opentofu {
+                member.refuted = Assumptions::TERRAFORM;
             }
+            report.set_member(&file.path, member);
         }
         report
     }
@@ -145,89 +134,4 @@ pub(crate) fn attach_broken_lock_file(directory: &Path, files: Files<'_>, report
             format!("`{LOCK_FILE}` is broken, so the versions of the providers are not known");
         report.omissions.add(OmissionKind::Resources, &reason, None);
     }
-}
-
-/// Checks whether files outside of the module can show that a diagnostic is wrong.
-fn is_refutable(found: &FileDiagnostic) -> bool {
-    let local = [
-        &lints::missing_description::DECLARATION,
-        &lints::naming_convention::DECLARATION,
-        &lints::unpinned_module::DECLARATION,
-        &lints::untyped_variable::DECLARATION,
-    ];
-    local.iter().all(|lint| lint.name != found.diagnostic.lint)
-}
-
-/// A module with the diagnostics that it has if no other module shares its files.
-struct CheckedModule {
-    module: Arc<ModuleFiles>,
-    /// The diagnostics, sorted by file and span.
-    found: Vec<FileDiagnostic>,
-    omissions: Omissions,
-}
-
-impl Derived for CheckedModule {
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let own = files.get::<ModuleFiles>(directory);
-        // An undefined name needs the search in any case.
-        let is_closed = own.module().undefined().next().is_none();
-        let alone = is_closed.then(|| check(Arc::clone(&own), files));
-        let needs_search = alone.as_ref().is_none_or(|alone| alone.found.iter().any(is_refutable));
-        match needs_search.then(|| generated::with_generated(&own, files)).flatten() {
-            Some(whole) => check(Arc::new(whole), files),
-            None => alone.unwrap_or_else(|| check(own, files)),
-        }
-    }
-}
-
-fn check(module: Arc<ModuleFiles>, files: Files<'_>) -> CheckedModule {
-    let mut omissions = Omissions::default();
-    let mut found = run_lints(&module, files, &mut omissions);
-    found.retain(|found| !module.files[found.file].is_generated);
-    found.sort_by_key(|found| (found.file, found.diagnostic.span));
-    CheckedModule { module, found, omissions }
-}
-
-/// Runs the lints of modules.
-fn run_lints(
-    unit: &ModuleFiles,
-    files: Files<'_>,
-    omissions: &mut Omissions,
-) -> Vec<FileDiagnostic> {
-    if unit.files.is_empty() {
-        return Vec::new();
-    }
-    let mut own = unit.files.iter().filter(|file| !file.is_generated).map(|file| &*file.path);
-    let passes = files.engine().passes(&mut own, files);
-    let mut module = unit.module();
-    let mut found = Vec::new();
-    if !unit.has_terragrunt_unit
-        && let Some((file, reference)) = module.fragment_reference()
-        && files.get::<Callers>(&unit.directory).0.is_empty()
-    {
-        if module.is_complete {
-            found.push(FileDiagnostic {
-                file,
-                diagnostic: unknown_symbol::fragment(reference.span),
-            });
-        }
-        module.gaps.push(Gap::unknown("it uses variables but defines none"));
-        module.is_complete = false;
-    }
-    let sources = module.calls().filter_map(|(_, call)| call.path());
-    let called: HashMap<_, _> =
-        sources.filter_map(|source| Some((source, unit.called(source, files)?))).collect();
-    let called: HashMap<_, _> =
-        called.iter().map(|(source, unit)| (*source, unit.module())).collect();
-    let texts = |at: usize| generated::related(&unit.files[at], files);
-    let context = ModuleContext { texts: &texts, options: &passes.options };
-    for (_, ModulePass(check)) in passes.of_type() {
-        check(&module, &|source| called.get(source), &context, &mut found);
-    }
-    types::check(unit, files, &mut found, omissions);
-    omissions::add_names(unit, &module, omissions);
-    omissions::add_values(unit, omissions);
-    omissions::add_calls(&module, &|source| called.get(source), omissions);
-    found.extend(checks::check(unit, &module, &texts, files));
-    found
 }

@@ -1,62 +1,63 @@
 //! The names, values and calls of a module that could not be checked.
 
 use crate::omission::{OmissionKind, Omissions};
-use crate::terraform::{Absence, LocalModules, Module, ModuleFiles, SymbolKind};
+use crate::terraform::model::{Absence, Module, References, SymbolKind};
+use crate::terraform::pass::ModuleQueries;
 use std::collections::BTreeSet;
 
+pub(super) fn add_all(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omissions) {
+    add_names(module, queries.references(), omissions);
+    add_values(module, queries.references(), omissions);
+    add_calls(module, queries, omissions);
+}
+
 /// Adds the references that a gap of the module may define.
-pub(crate) fn add_names(unit: &ModuleFiles, module: &Module<'_>, omissions: &mut Omissions) {
-    let own = module.undefined().filter(|(file, _)| !unit.files[*file].is_generated);
+fn add_names(module: &Module, references: &References, omissions: &mut Omissions) {
+    if module.is_complete && module.gaps.is_empty() {
+        return;
+    }
+    let own = references.undefined(module).filter(|(file, _)| module.files[*file].is_own());
     let undefined: BTreeSet<_> =
-        own.map(|(_, found)| (&*found.symbol.address, found.symbol.name())).collect();
-    let mut open = undefined
+        own.map(|(_, reference)| (&*reference.symbol.address, reference.symbol.name())).collect();
+    let open = undefined
         .into_iter()
-        .filter(|(_, name)| matches!(module.absence(name), Absence::Possible | Absence::Unlikely))
-        .peekable();
-    if open.peek().is_some() {
-        omissions.add(
-            OmissionKind::Names,
-            &reasons(module),
-            open.map(|(address, _)| address.to_owned()),
-        );
+        .filter(|(_, name)| matches!(module.absence(name), Absence::Possible | Absence::Unlikely));
+    let addresses: Vec<_> = open.map(|(address, _)| address.to_owned()).collect();
+    if !addresses.is_empty() {
+        omissions.add(OmissionKind::Names, &reasons(module), addresses);
     }
 }
 
 /// Adds the files with values that the parser rejects, or that set the variables of an unknown module.
-pub(crate) fn add_values(unit: &ModuleFiles, omissions: &mut Omissions) {
-    let is_module = unit.configuration().next().is_some();
-    for file in unit.files.iter().filter(|file| !file.is_generated && !file.index.names.incomplete)
-    {
-        let names = &file.index.names;
-        let reason = if names.has_unread_values {
-            "the parser rejects a value, such as an object with a repeated key"
-        } else if !is_module && !names.values.is_empty() {
+fn add_values(module: &Module, references: &References, omissions: &mut Omissions) {
+    let is_module = module.configuration().next().is_some();
+    for (file, references) in module.files.iter().zip(&references.files) {
+        let reason = if !file.is_own() || file.is_broken() {
+            continue;
+        } else if !references.unread.is_empty() {
+            "the parser rejects a value, such as one that is nested very deeply"
+        } else if !is_module && !file.values.is_empty() {
             "there is no module in this directory whose variables they could be compared with"
         } else {
             continue;
         };
-        let name = file.path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        omissions.add(OmissionKind::Values, reason, [name]);
+        omissions.add(OmissionKind::Values, reason, [file.name()]);
     }
 }
 
-/// Adds the calls of local modules with gaps.
-pub(crate) fn add_calls(module: &Module<'_>, local: LocalModules<'_>, omissions: &mut Omissions) {
+/// Adds the calls of modules with gaps.
+fn add_calls(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omissions) {
     let mut calls: Vec<_> = module.symbols(SymbolKind::Module).collect();
-    calls.sort_by_key(|call| &call.first.symbol.address);
+    calls.sort_by_key(|call| &call.symbol.address);
     for call in calls {
-        if let Some(called) = call.path().and_then(local).filter(|called| !called.is_complete) {
-            let reason = format!("a part of the module is not known: {}", reasons(called));
-            omissions.add(
-                OmissionKind::ModuleCall,
-                &reason,
-                [call.first.symbol.address.to_string()],
-            );
+        if let Some(called) = queries.called(call).filter(|called| !called.is_complete) {
+            let reason = format!("a part of the module is not known: {}", reasons(&called));
+            omissions.add(OmissionKind::ModuleCall, &reason, [call.symbol.address.to_string()]);
         }
     }
 }
 
-fn reasons(module: &Module<'_>) -> String {
+fn reasons(module: &Module) -> String {
     let reasons: BTreeSet<&str> = module.gaps.iter().map(|gap| &*gap.reason).collect();
     if reasons.is_empty() {
         return "the directory has no `*.tf` files".to_owned();

@@ -2,23 +2,15 @@
 
 use crate::db::Files;
 use crate::diagnostic::Assumptions;
+use crate::terraform::model::{Module, ModuleFile, Role, callers, module_paths};
 use crate::terraform::providers::LOCK_FILE;
-use crate::terraform::{Callers, ModuleFile, ModuleFiles, Role};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-/// Checks whether a module that has something which only OpenTofu accepts is meant for OpenTofu.
-pub(crate) fn is_for_opentofu(module: &ModuleFiles, files: Files<'_>) -> bool {
-    let has_evidence = |directory: &Path| {
-        let lock_file = files.file(directory, LOCK_FILE);
-        lock_file.is_some_and(|path| files.may_contain(&path, "registry.opentofu.org/"))
-            || files.file(directory, ".opentofu-version").is_some()
-            || files.get::<ModuleFiles>(directory).files.iter().any(|file| {
-                file.index.names.role == Role::OpenTofu
-                    || file.parsed.text.contains("compatible_with")
-            })
-    };
+/// Checks whether a module that has something which only OpenTofu accepts is written for OpenTofu.
+pub(super) fn is_for_opentofu(module: &Module, files: Files<'_>) -> bool {
     let assumes_terraform = |file: &ModuleFile| {
-        !file.is_generated
+        let is_candidate = file.is_own() && files.may_contain(&file.path, "prevent_destroy");
+        is_candidate
             && files
                 .engine()
                 .file_report(&file.path, files)
@@ -26,12 +18,19 @@ pub(crate) fn is_for_opentofu(module: &ModuleFiles, files: Files<'_>) -> bool {
                 .iter()
                 .any(|found| found.assumptions.meet(Assumptions::TERRAFORM))
     };
-    let root = files.repository(&module.directory);
-    module.files.iter().any(assumes_terraform)
-        && (module
-            .directory
-            .ancestors()
-            .take_while(|above| above.starts_with(&root))
-            .any(has_evidence)
-            || files.get::<Callers>(&module.directory).0.iter().any(|caller| has_evidence(caller)))
+    if !module.files.iter().any(assumes_terraform) {
+        return false;
+    }
+    files.ancestors(&module.directory).any(|above| has_evidence(above, files))
+        || callers(&module.directory, files).iter().any(|caller| has_evidence(caller, files))
+}
+
+fn has_evidence(directory: &Path, files: Files<'_>) -> bool {
+    let lock_file = files.file(directory, LOCK_FILE);
+    let is_for_opentofu = |path: &PathBuf| {
+        Role::of_file(path) == Role::OpenTofu || files.may_contain(path, "compatible_with")
+    };
+    lock_file.is_some_and(|path| files.may_contain(&path, "registry.opentofu.org/"))
+        || files.file(directory, ".opentofu-version").is_some()
+        || module_paths(directory, files).iter().any(is_for_opentofu)
 }

@@ -1,162 +1,142 @@
-//! Calls of local modules.
+//! Calls of modules: their sources, and the providers that they pass.
 
-use super::{Checker, TopLevel, blocks, blocks_in, is_primary};
-use crate::db::{Derived, EntryKind, Files, Listing};
-use crate::diagnostic::Diagnostic;
+use super::Checker;
+use crate::db::{EntryKind, Listing};
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{conflicting_attributes, invalid_source, unknown_symbol};
-use crate::span::{Name, Span};
+use crate::source::absolute;
+use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::syntax::document::Item;
-use crate::terraform::grammar::{TEST, is_local_source};
-use crate::terraform::{Defined, Details, ModuleFiles};
-use std::path::Path;
-
-/// What a module demands of its callers, besides variables.
-struct Interface {
-    /// The provider configurations that have to be passed.
-    aliases: Vec<String>,
-    /// Whether it configures a provider itself.
-    has_provider: bool,
-}
-
-impl Derived for Interface {
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let unit = files.get::<ModuleFiles>(directory);
-        let providers = blocks(&unit, "provider");
-        let is_setting = |item: &Item<'_>| !matches!(&*item.name().text, "alias" | "version");
-        let has_provider = providers
-            .iter()
-            .any(|it| it.document.plain_items(it.block.body).iter().any(is_setting));
-        let settings = unit
-            .files
-            .iter()
-            .filter(|file| !file.index.connections.settings.is_empty() && is_primary(&unit, file));
-        let aliases = settings
-            .flat_map(|file| &file.index.names.definitions)
-            .filter(|it| {
-                providers.is_empty()
-                    && matches!(it.details, Details::Provider { is_passed: true, .. })
-            })
-            .map(|it| it.symbol.full_name().to_owned());
-        Self { aliases: aliases.collect(), has_provider }
-    }
-}
+use crate::terraform::model::{
+    Declaration, Module, ModuleSource, Place, Role, SourceKind, SymbolKind,
+};
+use std::path::{Path, PathBuf};
 
 impl Checker<'_> {
     /// Reports local sources that are not the directory of another module.
-    pub(super) fn sources(&mut self) {
-        for (file, call, symbol) in self.module.merged_calls() {
-            if let Some(source) = call.source.as_ref().filter(|_| !symbol.replaces_source(call))
-                && let Some(found) = self.source(&source.name, source.span)
-            {
-                self.report(file, found);
+    pub(super) fn check_sources(&mut self) {
+        for block in self.module.call_blocks() {
+            if let Some(found) = block.source().and_then(|source| self.check_source(source)) {
+                self.report(block.file, found);
             }
         }
     }
 
     /// Checks the sources of the modules that tests run.
-    pub(super) fn test_sources(&mut self) {
+    pub(super) fn check_test_sources(&mut self) {
         // Tests in a directory of their own belong to a module that is not known.
-        if !self.module.is_complete
-            || self.module.connections.iter().all(|file| file.runs.is_empty())
-        {
+        if !self.module.is_complete {
             return;
         }
-        for run in blocks_in(self.unit, "run", &TEST, |_| true) {
-            for item in run.document.plain_items(run.block.body) {
-                if let Item::Block(block) = item
-                    && block.block_type.text == "module"
-                    && let Some(value) = (TopLevel { block, ..run }).value("source")
-                    && let Some(source) = value.string(run.document.text())
-                    && self.files.directory(&self.unit.directory, &*source.text).is_none()
-                    && let Some(found) = self.source(&source.text, source.span)
-                {
-                    self.report(run.file, found);
-                }
+        let runs = self.sources.blocks("run", |file| file.role == Role::Test);
+        for module in runs.into_iter().flat_map(|run| run.items().blocks("module", 0)) {
+            let Some(literal) = module.attribute("source").and_then(|source| source.literal())
+            else {
+                continue;
+            };
+            // A test can run the module that it belongs to.
+            if self.files.directory(&self.module.directory, &*literal.text).is_some() {
+                continue;
+            }
+            let source = ModuleSource::new(Place { name: literal.text.into(), span: literal.span });
+            if let Some(found) = self.check_source(&source) {
+                self.report(module.file, found);
             }
         }
     }
 
-    fn source(&self, source: &str, span: Span) -> Option<Diagnostic> {
-        let (files, directory) = (self.files, &*self.unit.directory);
-        let source = is_local_source(source).then(|| source.replace('\\', "/"))?;
-        let real = files.real_path(directory);
-        let locate =
-            |path: &Path| files.locate(&real, path).or_else(|| files.locate(directory, path));
-        let path = Path::new(&source);
-        match locate(path) {
-            Some((_, EntryKind::File)) => {
-                return Some(invalid_source::not_a_directory(span, &source));
+    /// Returns what is at a path from the module, with or without the symlinks on the way to it.
+    fn locate(&self, path: &Path) -> Option<(PathBuf, EntryKind)> {
+        let directory = &self.module.directory;
+        self.files
+            .locate(&self.files.real_path(directory), path)
+            .or_else(|| self.files.locate(directory, path))
+    }
+
+    fn check_source(&self, source: &ModuleSource) -> Option<Diagnostic> {
+        let path = source.local_path().filter(|_| source.kind == SourceKind::Local)?;
+        match self.locate(Path::new(&*path)) {
+            Some((_, EntryKind::File)) => Some(invalid_source::not_a_directory(source.span, &path)),
+            Some((found, EntryKind::Directory))
+                if found == self.files.real_path(&self.module.directory) =>
+            {
+                Some(invalid_source::recursive(source.span))
             }
-            Some((found, EntryKind::Directory)) if found == real => {
-                return Some(invalid_source::recursive(span));
-            }
-            Some(_) => return None,
-            None => {}
+            Some(_) => None,
+            None => self.missing_source(&path, source.span),
         }
-        let (above, missing) =
-            path.ancestors().find_map(|path| Some((locate(path.parent()?)?.0, path)))?;
-        let listing = files.get::<Listing>(&above);
+    }
+
+    fn missing_source(&self, source: &str, span: Span) -> Option<Diagnostic> {
+        let Self { module, files, .. } = *self;
+        let path = Path::new(source);
+        let (existing, missing) = path.ancestors().find_map(|missing| {
+            let (existing, _) = self.locate(missing.parent()?)?;
+            Some((existing, missing))
+        })?;
+        let listing = files.get::<Listing>(&existing);
         // A build can create what is ignored, and a submodule is empty until it is checked out.
         let is_submodule = listing.entries.is_empty()
-            && files.file(&files.repository(&above), ".gitmodules").is_some();
+            && files.file(&files.repository(&existing), ".gitmodules").is_some();
         let may_be_created = is_submodule
-            || !self.module.is_complete
-            || self.unit.has_terragrunt_unit
+            || !module.is_complete
+            || module.is_deployed
             || source.contains("/.terraform")
-            || files.is_skipped(&crate::source::absolute(&real, path));
+            || files.is_skipped(&absolute(&files.real_path(&module.directory), path));
         let directories = listing.entries.iter().filter(|entry| entry.kind == EntryKind::Directory);
         let names: Vec<&str> =
             directories.filter_map(|entry| entry.path.file_name()?.to_str()).collect();
-        let meant = missing.file_name().and_then(|name| similar_name(name.to_str()?, &names));
-        Some(Diagnostic { mild: may_be_created, ..invalid_source::missing(span, &source, meant) })
+        let suggestion = missing.file_name().and_then(|name| similar_name(name.to_str()?, &names));
+        Some(
+            invalid_source::missing(span, source, suggestion)
+                .at_most(Severity::warning_if(may_be_created)),
+        )
     }
 
     /// Checks the calls against the providers of the called modules.
-    pub(super) fn calls(&mut self) {
-        for call in blocks(self.unit, "module") {
-            let Some(label) = call.block.labels.first() else { continue };
-            let symbol = self.module.symbol(&format!("module.{}", label.text));
-            let source = symbol.filter(|it| it.calls().count() == 1).and_then(Defined::path);
-            if let Some(directory) =
-                source.and_then(|it| self.files.directory(&self.unit.directory, it))
+    pub(super) fn check_calls(&mut self) {
+        for call in self.module.symbols(SymbolKind::Module) {
+            let file = &self.module.files[call.file];
+            if file.is_primary()
+                && !file.is_broken()
+                && call.overrides.is_empty()
+                && let Some(called) = self.queries.called(call)
             {
-                self.call(&call, &self.files.get::<Interface>(&directory));
+                self.check_providers(call, &called);
             }
         }
     }
 
-    fn call(&mut self, call: &TopLevel<'_>, called: &Interface) {
-        if called.has_provider {
-            for (name, value) in call.document.values(call.block.body) {
-                let is_empty =
-                    || value.elements(call.document.text()).is_none_or(|it| it.is_empty());
-                if matches!(&*name.text, "count" | "for_each")
-                    || (name.text == "depends_on" && !is_empty())
+    fn check_providers(&mut self, call: &Declaration, called: &Module) {
+        let providers = || {
+            called
+                .declarations
+                .iter()
+                .filter(|found| called.files[found.file].is_primary())
+                .filter_map(|found| Some((found, found.provider()?)))
+        };
+        if providers().any(|(_, provider)| provider.has_settings) {
+            for item in self.sources.items(call) {
+                let has_elements = || item.elements().is_some_and(|elements| !elements.is_empty());
+                if item.is("count")
+                    || item.is("for_each")
+                    || (item.is("depends_on") && has_elements())
                 {
-                    self.report(call.file, conflicting_attributes::module_with_provider(&name));
+                    self.report(
+                        call.file,
+                        conflicting_attributes::module_with_provider(&item.key()),
+                    );
                 }
             }
         }
-        for alias in &called.aliases {
-            if !call.may_pass(alias) {
-                self.report(
-                    call.file,
-                    unknown_symbol::provider_not_passed(call.block.header, alias),
-                );
+        // A `provider` block can stand in for an alias.
+        if !providers().all(|(_, provider)| provider.is_passed) {
+            return;
+        }
+        for alias in providers().map(|(found, _)| found.symbol.full_name()) {
+            if !call.call().is_some_and(|call| call.may_pass(alias)) {
+                self.report(call.file, unknown_symbol::provider_not_passed(call.header, alias));
             }
         }
-    }
-}
-
-impl TopLevel<'_> {
-    /// Checks whether a module call can pass the provider configuration `alias`.
-    pub(super) fn may_pass(&self, alias: &str) -> bool {
-        let is_alias = |key: &Name<'_>| key.text.replace(' ', "") == alias;
-        self.value("providers").is_some_and(|value| {
-            self.document
-                .entries(value)
-                .is_none_or(|all| all.is_empty() || all.iter().any(|(key, _)| is_alias(key)))
-        })
     }
 }

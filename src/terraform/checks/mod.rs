@@ -1,129 +1,88 @@
-//! Rules for the blocks of a module that depend on its other files, or on other modules.
+//! Rules for the blocks of a module that depend on its other files, or on other modules, and not on types.
 
 mod calls;
 mod providers;
 mod refactoring;
+mod versions;
 
-use super::grammar::{MODULE, non_constant};
-use super::{Module, ModuleFile, ModuleFiles, Role, SymbolKind};
+use super::grammar::non_constant;
+use super::model::{Module, ModuleFile, Role, Sources, SymbolKind};
+use super::pass::ModuleQueries;
 use crate::db::Files;
-use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
+use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Severity};
 use crate::messages::{duplicate_block, unknown_symbol};
-use crate::schema::built_in::BuiltIn;
 use crate::span::Span;
-use crate::syntax::document::{Block, BodyRef, Document, Item, ValueRef};
 use foldhash::HashMap;
 
-/// Checks a module. `texts` returns its files for diagnostics.
-pub(crate) fn check(
-    unit: &ModuleFiles,
-    module: &Module<'_>,
-    texts: Texts<'_>,
+pub(super) fn check(
+    module: &Module,
+    sources: &Sources<'_>,
+    queries: &dyn ModuleQueries,
     files: Files<'_>,
 ) -> Vec<FileDiagnostic> {
-    let mut checker = Checker { unit, module, texts, files, out: Vec::new() };
-    checker.settings();
-    checker.values();
-    checker.sources();
-    checker.test_sources();
-    checker.calls();
-    checker.refactorings();
+    let mut checker = Checker { module, sources, queries, files, found: Vec::new() };
+    checker.check_settings();
+    checker.check_values();
+    checker.check_sources();
+    checker.check_test_sources();
+    checker.check_calls();
+    checker.check_refactorings();
+    checker.check_versions();
     if module.is_complete {
-        checker.overrides();
-        checker.aliases();
-        checker.provider_functions();
+        checker.check_overrides();
+        checker.check_aliases();
+        checker.check_provider_functions();
     }
-    checker.out
+    checker.found
 }
 
 struct Checker<'a> {
-    unit: &'a ModuleFiles,
-    module: &'a Module<'a>,
-    texts: Texts<'a>,
+    module: &'a Module,
+    sources: &'a Sources<'a>,
+    queries: &'a dyn ModuleQueries,
     files: Files<'a>,
-    out: Vec<FileDiagnostic>,
+    found: Vec<FileDiagnostic>,
 }
 
-/// A top-level block in a file of a module.
-struct TopLevel<'a> {
+/// A span in a file of the module.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Position {
     file: usize,
-    document: Document<'a>,
-    block: Block<'a>,
-}
-
-impl<'a> TopLevel<'a> {
-    fn value(&self, name: &str) -> Option<ValueRef<'a>> {
-        Some(self.document.values(self.block.body).into_iter().find(|(key, _)| key.text == name)?.1)
-    }
-}
-
-/// Checks whether a file of `unit` is configuration that is not an override, and that no `*.tofu` file
-/// replaces.
-fn is_primary(unit: &ModuleFiles, file: &ModuleFile) -> bool {
-    let names = &file.index.names;
-    let replaces = |other: &ModuleFile| {
-        other.index.names.role == Role::OpenTofu && other.index.names.stem == names.stem
-    };
-    names.role == Role::OpenTofu
-        || (names.role == Role::Terraform && !unit.files.iter().any(replaces))
-}
-
-/// Returns the top-level blocks of a type in the primary files of a module.
-fn blocks<'a>(unit: &'a ModuleFiles, block_type: &str) -> Vec<TopLevel<'a>> {
-    blocks_in(unit, block_type, &MODULE, |file| is_primary(unit, file))
-}
-
-fn blocks_in<'a>(
-    unit: &'a ModuleFiles,
-    block_type: &str,
-    grammar: &BuiltIn,
-    is_wanted: impl Fn(&ModuleFile) -> bool,
-) -> Vec<TopLevel<'a>> {
-    let (schema, root) = grammar.root();
-    let mut found = Vec::new();
-    for (file, source) in unit.files.iter().enumerate().filter(|(_, file)| !file.is_generated) {
-        let Some(document) = source.parsed.valid_document() else { continue };
-        let blocks = document.top_level_blocks(block_type, schema, root);
-        if !blocks.is_empty() && is_wanted(source) {
-            found.extend(blocks.into_iter().map(|block| TopLevel { file, document, block }));
-        }
-    }
-    found
+    span: Span,
 }
 
 impl Checker<'_> {
     fn report(&mut self, file: usize, diagnostic: Diagnostic) {
-        self.out.push(FileDiagnostic { file, diagnostic });
+        self.found.push(FileDiagnostic { file, diagnostic });
     }
 
-    /// Returns a place in a file, for a diagnostic in the file `from`.
-    fn location(&self, from: usize, (file, span): (usize, Span)) -> Location {
-        Location { file: (file != from).then(|| (self.texts)(file)), span }
+    /// Returns a position, for a diagnostic in the file `from`.
+    fn location(&self, from: usize, Position { file, span }: Position) -> Location {
+        Location { file: (file != from).then(|| self.queries.related(file)), span }
     }
 
     /// Reports the settings that a module has more than once.
-    fn settings(&mut self) {
-        let mut first = HashMap::default();
+    fn check_settings(&mut self) {
+        let mut seen = HashMap::default();
         let is_read = |file: &ModuleFile| {
-            file.index.names.role == Role::Override || is_primary(self.unit, file)
+            !file.settings.is_empty() && (file.role == Role::Override || file.is_primary())
         };
-        for TopLevel { file, document, block } in
-            blocks_in(self.unit, "terraform", &MODULE, is_read)
-        {
+        for settings in self.sources.blocks("terraform", is_read) {
+            let file = settings.file;
             // Each override file can replace the backend.
             let layer = (self.module.files[file].role == Role::Override).then_some(file);
-            for item in document.plain_items(block.body) {
-                let Item::Block(block) = item else { continue };
-                let noun = match &*block.block_type.text {
+            for block in settings.items().iter().filter(|item| item.is_block()) {
+                let noun = match &*block.name() {
                     "backend" | "cloud" => "`backend` or `cloud`",
                     "required_providers" if layer.is_none() => "`required_providers`",
                     _ => continue,
                 };
-                let first = *first.entry((noun, layer)).or_insert((file, block.header));
-                if first != (file, block.header) {
+                let position = Position { file, span: block.header() };
+                let first = *seen.entry((noun, layer)).or_insert(position);
+                if first != position {
                     self.report(
                         file,
-                        duplicate_block::in_module(block.header, noun, self.location(file, first)),
+                        duplicate_block::in_module(position.span, noun, self.location(file, first)),
                     );
                 }
             }
@@ -131,48 +90,39 @@ impl Checker<'_> {
     }
 
     /// Reports values in `*.tfvars` that are not constant. Those of unknown variables are not read.
-    fn values(&mut self) {
-        for (at, file) in self
-            .unit
-            .files
-            .iter()
-            .enumerate()
-            .filter(|(_, file)| file.index.names.role == Role::Values)
-        {
-            let Some(document) = file.parsed.valid_document() else { continue };
-            for (name, value) in document.values(BodyRef::Native(None)) {
-                if let Some(mut found) = non_constant(document, &name.text, value) {
-                    found.mild = self.module.symbol(&format!("var.{}", name.text)).is_none();
-                    self.report(at, found);
+    fn check_values(&mut self) {
+        let files = self.module.files.iter().enumerate();
+        for (index, _) in files.filter(|(_, file)| file.role == Role::Values && !file.is_broken()) {
+            for attribute in self.sources.top_level(index) {
+                let name = attribute.name();
+                if let Some(found) = attribute
+                    .value()
+                    .and_then(|value| non_constant(attribute.document(), &name, value))
+                {
+                    let is_read = self.module.named(SymbolKind::Variable, &[&name]).is_some();
+                    self.report(index, found.at_most(Severity::error_if(is_read)));
                 }
             }
         }
     }
 
     /// Reports definitions in override files that have nothing to override.
-    fn overrides(&mut self) {
+    fn check_overrides(&mut self) {
         let module = self.module;
         // Without other files, they are probably copied into a module.
-        let is_alone =
-            module.files.iter().all(|file| !matches!(file.role, Role::Terraform | Role::OpenTofu));
-        for (at, file) in
-            module.files.iter().enumerate().filter(|(_, file)| file.role == Role::Override)
-        {
-            for definition in
-                file.definitions.iter().filter(|it| it.symbol.kind != SymbolKind::Provider)
+        let severity = Severity::error_if(module.files.iter().any(ModuleFile::is_primary));
+        for (file, definition) in module.definitions() {
+            let symbol = &definition.symbol;
+            if module.files[file].role == Role::Override
+                && symbol.kind != SymbolKind::Provider
+                && module.symbol(&symbol.address).is_some_and(|first| module.lacks_base(first))
             {
-                let symbol = &definition.symbol;
-                if module
-                    .symbol(&symbol.address)
-                    .is_some_and(|it| module.files[it.file].role == Role::Override)
-                {
-                    let found = unknown_symbol::nothing_to_override(
-                        definition.header,
-                        symbol.kind.noun(),
-                        symbol.full_name(),
-                    );
-                    self.report(at, Diagnostic { mild: is_alone, ..found });
-                }
+                let found = unknown_symbol::nothing_to_override(
+                    definition.header,
+                    symbol.kind.noun(),
+                    symbol.full_name(),
+                );
+                self.report(file, found.at_most(severity));
             }
         }
     }

@@ -1,80 +1,88 @@
 //! Uses of providers that a module does not define.
 
-use super::{Checker, blocks};
+use super::Checker;
+use crate::diagnostic::Severity;
 use crate::messages::{unknown_function, unknown_symbol};
 use crate::span::Span;
 use crate::suggest::Budget;
 use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;
 use crate::terraform::grammar::is_provider_name;
-use crate::terraform::{Callers, ModuleFiles, Role, SymbolKind};
+use crate::terraform::model::{Module, Role, SymbolKind, callers};
 use foldhash::HashMap;
 use memchr::memmem;
 
+/// The start of the name of a function of a provider.
 const NAMESPACE: &str = "provider::";
+
+/// Invalid names are reported as such, and a resource can have an argument `providers`.
+fn can_be_provider(name: &str) -> bool {
+    is_provider_name(name) && !matches!(name, "var" | "local" | "each" | "data" | "module")
+}
+
+/// Checks whether a name in an expression starts at `offset`, and not a word in a string or a comment.
+fn starts_name(document: Document<'_>, offset: usize) -> bool {
+    match document {
+        Document::Native { tokens, .. } => {
+            let found = tokens.binary_search_by_key(&offset, |token| token.span.start as usize);
+            found.is_ok_and(|index| tokens[index].kind == TokenKind::Identifier)
+        }
+        Document::Json { text, .. } => {
+            text[..offset].ends_with("${") && !text[..offset].ends_with("$${")
+        }
+    }
+}
 
 impl Checker<'_> {
     /// Reports aliases that the module does not define, and that no caller passes.
-    pub(super) fn aliases(&mut self) {
+    pub(super) fn check_aliases(&mut self) {
         let module = self.module;
-        let is_overridden = module.files.iter().any(|file| file.role == Role::Override);
-        let (mut passed, mut budget) = (HashMap::default(), Budget::default());
-        for (file, reference) in
-            module.references().filter(|(_, it)| it.symbol.kind == SymbolKind::Provider)
-        {
-            let (symbol, alias) = (&reference.symbol, reference.symbol.full_name());
-            // Invalid names are reported as such, and a resource can have an argument `providers`.
-            let is_provider = |name| {
-                is_provider_name(name)
-                    && !matches!(name, "var" | "local" | "each" | "data" | "module")
-            };
-            if module.files[file].role == Role::Test
-                || !symbol.type_name().is_some_and(is_provider)
+        let severity =
+            Severity::warning_if(module.files.iter().any(|file| file.role == Role::Override));
+        let mut passed = HashMap::default();
+        let mut searches = Budget::default();
+        for (file, reference) in self.queries.references().all() {
+            let symbol = &reference.symbol;
+            let alias = symbol.full_name();
+            if symbol.kind != SymbolKind::Provider
+                || module.files[file].role == Role::Test
+                || !symbol.type_name().is_some_and(can_be_provider)
                 || module.symbol(&symbol.address).is_some()
                 || *passed.entry(alias).or_insert_with(|| self.is_passed(alias))
             {
                 continue;
             }
-            let meant = budget.spend().then(|| module.intended(symbol)).flatten();
-            let meant = meant
-                .filter(|it| it.kind == SymbolKind::Provider)
-                .map(|it| (reference.name, it.name()));
-            let mut found = unknown_symbol::provider_alias(reference.span, alias, meant);
-            found.mild = is_overridden;
-            self.report(file, found);
+            let intended = searches.spend().then(|| module.intended(symbol)).flatten();
+            let fix = intended
+                .filter(|intended| intended.kind == SymbolKind::Provider)
+                .map(|intended| (reference.name, intended.name()));
+            self.report(
+                file,
+                unknown_symbol::provider_alias(reference.span, alias, fix).at_most(severity),
+            );
         }
     }
 
     fn is_passed(&self, alias: &str) -> bool {
-        self.files.get::<Callers>(&self.unit.directory).0.iter().any(|caller| {
-            blocks(&self.files.get::<ModuleFiles>(caller), "module")
-                .iter()
-                .any(|call| call.may_pass(alias))
+        callers(&self.module.directory, self.files).iter().any(|caller| {
+            self.files.get::<Module>(caller).call_blocks().any(|block| block.call.may_pass(alias))
         })
     }
 
     /// Reports functions of providers that are not in `required_providers`.
-    pub(super) fn provider_functions(&mut self) {
+    pub(super) fn check_provider_functions(&mut self) {
         let finder = memmem::Finder::new(NAMESPACE);
-        let files = self.unit.files.iter().enumerate();
-        for (at, file) in files.filter(|(_, file)| file.index.names.role.is_configuration()) {
-            let Some(document) = file.parsed.valid_document() else { continue };
+        for (file, _) in self.module.configuration() {
+            let Some(document) = self.sources.valid_document(file) else { continue };
             let text = document.text();
-            for start in finder.find_iter(text.as_bytes()) {
-                let is_code = match document {
-                    Document::Native { tokens, .. } => tokens
-                        .binary_search_by_key(&start, |token| token.span.start as usize)
-                        .is_ok_and(|at| tokens[at].kind == TokenKind::Identifier),
-                    Document::Json { .. } => {
-                        text[..start].ends_with("${") && !text[..start].ends_with("$${")
-                    }
-                };
-                let start = start + NAMESPACE.len();
+            for offset in
+                finder.find_iter(text.as_bytes()).filter(|offset| starts_name(document, *offset))
+            {
+                let start = offset + NAMESPACE.len();
                 let name = text[start..].split([':', '(']).next().unwrap_or_default();
-                let mut required = self.module.files.iter().flat_map(|file| &file.requirements);
-                if is_code && is_provider_name(name) && required.all(|it| *it.name.name != *name) {
+                if is_provider_name(name) && !self.module.requirements.declared.contains_key(name) {
                     self.report(
-                        at,
+                        file,
                         unknown_function::undeclared_provider(
                             Span::new(start, start + name.len()),
                             name,

@@ -1,29 +1,32 @@
-//! Types and completion in Terraform files.
+//! What editors know of Terraform files: types, completion, symbols and renames.
 
 mod moved;
+mod occurrences;
 mod providers;
 mod rename;
 mod symbols;
 
-use crate::terraform::analyzer::Terraform;
+pub(crate) use occurrences::occurrences;
+pub(crate) use rename::{UseSearch, Verdict};
 
+use super::analyzer::Terraform;
+use super::grammar;
+use super::model::{
+    Declaration, Module, Role, Sources, SymbolKind, module_directory, module_paths,
+};
+use super::typing::{self, Position};
 use crate::analysis::editor::{Cursor, Editor, Header};
 use crate::db::Files;
-use crate::eval;
-use crate::schema::evaluate::value_of;
 use crate::schema::rules::AttributeRules;
-use crate::schema::{
-    Attribute, Item, Value, {self},
-};
+use crate::schema::{self, Attribute, Item, Value};
 use crate::span::Span;
-use crate::syntax::document::{Block, Document};
+use crate::syntax::document::Node;
 use crate::syntax::parse::expression;
-use crate::terraform::editor::symbols::{follow, owning_module};
-use crate::terraform::{ModuleFiles, Role, SymbolKind, grammar, module_directory, typing};
 use crate::text::shorten;
-use crate::types::{Field, Functions, Type, constraint};
+use crate::types::{Field, Functions, Type, declared_type, infer_constant};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use symbols::owning_module;
 
 const TYPES: [&str; 10] =
     ["string", "number", "bool", "any", "list", "set", "map", "object", "tuple", "optional"];
@@ -35,11 +38,16 @@ impl Editor for Terraform {
         }
         let Cursor { path, files, .. } = cursor;
         let label = cursor.blocks.last().and_then(|block| block.labels.first());
-        let directory = match (Role::of(path).0, &cursor.block_types()[..], label) {
+        let directory = match (Role::of_file(path), &cursor.block_types()[..], label) {
             (Role::Values, [], _) | (Role::Test, [.., "variables"], _) => {
                 owning_module(path, *files)
             }
-            (_, ["module"], Some(name)) => follow(module_directory(path), name, *files),
+            (_, ["module"], Some(name)) => {
+                let module = module_of(cursor);
+                module
+                    .named(SymbolKind::Module, &[name])
+                    .and_then(|call| module.target(call, *files).ok())
+            }
             (_, [.., block_type], Some(label)) => {
                 let body = grammar::by_label(block_type).and_then(|bodies| bodies.named(label));
                 return body
@@ -48,7 +56,8 @@ impl Editor for Terraform {
             }
             _ => None,
         };
-        directory.map(|directory| inputs(&directory, *files)).unwrap_or_default()
+        let inputs = directory.map(|directory| inputs(&directory, *files)).unwrap_or_default();
+        inputs.into_iter().map(Item::Attribute).collect()
     }
 
     fn labels(&self, cursor: &Cursor<'_>, header: &Header) -> Vec<String> {
@@ -79,16 +88,17 @@ impl Editor for Terraform {
     }
 
     fn functions(&self, cursor: &Cursor<'_>) -> Option<&'static Functions> {
-        (Role::of(&cursor.path).0 != Role::Values).then(|| &*typing::FUNCTIONS)
+        (Role::of_file(&cursor.path) != Role::Values).then(|| &*typing::FUNCTIONS)
     }
 
     fn type_at(&self, cursor: &Cursor<'_>) -> Option<(Span, Type)> {
-        let (module, position) = locate(cursor)?;
-        typing::type_at(&module, cursor.files, position)
+        let module = module_of(cursor);
+        typing::type_at(&module, cursor.files, position(cursor, &module)?)
     }
 
     fn type_of(&self, cursor: &Cursor<'_>, source: &str) -> Option<Type> {
-        let (module, position) = locate(cursor)?;
+        let module = module_of(cursor);
+        let position = position(cursor, &module)?;
         let type_of = |source: &str| typing::type_of(&module, cursor.files, position, source);
         // These names are not values themselves.
         let names: &[&str] = match source {
@@ -107,76 +117,70 @@ impl Editor for Terraform {
     }
 
     fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
-        let paths = ModuleFiles::paths(directory, files).into_iter();
-        paths
-            .filter(|path| Role::of(path).0.is_configuration())
-            .min_by_key(|path| Role::of(path).1 != "main")
+        let mut paths = module_paths(directory, files);
+        paths.retain(|path| Role::of_file(path).is_configuration());
+        let is_main = |path: &&PathBuf| matches!(Role::of(path), (_, "main"));
+        paths.iter().find(is_main).or(paths.first()).cloned()
     }
 }
 
-/// Returns the module of the cursor, the index of its file, and its offset.
-fn locate(cursor: &Cursor<'_>) -> Option<(Arc<ModuleFiles>, (usize, u32))> {
-    let module = cursor.files.get::<ModuleFiles>(module_directory(&cursor.path));
+fn module_of(cursor: &Cursor<'_>) -> Arc<Module> {
+    cursor.files.get(module_directory(&cursor.path))
+}
+
+fn position(cursor: &Cursor<'_>, module: &Module) -> Option<Position> {
     let file = module.files.iter().position(|file| file.path == cursor.path)?;
-    Some((module, (file, cursor.offset as u32)))
+    Some(Position { file, offset: cursor.offset })
 }
 
 /// Returns the addresses of the symbols of some kinds, except for the one around the cursor.
 fn addresses(cursor: &Cursor<'_>, kinds: &[SymbolKind]) -> Option<Vec<String>> {
-    let (unit, (file, _)) = locate(cursor)?;
-    let module = unit.module();
-    let symbols = kinds.iter().flat_map(|kind| module.symbols(*kind));
-    let mut addresses: Vec<String> = symbols
-        .filter(|it| it.file != file || !it.first.span.range().contains(&cursor.offset))
-        .map(|it| it.first.symbol.address.trim_start_matches("provider.").to_owned())
+    let module = module_of(cursor);
+    let Position { file, offset } = position(cursor, &module)?;
+    let others = kinds
+        .iter()
+        .flat_map(|kind| module.symbols(*kind))
+        .filter(|declaration| declaration.file != file || !declaration.span.contains(offset));
+    let mut addresses: Vec<String> = others
+        .map(|other| other.symbol.address.trim_start_matches("provider.").to_owned())
         .collect();
     addresses.sort();
     Some(addresses)
 }
 
 /// Returns the variables of the module in `directory`, as the attributes that set them.
-pub(crate) fn inputs(directory: &Path, files: Files<'_>) -> Vec<Item> {
-    let (unit, (schema, root)) = (files.get::<ModuleFiles>(directory), grammar::MODULE.root());
-    let own = unit
-        .files
-        .iter()
-        .filter(|file| matches!(file.index.names.role, Role::Terraform | Role::OpenTofu));
-    let mut items = Vec::new();
-    for document in own.filter_map(|file| file.parsed.document()) {
-        let variables = document.top_level_blocks("variable", schema, root);
-        items.extend(variables.iter().filter_map(|block| input(document, block)));
-    }
-    items
+pub(crate) fn inputs(directory: &Path, files: Files<'_>) -> Vec<Attribute> {
+    let module = files.get::<Module>(directory);
+    let sources = Sources::new(&module, files);
+    module.symbols(SymbolKind::Variable).map(|variable| input(variable, &sources)).collect()
 }
 
-fn input<'t>(document: Document<'t>, variable: &Block<'t>) -> Option<Item> {
-    let (text, mut rules) = (document.text(), AttributeRules::default());
-    for (name, value) in document.values(variable.body) {
-        let written = &text[value.span().range()];
-        match &*name.text {
-            "type" => rules.of = declared_type(written.trim_matches('"')).unwrap_or_default(),
+fn input(variable: &Declaration, sources: &Sources<'_>) -> Attribute {
+    let mut rules = AttributeRules::default();
+    for item in sources.items(variable) {
+        let written = item.text(item.value_span());
+        match &*item.name() {
+            "type" => rules.of = schema_type(item).unwrap_or_default(),
             "default" => rules.default = Some(shorten(written)),
             "sensitive" => rules.sensitive = written != "false",
             "description" => {
-                if let Some(eval::Value::String(description)) = value_of(text, value) {
-                    rules.description = Some(description);
-                }
+                rules.description = infer_constant(item).of.as_str().map(str::to_owned)
             }
             _ => {}
         }
     }
-    let (name, required) =
-        (variable.labels.first()?.text.to_string().into(), rules.default.is_none());
-    Some(Item::Attribute(Attribute {
+    let name = variable.symbol.name().to_owned().into();
+    Attribute {
         name,
-        required,
+        required: rules.default.is_none(),
         value: Value::Any,
         rules: Some(Box::new(rules)),
-    }))
+    }
 }
 
-fn declared_type(source: &str) -> Option<schema::types::Type> {
+fn schema_type(attribute: Node<'_>) -> Option<schema::types::Type> {
+    let of =
+        declared_type(&attribute.document().unquoted_tree(attribute.value()?)?, &mut Vec::new());
     // Printing it removes the defaults of optional attributes, which schemas do not have.
-    let of = constraint(&expression(source)?, source, &|span| span, &mut Vec::new());
     schema::types::Type::read(&expression(&of.to_string())?).ok()
 }

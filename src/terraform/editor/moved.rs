@@ -7,15 +7,15 @@ use crate::span::Span;
 use crate::symbol::Occurrence;
 use crate::syntax::json::Value;
 use crate::syntax::token::TokenKind;
-use crate::terraform::{Index, Role, SymbolKind};
+use crate::terraform::model::{FileReferences, Role, SymbolKind};
 
 fn is_in(spans: &[Span], found: &Occurrence) -> bool {
-    spans.iter().any(|span| (span.start..span.end).contains(&found.name.start))
+    spans.iter().any(|span| span.covers(found.name))
 }
 
 /// Adds the `moved` block, if the symbol has a state. Existing ones stay as they are, so that the new
 /// one extends their chain.
-pub(crate) fn add(rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), String> {
+pub(super) fn add(rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), String> {
     let symbol = rename.symbol;
     if ![SymbolKind::Resource.noun(), SymbolKind::Module.noun()].contains(&symbol.kind) {
         return Ok(());
@@ -23,19 +23,20 @@ pub(crate) fn add(rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), Strin
     let prefix = symbol.type_name.as_deref().unwrap_or("module");
     let [from, to] = [&symbol.name, rename.name].map(|name| format!("{prefix}.{name}"));
     for (path, found) in rename.uses_of_new_name(files).all() {
-        let known = &files.get::<Index>(path).connections;
+        let known = files.get::<FileReferences>(path);
         if is_in(&known.moved, found) || is_in(&known.removed, found) {
             let reason = format!("`{to}` is an earlier address in the block");
             return Err(rename.refusal(&reason, path, found.name, files));
         }
     }
     for (path, found) in rename.uses.all() {
-        let index = files.get::<Index>(path);
-        if is_in(&index.connections.removed, found) {
+        let known = files.get::<FileReferences>(path);
+        if is_in(&known.removed, found) {
             let reason = "its address is used by the `removed` block";
             return Err(rename.refusal(reason, path, found.name, files));
         }
-        if let Some(block) = found.role.definition().filter(|_| index.names.role != Role::Override)
+        if let Some(block) =
+            found.role.definition().filter(|_| Role::of_file(path) != Role::Override)
         {
             let file = files.get::<ParsedFile>(path);
             let edits = match &file.json {
@@ -46,8 +47,8 @@ pub(crate) fn add(rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), Strin
         }
     }
     for (path, all) in &mut rename.uses.found {
-        let index = files.get::<Index>(path);
-        all.retain(|found| !is_in(&index.connections.moved, found));
+        let known = files.get::<FileReferences>(path);
+        all.retain(|found| !is_in(&known.moved, found));
     }
     Ok(())
 }

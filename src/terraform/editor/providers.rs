@@ -1,16 +1,13 @@
 //! What editors show of the schemas of providers.
 
+use super::module_of;
 use crate::analysis::editor::{Cursor, Header};
 use crate::providers::{Kind, Member, Provider, flag};
 use crate::schema::Item;
 use crate::span::Span;
-use crate::terraform::providers::{Providers, local_name};
-use crate::terraform::{Definition, Index, ModuleFiles, SymbolKind, module_directory};
+use crate::terraform::model::{Definition, FileDefinitions, FileReferences, SymbolKind};
+use crate::terraform::providers::Providers;
 use std::sync::Arc;
-
-fn module(cursor: &Cursor<'_>) -> Arc<ModuleFiles> {
-    cursor.files.get(module_directory(&cursor.path))
-}
 
 /// The type of a resource, or the configuration of a provider.
 struct Subject {
@@ -21,7 +18,7 @@ struct Subject {
 
 impl Subject {
     fn new(cursor: &Cursor<'_>, local: &str, kind: Kind, label: &str) -> Option<Self> {
-        let provider = Providers::new(&module(cursor), cursor.files).get(local)?;
+        let provider = Providers::new(&module_of(cursor), cursor.files).get(local)?;
         let member = provider.get(kind, if kind == Kind::Configuration { "" } else { label })?;
         Some(Self { provider, kind, member })
     }
@@ -35,36 +32,34 @@ impl Subject {
         };
         Self::new(
             cursor,
-            local_name(definition)?,
+            definition.provider_name()?,
             kind,
             definition.symbol.type_name().unwrap_or_default(),
         )
     }
 
-    /// Returns the subject whose body contains the cursor, and the blocks in it around the cursor.
-    fn around<'c>(cursor: &'c Cursor<'_>) -> Option<(Self, &'c [Header])> {
+    /// Returns the subject whose body contains the cursor, and the number of blocks up to its own.
+    fn around(cursor: &Cursor<'_>) -> Option<(Self, usize)> {
         let skipped = usize::from(cursor.blocks.first()?.block_type == "check");
-        let (outer, inner) = cursor.blocks[skipped..].split_first()?;
+        let outer = cursor.blocks.get(skipped)?;
         let (kind, label) = (Kind::of_block(&outer.block_type)?, outer.labels.first()?);
-        let index = cursor.files.get::<Index>(&cursor.path);
+        let file = cursor.files.get::<FileDefinitions>(&cursor.path);
         // A block that is not closed yet can end before the cursor.
         let definition =
-            index.names.definitions.iter().find(|it| it.span.range().contains(&cursor.offset));
-        let local = definition.and_then(local_name).or(label.split('_').next())?;
-        Some((Self::new(cursor, local, kind, label)?, inner))
+            file.definitions.iter().find(|definition| definition.span.contains(cursor.offset));
+        let local = definition
+            .and_then(|definition| definition.provider_name())
+            .or(label.split('_').next())?;
+        Some((Self::new(cursor, local, kind, label)?, skipped + 1))
     }
 
-    /// Returns the member that defines the innermost of some nested blocks.
-    fn nested(&self, blocks: &[Header]) -> Option<&Member> {
-        let (mut member, mut blocks) = (&self.member, blocks.iter());
-        while let Some(block) = blocks.next() {
-            let mut name = &block.block_type;
-            if name == "dynamic" {
-                blocks.next().filter(|inner| inner.block_type == "content")?;
-                name = block.labels.first()?;
-            }
-            member = member.get(name)?;
-        }
+    /// Returns the member that defines the body at the cursor. The subject is `depth` blocks deep.
+    fn nested(&self, cursor: &Cursor<'_>, depth: usize) -> Option<&Member> {
+        let block_types = cursor.generated_block_types();
+        let member = block_types
+            .get(depth..)?
+            .iter()
+            .try_fold(&self.member, |member, name| member.get(name))?;
         Some(member)
     }
 
@@ -77,21 +72,24 @@ impl Subject {
 }
 
 /// Returns the arguments and blocks that the provider defines for the body at the cursor.
-pub(crate) fn items(cursor: &Cursor<'_>) -> Option<Vec<Item>> {
-    let (subject, blocks) = Subject::around(cursor)?;
-    Some(subject.nested(blocks)?.described_items())
+pub(super) fn items(cursor: &Cursor<'_>) -> Option<Vec<Item>> {
+    let (subject, depth) = Subject::around(cursor)?;
+    Some(subject.nested(cursor, depth)?.described_items())
 }
 
 /// Returns the types of resources or of `dynamic` blocks, or the names of providers.
-pub(crate) fn labels(cursor: &Cursor<'_>, header: &Header) -> Option<Vec<String>> {
+pub(super) fn labels(cursor: &Cursor<'_>, header: &Header) -> Option<Vec<String>> {
     if !header.labels.is_empty() {
         return None;
     }
     if header.block_type == "dynamic" {
-        let blocks = items(cursor)?.into_iter().filter(|item| item.key().0);
-        return Some(blocks.map(|block| block.key().1.to_string()).collect());
+        let block_type = |item| match item {
+            Item::Block(block) => Some(block.block_type.to_string()),
+            Item::Attribute(_) => None,
+        };
+        return Some(items(cursor)?.into_iter().filter_map(block_type).collect());
     }
-    let (kind, module) = (Kind::of_block(&header.block_type)?, module(cursor));
+    let (kind, module) = (Kind::of_block(&header.block_type)?, module_of(cursor));
     let mut providers = Providers::new(&module, cursor.files);
     let mut names = providers.names();
     if kind == Kind::Configuration {
@@ -110,7 +108,7 @@ pub(crate) fn labels(cursor: &Cursor<'_>, header: &Header) -> Option<Vec<String>
 }
 
 /// Returns what `ignore_changes` can contain.
-pub(crate) fn ignorable(cursor: &Cursor<'_>) -> Vec<String> {
+pub(super) fn ignorable(cursor: &Cursor<'_>) -> Vec<String> {
     let subject = Subject::around(cursor);
     let members = subject.iter().flat_map(|(subject, _)| subject.member.members());
     let names = members.filter(|member| !member.is(flag::READ_ONLY)).map(|member| &*member.name);
@@ -118,37 +116,57 @@ pub(crate) fn ignorable(cursor: &Cursor<'_>) -> Vec<String> {
 }
 
 /// Describes the resource type, argument or attribute whose name is at the cursor.
-pub(crate) fn hover(cursor: &Cursor<'_>) -> Option<(String, Span)> {
-    let is_name = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-');
-    let (text, index) = (cursor.files.text(&cursor.path)?, cursor.files.get::<Index>(&cursor.path));
-    let (before, after) = text.split_at_checked(cursor.offset)?;
-    let (before, after) = (before.trim_end_matches(is_name), after.trim_start_matches(is_name));
-    let word =
-        Some(Span::new(before.len(), text.len() - after.len())).filter(|it| it.start < it.end)?;
-    let mut definitions = index.names.definitions.iter();
-    if let Some(definition) = definitions.find(|it| it.header.range().contains(&cursor.offset)) {
-        let subject = Subject::of(cursor, definition)?;
-        return Some((subject.describe(&subject.member.notes()), word));
-    }
-    let module = module(cursor);
-    let earlier = index.names.references.iter().filter(|it| it.span.start <= word.start);
-    let of_reference = earlier.rev().find_map(|reference| {
-        let path = text.get(reference.span.end as usize..word.end as usize).unwrap_or_default();
-        let names = attributes(path)?;
-        let subject =
-            Subject::of(cursor, module.module().symbol(&reference.symbol.address)?.first)?;
+pub(super) fn hover(cursor: &Cursor<'_>) -> Option<(String, Span)> {
+    let text = cursor.files.text(&cursor.path)?;
+    let word = word_at(&text, cursor.offset)?;
+    let file = cursor.files.get::<FileDefinitions>(&cursor.path);
+    let description = match file
+        .definitions
+        .iter()
+        .find(|definition| definition.header.contains(cursor.offset))
+    {
+        Some(definition) => {
+            let subject = Subject::of(cursor, definition)?;
+            subject.describe(&subject.member.notes())
+        }
+        None => describe_reference(cursor, &text, word)
+            .or_else(|| describe_item(cursor, &text, word))?,
+    };
+    Some((description, word))
+}
+
+fn word_at(text: &str, offset: usize) -> Option<Span> {
+    let is_name_part = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-');
+    let (before, after) = text.split_at_checked(offset)?;
+    let start = before.trim_end_matches(is_name_part).len();
+    let end = text.len() - after.trim_start_matches(is_name_part).len();
+    (start < end).then(|| Span::new(start, end))
+}
+
+/// Describes the resource or the attribute that a reference selects with `word`.
+fn describe_reference(cursor: &Cursor<'_>, text: &str, word: Span) -> Option<String> {
+    let module = module_of(cursor);
+    let file = cursor.files.get::<FileReferences>(&cursor.path);
+    let earlier = file.references.iter().filter(|reference| reference.span.start <= word.start);
+    earlier.rev().find_map(|reference| {
+        let names = attributes(
+            text.get(reference.span.end as usize..word.end as usize).unwrap_or_default(),
+        )?;
+        let subject = Subject::of(cursor, module.symbol(&reference.symbol.address)?)?;
         let member = names.iter().try_fold(&subject.member, |member, name| member.get(name))?;
         Some(subject.describe(&member.notes()))
-    });
-    let of_item = || {
-        let (subject, blocks) = Subject::around(cursor)?;
-        let member = subject.nested(blocks)?.get(&text[word.range()])?;
-        // The other members are described as items.
-        let notes = if member.is(flag::READ_ONLY) { member.notes() } else { String::new() };
-        let is_item = before.trim_end_matches([' ', '\t']).ends_with(['\n', '{']);
-        is_item.then(|| subject.describe(&notes))
-    };
-    of_reference.or_else(of_item).map(|text| (text, word))
+    })
+}
+
+/// Describes the argument or the block whose name is `word`.
+fn describe_item(cursor: &Cursor<'_>, text: &str, word: Span) -> Option<String> {
+    let (subject, depth) = Subject::around(cursor)?;
+    let member = subject.nested(cursor, depth)?.get(&text[word.range()])?;
+    // The notes of the other members are shown as those of items.
+    let notes = if member.is(flag::READ_ONLY) { member.notes() } else { String::new() };
+    let starts_item =
+        text[..word.start as usize].trim_end_matches([' ', '\t']).ends_with(['\n', '{']);
+    starts_item.then(|| subject.describe(&notes))
 }
 
 /// Returns the names in a path such as `[0].a[*].b`, or `None` if the text is not a path.

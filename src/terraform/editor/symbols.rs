@@ -1,44 +1,45 @@
 //! Symbols of Terraform modules.
 
+use super::{moved, occurrences, rename};
 use crate::analysis::symbols::{Rename, Symbols, check_identifier};
 use crate::db::{Files, ParsedFile};
 use crate::symbol::{Occurrence, Symbol};
 use crate::terraform::analyzer::Terraform;
-use crate::terraform::editor::rename;
+use crate::terraform::deployment::orchestrator;
 use crate::terraform::grammar::RESERVED;
-use crate::terraform::{
-    Index, ModuleFile, ModuleFiles, Role, SymbolKind, all_occurrences, module_directory,
+use crate::terraform::model::{
+    FileDefinitions, FileReferences, Module, ModuleFile, Role, SymbolKind, module_directory,
+    module_paths,
 };
-use crate::terragrunt::Unit;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Returns the module whose names the file at `path` uses. For values and tests, this is the nearest
 /// one in their directory or above.
-pub(crate) fn owning_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
+pub(super) fn owning_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
+    let is_configuration = |path: &Path| Role::of_file(path).is_configuration();
     let own = module_directory(path);
-    if Role::of(path).0.is_configuration() {
+    if is_configuration(path) {
         return Some(own.to_owned());
     }
-    let root = files.repository(own);
-    own.ancestors().take_while(|directory| directory.starts_with(&root)).find_map(|directory| {
-        let run = files.get::<Unit>(directory).modules.first().cloned();
-        let directory = run.unwrap_or(directory.to_owned());
-        ModuleFiles::paths(&directory, files)
+    files.ancestors(own).find_map(|directory| {
+        let deployment = orchestrator(files).deployment_in(directory, files);
+        let module = deployment.modules.first().map_or(directory, PathBuf::as_path);
+        module_paths(module, files)
             .iter()
-            .any(|path| Role::of(path).0.is_configuration())
-            .then_some(directory)
+            .any(|path| is_configuration(path))
+            .then(|| module.to_owned())
     })
 }
 
-/// Returns the directory of the module that a call or a source refers to in `directory`.
-pub(crate) fn follow(directory: &Path, step: &str, files: Files<'_>) -> Option<PathBuf> {
+/// Returns the directory of the local module that a call or a source refers to in `directory`.
+pub(super) fn follow(directory: &Path, step: &str, files: Files<'_>) -> Option<PathBuf> {
     if step.starts_with('.') {
         return files.directory(directory, step);
     }
-    let unit = files.get::<ModuleFiles>(directory);
-    files.directory(directory, unit.module().symbol(&format!("module.{step}"))?.path()?)
+    let module = files.get::<Module>(directory);
+    files.directory(directory, &*module.named(SymbolKind::Module, &[step])?.source()?.local_path()?)
 }
 
 impl Symbols for Terraform {
@@ -48,20 +49,21 @@ impl Symbols for Terraform {
         file: &Arc<ParsedFile>,
         files: Files<'_>,
     ) -> Vec<Occurrence> {
-        let is_current = Arc::ptr_eq(file, &files.get(path));
-        let index = if is_current { files.get(path) } else { Arc::new(Index::new(file, path)) };
         let directory = owning_module(path, files).unwrap_or(module_directory(path).to_owned());
-        let mut unit = ModuleFiles::clone(&files.get(&directory));
-        // Only the number of instances of calls depends on the other files.
-        unit.files
-            .retain(|other| other.path != path && !other.index.connections.repeated.is_empty());
-        unit.files.push(ModuleFile {
-            path: path.to_owned(),
-            parsed: Arc::clone(file),
-            index,
-            is_generated: false,
-        });
-        all_occurrences(&unit.module(), unit.files.len() - 1)
+        let module = files.get::<Module>(&directory);
+        if Arc::ptr_eq(file, &files.get(path)) {
+            return occurrences(&files.get(path), &files.get(path), &module);
+        }
+        // The text is not that of the workspace.
+        let definitions = Arc::new(FileDefinitions::of_file(file, path));
+        let mut members: Vec<_> =
+            module.files.iter().filter(|member| member.path != path).cloned().collect();
+        members.push(ModuleFile::own(path.to_owned(), Arc::clone(&definitions)));
+        occurrences(
+            &definitions,
+            &FileReferences::new(file.document(), path),
+            &module.with_files(members),
+        )
     }
 
     fn home(&self, path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<PathBuf> {
@@ -72,35 +74,27 @@ impl Symbols for Terraform {
     }
 
     fn references(&self, path: &Path, _: &str, _: &str, files: Files<'_>) -> Vec<String> {
-        use SymbolKind::{Data, Ephemeral, Local, Module, Output, Resource, Variable};
-        let unit = files.get::<ModuleFiles>(module_directory(path));
-        let module = unit.module();
+        let module = files.get::<Module>(module_directory(path));
         let mut addresses = BTreeSet::new();
-        for symbol in [Variable, Local, Resource, Data, Ephemeral, Module]
-            .into_iter()
-            .flat_map(|kind| module.symbols(kind))
-        {
-            let address = &symbol.first.symbol.address;
-            addresses.insert(address.to_string());
-            if let Some(called) = symbol.path().and_then(|source| unit.called(source, files)) {
-                addresses.extend(
-                    called
-                        .module()
-                        .symbols(Output)
-                        .map(|output| format!("{address}.{}", output.first.symbol.name())),
-                );
+        for declaration in &module.declarations {
+            let address = &declaration.symbol.address;
+            if !matches!(declaration.symbol.kind, SymbolKind::Output | SymbolKind::Provider) {
+                addresses.insert(address.to_string());
+            }
+            if let Some(called) = module.called(declaration, files) {
+                let outputs = called.symbols(SymbolKind::Output);
+                addresses
+                    .extend(outputs.map(|output| format!("{address}.{}", output.symbol.name())));
             }
         }
         addresses.into_iter().collect()
     }
 
     fn check_name(&self, symbol: &Symbol, name: &str) -> Result<(), String> {
+        let is_variable = symbol.kind == SymbolKind::Variable.noun();
         // As the first key of an object, such as the inputs of Terragrunt, `for` starts a loop.
-        let is_key =
-            [SymbolKind::Variable.noun(), SymbolKind::Output.noun()].contains(&symbol.kind);
-        if (symbol.kind == SymbolKind::Variable.noun() && RESERVED.contains(&name))
-            || (is_key && name == "for")
-        {
+        let can_be_key = is_variable || symbol.kind == SymbolKind::Output.noun();
+        if (is_variable && RESERVED.contains(&name)) || (can_be_key && name == "for") {
             return Err(format!("`{name}` is not a valid name: it is reserved"));
         }
         check_identifier(name)
@@ -108,6 +102,6 @@ impl Symbols for Terraform {
 
     fn complete_rename(&self, rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), String> {
         rename::check_uses(rename, files)?;
-        crate::terraform::editor::moved::add(rename, files)
+        moved::add(rename, files)
     }
 }

@@ -11,7 +11,7 @@ use crate::terraform::address::roots;
 
 /// Reports the first name or function that the value of `name` depends on. In JSON, the strings of
 /// constant values are not templates.
-pub(in crate::terraform) fn non_constant(
+pub(crate) fn non_constant(
     document: Document<'_>,
     name: &str,
     value: ValueRef<'_>,

@@ -19,11 +19,11 @@ use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item};
 pub(super) use constants::non_constant;
 pub(crate) use names::RESERVED;
 pub(super) use names::is_provider_name;
-pub(super) use requirements::is_local_source;
+
 use std::path::Path;
 
-pub(crate) static MODULE: BuiltIn = BuiltIn::new(include_str!("module.schema.hcl"));
-pub(super) static TEST: BuiltIn = BuiltIn::new(include_str!("test.schema.hcl"));
+static MODULE: BuiltIn = BuiltIn::new(include_str!("module.schema.hcl"));
+static TEST: BuiltIn = BuiltIn::new(include_str!("test.schema.hcl"));
 static BACKENDS: BuiltIn = BuiltIn::new(include_str!("backends.schema.hcl"));
 static PROVISIONERS: BuiltIn = BuiltIn::new(include_str!("provisioners.schema.hcl"));
 
@@ -66,7 +66,7 @@ pub(crate) fn keywords(block_type: &str, attribute: &str) -> Option<&'static [&'
 
 /// Checks the structure of the file at `path`, as far as it does not depend on other files.
 pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
-    let (role, is_tofu) = (Role::of(path).0, kind(path) == "tofu");
+    let (role, is_tofu) = (Role::of_file(path), kind(path) == "tofu");
     let mut out = Vec::new();
     if let Some(grammar) = of_file(path) {
         out =

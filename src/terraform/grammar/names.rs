@@ -20,7 +20,7 @@ pub(crate) const RESERVED: [&str; 10] = [
 ];
 
 /// Checks whether `name` can be the namespace or the type of a provider.
-pub(in crate::terraform) fn is_provider_name(name: &str) -> bool {
+pub(crate) fn is_provider_name(name: &str) -> bool {
     let is_valid = |byte: u8| byte.is_ascii_alphanumeric() || !byte.is_ascii();
     name.split('-').all(|word| !word.is_empty() && word.bytes().all(is_valid))
 }

@@ -1,6 +1,7 @@
 //! Sources and versions of providers and modules.
 
 use super::{Rules, is_provider_name, non_constant};
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::edit::Edit;
 use crate::eval::Value;
 use crate::messages::unknown_attribute::{
@@ -12,31 +13,10 @@ use crate::schema::match_body::BodyContents;
 use crate::span::Name;
 use crate::suggest::similar_name;
 use crate::syntax::document::{Block, ValueRef};
+use crate::terraform::model::SourceKind;
 use crate::version::Constraint;
 
 const REQUIREMENT: [&str; 3] = ["source", "version", "configuration_aliases"];
-
-pub(in crate::terraform) fn is_local_source(source: &str) -> bool {
-    ["./", "../", ".\\", "..\\"].iter().any(|start| source.starts_with(start))
-}
-
-/// Checks whether a source has the form `[HOST/]NAMESPACE/NAME/PROVIDER[//DIRECTORY]`.
-fn is_registry_source(source: &str) -> bool {
-    let is_word = |word: &&str| {
-        !word.is_empty() && word.chars().all(|c| c.is_alphanumeric() || "-_".contains(c))
-    };
-    let parts: Vec<&str> = source.split("//").next().unwrap_or_default().split('/').collect();
-    match &parts[..] {
-        [_, _, _] => parts.iter().all(is_word),
-        [host, names @ ..] if names.len() == 3 => {
-            host.contains('.')
-                && host.starts_with(char::is_alphanumeric)
-                && !matches!(*host, "github.com" | "bitbucket.org")
-                && names.iter().all(is_word)
-        }
-        _ => false,
-    }
-}
 
 /// Returns why the source of a provider is invalid.
 fn provider_source_error(source: &str) -> Option<&'static str> {
@@ -89,10 +69,11 @@ impl<'t> Rules<'_, 't> {
         let text = &*source.text;
         let host = text.split('/').next().unwrap_or_default().trim_start_matches('.');
         let is_remote = host.contains([':', '.', '@']) || text.starts_with(['/', '\\']);
-        if is_registry_source(text) {
+        let kind = SourceKind::of(text);
+        if kind == SourceKind::Registry {
             return;
         }
-        if !is_remote && !is_local_source(text) {
+        if !is_remote && kind != SourceKind::Local {
             self.out.push(invalid_source::module(source.span));
         } else if let Some(version) = version {
             self.out.push(invalid_version::without_registry(version.name.span, source.span));
@@ -163,8 +144,8 @@ impl<'t> Rules<'_, 't> {
                 names: REQUIREMENT.to_vec(),
             }),
         };
-        let mut found = unknown_attribute::unknown(key, Some("required_providers"), hint);
-        (found.code, found.mild) = (None, meant.is_none());
-        self.out.push(found);
+        let found = unknown_attribute::unknown(key, Some("required_providers"), hint);
+        self.out
+            .push(Diagnostic { code: None, ..found }.at_most(Severity::error_if(meant.is_some())));
     }
 }

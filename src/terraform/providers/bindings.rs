@@ -1,223 +1,226 @@
 //! The definitions that the resources and `provider` blocks of a module are instances of.
 
-use super::structure::Walk;
-use super::versions::local_name;
-use super::{Origin, Providers, blocks, is_used, unquoted};
+use super::bodies::{BodyChecker, Merging};
+use super::{Origin, Providers, is_used};
 use crate::db::Files;
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::{Diagnostic, FileDiagnostic, Severity};
 use crate::messages::{unknown_block, unresolved_schema};
 use crate::omission::{OmissionKind, Omissions};
 use crate::providers::{Kind, Member};
 use crate::span::Span;
 use crate::suggest::{Budget, similar_name};
-use crate::syntax::document::{Block, Document};
-use crate::terraform::{Definition, Details, ModuleFiles, Role};
+use crate::syntax::document::Node;
+use crate::terraform::model::{Declaration, Definition, Module, Role, Sources};
 use crate::types::{Certainty, Collection, Type};
 use foldhash::HashMap;
-use std::ops::Range;
+use std::cell::LazyCell;
 use std::sync::Arc;
 
-/// Index of a file, and the start of a name without its quotes.
-type Position = (usize, u32);
+/// The start of a name, without its quotes.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) struct NamePosition {
+    file: u32,
+    offset: u32,
+}
+
+impl NamePosition {
+    pub(super) fn new(file: usize, name: Span) -> Self {
+        Self { file: file as u32, offset: name.start }
+    }
+}
 
 /// What a resource or an argument is an instance of.
-pub(in crate::terraform) struct Binding {
-    pub(in crate::terraform) member: Arc<Member>,
-    /// Index in [`Bindings::origins`].
+pub(super) struct Binding {
+    pub(super) member: Arc<Member>,
+    /// The index in [`Bindings::origins`].
     pub(super) origin: usize,
+}
+
+/// A [`Binding`] with its origin.
+#[derive(Clone, Copy)]
+pub(crate) struct Bound<'a> {
+    pub(crate) origin: &'a Origin,
+    pub(crate) member: &'a Arc<Member>,
 }
 
 /// The similar name that the fix of an unknown argument suggests.
 #[derive(Clone)]
-pub(in crate::terraform) struct Suggestion {
-    pub(in crate::terraform) member: Arc<Member>,
-    /// Index in [`Bindings::diagnostics`].
-    pub(in crate::terraform) diagnostic: usize,
+pub(crate) struct Suggestion {
+    pub(crate) member: Arc<Member>,
+    /// The index in [`Bindings::found`].
+    pub(crate) diagnostic: usize,
 }
 
 /// The result of matching the blocks of a module with the schemas of its providers.
-pub(in crate::terraform) struct Bindings<'m> {
-    pub(in crate::terraform) providers: Providers<'m>,
-    pub(in crate::terraform) diagnostics: Vec<FileDiagnostic>,
-    /// The values of sensitive arguments, with their files.
-    pub(in crate::terraform) sensitive: Vec<(usize, Span)>,
-    /// Number of visited references whose type can differ in the version in use.
-    pub(in crate::terraform) guesses: usize,
-    pub(in crate::terraform) omissions: Omissions,
-    pub(super) names: HashMap<Position, Binding>,
-    pub(super) suggestions: HashMap<Position, Suggestion>,
-    /// The diagnostics in `dynamic` blocks, by the positions of their labels.
-    pub(super) in_dynamic: HashMap<Position, Range<usize>>,
+pub(crate) struct Bindings<'m> {
+    pub(crate) providers: Providers<'m>,
+    pub(crate) found: Vec<FileDiagnostic>,
+    /// For each file, the values of sensitive arguments.
+    pub(crate) sensitive: Vec<Vec<Span>>,
+    /// Whether a reference was given a type that can differ in the version in use.
+    pub(crate) has_guessed: bool,
+    pub(crate) omissions: Omissions,
+    pub(super) names: HashMap<NamePosition, Binding>,
+    pub(super) suggestions: HashMap<NamePosition, Suggestion>,
     origins: Vec<Origin>,
-    module: &'m ModuleFiles,
+    module: &'m Module,
     files: Files<'m>,
-    /// The providers that override files select, by the addresses of all resources in them.
-    overrides: HashMap<&'m str, Option<&'m str>>,
     searches: Budget,
 }
 
 impl<'m> Bindings<'m> {
-    pub(in crate::terraform) fn new(module: &'m ModuleFiles, files: Files<'m>) -> Self {
-        let mut this = Self {
+    pub(crate) fn new(sources: &'m Sources<'m>, files: Files<'m>) -> Self {
+        let module = sources.module;
+        let mut bindings = Self {
             providers: Providers::new(module, files),
-            diagnostics: Vec::new(),
-            sensitive: Vec::new(),
-            guesses: 0,
+            found: Vec::new(),
+            sensitive: vec![Vec::new(); module.files.len()],
+            has_guessed: false,
             omissions: Omissions::default(),
             names: HashMap::default(),
             suggestions: HashMap::default(),
-            in_dynamic: HashMap::default(),
             origins: Vec::new(),
             module,
             files,
-            overrides: HashMap::default(),
             searches: Budget::default(),
         };
-        this.find_overrides();
-        for (at, file) in module.files.iter().enumerate() {
-            let names = &file.index.names;
-            let Some(document) = file.parsed.document().filter(|_| names.role.is_configuration())
-            else {
+        for (file, definition) in module.definitions() {
+            if definition.provider_name().is_none() || !module.files[file].role.is_configuration() {
                 continue;
-            };
-            let wanted = names.definitions.iter().filter(|it| local_name(it).is_some());
-            let wanted: HashMap<Span, &Definition> = wanted.map(|it| (it.span, it)).collect();
-            let Some(first) = wanted.values().map(|it| it.header).min() else { continue };
-            if let Some(error) = this.providers.catalog.error.clone() {
-                this.report(at, unresolved_schema::unreadable(first, &error));
+            }
+            if let Some(error) = &bindings.providers.catalog.error {
+                bindings.report(file, unresolved_schema::unreadable(definition.header, error));
                 break;
             }
-            for block in blocks(document, document.root()) {
-                let scoped =
-                    (block.block_type.text == "check").then(|| blocks(document, block.body));
-                for block in scoped.into_iter().flatten().chain([block]) {
-                    if let Some(definition) = wanted.get(&block.span) {
-                        this.block((at, document), &block, definition);
-                    }
-                }
+            if let Some(block) = sources.node(file, definition.node) {
+                bindings.bind(block, definition);
             }
         }
-        this
+        bindings
     }
 
-    fn find_overrides(&mut self) {
-        let definitions = |is_override| {
-            let files = self.module.files.iter().map(|file| &file.index.names);
-            files
-                .filter(move |it| (it.role == Role::Override) == is_override)
-                .flat_map(|it| &it.definitions)
-        };
-        self.overrides = definitions(true).map(|it| (&*it.symbol.address, None)).collect();
-        for definition in definitions(false).chain(definitions(true)) {
-            if let Details::Resource { provider: Some(name), .. } = &definition.details
-                && let Some(selected) = self.overrides.get_mut(&*definition.symbol.address)
-            {
-                *selected = Some(name);
-            }
-        }
+    fn get(&self, file: usize, name: Span) -> Option<Bound<'_>> {
+        let binding = self.names.get(&NamePosition::new(file, name))?;
+        Some(Bound { origin: &self.origins[binding.origin], member: &binding.member })
     }
 
-    /// Returns the definition of the resource or argument with this name.
-    pub(in crate::terraform) fn get(
-        &self,
-        file: usize,
-        name: Span,
-    ) -> Option<(&Origin, &Arc<Member>)> {
-        let binding = self.names.get(&(file, name.start))?;
-        Some((&self.origins[binding.origin], &binding.member))
+    pub(crate) fn of_resource(&self, resource: &Declaration) -> Option<Bound<'_>> {
+        self.get(resource.file, resource.name).filter(|_| resource.resource().is_some())
     }
 
-    /// Returns the suggestion for the unknown argument with this name.
-    pub(in crate::terraform) fn suggestion(&self, file: usize, name: Span) -> Option<Suggestion> {
-        self.suggestions.get(&(file, name.start)).cloned()
+    pub(crate) fn of_argument(&self, argument: Node<'_>) -> Option<Bound<'_>> {
+        self.get(argument.file, argument.name_span())
+    }
+
+    /// Returns the suggestion for an unknown argument.
+    pub(crate) fn suggestion(&self, argument: Node<'_>) -> Option<Suggestion> {
+        self.suggestions.get(&NamePosition::new(argument.file, argument.name_span())).cloned()
     }
 
     /// Returns the certainty of a mistake with the type of a value, which may be that of an attribute
     /// in another version of its provider.
-    pub(in crate::terraform) fn certainty(&self, value: &Type) -> Certainty {
-        let is_guess = self.guesses > 0
+    pub(crate) fn certainty(&self, value: &Type) -> Certainty {
+        let is_guess = self.has_guessed
             && !value.is_present()
             && value.kind().is_none_or(Collection::is_exact);
         if is_guess { Certainty::of(value) } else { Certainty::Always }
     }
 
-    /// Records that the `dynamic` block with this label may never produce a block.
-    pub(in crate::terraform) fn excuse(&mut self, file: usize, label: Span) {
-        let range = self.in_dynamic.remove(&(file, label.start));
-        self.soften(range.unwrap_or_default());
-    }
-
-    pub(super) fn soften(&mut self, range: Range<usize>) {
-        self.diagnostics[range].iter_mut().for_each(|found| found.diagnostic.mild = true);
-    }
-
     pub(super) fn report(&mut self, file: usize, diagnostic: Diagnostic) {
-        self.diagnostics.push(FileDiagnostic { file, diagnostic });
+        self.found.push(FileDiagnostic { file, diagnostic });
     }
 
-    fn block(
-        &mut self,
-        (file, document): (usize, Document<'m>),
-        block: &Block<'m>,
-        definition: &Definition,
-    ) -> Option<()> {
-        let kind = Kind::of_block(&block.block_type.text)?;
-        let overridden = self.overrides.get(&*definition.symbol.address).copied();
-        let local = overridden.flatten().or(local_name(definition))?;
-        let provider = match self.providers.schema(local) {
-            Ok(provider) => provider,
-            Err(reason) => {
-                let address = self.providers.requirements.address(local);
-                let name = if address.is_empty() { local } else { &address };
-                self.omit(definition, &format!("{name}: {reason}"));
-                return None;
-            }
+    /// Matches a resource or a `provider` block with its schema.
+    fn bind(&mut self, block: Node<'m>, definition: &Definition) {
+        let module = self.module;
+        let merged =
+            module.symbol(&definition.symbol.address).filter(|merged| !merged.overrides.is_empty());
+        let Some(provider) = merged.map_or(definition, |merged| merged).provider_name() else {
+            return;
         };
-        let origin = Origin { provider, kind, oldest: self.providers.oldest(local) };
-        let label = block.labels.first()?;
-        let (name, span) = (&*label.text, unquoted(document.text(), label));
-        let key = if kind == Kind::Configuration { "" } else { name };
-        let Some(member) = origin.provider.get(kind, key) else {
-            match self.unknown_type(&origin, key, span) {
-                Some(diagnostic) => self.report(file, diagnostic),
+        let Some(origin) = self.origin(block, definition, provider) else { return };
+        let Some(member) = self.member(block, definition, &origin) else { return };
+        let index = self.origins.len();
+        self.origins.push(origin.clone());
+        self.names.insert(
+            NamePosition::new(block.file, definition.name),
+            Binding { member: Arc::clone(&member), origin: index },
+        );
+        let merging = match merged {
+            _ if module.files[block.file].role == Role::Override => Merging::Overrides,
+            Some(_) => Merging::IsOverridden,
+            None => Merging::None,
+        };
+        let files = self.files;
+        // Terraform only checks the configurations that it uses.
+        let is_checked =
+            LazyCell::new(|| definition.provider().is_none() || is_used(definition, module, files));
+        let label = definition
+            .symbol
+            .type_name()
+            .filter(|_| definition.resource().is_some())
+            .unwrap_or(provider);
+        let mut checker = BodyChecker {
+            bindings: self,
+            file: block.file,
+            document: block.document(),
+            origin: &origin,
+            origin_index: index,
+            address: &definition.symbol.address,
+            merging,
+            is_checked: &|| *is_checked,
+            path: Vec::new(),
+            severity: Severity::Error,
+        };
+        checker.check_body(&block.to_block(), label, &member);
+    }
+
+    /// Returns the schema of the provider with a local name, or records that there is none.
+    fn origin(&mut self, block: Node<'_>, definition: &Definition, name: &str) -> Option<Origin> {
+        let kind = Kind::of_block(&block.name())?;
+        match self.providers.schema(name) {
+            Ok(provider) => Some(Origin { provider, kind, oldest: self.providers.oldest(name) }),
+            Err(reason) => {
+                let address = self.module.requirements.address(name);
+                let shown = if address.is_empty() { name } else { &address };
+                self.omit(definition, &format!("{shown}: {reason}"));
+                None
+            }
+        }
+    }
+
+    /// Returns the definition of the type of a block, and reports a type that is unknown or deprecated.
+    fn member(
+        &mut self,
+        block: Node<'_>,
+        definition: &Definition,
+        origin: &Origin,
+    ) -> Option<Arc<Member>> {
+        if origin.kind == Kind::Configuration {
+            return origin.provider.get(origin.kind, "");
+        }
+        let type_name = definition.symbol.type_name()?;
+        let span = || {
+            block
+                .label()
+                .map_or(definition.header, |label| block.document().without_quotes(label.span))
+        };
+        let Some(member) = origin.provider.get(origin.kind, type_name) else {
+            match self.unknown_type(origin, type_name, span()) {
+                Some(diagnostic) => self.report(block.file, diagnostic),
                 None => self.omit(definition, &origin.may_be_newer()),
             }
             return None;
         };
-        if let Some(diagnostic) = origin.deprecated_type(span, &member) {
-            self.report(file, diagnostic);
+        if let Some(diagnostic) = origin.deprecated_type(span(), &member) {
+            self.report(block.file, diagnostic);
         }
-        let (index, first) = (self.origins.len(), self.diagnostics.len());
-        self.origins.push(origin.clone());
-        self.names.insert(
-            (file, definition.name.start),
-            Binding { member: Arc::clone(&member), origin: index },
-        );
-        let is_override = self.module.files[file].index.names.role == Role::Override;
-        let mut walk = Walk {
-            bindings: self,
-            file,
-            document,
-            origin: (&origin, index),
-            path: Vec::new(),
-            address: &definition.symbol.address,
-            is_override,
-            is_merged: overridden.is_some(),
-        };
-        walk.body(block, name, &member);
-        // Terraform only checks the configurations that it uses.
-        if kind == Kind::Configuration
-            && self.diagnostics.len() > first
-            && !is_used(definition, self.module, self.files)
-        {
-            self.soften(first..self.diagnostics.len());
-        }
-        Some(())
+        Some(member)
     }
 
     /// Records that a resource is not checked.
     fn omit(&mut self, definition: &Definition, reason: &str) {
-        if matches!(definition.details, Details::Resource { .. }) {
+        if definition.resource().is_some() {
             self.omissions.add(
                 OmissionKind::Resources,
                 reason,
@@ -228,20 +231,18 @@ impl<'m> Bindings<'m> {
 
     fn unknown_type(&mut self, origin: &Origin, name: &str, span: Span) -> Option<Diagnostic> {
         let Origin { provider, kind, .. } = origin;
-        if *kind == Kind::Configuration {
-            return None;
-        }
         let similar =
             if self.searches.spend() { provider.similar(*kind, name) } else { Vec::new() };
-        let has =
-            |block: &&str| Kind::of_block(block).and_then(|it| provider.get(it, name)).is_some();
-        let other = ["resource", "data", "ephemeral"].into_iter().find(has);
+        let has_type = |block_type: &&str| {
+            Kind::of_block(block_type).and_then(|kind| provider.get(kind, name)).is_some()
+        };
+        let other_block = ["resource", "data", "ephemeral"].into_iter().find(has_type);
         let diagnostic = unknown_block::of_provider(
             span,
             kind.noun(),
             name,
             similar_name(name, &similar),
-            other,
+            other_block,
         );
         origin.unknown(diagnostic, &[name], &similar)
     }

@@ -15,23 +15,14 @@ impl Origin {
     }
 
     /// Reports an output with a whole resource that has deprecated attributes.
-    pub(in crate::terraform) fn exported(
-        &self,
-        span: Span,
-        definition: &Member,
-    ) -> Option<Diagnostic> {
+    pub(crate) fn exported(&self, span: Span, definition: &Member) -> Option<Diagnostic> {
         let deprecated = definition.members().iter().filter(|it| it.is(flag::DEPRECATED));
         let names: Vec<&str> = deprecated.map(|it| &*it.name).collect();
         (!names.is_empty()).then(|| self.named(deprecated_attribute::in_output(span, &names)))
     }
 
     /// Reports the use of a deprecated attribute. Its new name is only a fix if `can_rename`.
-    pub(in crate::terraform) fn deprecated(
-        &self,
-        span: Span,
-        member: &Member,
-        can_rename: bool,
-    ) -> Diagnostic {
+    pub(crate) fn deprecated(&self, span: Span, member: &Member, can_rename: bool) -> Diagnostic {
         let (other, new_name) =
             (member.replacement.as_deref(), member.new_name().filter(|_| can_rename));
         self.named(deprecated_attribute::of_provider(span, &member.name, other, new_name))

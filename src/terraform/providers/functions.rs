@@ -1,63 +1,102 @@
 //! Check of calls such as `provider::aws::arn_parse(arn)`.
 
 use super::{Origin, Providers};
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{invalid_call, unknown_function, wrong_type};
-use crate::providers::{Kind, flag};
+use crate::providers::{Kind, Member, flag};
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::types::{Certainty, Marks, Problem, Type, convert};
 use hcl_edit::expr::FuncCall;
+use std::sync::Arc;
 
 /// Checks a call whose name is at `span`, and returns its type if a provider defines the function.
-pub(in crate::terraform) fn call(
+pub(crate) fn check_call(
     providers: &mut Providers<'_>,
-    (call, span): (&FuncCall, Span),
+    call: &FuncCall,
+    span: Span,
     arguments: &[(Type, Span)],
     problems: &mut Vec<Problem>,
 ) -> Option<Type> {
-    let [prefix, local, ..] = &call.name.namespace[..] else { return None };
-    let provider = (prefix.as_str() == "provider").then(|| providers.get(local.as_str()))??;
-    let (origin, name) =
-        (Origin { provider, kind: Kind::Function, oldest: None }, call.name.name.as_str());
-    let mistake =
-        |diagnostic| Problem { diagnostic, certainty: Certainty::Always, is_static: true };
+    let [prefix, local_name, ..] = &call.name.namespace[..] else { return None };
+    if prefix.as_str() != "provider" {
+        return None;
+    }
+    let origin =
+        Origin { provider: providers.get(local_name)?, kind: Kind::Function, oldest: None };
+    let name = call.name.name.as_str();
     let Some(function) = origin.provider.get(Kind::Function, name) else {
-        let known = origin.provider.names(Kind::Function);
-        let diagnostic = unknown_function::unknown(span, name, similar_name(name, &known));
-        // Older exports leave functions out, and with OpenTofu a configuration can add some.
-        let diagnostic = if known.is_empty() { diagnostic.mild() } else { diagnostic };
-        problems.extend(origin.unknown(diagnostic, &[name], &known).map(mistake));
+        problems.extend(unknown(&origin, name, span).map(never_intended));
         return None;
     };
     let (result, parameters) = function.members().split_first()?;
-    let variadic = parameters.last().filter(|last| last.is(flag::VARIADIC));
-    let (least, found) = (parameters.len() - usize::from(variadic.is_some()), arguments.len());
     if call.args.expand_final() {
         return None;
     }
-    if found < least || (found > least && variadic.is_none()) {
-        let names: Vec<&str> = parameters.iter().map(|it| &*it.name).collect();
-        let label = format!("{name}({}{})", names.join(", "), variadic.map_or("", |_| "..."));
-        let counts = (least, variadic.is_none().then_some(least));
-        problems.push(mistake(
-            origin.mistake(invalid_call::argument_count(span, name, &label, counts, found)),
-        ));
+    let signature = Signature { origin: &origin, name, parameters };
+    if let Some(problem) =
+        signature.check_count(arguments.len(), span).or_else(|| signature.check_types(arguments))
+    {
+        problems.push(problem);
         return None;
     }
-    for (at, (value, span)) in arguments.iter().enumerate() {
-        let parameter = parameters.get(at).or(variadic)?;
-        if let Err(mismatches) = convert(value, &parameter.constraint()) {
-            let subject = format!("argument `{}` of `{name}`", parameter.name);
-            let diagnostic =
-                origin.mistake(wrong_type::in_expression(*span, &subject, &mismatches[0].reason));
-            let certainty =
-                if mismatches[0].is_certain { Certainty::Always } else { Certainty::Possible };
-            problems.push(Problem { diagnostic, certainty, is_static: false });
-            return None;
-        }
+    // In another version, an object can have other attributes.
+    if origin.is_uncertain() && result.body().is_some() {
+        return None;
     }
     let is_deferred =
         origin.is_uncertain() || arguments.iter().any(|(value, _)| value.is_unknown());
-    (!origin.is_uncertain() || result.body().is_none())
-        .then(|| result.value().marked(Marks::DEFERRED.when(is_deferred)))
+    Some(result.value().marked(Marks::DEFERRED.when(is_deferred)))
+}
+
+fn never_intended(diagnostic: Diagnostic) -> Problem {
+    Problem { diagnostic, certainty: Certainty::Always, is_static: true }
+}
+
+fn unknown(origin: &Origin, name: &str, span: Span) -> Option<Diagnostic> {
+    let known = origin.provider.names(Kind::Function);
+    // Older exports leave functions out, and with OpenTofu a configuration can add some.
+    let severity = Severity::warning_if(known.is_empty());
+    let diagnostic = unknown_function::unknown(span, name, similar_name(name, &known));
+    origin.unknown(diagnostic.at_most(severity), &[name], &known)
+}
+
+struct Signature<'a> {
+    origin: &'a Origin,
+    name: &'a str,
+    parameters: &'a [Arc<Member>],
+}
+
+impl Signature<'_> {
+    fn variadic(&self) -> Option<&Arc<Member>> {
+        self.parameters.last().filter(|last| last.is(flag::VARIADIC))
+    }
+
+    fn check_count(&self, found: usize, span: Span) -> Option<Problem> {
+        let is_variadic = self.variadic().is_some();
+        let least = self.parameters.len() - usize::from(is_variadic);
+        if found == least || (is_variadic && found > least) {
+            return None;
+        }
+        let names: Vec<&str> = self.parameters.iter().map(|parameter| &*parameter.name).collect();
+        let label =
+            format!("{}({}{})", self.name, names.join(", "), if is_variadic { "..." } else { "" });
+        let most = (!is_variadic).then_some(least);
+        let diagnostic =
+            invalid_call::argument_count(span, self.name, &label, (least, most), found);
+        Some(never_intended(self.origin.mistake(diagnostic)))
+    }
+
+    fn check_types(&self, arguments: &[(Type, Span)]) -> Option<Problem> {
+        arguments.iter().enumerate().find_map(|(index, (value, span))| {
+            let parameter = self.parameters.get(index).or(self.variadic())?;
+            let mismatch = convert(value, &parameter.constraint()).err()?.swap_remove(0);
+            let subject = format!("argument `{}` of `{}`", parameter.name, self.name);
+            let diagnostic =
+                self.origin.mistake(wrong_type::in_expression(*span, &subject, &mismatch.reason));
+            let certainty =
+                if mismatch.is_certain { Certainty::Always } else { Certainty::Possible };
+            Some(Problem { diagnostic, certainty, is_static: false })
+        })
+    }
 }

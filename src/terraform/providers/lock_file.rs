@@ -1,10 +1,10 @@
 //! `.terraform.lock.hcl`: the versions of providers that `init` has selected.
 
-use super::{attribute, blocks};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_version, missing_attribute};
 use crate::providers::address;
+use crate::syntax::document::Node;
 use crate::version::{Constraint, Version};
 use std::path::Path;
 
@@ -14,12 +14,20 @@ pub(crate) const LOCK_FILE: &str = ".terraform.lock.hcl";
 /// The lock file of a directory. It is empty if there is none.
 #[derive(Default, PartialEq, Eq)]
 pub(crate) struct Locks {
-    /// The address and the exact version of each provider.
-    pub(super) versions: Vec<(String, Constraint)>,
+    pub(crate) providers: Vec<Lock>,
     /// The mistakes for which Terraform rejects the file.
     pub(crate) errors: Vec<Diagnostic>,
     /// Whether the file exists, and cannot be read or has mistakes.
     pub(crate) is_broken: bool,
+}
+
+/// The selected version of a provider.
+#[derive(PartialEq, Eq)]
+pub(crate) struct Lock {
+    pub(crate) address: String,
+    pub(crate) version: Version,
+    /// The constraint that only allows this version.
+    pub(super) exact: Constraint,
 }
 
 impl Derived for Locks {
@@ -36,28 +44,30 @@ impl Derived for Locks {
             };
         };
         let mut locks = Self::default();
-        for block in blocks(document, document.root()) {
-            let ("provider", [source]) = (&*block.block_type.text, &block.labels[..]) else {
-                continue;
-            };
-            let Some(version) = attribute(document, block.body, "version") else {
-                let missing = missing_attribute::missing(
-                    block.header,
-                    "version",
-                    Some("provider"),
-                    "version = …",
-                );
-                locks.errors.push(Diagnostic { code: None, ..missing });
-                continue;
-            };
-            let text =
-                version.value.string(&file.text).map(|string| string.text).unwrap_or_default();
-            match Version::parse(&text).and(Constraint::parse(&text).ok()) {
-                Some(exact) => locks.versions.push((address(&source.text), exact)),
-                None => locks.errors.push(invalid_version::not_exact(version.value.span())),
-            }
-        }
+        document.top_level().blocks("provider", 1).for_each(|block| locks.add(block));
         locks.is_broken = !locks.errors.is_empty();
         locks
+    }
+}
+
+impl Locks {
+    fn add(&mut self, block: Node<'_>) {
+        let [source] = &block.labels()[..] else { return };
+        let Some(attribute) = block.attribute("version") else {
+            let missing = missing_attribute::missing(
+                block.header(),
+                "version",
+                Some("provider"),
+                "version = …",
+            );
+            return self.errors.push(Diagnostic { code: None, ..missing });
+        };
+        let text = attribute.literal().map(|literal| literal.text).unwrap_or_default();
+        match Version::parse(&text).zip(Constraint::parse(&text).ok()) {
+            Some((version, exact)) => {
+                self.providers.push(Lock { address: address(&source.text), version, exact })
+            }
+            None => self.errors.push(invalid_version::not_exact(attribute.value_span())),
+        }
     }
 }

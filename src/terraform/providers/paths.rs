@@ -3,115 +3,184 @@
 use super::Origin;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_index, unknown_attribute};
-use crate::providers::{Fit, Leaf, Member, flag};
+use crate::providers::{Body, Fit, Leaf, Member, flag};
 use crate::span::Span;
-use crate::types::{Access, Collection, Marks, Type};
+use crate::types::{Access, Collection, Marks, Step, Type};
 use hcl_edit::expr::Expression;
+use smallvec::{SmallVec, smallvec};
 
 /// The result of following a path.
 #[derive(Default)]
-pub(in crate::terraform) struct Followed {
+pub(crate) struct Followed {
     /// The type of the instance for this path, or `None` if nothing is known about the path.
-    pub(in crate::terraform) instance: Option<Type>,
-    pub(in crate::terraform) mistake: Option<Diagnostic>,
+    pub(crate) instance: Option<Type>,
+    pub(crate) mistake: Option<Diagnostic>,
     /// Whether a step before the mistake is computed. Otherwise Terraform finds the mistake before it
     /// evaluates anything.
-    pub(in crate::terraform) is_computed: bool,
-    pub(in crate::terraform) deprecation: Option<Diagnostic>,
+    pub(crate) is_computed: bool,
+    pub(crate) deprecation: Option<Diagnostic>,
+}
+
+/// What a step leads to.
+enum Outcome {
+    Known,
+    /// The schema says nothing about the rest of the path.
+    Open,
+    /// The schema does not allow it. There is no diagnostic if a newer version probably does.
+    Wrong(Option<Diagnostic>),
+}
+
+/// A position in the schema of a resource.
+struct Walk<'a> {
+    origin: &'a Origin,
+    member: &'a Member,
+    /// The collections around the member that are not selected from yet.
+    layers: &'a [Collection],
+    /// The names of the type of the resource and of the members so far.
+    path: SmallVec<[&'a str; 4]>,
+    /// The span of the reference so far, if a call can be written around it.
+    whole: Option<Span>,
+    marks: Marks,
+    is_in_legacy_splat: bool,
+    /// Whether an instance of the resource was selected by its key.
+    has_instance_key: bool,
+    result: Followed,
 }
 
 impl Origin {
     /// Follows `steps` from an instance of `definition`. If the resource is repeated, `instances` is
-    /// their collection. `start` is the span of the address, if a call can be written around it.
-    pub(in crate::terraform) fn follow<'a>(
+    /// their collection. `address` is the span of its address, if a call can be written around it.
+    pub(crate) fn follow(
         &self,
         definition: &Member,
         instances: Option<Collection>,
-        mut start: Option<Span>,
-        steps: impl Iterator<Item = (Access<'a>, Span)>,
+        address: Option<Span>,
+        steps: &[Step<'_>],
     ) -> Followed {
-        let (mut member, mut layers) = (definition, instances.as_slice());
-        let (mut path, mut result) = (vec![&*definition.name], Followed::default());
-        let (mut marks, mut in_legacy_splat, mut is_selected) = (Marks::NONE, false, false);
-        result.deprecation = start.and_then(|span| self.deprecated_type(span, definition));
-        for (access, span) in steps {
-            let mut mistake = None;
-            match (access, layers.first(), &member.leaf) {
-                // Such an index applies to the result of the splat.
-                (Access::Index(_) | Access::Splat | Access::LegacySplat, ..) if in_legacy_splat => {
-                    break;
-                }
-                (Access::Attribute(_), Some(_), _) if path.len() == 1 => break,
-                (Access::Splat | Access::LegacySplat, Some(Collection::Map), _) => break,
-                (Access::Splat | Access::LegacySplat, ..) => {
-                    in_legacy_splat = matches!(access, Access::LegacySplat);
-                    (result.is_computed, start) = (true, None);
-                    layers = layers.get(1..).unwrap_or_default();
-                }
-                (Access::Attribute(name), None, Leaf::Object(body)) => {
-                    path.push(name);
-                    let Some(inner) = body.get(name) else {
-                        let known: Vec<&str> = body.members.iter().map(|it| &*it.name).collect();
-                        let diagnostic =
-                            unknown_attribute::of_named(span, &member.name, name, &known);
-                        return Followed {
-                            mistake: self.unknown(diagnostic, &path, &known),
-                            ..result
-                        };
-                    };
-                    (member, layers) = (inner, &inner.layers);
-                    marks = marks | Marks::SENSITIVE.when(member.is(flag::SENSITIVE));
-                    if member.is(flag::DEPRECATED) && result.deprecation.is_none() {
-                        let parents = &path[..path.len() - 1];
-                        let can_rename = member
-                            .new_name()
-                            .is_some_and(|new| self.is_in_all_versions(parents, new));
-                        result.deprecation = Some(self.deprecated(span, member, can_rename));
-                    }
-                }
-                (Access::Attribute(_), Some(Collection::Map), _) => layers = &layers[1..],
-                (_, None, Leaf::Value(of)) if of.is_unknown() => break,
-                (Access::Attribute(name), layer, leaf) => {
-                    let noun = match (layer, leaf) {
-                        (None, Leaf::Value(of)) => of.noun(),
-                        (Some(Collection::Set), _) => "a set",
-                        _ => "a list",
-                    };
-                    mistake = Some(unknown_attribute::of_other_value(
-                        span,
-                        name,
-                        noun,
-                        member.body().is_some(),
-                    ));
-                }
-                (_, None, Leaf::Object(_)) => break,
-                (_, layer, leaf) => {
-                    is_selected |= path.len() == 1;
-                    result.is_computed |= matches!(access, Access::Index(key) if !matches!(key, Expression::Number(_) | Expression::String(_)));
-                    match (layer, leaf) {
-                        (Some(Collection::Set), _) => {
-                            mistake = Some(invalid_index::of_set(span, start));
-                        }
-                        (None, Leaf::Value(of)) => {
-                            mistake = Some(invalid_index::not_indexable(span, of.noun()));
-                        }
-                        _ => layers = &layers[1..],
-                    }
-                }
+        let deprecation = address.and_then(|span| self.deprecated_type(span, definition));
+        let mut walk = Walk {
+            origin: self,
+            member: definition,
+            layers: instances.as_slice(),
+            path: smallvec![&*definition.name],
+            whole: address,
+            marks: Marks::NONE,
+            is_in_legacy_splat: false,
+            has_instance_key: false,
+            result: Followed { deprecation, ..Followed::default() },
+        };
+        for step in steps {
+            match walk.step(*step) {
+                Outcome::Known => walk.whole = walk.whole.map(|whole| whole.to(step.span)),
+                Outcome::Open => break,
+                Outcome::Wrong(mistake) => return Followed { mistake, ..walk.result },
             }
-            if let Some(mistake) = mistake {
-                return Followed { mistake: Some(self.mistake(mistake)), ..result };
-            }
-            start = start.map(|start| start.to(span));
         }
         // In other versions, objects have other attributes. And `c ? a[0] : data.a[0]` is valid with
         // different objects, since one of the instances does not exist.
-        let is_object = member.body().is_some();
-        if !(is_object && (is_selected || self.is_uncertain())) {
-            let is_vague = self.is_uncertain() || (is_object && self.provider.fit == Fit::Older);
-            let marks = marks | Marks::DEFERRED.when(is_vague);
-            result.instance = Some(definition.value().marked(marks));
+        let is_object = walk.member.body().is_some();
+        if is_object && (walk.has_instance_key || self.is_uncertain()) {
+            return walk.result;
         }
-        result
+        let may_differ = self.is_uncertain() || (is_object && self.provider.fit == Fit::Older);
+        let marks = walk.marks | Marks::DEFERRED.when(may_differ);
+        Followed { instance: Some(definition.value().marked(marks)), ..walk.result }
+    }
+}
+
+impl<'a> Walk<'a> {
+    fn is_at_resource(&self) -> bool {
+        self.path.len() == 1
+    }
+
+    fn step(&mut self, Step { access, span }: Step<'a>) -> Outcome {
+        match access {
+            // Such a step applies to the result of the splat.
+            Access::Index(_) | Access::Splat | Access::LegacySplat if self.is_in_legacy_splat => {
+                Outcome::Open
+            }
+            Access::Splat | Access::LegacySplat
+                if self.layers.first() == Some(&Collection::Map) =>
+            {
+                Outcome::Open
+            }
+            Access::Splat | Access::LegacySplat => {
+                self.is_in_legacy_splat = matches!(access, Access::LegacySplat);
+                self.result.is_computed = true;
+                self.whole = None;
+                self.enter_layer()
+            }
+            Access::Attribute(name) => self.attribute(name, span),
+            Access::Index(Expression::Number(_) | Expression::String(_))
+            | Access::LegacyIndex(_) => self.index(span, false),
+            Access::Index(_) => self.index(span, true),
+        }
+    }
+
+    fn enter_layer(&mut self) -> Outcome {
+        self.layers = self.layers.get(1..).unwrap_or_default();
+        Outcome::Known
+    }
+
+    fn wrong(&self, diagnostic: Diagnostic) -> Outcome {
+        Outcome::Wrong(Some(self.origin.mistake(diagnostic)))
+    }
+
+    fn attribute(&mut self, name: &'a str, span: Span) -> Outcome {
+        let noun = match (self.layers.first(), &self.member.leaf) {
+            // The missing key is reported with the address.
+            (Some(_), _) if self.is_at_resource() => return Outcome::Open,
+            (None, Leaf::Object(body)) => return self.enter_member(body, name, span),
+            (Some(Collection::Map), _) => return self.enter_layer(),
+            (None, Leaf::Value(of)) if of.is_unknown() => return Outcome::Open,
+            (None, Leaf::Value(of)) => of.noun(),
+            (Some(Collection::Set), _) => "a set",
+            (Some(_), _) => "a list",
+        };
+        self.wrong(unknown_attribute::of_other_value(
+            span,
+            name,
+            noun,
+            self.member.body().is_some(),
+        ))
+    }
+
+    fn enter_member(&mut self, body: &'a Body, name: &'a str, span: Span) -> Outcome {
+        let Some(member) = body.get(name) else {
+            let known: Vec<&str> = body.members.iter().map(|member| &*member.name).collect();
+            let diagnostic = unknown_attribute::of_named(span, &self.member.name, name, &known);
+            return Outcome::Wrong(self.origin.unknown(
+                diagnostic,
+                &[&self.path[..], &[name]].concat(),
+                &known,
+            ));
+        };
+        if member.is(flag::DEPRECATED) && self.result.deprecation.is_none() {
+            let can_rename = member
+                .new_name()
+                .is_some_and(|new| self.origin.is_in_all_versions(&self.path, new));
+            self.result.deprecation = Some(self.origin.deprecated(span, member, can_rename));
+        }
+        self.path.push(name);
+        self.member = member;
+        self.layers = &member.layers;
+        self.marks = self.marks | Marks::SENSITIVE.when(member.is(flag::SENSITIVE));
+        Outcome::Known
+    }
+
+    fn index(&mut self, span: Span, is_computed: bool) -> Outcome {
+        let mistake = match (self.layers.first(), &self.member.leaf) {
+            (None, Leaf::Object(_)) => return Outcome::Open,
+            (None, Leaf::Value(of)) if of.is_unknown() => return Outcome::Open,
+            (None, Leaf::Value(of)) => Some(invalid_index::not_indexable(span, of.noun())),
+            (Some(Collection::Set), _) => Some(invalid_index::of_set(span, self.whole)),
+            (Some(_), _) => None,
+        };
+        self.has_instance_key |= self.is_at_resource();
+        self.result.is_computed |= is_computed;
+        match mistake {
+            Some(mistake) => self.wrong(mistake),
+            None => self.enter_layer(),
+        }
     }
 }

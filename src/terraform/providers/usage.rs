@@ -1,33 +1,28 @@
 //! Whether anything uses a `provider` block. Terraform does not evaluate the others.
 
-use super::local_name;
-use super::versions::reachable;
 use crate::db::Files;
-use crate::terraform::{Calls, Definition, Details, ModuleFiles, SymbolKind};
+use crate::terraform::model::{
+    Declaration, Definition, Module, References, local_calls, reachable,
+};
 
 /// Checks whether the `provider` block with this definition is known to be used.
-pub(in crate::terraform) fn is_used(
-    provider: &Definition,
-    module: &ModuleFiles,
-    files: Files<'_>,
-) -> bool {
+pub(crate) fn is_used(provider: &Definition, module: &Module, files: Files<'_>) -> bool {
     let symbol = &provider.symbol;
-    if symbol.type_name().is_some() {
-        let mut references = module.configuration().flat_map(|names| &names.references);
-        return references.any(|reference| reference.symbol == *symbol);
+    let has_alias = symbol.type_name().is_some();
+    if has_alias {
+        let references = References::of(module, files);
+        return references.all().any(|(file, reference)| {
+            reference.symbol == *symbol && module.files[file].role.is_configuration()
+        });
     }
-    let has_resource = |module: &ModuleFiles| {
-        module.configuration().flat_map(|names| &names.definitions).any(|definition| {
-            matches!(definition.details, Details::Resource { provider: None, .. })
-                && local_name(definition) == Some(symbol.name())
-        })
+    let uses_it = |declaration: &Declaration| {
+        declaration.resource().is_some_and(|resource| resource.provider.is_none())
+            && declaration.provider_name() == Some(symbol.name())
     };
-    let inherits = |module: &ModuleFiles| {
-        let mut definitions = module.configuration().flat_map(|names| &names.definitions);
-        has_resource(module)
-            && !definitions
-                .any(|own| own.symbol.kind == SymbolKind::Provider && own.symbol == *symbol)
+    let inherits = |called: &Module| {
+        called.declarations.iter().any(uses_it) && called.symbol(&symbol.address).is_none()
     };
-    let called = || reachable(&module.directory, |caller| files.get::<Calls>(caller).0.clone());
-    has_resource(module) || called()[1..].iter().any(|directory| inherits(&files.get(directory)))
+    let below = || reachable(&module.directory, |caller| local_calls(caller, files)).split_off(1);
+    module.declarations.iter().any(uses_it)
+        || below().iter().any(|directory| inherits(&files.get(directory)))
 }

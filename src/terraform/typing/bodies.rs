@@ -1,147 +1,144 @@
 //! Nested blocks, conditions, outputs, and the blocks that declare no value.
 
-use super::checker::{Checker, Evaluation, Section};
-use super::entry::Entry;
-use crate::diagnostic::FileDiagnostic;
-use crate::messages::invalid_reference::terraform as reference;
+use super::checker::{Checker, Finding, find, flag};
+use super::context::{BlockIterator, Context, Evaluation, Section};
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::{exposed_value, wrong_type};
-use crate::syntax::document::ValueRef;
+use crate::syntax::document::{Dynamic, Node, ValueRef};
 use crate::syntax::token::TokenKind;
+use crate::terraform::model::Declaration;
 use crate::terraform::providers;
-use crate::types::{Certainty, Marks, Type, convert};
+use crate::types::{Certainty, Marks, Type, convert, infer};
 
 /// Maximum depth of nested blocks that are checked.
 const MAX_DEPTH: usize = 32;
 
-impl Checker<'_> {
+/// Checks whether a value is a string or a number, or a list of them, without any expression.
+fn is_literal(value: ValueRef<'_>) -> bool {
+    use TokenKind as T;
+    let is_plain = |kind| {
+        matches!(
+            kind,
+            T::OpenQuote
+                | T::QuotedText
+                | T::CloseQuote
+                | T::Number
+                | T::Comma
+                | T::Newline
+                | T::OpenHeredoc
+                | T::HeredocText
+                | T::CloseHeredoc
+                | T::LineComment
+                | T::CloseBracket
+        )
+    };
+    let ValueRef::Native([first, rest @ ..]) = value else { return false };
+    (is_plain(first.kind) || first.kind == T::OpenBracket)
+        && rest.iter().all(|token| is_plain(token.kind))
+}
+
+impl<'m> Checker<'m> {
     /// Checks an argument or a nested block that the language does not define.
-    pub(super) fn entry(&mut self, entry: Entry) {
-        if self.context.section == Section::Test && self.entries.name(entry) == "providers" {
+    pub(super) fn check_item(&mut self, item: Node<'m>) {
+        if self.context.section == Section::Test && item.is("providers") {
             return;
         }
-        self.mark_optional(entry);
-        if self.provided_argument(entry) {
+        self.note_if_optional(item);
+        if self.check_provided_argument(item) {
             return;
         }
-        self.check_suggested_name(entry);
-        if !self.entries.is_block(entry) {
-            return self.argument(entry);
+        self.check_suggested_name(item);
+        if !item.is_block() {
+            return self.check_unknown_argument(item);
         }
         if self.context.depth < MAX_DEPTH {
             self.context.depth += 1;
-            if self.entries.name(entry) == "dynamic" {
-                self.dynamic(entry);
+            if item.is("dynamic") {
+                item.dynamic_blocks().for_each(|dynamic| self.check_dynamic(&dynamic));
             } else {
-                self.entries_except(&self.entries.body(entry), &[]);
+                self.check_items_except(item.items().iter(), &[]);
             }
             self.context.depth -= 1;
         }
     }
 
     /// Records a value if it is in a `dynamic` block that may have no elements, or in an unused provider.
-    fn mark_optional(&mut self, entry: Entry) {
+    fn note_if_optional(&mut self, item: Node<'_>) {
         let may_have_no_elements =
             !self.context.iterators.is_empty() && self.context.evaluation >= Evaluation::Sometimes;
         if may_have_no_elements || self.context.is_in_unused_provider {
-            self.optional.push((entry.file, self.entries.span(entry)));
+            self.optional[item.file].push(item.value_span());
         }
     }
 
-    pub(super) fn entries_except(&mut self, body: &[Entry], skipped: &[&str]) {
-        for &entry in body {
-            if !skipped.contains(&self.entries.name(entry)) {
-                self.entry(entry);
-            }
+    pub(super) fn check_items_except(
+        &mut self,
+        items: impl Iterator<Item = Node<'m>>,
+        skipped: &[&str],
+    ) {
+        for item in items.filter(|item| !skipped.iter().any(|name| item.is(name))) {
+            self.check_item(item);
         }
     }
 
-    /// Infers a value whose type is not needed, unless it only consists of literals.
-    pub(super) fn computed_value(&mut self, entry: Entry) -> Option<Type> {
-        use TokenKind as T;
-        let is_literal = |kind| {
-            matches!(
-                kind,
-                T::OpenQuote
-                    | T::QuotedText
-                    | T::CloseQuote
-                    | T::Number
-                    | T::Comma
-                    | T::Newline
-                    | T::OpenHeredoc
-                    | T::HeredocText
-                    | T::CloseHeredoc
-                    | T::LineComment
-                    | T::CloseBracket
-            )
-        };
-        if let (Some(ValueRef::Native([first, rest @ ..])), None) =
-            (self.entries.value(entry), &self.query)
-            && (is_literal(first.kind) || first.kind == T::OpenBracket)
-            && rest.iter().all(|token| is_literal(token.kind))
-        {
+    /// Infers a value whose type is not needed, unless it cannot have a mistake.
+    pub(super) fn infer_unless_literal(&mut self, attribute: Node<'m>) -> Option<Type> {
+        if self.query.is_none() && attribute.value().is_some_and(is_literal) {
             return None;
         }
-        self.parsed_value(entry)
+        self.try_infer(attribute)
     }
 
-    fn dynamic(&mut self, entry: Entry) {
-        let entries = self.entries;
-        for (block, [_, span]) in entries.blocks(entry, 1) {
-            let body = entries.body(block);
-            let label = &entries.text(block.file)[span.range()];
-            let name = entries.find(&body, "iterator").map_or(label, |it| entries.word(it));
-            self.nested(self.context.section, |this| {
-                let for_each = entries.find(&body, "for_each");
-                if let Some(entry) = for_each {
-                    this.mark_optional(entry);
-                }
-                let iterator = for_each.map_or(Type::UNKNOWN, |entry| this.iteration(entry));
-                if this.context.evaluation == Evaluation::Guarded {
-                    this.bindings.excuse(block.file, span);
-                }
-                this.context.iterators.push((name, iterator));
-                this.entries_except(&body, &["for_each", "iterator"]);
+    fn check_dynamic(&mut self, dynamic: &Dynamic<'m>) {
+        self.in_section(self.context.section, |checker| {
+            let of = dynamic.for_each().map_or(Type::UNKNOWN, |for_each| {
+                checker.note_if_optional(for_each);
+                checker.check_iteration(for_each)
             });
-        }
+            if checker.context.evaluation == Evaluation::Guarded {
+                checker.guarded[dynamic.block.file].extend(dynamic.generated().map(Node::extent));
+            }
+            checker.context.iterators.push(BlockIterator { name: dynamic.iterator.clone(), of });
+            checker.check_items_except(dynamic.block.items().iter(), &["for_each", "iterator"]);
+        });
     }
 
     /// Records the dependencies in a list of addresses, which can be quoted.
-    pub(super) fn addresses(&mut self, entry: Entry) {
-        let text = self.entries.text(entry.file);
-        let items = self.entries.value(entry).and_then(|value| value.elements(text));
-        self.file = entry.file;
-        self.nested(Section::Addresses, |this| {
-            for span in items.into_iter().flatten().map(ValueRef::span) {
-                let source = text[span.range()].trim_matches('"');
-                if let Some(tree) = crate::syntax::parse::expression(source) {
-                    crate::types::infer(this, &tree, source, &|_| span);
+    pub(super) fn add_dependencies(&mut self, list: Node<'m>) {
+        self.file = list.file;
+        self.in_section(Section::Addresses, |checker| {
+            for address in list.elements().unwrap_or_default() {
+                if let Some(tree) = list.document().unquoted_tree(address) {
+                    // A cycle is reported at the whole address.
+                    infer(checker, tree.expression(), tree.source(), &|_| address.span());
                 }
             }
         });
     }
 
     /// Checks that the value of an attribute has a primitive type.
-    pub(super) fn expect(&mut self, entry: Entry, value: &Type, target: &Type) {
+    pub(super) fn expect(&mut self, attribute: Node<'_>, value: &Type, target: &Type) {
         let reason = match convert(value, target) {
             Ok(_) if !value.is_null() => return,
             Ok(_) => value.instead_of(target.noun()),
             Err(mut mismatches) => mismatches.swap_remove(0).reason,
         };
-        let late = if value.is_constant() { Certainty::Always } else { Certainty::Evaluated };
-        let (span, name) = (self.entries.span(entry), self.entries.name(entry));
-        self.fail(Certainty::of(value).min(late), wrong_type::mismatch(span, name, &reason, None));
+        let when = if value.is_constant() { Certainty::Always } else { Certainty::Evaluated };
+        let diagnostic =
+            wrong_type::mismatch(attribute.value_span(), &attribute.name(), &reason, None);
+        self.fail(Certainty::of(value).min(when), diagnostic);
     }
 
     /// Checks blocks with a `condition` and an `error_message`.
-    pub(super) fn conditions(&mut self, blocks: Entry, section: Section) {
-        let entries = self.entries;
-        for entry in entries.body(blocks) {
-            self.nested(section, |this| match entries.name(entry) {
-                "condition" => this.condition(entry, entries.name(blocks) == "validation"),
+    pub(super) fn check_conditions(&mut self, blocks: Node<'m>, section: Section) {
+        for item in blocks.items().iter() {
+            self.in_section(section, |checker| match &*item.name() {
+                "condition" => checker.check_condition(item, blocks.is("validation")),
                 "error_message" => {
-                    this.context.limit(Evaluation::Validated);
-                    if let Some(message) = this.parsed_value(entry) {
-                        this.expect(entry, &message, &Type::STRING);
+                    checker.context.limit(Evaluation::Validated);
+                    if let Some(message) = checker.try_infer(item) {
+                        checker.expect(item, &message, &Type::STRING);
                     }
                 }
                 _ => {}
@@ -149,100 +146,138 @@ impl Checker<'_> {
         }
     }
 
-    fn condition(&mut self, entry: Entry, is_validation: bool) {
-        let (all, own) = self.references;
-        let Some(value) = self.parsed_value(entry) else { return };
-        self.expect(entry, &value, &Type::BOOL);
-        let span = self.entries.span(entry);
-        match self.context.owner.filter(|_| is_validation).map(|id| &self.declarations.all[id]) {
-            Some(variable) if self.references.1 == own && !variable.is_ambiguous => {
-                self.report(reference::unrelated_validation(span, &variable.address(self.entries)));
+    fn check_condition(&mut self, condition: Node<'m>, is_validation: bool) {
+        let before = self.visited;
+        let Some(value) = self.try_infer(condition) else { return };
+        self.expect(condition, &value, &Type::BOOL);
+        let span = condition.value_span();
+        match self.context.owner.filter(|_| is_validation) {
+            Some(variable)
+                if self.visited.to_owner == before.to_owner && self.can_be_named(variable) =>
+            {
+                self.report(invalid_reference::unrelated_validation(
+                    span,
+                    &variable.symbol.address,
+                ));
             }
-            None if self.references.0 == all => self.report(reference::constant_condition(span)),
+            None if self.visited.all == before.all => {
+                self.report(invalid_reference::constant_condition(span))
+            }
             _ => {}
         }
     }
 
-    pub(super) fn output(&mut self, id: usize) {
-        let (entries, declaration) = (self.entries, &self.declarations.all[id]);
-        let body = &declaration.body;
-        for &entry in body {
-            match entries.name(entry) {
-                "depends_on" => self.addresses(entry),
-                "precondition" => self.conditions(entry, Section::Condition),
+    /// Checks whether the name of a declaration refers to it in the current file.
+    fn can_be_named(&self, declaration: &Declaration) -> bool {
+        let named = self.declaration(declaration.symbol.kind, &[declaration.symbol.name()]);
+        named.is_some_and(|named| named.id == declaration.id)
+    }
+
+    pub(super) fn check_output(&mut self, output: &Declaration, items: &[Node<'m>]) {
+        for &item in items {
+            match &*item.name() {
+                "depends_on" => self.add_dependencies(item),
+                "precondition" => self.check_conditions(item, Section::Condition),
                 _ => {}
             }
         }
-        let Some(entry) = entries.find(body, "value") else { return };
-        let target = entries.find(body, "type").map(|entry| self.constraint(entry));
-        let (mut value, span) = (self.value(entry), entries.span(entry));
+        let Some(attribute) = find(items, "value") else { return };
+        let target = find(items, "type").map(|declared| self.constraint(declared));
+        let span = attribute.value_span();
+        self.context.exported = Some(span);
+        let mut value = self.infer(attribute);
         let marks = value.all_marks();
-        let [sensitive, ephemeral] =
-            ["sensitive", "ephemeral"].map(|it| entries.flag(body, it, false));
-        if marks.has(Marks::EPHEMERAL) && ephemeral == Some(false) {
+        let is_sensitive = flag(items, "sensitive", false);
+        let is_ephemeral = flag(items, "ephemeral", false);
+        if marks.has(Marks::EPHEMERAL) && is_ephemeral == Some(false) {
             let place = "an output without `ephemeral = true`";
             self.fail(Certainty::of(&value), exposed_value::ephemeral(span, place));
-        } else if ephemeral == Some(true) {
-            let diagnostic = exposed_value::ephemeral_output(declaration.name);
-            self.in_root.push(FileDiagnostic { file: declaration.file, diagnostic });
-        } else if marks.has(Marks::SENSITIVE) && sensitive == Some(false) {
-            let mut diagnostic =
-                exposed_value::sensitive_output(span, declaration.names(entries).1);
-            diagnostic.mild = marks.has(Marks::DEFERRED) && self.bindings.guesses > 0;
-            self.in_root.push(FileDiagnostic { file: entry.file, diagnostic });
+        } else if is_ephemeral == Some(true) {
+            self.report_in_root(output.file, exposed_value::ephemeral_output(output.name));
+        } else if marks.has(Marks::SENSITIVE) && is_sensitive == Some(false) {
+            let is_guess = marks.has(Marks::DEFERRED) && self.bindings.has_guessed;
+            let diagnostic = exposed_value::sensitive_output(span, output.symbol.name());
+            self.report_in_root(attribute.file, diagnostic.at_most(Severity::warning_if(is_guess)));
         }
         if let Some(target) = target {
-            value = self.assign(entry, &value, &target).unwrap_or(Type::UNKNOWN);
+            value = self.assign(attribute, &value, &target).unwrap_or(Type::UNKNOWN);
         }
-        let marks = Marks::SENSITIVE.when(sensitive == Some(true))
-            | Marks::EPHEMERAL.when(ephemeral == Some(true) && marks.has(Marks::EPHEMERAL));
-        self.symbols[id].value =
-            Some(value.unmarked(Marks::SENSITIVE | Marks::EPHEMERAL).marked(marks));
+        let kept = Marks::SENSITIVE.when(is_sensitive == Some(true))
+            | Marks::EPHEMERAL.when(is_ephemeral == Some(true) && marks.has(Marks::EPHEMERAL));
+        self.values[output.id] =
+            Some(value.unmarked(Marks::SENSITIVE | Marks::EPHEMERAL).marked(kept));
     }
 
-    /// Checks a provider, an import, an action, or an assertion of a `check` block.
-    pub(super) fn other_block(&mut self, block: Entry) {
-        let body = self.entries.body(block);
-        match self.entries.name(block) {
-            "assert" => {
-                self.context.limit(Evaluation::Validated);
-                self.conditions(block, Section::Condition);
-            }
-            "import" => {
-                self.context.each =
-                    self.entries.find(&body, "for_each").map(|it| self.iteration(it));
-                if let Some(id) = self.entries.find(&body, "id") {
-                    let value = self.value(id);
-                    self.expect(id, &value, &Type::STRING);
-                }
-                self.entries_except(&body, &["for_each", "to", "provider", "id"]);
-            }
-            block_type => {
-                self.context.is_in_action = block_type == "action";
-                if block_type == "provider" && !self.is_used_provider(block) {
-                    self.context.is_in_unused_provider = true;
-                    self.context.limit(Evaluation::Sometimes);
-                }
-                self.repetition(&body);
-                self.entries_except(&body, &["count", "for_each", "alias", "version", "provider"]);
+    /// Reports a mistake that only a root module can make.
+    fn report_in_root(&mut self, file: usize, diagnostic: Diagnostic) {
+        self.findings.push(Finding { file, diagnostic, only_in_root: true });
+    }
+
+    /// Checks the blocks of a file that declare no value.
+    pub(super) fn check_other_blocks(&mut self, file: usize) {
+        for item in self.sources.top_level(file) {
+            let (label_count, check): (_, fn(&mut Self, Node<'m>)) = match &*item.name() {
+                "import" => (0, Self::check_import),
+                "check" => (1, Self::check_assertions),
+                "provider" => (1, Self::check_provider),
+                "action" => (2, Self::check_action),
+                _ => continue,
+            };
+            for block in item.blocks(label_count) {
+                self.context = Context::default();
+                check(self, block);
             }
         }
     }
 
-    fn is_used_provider(&self, block: Entry) -> bool {
-        let module = self.entries.0;
-        let start =
-            self.entries.body(block).first().map_or(block.name.start, |first| first.name.start);
-        let mut definitions = module.files[block.file].index.names.definitions.iter();
-        let definition =
-            definitions.find(|found| (found.span.start..found.span.end).contains(&start));
-        definition.is_some_and(|definition| providers::is_used(definition, module, self.files))
+    fn check_import(&mut self, block: Node<'m>) {
+        self.context.each =
+            block.attribute("for_each").map(|for_each| self.check_iteration(for_each));
+        if let Some(id) = block.attribute("id") {
+            let value = self.infer(id);
+            self.expect(id, &value, &Type::STRING);
+        }
+        self.check_items_except(block.items().iter(), &["for_each", "to", "provider", "id"]);
+    }
+
+    fn check_assertions(&mut self, check: Node<'m>) {
+        self.context.limit(Evaluation::Validated);
+        for assertion in check.items().iter().filter(|item| item.is("assert")) {
+            self.check_conditions(assertion, Section::Condition);
+        }
+    }
+
+    fn check_provider(&mut self, block: Node<'m>) {
+        let mut definitions = self.module.files[block.file].definitions.iter();
+        let definition = definitions.find(|definition| definition.node == Some(block.id()));
+        if !definition
+            .is_some_and(|definition| providers::is_used(definition, self.module, self.files))
+        {
+            self.context.is_in_unused_provider = true;
+            self.context.limit(Evaluation::Sometimes);
+        }
+        self.check_settings(block);
+    }
+
+    fn check_action(&mut self, block: Node<'m>) {
+        self.context.is_in_action = true;
+        self.check_settings(block);
+    }
+
+    /// Checks the body of a provider or an action.
+    fn check_settings(&mut self, block: Node<'m>) {
+        let items: Vec<_> = block.items().iter().collect();
+        self.check_repetition(&items);
+        self.check_items_except(
+            items.into_iter(),
+            &["count", "for_each", "alias", "version", "provider"],
+        );
     }
 
     /// Checks the calls and operators in a test. Only `terraform test` evaluates them.
-    pub(super) fn test_file(&mut self, file: usize) {
+    pub(super) fn check_test_file(&mut self, file: usize) {
         self.context.section = Section::Test;
         self.context.limit(Evaluation::Sometimes);
-        self.entries_except(&self.entries.top_level(file), &["variable"]);
+        self.check_items_except(self.sources.top_level(file), &["variable"]);
     }
 }

@@ -1,162 +1,150 @@
 //! State of the analysis of a module, and the order in which its values are inferred.
 
-use super::declarations::Declarations;
-use super::entry::{Entries, Entry};
+use super::Typing;
+use super::context::{Context, Evaluation, Section};
+use super::cycles::Graph;
+use super::interface::{Input, Interface};
 use super::query::Query;
-use super::{Lookups, Symbol};
 use crate::db::Files;
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::{Diagnostic, FileDiagnostic, Severity};
 use crate::omission::{OmissionKind, Omissions};
-use crate::span::Span;
+use crate::span::{Areas, Span};
+use crate::syntax::document::Node;
+use crate::terraform::model::{Declaration, Flavor, Module, Role, Sources, SymbolKind};
 use crate::terraform::providers::Bindings;
-use crate::terraform::{ModuleFiles, Role, SymbolKind as Kind};
-use crate::types::{Certainty, Inferred, Problem, StepBudget, Type};
+use crate::text::shorten;
+use crate::types::{Certainty, Inferred, Problem, StepBudget, Type, TypeTable, infer_attribute};
 use std::mem;
 use std::rc::Rc;
+use std::sync::Arc;
 
 pub(super) struct Checker<'m> {
-    pub(super) entries: Entries<'m>,
-    pub(super) declarations: &'m Declarations,
+    pub(super) module: &'m Module,
+    pub(super) sources: &'m Sources<'m>,
     pub(super) files: Files<'m>,
     pub(super) bindings: Bindings<'m>,
-    pub(super) symbols: Vec<Symbol>,
-    pub(super) diagnostics: Vec<FileDiagnostic>,
-    pub(super) in_root: Vec<FileDiagnostic>,
-    pub(super) optional: Vec<(usize, Span)>,
-    pub(super) lookups: Lookups,
-    pub(super) omissions: Omissions,
     pub(super) budget: Rc<StepBudget>,
-    pub(super) context: Context<'m>,
-    /// File of the current value.
+    /// What an editor wants to know.
+    pub(super) query: Option<Query<'m>>,
+
+    /// For each declaration, the type of its value once that is inferred.
+    pub(super) values: Vec<Option<Type>>,
+    /// For each declaration of a variable, what it demands.
+    pub(super) inputs: Vec<Option<Box<Input>>>,
+    pub(super) graph: Graph,
+    pub(super) types: TypeTable,
+    pub(super) findings: Vec<Finding>,
+    pub(super) omissions: Omissions,
+    /// For each file, the values that Terraform may never look at.
+    pub(super) optional: Vec<Vec<Span>>,
+    /// For each file, the contents of the `dynamic` blocks that may never produce a block.
+    pub(super) guarded: Vec<Vec<Span>>,
+
+    /// The file of the current value.
     pub(super) file: usize,
+    pub(super) context: Context<'m>,
     /// Local values that the current value needs, and that are not inferred yet.
     pub(super) pending: Vec<usize>,
-    /// Numbers of all visited references, and of those to the symbol that contains them.
-    pub(super) references: (usize, usize),
-    pub(super) query: Option<Query<'m>>,
+    pub(super) visited: ReferenceCounts,
 }
 
-/// Place of a value in a module.
-#[derive(Clone, Default)]
-pub(super) struct Context<'m> {
-    /// The declaration that contains it.
-    pub(super) owner: Option<usize>,
-    /// The argument of a module call that it is the value of.
-    pub(super) argument: Option<Entry>,
-    pub(super) section: Section,
-    pub(super) evaluation: Evaluation,
-    pub(super) each: Option<Type>,
-    pub(super) has_count: bool,
-    /// Whether it is in an action, which can refer to its `caller`.
-    pub(super) is_in_action: bool,
-    /// Whether it is in a `provider` block that nothing uses.
-    pub(super) is_in_unused_provider: bool,
-    /// Iterators of the `dynamic` blocks around it.
-    pub(super) iterators: Vec<(&'m str, Type)>,
-    /// Number of nested blocks around it.
-    pub(super) depth: usize,
+/// A mistake in a value.
+pub(super) struct Finding {
+    pub(super) file: usize,
+    pub(super) diagnostic: Diagnostic,
+    /// Whether a called module may have it.
+    pub(super) only_in_root: bool,
 }
 
-/// Part of a block with its own rules for references.
-#[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(super) enum Section {
-    #[default]
-    Arguments,
-    /// A list of addresses, such as `depends_on`. They only add dependencies.
-    Addresses,
-    /// A precondition, a validation or an assertion.
-    Condition,
-    /// A postcondition, which can use `self`.
-    Postcondition,
-    /// A provisioner or a connection, which can use `self`.
-    AfterApply,
-    /// A provisioner with `when = destroy`.
-    BeforeDestroy,
-    /// A test file, whose names are not resolved.
-    Test,
+/// The numbers of references that were visited.
+#[derive(Clone, Copy, Default)]
+pub(super) struct ReferenceCounts {
+    pub(super) all: usize,
+    /// Those to the declaration that contains them.
+    pub(super) to_owner: usize,
 }
 
-/// When Terraform evaluates a value.
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Evaluation {
-    /// In `validate` and in every plan.
-    #[default]
-    Always,
-    /// In `validate` and in some plans.
-    Validated,
-    /// In `validate`, and in plans if a test such as `fileexists` allows it.
-    Tested,
-    /// For some inputs.
-    Sometimes,
-    /// Never, or if a test allows it.
-    Guarded,
+/// A local value that has to be inferred.
+struct Task {
+    id: usize,
+    /// Whether it was tried before, and had to wait for others.
+    is_resumed: bool,
 }
 
-impl Context<'_> {
-    pub(super) fn limit(&mut self, evaluation: Evaluation) {
-        self.evaluation = self.evaluation.max(evaluation);
-    }
+/// Returns the item with a name.
+pub(super) fn find<'m>(items: &[Node<'m>], name: &str) -> Option<Node<'m>> {
+    items.iter().find(|item| item.is(name)).copied()
+}
+
+/// Returns the value of a boolean attribute, `default` if it is not set, or `None` if the value is not a
+/// literal.
+pub(super) fn flag(items: &[Node<'_>], name: &str, default: bool) -> Option<bool> {
+    find(items, name).map_or(Some(default), |attribute| attribute.word().parse().ok())
 }
 
 impl<'m> Checker<'m> {
-    pub(super) fn new(
-        module: &'m ModuleFiles,
-        declarations: &'m Declarations,
-        files: Files<'m>,
-    ) -> Self {
+    pub(super) fn new(sources: &'m Sources<'m>, files: Files<'m>) -> Self {
+        let module = sources.module;
+        let size = (0..module.files.len()).map(|file| sources.text(file).len()).sum();
         Self {
-            entries: Entries(module),
-            declarations,
+            module,
+            sources,
             files,
-            bindings: Bindings::new(module, files),
-            symbols: declarations.all.iter().map(|_| Symbol::default()).collect(),
-            diagnostics: Vec::new(),
-            in_root: Vec::new(),
-            optional: Vec::new(),
-            lookups: Lookups::new(),
-            omissions: Omissions::default(),
-            budget: Rc::new(StepBudget::for_size(
-                module.files.iter().map(|file| file.parsed.text.len()).sum(),
-            )),
-            context: Context::default(),
-            file: 0,
-            pending: Vec::new(),
-            references: (0, 0),
+            bindings: Bindings::new(sources, files),
+            budget: Rc::new(StepBudget::for_size(size)),
             query: None,
+            values: vec![None; module.declarations.len()],
+            inputs: module.declarations.iter().map(|_| None).collect(),
+            graph: Graph::new(module.declarations.len()),
+            types: TypeTable::default(),
+            findings: Vec::new(),
+            omissions: Omissions::default(),
+            optional: vec![Vec::new(); module.files.len()],
+            guarded: vec![Vec::new(); module.files.len()],
+            file: 0,
+            context: Context::default(),
+            pending: Vec::new(),
+            visited: ReferenceCounts::default(),
         }
     }
 
     /// Infers all values. Only the types of local values depend on other values of the module.
     pub(super) fn run(&mut self) {
-        let declarations = self.declarations;
-        for (id, declaration) in declarations.all.iter().enumerate() {
-            match declaration.kind {
-                Kind::Variable => self.declare_variable(id),
-                Kind::Module => self.declare_call(id),
+        let module = self.module;
+        // Without the block that it overrides, a block says too little.
+        let declarations =
+            || module.declarations.iter().filter(|declaration| !module.lacks_base(declaration));
+        for declaration in declarations() {
+            match declaration.symbol.kind {
+                SymbolKind::Variable => self.declare_variable(declaration),
+                SymbolKind::Module => self.declare_call(declaration),
                 _ => {}
             }
         }
-        self.locals();
-        for (id, declaration) in declarations.all.iter().enumerate() {
-            self.context = Context { owner: Some(id), ..Context::default() };
-            match declaration.kind {
-                Kind::Variable => self.validations(&declaration.body),
-                Kind::Output => self.output(id),
-                Kind::Module => self.call(id),
-                Kind::Resource | Kind::Data | Kind::Ephemeral => self.resource(&declaration.body),
-                Kind::Local | Kind::Provider => {}
+        for local in
+            declarations().filter(|declaration| declaration.symbol.kind == SymbolKind::Local)
+        {
+            self.infer_local(local);
+        }
+        for declaration in declarations() {
+            self.context = Context::of(declaration);
+            let items = || self.sources.items(declaration);
+            match declaration.symbol.kind {
+                SymbolKind::Variable => self.check_validations(declaration),
+                SymbolKind::Output => self.check_output(declaration, &items()),
+                SymbolKind::Module => self.check_call(declaration, &items()),
+                SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
+                    self.check_resource(&items())
+                }
+                SymbolKind::Local | SymbolKind::Provider => {}
             }
         }
-        for block in &declarations.others {
+        for (index, file) in module.files.iter().enumerate() {
             self.context = Context::default();
-            self.other_block(*block);
-        }
-        for (index, file) in self.entries.0.files.iter().enumerate() {
-            self.context = Context::default();
-            match file.index.names.role {
-                Role::Values => self.values_file(index),
-                Role::Test => self.test_file(index),
-                _ => {}
+            match file.role {
+                Role::Values => self.check_values_file(index),
+                Role::Test => self.check_test_file(index),
+                Role::Terraform | Role::OpenTofu | Role::Override => self.check_other_blocks(index),
             }
         }
         if self.budget.is_exhausted() {
@@ -164,84 +152,146 @@ impl<'m> Checker<'m> {
         }
     }
 
-    /// Infers the local values without recursion, since chains of them can be very long. A value
-    /// that needs others is inferred a second time after them, and is unknown in between.
-    fn locals(&mut self) {
-        let mut stack = Vec::new();
-        for (first, _) in self.declarations.of_kind(Kind::Local) {
-            stack.push((first, false));
-            while let Some((id, is_resumed)) = stack.pop() {
-                if !is_resumed && self.symbols[id].value.is_some() {
-                    continue;
-                }
-                self.symbols[id] = Symbol { value: Some(Type::UNKNOWN), ..Symbol::default() };
-                self.context = Context { owner: Some(id), ..Context::default() };
-                let Some(&entry) = self.declarations.all[id].body.first() else { continue };
-                let reported = self.diagnostics.len();
-                let value = self.value(entry);
-                let pending = mem::take(&mut self.pending);
-                if pending.is_empty() || is_resumed {
-                    self.symbols[id].value = Some(value);
-                } else {
-                    self.diagnostics.truncate(reported);
-                    stack.push((id, true));
-                    stack.extend(pending.into_iter().map(|id| (id, false)));
-                }
+    /// Returns the results, which do not borrow the syntax. `module` is the one that was checked.
+    pub(super) fn finish(self, module: &Arc<Module>) -> Typing {
+        let Self {
+            bindings,
+            values,
+            inputs,
+            graph,
+            types,
+            mut findings,
+            mut omissions,
+            optional,
+            guarded,
+            ..
+        } = self;
+        let finding =
+            |FileDiagnostic { file, diagnostic }| Finding { file, diagnostic, only_in_root: false };
+        let schema =
+            |declaration: &Declaration| Some(Arc::clone(bindings.of_resource(declaration)?.member));
+        let schemas = module.declarations.iter().map(schema).collect();
+        let guarded: Vec<Areas> = guarded.into_iter().map(Areas::of).collect();
+        omissions.extend(&bindings.omissions);
+        findings.extend(bindings.found.into_iter().map(|FileDiagnostic { file, diagnostic }| {
+            let severity = Severity::warning_if(guarded[file].around(diagnostic.span).is_some());
+            finding(FileDiagnostic { file, diagnostic: diagnostic.at_most(severity) })
+        }));
+        findings.extend(graph.cycles(module).into_iter().map(finding));
+        Typing {
+            interface: Arc::new(Interface::new(Arc::clone(module), inputs, &values, graph)),
+            types,
+            schemas,
+            sensitive: bindings.sensitive,
+            omissions,
+            findings,
+            optional: optional.into_iter().map(Areas::of).collect(),
+        }
+    }
+
+    /// Returns the declaration that names refer to in the current file, if that is certain.
+    pub(super) fn declaration(&self, kind: SymbolKind, names: &[&str]) -> Option<&'m Declaration> {
+        let module = self.module;
+        let declaration =
+            module.resolve(module.named(kind, names)?, Flavor::of(&module.files[self.file]))?;
+        // An editor needs types most while the text has syntax errors.
+        let is_usable = if self.query.is_some() {
+            !module.lacks_base(declaration)
+        } else {
+            module.is_reliable(declaration)
+        };
+        is_usable.then_some(declaration)
+    }
+
+    /// Infers a local value and those that it needs, without recursion, since chains of them can be very
+    /// long. A value that needs others is inferred a second time after them, and is unknown in between.
+    fn infer_local(&mut self, local: &Declaration) {
+        let mut stack = vec![Task { id: local.id, is_resumed: false }];
+        while let Some(Task { id, is_resumed }) = stack.pop() {
+            if !is_resumed && self.values[id].is_some() {
+                continue;
             }
+            let declaration = &self.module.declarations[id];
+            self.values[id] = Some(Type::UNKNOWN);
+            self.context = Context::of(declaration);
+            let Some(attribute) = self.sources.nodes(declaration).last() else { continue };
+            let first_finding = self.findings.len();
+            let first_type = self.types.position();
+            let value = self.infer(attribute);
+            let pending = mem::take(&mut self.pending);
+            if pending.is_empty() || is_resumed {
+                self.values[id] = Some(value);
+                continue;
+            }
+            self.findings.truncate(first_finding);
+            self.types.forget_since(first_type);
+            self.graph.forget_edges(id);
+            stack.push(Task { id, is_resumed: true });
+            stack.extend(pending.into_iter().map(|id| Task { id, is_resumed: false }));
         }
     }
 
     /// Infers the value of an attribute, and reports the mistakes in it.
-    pub(super) fn value(&mut self, entry: Entry) -> Type {
-        self.parsed_value(entry).unwrap_or(Type::UNKNOWN)
+    pub(super) fn infer(&mut self, attribute: Node<'m>) -> Type {
+        self.try_infer(attribute).unwrap_or(Type::UNKNOWN)
     }
 
-    /// Like [`Self::value`], but returns `None` if the value has no tree.
-    pub(super) fn parsed_value(&mut self, entry: Entry) -> Option<Type> {
-        self.file = entry.file;
+    /// Like [`Self::infer`], but returns `None` if the value has no tree.
+    pub(super) fn try_infer(&mut self, attribute: Node<'m>) -> Option<Type> {
+        self.file = attribute.file;
         if let Some(query) = &mut self.query {
-            query.enter(entry, &self.context);
+            query.enter(attribute, &self.context);
         }
-        let inferred = self.entries.infer(entry, self)?;
-        Some(self.accept(entry, inferred))
+        let inferred = infer_attribute(self, attribute)?;
+        Some(self.accept(attribute, inferred))
     }
 
-    /// Reports the problems in the value of `entry`, and returns its type.
-    pub(super) fn accept(&mut self, entry: Entry, inferred: Inferred) -> Type {
-        self.file = entry.file;
+    /// Reports the problems in the value of an attribute, and returns its type.
+    pub(super) fn accept(&mut self, attribute: Node<'_>, inferred: Inferred) -> Type {
+        self.file = attribute.file;
         for problem in inferred.problems {
-            self.problem(problem);
+            self.report_problem(problem);
         }
         inferred.of
     }
 
-    /// Reports a failure of the current value, as far as Terraform evaluates it.
+    /// Reports that the current value fails when it is evaluated.
     pub(super) fn fail(&mut self, certainty: Certainty, diagnostic: Diagnostic) {
-        self.problem(Problem { diagnostic, certainty, is_static: false });
+        self.report_problem(Problem { diagnostic, certainty, is_static: false });
     }
 
-    fn problem(&mut self, problem: Problem) {
-        let diagnostic = match self.context.evaluation {
-            Evaluation::Tested if !problem.is_static && problem.certainty < Certainty::Always => {
-                return;
-            }
-            Evaluation::Guarded if !problem.is_static => return,
-            evaluation => problem.into_diagnostic(evaluation == Evaluation::Always),
+    /// Reports a mistake that Terraform finds without evaluating the current value.
+    pub(super) fn report(&mut self, diagnostic: Diagnostic) {
+        self.report_problem(Problem { diagnostic, certainty: Certainty::Always, is_static: true });
+    }
+
+    /// Reports a problem in the current value, as far as Terraform evaluates it.
+    pub(super) fn report_problem(&mut self, problem: Problem) {
+        let evaluation = self.context.evaluation;
+        let is_intended = match evaluation {
+            Evaluation::Tested => problem.certainty < Certainty::Always,
+            Evaluation::Guarded => true,
+            _ => false,
         };
-        self.report(diagnostic);
-    }
-
-    /// Reports a mistake in the file of the current value.
-    pub(super) fn report(&mut self, mut diagnostic: Diagnostic) {
-        // Terraform does not even resolve the names in a `dynamic` block without elements.
-        diagnostic.mild |= self.context.evaluation >= Evaluation::Sometimes;
-        if self.context.section != Section::Addresses {
-            self.diagnostics.push(FileDiagnostic { file: self.file, diagnostic });
+        if (is_intended && !problem.is_static) || self.context.section == Section::Addresses {
+            return;
         }
+        // Terraform does not even resolve the names in a `dynamic` block without elements.
+        let severity = Severity::warning_if(evaluation >= Evaluation::Sometimes);
+        let mut diagnostic =
+            problem.into_diagnostic(evaluation == Evaluation::Always).at_most(severity);
+        let mut file = self.file;
+        // An excerpt of the file would show the secret.
+        if let Some(variable) = self.context.secret_of {
+            diagnostic.label = format!("set in `{}`", shorten(&self.module.files[file].name()));
+            diagnostic.span = variable.name;
+            file = variable.file;
+        }
+        self.findings.push(Finding { file, diagnostic, only_in_root: false });
     }
 
     /// Runs `visit` in a section, and restores the context afterwards.
-    pub(super) fn nested(&mut self, section: Section, visit: impl FnOnce(&mut Self)) {
+    pub(super) fn in_section(&mut self, section: Section, visit: impl FnOnce(&mut Self)) {
         let outer = self.context.clone();
         self.context.section = section;
         visit(self);

@@ -3,154 +3,205 @@
 //! An output of a called module only depends on the arguments that it is computed from, so a module
 //! can receive one of its own outputs.
 
-use super::Analysis;
-use super::checker::{Checker, Section};
-use super::entry::{Entries, Entry};
+use super::checker::Checker;
+use super::context::Section;
+use super::interface::Interface;
+use crate::analysis::cycles::find_cycles;
 use crate::diagnostic::FileDiagnostic;
 use crate::messages::reference_cycle;
 use crate::span::Span;
-use crate::terraform::SymbolKind as Kind;
+use crate::terraform::model::{Declaration, Module, SymbolKind};
 use crate::types::{Certainty, Reference};
-use foldhash::{HashMap, HashSet};
+use foldhash::HashSet;
+use std::sync::{Arc, OnceLock};
 
-/// Part of a symbol that a reference needs.
+/// The dependencies between the declarations of a module.
+pub(super) struct Graph {
+    /// By the ids of the declarations.
+    nodes: Vec<Dependent>,
+}
+
+#[derive(Default)]
+struct Dependent {
+    edges: Vec<Edge>,
+    /// For a call, the module.
+    called: Option<Arc<Interface>>,
+    /// For an output, the variables that it depends on, in order.
+    variables: OnceLock<Box<[usize]>>,
+}
+
+/// A declaration, or a part of a module call.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+struct Vertex {
+    id: usize,
+    part: Part,
+}
+
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Part {
     Whole,
-    /// The output with this index in a called module.
+    /// The output with this id in the called module.
     Output(usize),
-    /// The instances of a module call, and outputs that are not known.
+    /// The instances of the call, and outputs that are not known.
     Instances,
 }
 
-type Vertex = (usize, Part);
+/// What depends on a reference, of the declaration that contains it.
+#[derive(Clone, Copy, Default)]
+pub(super) enum Carrier {
+    #[default]
+    Whole,
+    /// An argument of a call, with the id of the variable in the called module if that is known.
+    Argument { variable: Option<usize> },
+}
 
-/// Reference from one symbol to another.
-pub(super) struct Edge {
-    to: Vertex,
-    /// The argument of a module call that contains the reference.
-    argument: Option<Entry>,
+/// A reference.
+struct Edge {
+    target: Vertex,
+    carrier: Carrier,
     file: usize,
     span: Span,
 }
 
-impl Checker<'_> {
-    /// Records a reference to the symbol `to`, whose address ends after `used` steps.
-    pub(super) fn add_edge(&mut self, to: usize, reference: &Reference<'_>, used: usize) {
-        let kind = |id: usize| self.declarations.all[id].kind;
-        let Some(from) = self.context.owner.filter(|id| kind(*id) != Kind::Variable) else {
-            return;
-        };
-        let (section, span) = (self.context.section, reference.span_to(used));
-        let part = match kind(to) {
-            Kind::Module if reference.steps.len() == used => Part::Whole,
-            Kind::Module => {
-                let name = reference.name(used + usize::from(self.repeated_by(to).is_some()));
-                let called = self.symbols[to].called.as_deref();
-                name.and_then(|it| called?.find(Kind::Output, it))
-                    .map_or(Part::Instances, Part::Output)
-            }
-            Kind::Resource | Kind::Data | Kind::Ephemeral if from == to => {
-                if matches!(
-                    section,
-                    Section::Arguments | Section::Condition | Section::Postcondition
-                ) {
-                    let address = self.declarations.all[to].address(self.entries);
-                    self.fail(Certainty::Evaluated, reference_cycle::cycle(span, &[address]));
-                }
-                return;
-            }
-            _ => Part::Whole,
-        };
-        let edge = Edge { to: (to, part), argument: self.context.argument, file: self.file, span };
-        self.symbols[from].edges.push(edge);
+impl Vertex {
+    const fn whole(id: usize) -> Self {
+        Self { id, part: Part::Whole }
     }
 }
 
-impl Analysis {
-    fn edges(&self, (id, part): Vertex) -> impl Iterator<Item = &Edge> {
-        let symbol = &self.symbols[id];
-        symbol.edges.iter().filter(move |edge| match (edge.argument, part, &symbol.called) {
-            (None, ..) | (_, Part::Whole, _) => true,
-            (Some(argument), Part::Output(output), Some(called)) => called
-                .find(Kind::Variable, Entries(&self.module).name(argument))
-                .is_some_and(|variable| called.inputs(output).binary_search(&variable).is_ok()),
+impl Checker<'_> {
+    /// Records a reference to `target`, whose address ends after `steps` steps.
+    pub(super) fn add_edge(
+        &mut self,
+        target: &Declaration,
+        reference: &Reference<'_>,
+        steps: usize,
+    ) {
+        let Some(owner) =
+            self.context.owner.filter(|owner| owner.symbol.kind != SymbolKind::Variable)
+        else {
+            return;
+        };
+        let span = reference.span_to(steps);
+        if owner.id == target.id && target.resource().is_some() {
+            if matches!(
+                self.context.section,
+                Section::Arguments | Section::Condition | Section::Postcondition
+            ) {
+                self.fail(
+                    Certainty::Evaluated,
+                    reference_cycle::cycle(span, &[target.symbol.address.to_string()]),
+                );
+            }
+            return;
+        }
+        let part = if target.symbol.kind == SymbolKind::Module && reference.steps.len() > steps {
+            let name = reference.name(steps + usize::from(target.repetition.is_some()));
+            let output =
+                name.and_then(|name| self.graph.called(target.id)?.find(SymbolKind::Output, name));
+            output.map_or(Part::Instances, Part::Output)
+        } else {
+            Part::Whole
+        };
+        let edge = Edge {
+            target: Vertex { id: target.id, part },
+            carrier: self.context.carrier,
+            file: self.file,
+            span,
+        };
+        self.graph.nodes[owner.id].edges.push(edge);
+    }
+}
+
+impl Graph {
+    pub(super) fn new(declarations: usize) -> Self {
+        Self { nodes: (0..declarations).map(|_| Dependent::default()).collect() }
+    }
+
+    pub(super) fn set_called(&mut self, call: usize, module: Arc<Interface>) {
+        self.nodes[call].called = Some(module);
+    }
+
+    pub(super) fn called(&self, call: usize) -> Option<&Arc<Interface>> {
+        self.nodes[call].called.as_ref()
+    }
+
+    /// Drops the references of a value that is going to be inferred again.
+    pub(super) fn forget_edges(&mut self, id: usize) {
+        self.nodes[id].edges.clear();
+    }
+
+    fn edges(&self, vertex: Vertex) -> impl Iterator<Item = &Edge> {
+        let node = &self.nodes[vertex.id];
+        node.edges.iter().filter(move |edge| match (edge.carrier, vertex.part, &node.called) {
+            (Carrier::Whole, ..) | (_, Part::Whole, _) => true,
+            (
+                Carrier::Argument { variable: Some(variable) },
+                Part::Output(output),
+                Some(called),
+            ) => called.graph.variables_of(output, &called.module).binary_search(&variable).is_ok(),
             _ => false,
         })
     }
 
     /// Returns the variables that an output depends on, in order.
-    fn inputs(&self, output: usize) -> &[usize] {
-        self.symbols[output].inputs.get_or_init(|| {
-            let (mut seen, mut left) = (HashSet::default(), vec![(output, Part::Whole)]);
+    fn variables_of(&self, output: usize, module: &Module) -> &[usize] {
+        self.nodes[output].variables.get_or_init(|| {
+            let mut seen = HashSet::default();
+            let mut left = vec![Vertex::whole(output)];
             while let Some(vertex) = left.pop() {
-                left.extend(self.edges(vertex).map(|edge| edge.to).filter(|to| seen.insert(*to)));
+                left.extend(
+                    self.edges(vertex)
+                        .map(|edge| edge.target)
+                        .filter(|target| seen.insert(*target)),
+                );
             }
-            let ids = seen.into_iter().map(|(id, _)| id);
+            let ids = seen.into_iter().map(|vertex| vertex.id);
             let mut variables: Box<[usize]> =
-                ids.filter(|id| self.symbols[*id].variable.is_some()).collect();
+                ids.filter(|id| module.declarations[*id].variable().is_some()).collect();
             variables.sort_unstable();
             variables
         })
     }
 
-    /// Returns the symbols that are in a cycle or are needed by one, if module calls count as a
+    /// Returns the declarations that are in a cycle or are needed by one, if module calls count as a
     /// whole. Usually there are none, and the called modules need not be searched.
-    fn suspects(&self) -> impl Iterator<Item = usize> {
-        let mut users = vec![0_usize; self.symbols.len()];
-        self.symbols.iter().flat_map(|it| &it.edges).for_each(|edge| users[edge.to.0] += 1);
+    fn suspects(&self) -> impl Iterator<Item = Vertex> {
+        let mut users = vec![0_usize; self.nodes.len()];
+        for edge in self.nodes.iter().flat_map(|node| &node.edges) {
+            users[edge.target.id] += 1;
+        }
         let mut unused: Vec<usize> = (0..users.len()).filter(|id| users[*id] == 0).collect();
         while let Some(id) = unused.pop() {
-            for &Edge { to: (to, _), .. } in &self.symbols[id].edges {
-                users[to] -= 1;
-                unused.extend((users[to] == 0).then_some(to));
+            for target in self.nodes[id].edges.iter().map(|edge| edge.target.id) {
+                users[target] -= 1;
+                unused.extend((users[target] == 0).then_some(target));
             }
         }
-        (0..users.len()).filter(move |id| users[*id] > 0)
+        (0..users.len()).filter(move |id| users[*id] > 0).map(Vertex::whole)
     }
 
-    /// Reports cycles that have no symbol in common.
-    pub(super) fn cycles(&self) -> Vec<FileDiagnostic> {
-        let mut found = Vec::new();
-        // Position in the path, or `None` for a finished vertex.
-        let mut positions: HashMap<Vertex, Option<usize>> = HashMap::default();
-        for start in self.suspects().map(|id| (id, Part::Whole)) {
-            if positions.entry(start).or_insert(Some(0)).is_none() {
-                continue;
+    /// Reports cycles that have no declaration in common.
+    pub(super) fn cycles(&self, module: &Module) -> Vec<FileDiagnostic> {
+        let edges_from = |vertex| self.edges(vertex).map(|edge| (edge.target, edge));
+        let cycles = find_cycles(self.suspects(), edges_from).into_iter().map(|cycle| {
+            let addresses: Vec<String> =
+                cycle.vertices.iter().map(|vertex| self.address(*vertex, module)).collect();
+            FileDiagnostic {
+                file: cycle.edge.file,
+                diagnostic: reference_cycle::cycle(cycle.edge.span, &addresses),
             }
-            let (mut path, mut reported) = (vec![(start, self.edges(start))], 0);
-            while let Some((vertex, edges)) = path.last_mut() {
-                let Some(edge) = edges.next() else {
-                    positions.insert(*vertex, None);
-                    path.pop();
-                    reported = path.len().min(reported);
-                    continue;
-                };
-                match *positions.entry(edge.to).or_insert(Some(path.len())) {
-                    Some(at) if at == path.len() => path.push((edge.to, self.edges(edge.to))),
-                    Some(at) if at >= reported => {
-                        let mut names: Vec<String> =
-                            path[at..].iter().map(|it| self.address(it.0)).collect();
-                        names.rotate_right(1);
-                        let diagnostic = reference_cycle::cycle(edge.span, &names);
-                        found.push(FileDiagnostic { file: edge.file, diagnostic });
-                        reported = path.len();
-                    }
-                    _ => {}
-                }
-            }
-        }
-        found
+        });
+        cycles.collect()
     }
 
-    fn address(&self, (id, part): Vertex) -> String {
-        let address = self.declarations.all[id].address(Entries(&self.module));
-        match (part, &self.symbols[id].called) {
+    fn address(&self, vertex: Vertex, module: &Module) -> String {
+        let address = &module.declarations[vertex.id].symbol.address;
+        match (vertex.part, self.called(vertex.id)) {
             (Part::Output(output), Some(called)) => {
-                let (_, name) = called.declarations.all[output].names(Entries(&called.module));
-                format!("{address}.{name}")
+                format!("{address}.{}", called.module.declarations[output].symbol.name())
             }
-            _ => address,
+            _ => address.to_string(),
         }
     }
 }

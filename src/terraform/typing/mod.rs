@@ -1,17 +1,16 @@
 //! Types of the values of a module, and the rules of the language that depend on values or scopes.
 //!
 //! As in `terraform validate`, a module is analyzed once, whoever calls it: its variables are
-//! unknown values of their types. Callers read its variables and outputs from its [`Analysis`].
+//! unknown values of their types. Callers only read its [`Interface`].
 
 mod bodies;
 mod calls;
 mod checker;
+mod context;
 mod cycles;
-mod declarations;
-mod entry;
-mod installed;
+mod inputs;
+mod interface;
 mod legacy;
-mod nulls;
 mod provided;
 mod query;
 mod references;
@@ -19,164 +18,88 @@ mod repetition;
 mod resources;
 mod variables;
 
-use super::{Callers, ModuleFiles};
+pub(crate) use interface::Interface;
+pub(crate) use query::{Position, type_at, type_of};
+
+use super::model::{Module, Sources, callers};
 use crate::db::{Derived, Files};
-use crate::diagnostic::FileDiagnostic;
-use crate::messages::unknown_symbol;
+use crate::diagnostic::{FileDiagnostic, Severity};
 use crate::omission::Omissions;
-use crate::span::Span;
-use crate::types::{Functions, Type};
-use checker::Checker;
-use cycles::Edge;
-use declarations::Declarations;
-use foldhash::HashSet;
-pub(crate) use query::{type_at, type_of};
-use std::collections::BTreeMap;
+use crate::providers::Member;
+use crate::span::{Areas, Span};
+use crate::types::{Functions, TypeTable};
+use checker::{Checker, Finding};
+use std::cell::LazyCell;
 use std::path::Path;
-use std::sync::{Arc, LazyLock, OnceLock};
-use variables::Variable;
+use std::sync::{Arc, LazyLock};
 
 /// Functions of Terraform and OpenTofu.
 pub(crate) static FUNCTIONS: LazyLock<Functions> =
     LazyLock::new(|| Functions::new(&[include_str!("functions.txt")]));
 
-/// Types of the symbols of a module, and the mistakes in its values.
-pub(crate) struct Analysis {
-    module: ModuleFiles,
-    declarations: Arc<Declarations>,
-    /// What is known about each declaration.
-    symbols: Vec<Symbol>,
-    /// Value of an instance of the module in its callers.
-    outputs: OnceLock<Type>,
-    diagnostics: Vec<FileDiagnostic>,
-    /// Diagnostics that only apply if this is a root module.
-    in_root: Vec<FileDiagnostic>,
-    /// The values that Terraform may never look at, with their files, in order: those in `dynamic`
-    /// blocks that may have no elements, and in unused providers.
-    optional: Vec<(usize, Span)>,
-    /// The values of arguments that providers mark as sensitive, with their files.
-    pub(crate) sensitive: Vec<(usize, Span)>,
-    lookups: Lookups,
+/// The types of a module, and the mistakes in its values.
+pub(crate) struct Typing {
+    interface: Arc<Interface>,
+    pub(crate) types: TypeTable,
+    /// The definition by its provider for each declaration that is a known resource.
+    pub(crate) schemas: Vec<Option<Arc<Member>>>,
+    /// For each file, the values of arguments that providers mark as sensitive.
+    pub(crate) sensitive: Vec<Vec<Span>>,
     pub(crate) omissions: Omissions,
+    findings: Vec<Finding>,
+    /// For each file, the values that Terraform may never look at: those in `dynamic` blocks that may
+    /// have no elements, and in unused providers.
+    optional: Vec<Areas>,
 }
 
-/// For each first argument of a `lookup` without a default, by its file and span, whether it is
-/// always a map.
-type Lookups = BTreeMap<(usize, Span), bool>;
+impl Derived for Typing {
+    const IS_TEMPORARY: bool = true;
 
-/// What is known about a declaration.
-#[derive(Default)]
-struct Symbol {
-    /// Type of the value, once it is inferred.
-    value: Option<Type>,
-    variable: Option<Box<Variable>>,
-    /// The module that it calls.
-    called: Option<Arc<Analysis>>,
-    /// The symbols that it depends on.
-    edges: Vec<Edge>,
-    /// For an output, the variables that it depends on.
-    inputs: OnceLock<Box<[usize]>>,
-}
-
-impl Derived for Analysis {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self::new(&files.get::<ModuleFiles>(directory), files.get(directory), files)
+        Self::new(&files.get(directory), files)
     }
 }
 
-impl Analysis {
-    fn new(module: &ModuleFiles, declarations: Arc<Declarations>, files: Files<'_>) -> Self {
-        let mut checker = Checker::new(module, &declarations, files);
+impl Typing {
+    fn new(module: &Arc<Module>, files: Files<'_>) -> Self {
+        let sources = Sources::new(module, files);
+        let mut checker = Checker::new(&sources, files);
         checker.run();
-        let Checker {
-            symbols,
-            mut diagnostics,
-            in_root,
-            mut optional,
-            lookups,
-            bindings,
-            mut omissions,
-            ..
-        } = checker;
-        optional.sort_unstable();
-        diagnostics.extend(bindings.diagnostics);
-        omissions.extend(&bindings.omissions);
-        let sensitive = bindings.sensitive;
-        let (module, outputs) = (module.clone(), OnceLock::new());
-        let mut analysis = Self {
-            module,
-            declarations,
-            symbols,
-            outputs,
-            diagnostics,
-            in_root,
-            optional,
-            sensitive,
-            lookups,
-            omissions,
-        };
-        analysis.diagnostics.extend(analysis.cycles());
-        analysis
+        checker.finish(module)
     }
 
-    /// Returns the files and spans of the maps in calls of `lookup` without a default, in order.
-    pub(crate) fn looked_up_maps(&self) -> Vec<(usize, Span)> {
-        self.lookups.iter().filter(|(_, is_map)| **is_map).map(|(place, _)| *place).collect()
-    }
-
-    /// Returns the analysis of a module, which is shared unless Terragrunt adds files to it.
-    pub(crate) fn of(module: &ModuleFiles, files: Files<'_>) -> Arc<Self> {
-        let own = files.get::<ModuleFiles>(&module.directory);
-        let parsed = |file: &super::ModuleFile| Arc::as_ptr(&file.parsed);
-        if own.files.iter().map(parsed).eq(module.files.iter().map(parsed)) {
-            return files.get(&module.directory);
+    /// Returns the types of a module, which are shared unless Terragrunt adds files to it.
+    pub(crate) fn of(module: &Arc<Module>, files: Files<'_>) -> Arc<Self> {
+        if module.files.iter().all(|file| file.is_own()) {
+            files.get(&module.directory)
+        } else {
+            Arc::new(Self::new(module, files))
         }
-        Arc::new(Self::new(module, Arc::new(Declarations::new(module, false)), files))
     }
-}
 
-/// Adds the diagnostics of the `analysis` of a module that are not in `out` yet.
-pub(crate) fn report(
-    analysis: &Analysis,
-    module: &ModuleFiles,
-    files: Files<'_>,
-    out: &mut Vec<FileDiagnostic>,
-) {
-    // Terraform only resolves the names in values that it looks at.
-    for FileDiagnostic { file, diagnostic } in
-        out.iter_mut().filter(|it| it.diagnostic.lint == unknown_symbol::NAME)
-    {
-        let after = analysis
-            .optional
-            .partition_point(|(at, value)| (*at, value.start) <= (*file, diagnostic.span.start));
-        diagnostic.mild |= analysis.optional[..after]
-            .last()
-            .is_some_and(|(at, value)| at == file && diagnostic.span.end <= value.end);
+    /// Returns the severity of an unknown name at a place. Terraform only resolves those that it looks at.
+    pub(crate) fn severity_at(&self, file: usize, span: Span) -> Severity {
+        Severity::warning_if(self.optional[file].around(span).is_some())
     }
-    let mut found = analysis.diagnostics.clone();
-    if !analysis.in_root.is_empty() && files.get::<Callers>(&module.directory).0.is_empty() {
-        let has_backend = module.files.iter().any(|file| file.index.names.backend.is_some());
-        let is_root = has_backend || module.has_terragrunt_unit;
-        found.extend(analysis.in_root.iter().cloned().map(|mut found| {
-            found.diagnostic.mild |= !is_root;
-            found
-        }));
-    }
-    let is_legacy = found.iter().any(|it| !it.diagnostic.mild) && analysis.is_legacy(files);
-    found.retain_mut(|found| {
-        found.diagnostic.mild |= is_legacy;
-        let file = &module.files[found.file];
-        !file.is_generated && file.parsed.valid_document().is_some()
-    });
-    analysis.remove_unknown_outputs(&mut found);
-    if !found.is_empty() {
-        // The body of a loop is visited for each element.
-        let key = |it: &FileDiagnostic| (it.file, it.diagnostic.span, it.diagnostic.lint);
-        let others: HashSet<_> = out.iter().map(key).collect();
-        let mut seen = HashSet::default();
-        found.retain(|it| {
-            !others.contains(&key(it)) && seen.insert((key(it), it.diagnostic.message.clone()))
-        });
-        out.append(&mut found);
+
+    /// Returns the diagnostics for the mistakes. Their severities depend on how `module` is run.
+    pub(crate) fn diagnostics(&self, module: &Module, files: Files<'_>) -> Vec<FileDiagnostic> {
+        let is_root = module.has_backend() || module.is_deployed;
+        let is_called = LazyCell::new(|| !callers(&module.directory, files).is_empty());
+        let is_legacy = LazyCell::new(|| legacy::is_legacy(module, &self.findings, files));
+        let report = |Finding { file, diagnostic, only_in_root }: &Finding| {
+            let source = &module.files[*file];
+            if !source.is_own() || source.is_broken() || (*only_in_root && *is_called) {
+                return None;
+            }
+            let is_error = diagnostic.severity() == Severity::Error
+                && (is_root || !only_in_root)
+                && !*is_legacy;
+            Some(FileDiagnostic {
+                file: *file,
+                diagnostic: diagnostic.clone().at_most(Severity::error_if(is_error)),
+            })
+        };
+        self.findings.iter().filter_map(report).collect()
     }
 }

@@ -1,210 +1,210 @@
 //! Values that a provider defines the types of: arguments, references and `ignore_changes`.
 
 use super::checker::Checker;
-use super::entry::Entry;
+use super::inputs::conversion;
 use super::resources::open_object;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{exposed_value, missing_attribute, unknown_attribute};
 use crate::providers::{Leaf, Member, flag};
-use crate::span::Span;
-use crate::syntax::document::ValueRef;
-use crate::syntax::parse::expression;
-use crate::terraform::providers::Origin;
-use crate::terraform::{Callers, SymbolKind as Kind};
+use crate::syntax::document::Node;
+use crate::terraform::model::{Declaration, Repetition, SymbolKind, callers};
+use crate::terraform::providers::Bound;
 use crate::types::{
-    Access, Certainty, Collection, Marks, Problem, Reference, Scope, Type, convert, infer,
+    Access, Certainty, Collection, Marks, Problem, Reference, Scope, Step, Type, convert,
+    infer_tree,
 };
 
-impl Checker<'_> {
+/// The flags of arguments whose use has to be looked at, whatever the value is.
+const RESTRICTED: u32 = flag::READ_ONLY | flag::DEPRECATED;
+
+/// Checks whether the value of an argument is certainly valid if it only consists of literals.
+fn accepts_literal(member: &Member, argument: Node<'_>) -> bool {
+    let is_list = || argument.text(argument.value_span()).starts_with('[');
+    matches!(&member.leaf, Leaf::Value(of) if *of == Type::STRING)
+        && !member.is(RESTRICTED)
+        && match *member.layers {
+            [] => !is_list(),
+            [Collection::List | Collection::Set] => is_list(),
+            _ => false,
+        }
+}
+
+/// Checks quickly for the most common case: a primitive value of exactly the right type.
+fn is_plainly_valid(member: &Member, value: &Type) -> bool {
+    matches!(&member.leaf, Leaf::Value(of) if member.layers.is_empty() && of.noun() == value.noun())
+        && !value.is_null()
+        && !value.all_marks().has(Marks::EPHEMERAL)
+        && !member.is(RESTRICTED)
+}
+
+impl<'m> Checker<'m> {
     /// Checks the value of an attribute, and returns whether a provider defines it.
-    pub(super) fn provided_argument(&mut self, entry: Entry) -> bool {
-        let Some((_, member)) = self.bindings.get(entry.file, entry.name) else { return false };
-        let value = if self.accepts_literal(entry, member) {
-            self.computed_value(entry)
+    pub(super) fn check_provided_argument(&mut self, argument: Node<'m>) -> bool {
+        let Some(Bound { member, .. }) = self.bindings.of_argument(argument) else { return false };
+        let value = if accepts_literal(member, argument) {
+            self.infer_unless_literal(argument)
         } else {
-            self.parsed_value(entry)
+            self.try_infer(argument)
         };
-        let Some((value, (origin, member))) = value.zip(self.bindings.get(entry.file, entry.name))
+        let Some((value, Bound { origin, member })) =
+            value.zip(self.bindings.of_argument(argument))
         else {
             return true;
         };
-        // Most values are valid, and all threads would share the counts of the references below.
-        if matches!(&member.leaf, Leaf::Value(of) if member.layers.is_empty() && of.noun() == value.noun())
-            && !value.is_null()
-            && !value.all_marks().has(Marks::EPHEMERAL)
-            && !member.is(flag::READ_ONLY | flag::DEPRECATED)
-        {
+        // A module can pass on a variable that is `null`, for versions that let it be set.
+        let may_be_settable =
+            member.is(flag::READ_ONLY) && !value.is_present() && origin.is_uncertain();
+        if is_plainly_valid(member, &value) {
             return true;
         }
-        let (origin, member, first) = (origin.clone(), member.clone(), self.diagnostics.len());
-        // A module can pass on a variable that is `null`, for versions that let it be set.
-        if value.is_present() || !origin.is_uncertain() || !member.is(flag::READ_ONLY) {
-            self.provided_value(entry, &value, &member);
-        }
+        let mut problems =
+            if may_be_settable { Vec::new() } else { self.problems_of(argument, &value, member) };
         // An object can lack dozens of attributes.
-        let mut found = self.diagnostics.split_off(first);
-        found.dedup_by_key(|found| found.diagnostic.span);
-        for found in found {
-            self.report(origin.mistake(found.diagnostic));
+        problems.dedup_by_key(|problem| problem.diagnostic.span);
+        let problems: Vec<_> = problems
+            .into_iter()
+            .map(|problem| Problem { diagnostic: origin.mistake(problem.diagnostic), ..problem })
+            .collect();
+        let deprecation = (member.is(flag::DEPRECATED) && !value.is_null())
+            .then(|| origin.deprecated(argument.name_span(), member, true));
+        for problem in problems {
+            self.report_problem(problem);
         }
-        if member.is(flag::DEPRECATED) && !value.is_null() {
-            self.report(origin.deprecated(entry.name, &member, true));
+        if let Some(deprecation) = deprecation {
+            self.report(deprecation);
         }
         true
     }
 
-    /// Withdraws the fix of an unknown argument if its value does not fit the suggested name.
-    pub(super) fn check_suggested_name(&mut self, entry: Entry) {
-        let Some(suggestion) = self.bindings.suggestion(entry.file, entry.name) else { return };
-        let reported = self.diagnostics.len();
-        let value = self.value(entry);
-        // The caller infers the value again.
-        self.diagnostics.truncate(reported);
-        if convert(&value, &suggestion.member.constraint()).is_err() {
-            self.bindings.diagnostics[suggestion.diagnostic].diagnostic.fix_in_words();
-        }
-    }
-
-    /// Checks whether the value is certainly valid if it only consists of literals.
-    fn accepts_literal(&self, entry: Entry, member: &Member) -> bool {
-        let is_list = || self.first_byte(entry) == Some(b'[');
-        matches!(&member.leaf, Leaf::Value(of) if *of == Type::STRING)
-            && !member.is(flag::READ_ONLY | flag::DEPRECATED)
-            && match *member.layers {
-                [] => !is_list(),
-                [Collection::List | Collection::Set] => is_list(),
-                _ => false,
-            }
-    }
-
-    fn first_byte(&self, entry: Entry) -> Option<u8> {
-        self.entries.text(entry.file)[self.entries.span(entry).range()].bytes().next()
-    }
-
-    fn provided_value(&mut self, entry: Entry, value: &Type, member: &Member) {
-        let (span, name) = (self.entries.span(entry), &member.name);
+    /// Returns what is wrong with the value of an argument.
+    fn problems_of(&self, argument: Node<'_>, value: &Type, member: &Member) -> Vec<Problem> {
         // Providers only look into nested blocks once all their values are known.
-        let seen = if self.context.depth == 0 { Certainty::Always } else { Certainty::Evaluated };
-        let certainty = Certainty::of(value).min(seen);
-        let owner = self.context.owner.map(|id| self.declarations.all[id].kind);
+        let when = if self.context.depth == 0 { Certainty::Always } else { Certainty::Evaluated };
+        let certainty = Certainty::of(value).min(when);
+        let failure =
+            |certainty, diagnostic| vec![Problem { diagnostic, certainty, is_static: false }];
+        let owner = self.context.owner.map(|owner| owner.symbol.kind);
+        let is_stored = matches!(owner, Some(SymbolKind::Resource | SymbolKind::Data))
+            && !member.contains(flag::WRITE_ONLY);
         if value.is_null() {
-            if member.is(flag::REQUIRED) && owner.is_some() {
-                self.fail(certainty, missing_attribute::null(span, name));
+            if !member.is(flag::REQUIRED) || owner.is_none() {
+                return Vec::new();
             }
+            failure(certainty, missing_attribute::null(argument.value_span(), &member.name))
         } else if member.is(flag::READ_ONLY) {
             // A caller can pass `null`.
             let is_set = value.is_present()
                 || (!value.marks().has(Marks::GUARD)
-                    && self.files.get::<Callers>(&self.entries.0.directory).0.is_empty());
+                    && callers(&self.module.directory, self.files).is_empty());
             let certainty = if is_set { certainty } else { Certainty::Possible };
-            self.fail(certainty, unknown_attribute::read_only(entry.name, name));
-        } else if value.all_marks().has(Marks::EPHEMERAL)
-            && matches!(owner, Some(Kind::Resource | Kind::Data))
-            && !member.contains(flag::WRITE_ONLY)
-        {
-            self.fail(
+            failure(certainty, unknown_attribute::read_only(argument.name_span(), &member.name))
+        } else if value.all_marks().has(Marks::EPHEMERAL) && is_stored {
+            failure(
                 certainty,
-                exposed_value::ephemeral(span, "an argument that is not write-only"),
-            );
-        } else if !value.is_unknown() {
+                exposed_value::ephemeral(
+                    argument.value_span(),
+                    "an argument that is not write-only",
+                ),
+            )
+        } else if value.is_unknown() {
+            Vec::new()
+        } else {
             let marks = Marks::SENSITIVE.when(member.contains(flag::SENSITIVE));
-            self.assign(entry, &value.clone().marked(marks), &member.constraint());
+            conversion(argument, &value.clone().marked(marks), &member.constraint()).problems
         }
     }
 
-    /// Returns the type of one instance of a resource, and checks the steps of a reference to it
-    /// after the first `used`.
+    /// Withdraws the fix of an unknown argument if its value does not fit the suggested name.
+    pub(super) fn check_suggested_name(&mut self, argument: Node<'m>) {
+        let Some(suggestion) = self.bindings.suggestion(argument) else { return };
+        let first_finding = self.findings.len();
+        let value = self.infer(argument);
+        // The caller infers the value again.
+        self.findings.truncate(first_finding);
+        if convert(&value, &suggestion.member.constraint()).is_err() {
+            self.bindings.found[suggestion.diagnostic].diagnostic.fix_in_words();
+        }
+    }
+
+    /// Returns the type of one instance of a resource, and checks the steps of a reference to it after
+    /// the first `address_steps`. There are none for `self`, which is one instance.
     pub(super) fn resource_type(
         &mut self,
-        id: usize,
-        (reference, used): (&Reference<'_>, usize),
+        resource: &Declaration,
+        reference: &Reference<'_>,
+        address_steps: usize,
         problems: &mut Vec<Problem>,
     ) -> Type {
-        let declaration = &self.declarations.all[id];
-        let marks = Marks::EPHEMERAL.when(declaration.kind == Kind::Ephemeral);
-        let Some((origin, definition)) = self.bindings.get(declaration.file, declaration.name)
-        else {
+        let marks = Marks::EPHEMERAL.when(resource.symbol.kind == SymbolKind::Ephemeral);
+        let Some(Bound { origin, member }) = self.bindings.of_resource(resource) else {
             return open_object().marked(marks);
         };
-        // `self` has no address, and is one instance.
-        let instances = self.repeated_by(id).filter(|_| used > 0);
         let instances =
-            instances.map(|it| if it == "count" { Collection::List } else { Collection::Map });
-        let steps = reference.steps[used..].iter().map(|step| (step.access, step.span));
-        let address = reference.span_to(used);
-        let mut found = origin.follow(definition, instances, Some(address), steps);
-        if instances.is_none() && reference.steps.len() == used && self.is_exported(address) {
-            found.deprecation = found.deprecation.or_else(|| origin.exported(address, definition));
+            resource.repetition.filter(|_| address_steps > 0).map(|repetition| match repetition {
+                Repetition::Count => Collection::List,
+                Repetition::ForEach => Collection::Map,
+            });
+        let steps = &reference.steps[address_steps..];
+        let address = reference.span_to(address_steps);
+        let mut followed = origin.follow(member, instances, Some(address), steps);
+        if instances.is_none() && steps.is_empty() && self.context.exported == Some(address) {
+            followed.deprecation =
+                followed.deprecation.or_else(|| origin.exported(address, member));
         }
         // Editors also offer the attributes of a version that may not be the one in use.
-        let instance = found.instance.or_else(|| self.query.as_ref().map(|_| definition.value()));
-        self.bindings.guesses += usize::from(origin.is_uncertain() && instance.is_some());
-        if let Some(diagnostic) = found.deprecation {
+        let instance = followed.instance.or_else(|| self.query.as_ref().map(|_| member.value()));
+        self.bindings.has_guessed |= origin.is_uncertain() && instance.is_some();
+        if let Some(diagnostic) = followed.deprecation {
             self.report(diagnostic);
         }
-        match found.mistake {
-            Some(diagnostic) if found.is_computed => {
-                problems.push(Problem {
-                    diagnostic,
-                    certainty: Certainty::Possible,
-                    is_static: false,
-                });
-            }
+        match followed.mistake {
+            Some(diagnostic) if followed.is_computed => problems.push(Problem {
+                diagnostic,
+                certainty: Certainty::Possible,
+                is_static: false,
+            }),
             Some(diagnostic) => self.report(diagnostic),
             None => {}
         }
         instance.unwrap_or_else(open_object).marked(marks)
     }
 
-    /// Checks whether `span` is the whole value of an output.
-    fn is_exported(&self, span: Span) -> bool {
-        let owner = self.context.owner.map(|id| &self.declarations.all[id]);
-        let output = owner.filter(|owner| owner.kind == Kind::Output);
-        output
-            .and_then(|it| self.entries.find(&it.body, "value"))
-            .is_some_and(|it| self.entries.span(it) == span)
-    }
-
     /// Checks the paths in `ignore_changes`, which can be quoted.
-    pub(super) fn ignored_changes(&mut self, entry: Entry) {
-        let owner = self.context.owner.map(|id| &self.declarations.all[id]);
-        let Some((origin, definition)) = owner.and_then(|it| self.bindings.get(it.file, it.name))
+    pub(super) fn check_ignored_changes(&mut self, list: Node<'m>) {
+        let Some(resource) = self.context.owner.and_then(|owner| self.bindings.of_resource(owner))
         else {
             return;
         };
-        let text = self.entries.text(entry.file);
-        let mut scope = Ignored { origin, definition, found: Vec::new() };
-        let items = self.entries.value(entry).and_then(|value| value.elements(text));
-        for span in items.into_iter().flatten().map(ValueRef::span) {
-            let written = &text[span.range()];
-            let (source, start) =
-                (written.trim_matches('"'), span.start + u32::from(written.starts_with('"')));
-            if definition.get(source).is_none()
-                && let Some(tree) =
-                    expression(source).filter(|it| it.is_variable() || it.is_traversal())
+        let mut scope = ResourceScope { resource, found: Vec::new() };
+        for path in list.elements().unwrap_or_default() {
+            let is_attribute =
+                resource.member.get(list.text(path.span()).trim_matches('"')).is_some();
+            if !is_attribute
+                && let Some(tree) = list.document().unquoted_tree(path)
+                && (tree.expression().is_variable() || tree.expression().is_traversal())
             {
-                infer(&mut scope, &tree, source, &|part| part.shifted(start));
+                infer_tree(&mut scope, &tree);
             }
         }
-        self.file = entry.file;
+        self.file = list.file;
         for diagnostic in scope.found {
             self.report(diagnostic);
         }
     }
 }
 
-/// Scope in which the names are the attributes of a resource.
-struct Ignored<'a> {
-    origin: &'a Origin,
-    definition: &'a Member,
+/// A scope in which the names are the attributes of a resource.
+struct ResourceScope<'a> {
+    resource: Bound<'a>,
     found: Vec<Diagnostic>,
 }
 
-impl Scope for Ignored<'_> {
+impl Scope for ResourceScope<'_> {
     fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
-        let rest = reference.steps.iter().map(|step| (step.access, step.span));
-        let steps = [(Access::Attribute(reference.root), reference.span)].into_iter().chain(rest);
-        self.found.extend(self.origin.follow(self.definition, None, None, steps).mistake);
+        let first = Step { access: Access::Attribute(reference.root), span: reference.span };
+        let steps = [&[first], reference.steps].concat();
+        let Bound { origin, member } = self.resource;
+        self.found.extend(origin.follow(member, None, None, &steps).mistake);
         (Type::UNKNOWN, reference.steps.len())
     }
 }

@@ -1,18 +1,18 @@
 //! Scope of the expressions of a module: what their names and paths refer to.
 
 use super::FUNCTIONS;
-use super::checker::{Checker, Section};
+use super::checker::Checker;
+use super::context::Section;
 use crate::db::EntryKind;
-use crate::diagnostic::Diagnostic;
-use crate::messages::invalid_reference::terraform as message;
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::unknown_attribute;
 use crate::omission::OmissionKind;
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::terraform::{Callers, SymbolKind as Kind, providers};
-use crate::types::{
-    Collection, File, Functions, Marks, Problem, Reference, Scope, StepBudget, Type,
-};
+use crate::terraform::model::{SymbolKind, callers};
+use crate::terraform::providers;
+use crate::types::{File, Functions, Marks, Problem, Reference, Scope, StepBudget, Type};
 use hcl_edit::expr::FuncCall;
 use std::path::Path;
 use std::rc::Rc;
@@ -23,55 +23,32 @@ const ROOT: &str = "<root>";
 
 impl Scope for Checker<'_> {
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
-        self.references.0 += 1;
+        self.visited.all += 1;
         let root = reference.root;
-        if let Some((_, iterator)) = self.context.iterators.iter().rfind(|it| it.0 == root) {
-            return (iterator.clone(), 0);
+        if let Some(iterator) =
+            self.context.iterators.iter().rfind(|iterator| iterator.name == root)
+        {
+            return (iterator.of.clone(), 0);
         }
-        let (kind, steps) = match root {
+        let (kind, address_steps) = match root {
             _ if self.context.section == Section::Test => return (Type::UNKNOWN, 0),
-            "var" => (Kind::Variable, 1),
-            "local" => (Kind::Local, 1),
-            "module" => (Kind::Module, 1),
-            "data" => (Kind::Data, 2),
-            "ephemeral" => (Kind::Ephemeral, 2),
-            "resource" => (Kind::Resource, 2),
+            "var" => (SymbolKind::Variable, 1),
+            "local" => (SymbolKind::Local, 1),
+            "module" => (SymbolKind::Module, 1),
+            "data" => (SymbolKind::Data, 2),
+            "ephemeral" => (SymbolKind::Ephemeral, 2),
+            "resource" => (SymbolKind::Resource, 2),
             "caller" | "self" if self.context.is_in_action => return (Type::UNKNOWN, 0),
             "self" => return (self.own_instance(reference, problems), 0),
             "each" | "count" | "path" | "terraform" | "tofu" => {
                 return (self.built_in(reference), 1);
             }
-            _ => (Kind::Resource, 1),
+            _ => (SymbolKind::Resource, 1),
         };
-        let type_name = match (steps, kind) {
-            (2, _) => reference.name(0),
-            (_, Kind::Resource) => Some(root),
-            _ => Some(""),
-        };
-        let Some(names) = type_name.zip(reference.name(steps - 1)) else {
-            let diagnostic = match (steps, kind) {
-                (1, Kind::Resource) => self.bare_name(reference),
-                _ => message::incomplete(reference.span, root, steps == 2),
-            };
-            return (self.invalid(diagnostic), 0);
-        };
-        let Some(id) = self.declarations.find(self.entries, kind, names) else {
-            return (Type::UNKNOWN, 0);
-        };
-        if self.context.section == Section::BeforeDestroy {
-            return (self.invalid(message::in_destroy_provisioner(reference.span_to(steps))), 0);
+        match self.symbol(kind, reference, address_steps, problems) {
+            Some(value) => (value, address_steps),
+            None => (Type::UNKNOWN, 0),
         }
-        self.references.1 += usize::from(self.context.owner == Some(id));
-        self.add_edge(id, reference, steps);
-        let value = match (kind, &self.symbols[id].value) {
-            (Kind::Variable | Kind::Local, Some(value)) => value.clone(),
-            (Kind::Variable | Kind::Local, None) => {
-                self.pending.push(id);
-                Type::UNKNOWN
-            }
-            _ => self.instances(id, (reference, steps), problems),
-        };
-        (value, steps)
     }
 
     fn budget(&self) -> Option<Rc<StepBudget>> {
@@ -88,7 +65,8 @@ impl Scope for Checker<'_> {
         arguments: &[(Type, Span)],
         problems: &mut Vec<Problem>,
     ) -> Option<Type> {
-        providers::call(&mut self.bindings.providers, call, arguments, problems)
+        let (call, name) = call;
+        providers::check_call(&mut self.bindings.providers, call, name, arguments, problems)
     }
 
     fn file(&mut self, path: &Type, read: bool) -> File {
@@ -103,21 +81,59 @@ impl Scope for Checker<'_> {
         file
     }
 
-    fn observe_call(&mut self, name: &str, first: Span, arguments: &[Type]) {
-        if let ("lookup", [map, _], []) = (name, arguments, &self.pending[..]) {
-            let is_map = map.kind() == Some(Collection::Map) && !map.marks().has(Marks::DEFERRED);
-            *self.lookups.entry((self.file, first)).or_insert(true) &= is_map;
-        }
-    }
-
     fn observe(&mut self, span: Span, of: &Type) {
-        if let Some(query) = &mut self.query {
-            query.observe(self.file, span, of);
+        if self.context.section != Section::Addresses {
+            self.types.record(self.file, span, of);
         }
     }
 }
 
 impl Checker<'_> {
+    /// Returns the value of the symbol whose address ends after `address_steps` steps of a reference.
+    fn symbol(
+        &mut self,
+        kind: SymbolKind,
+        reference: &Reference<'_>,
+        address_steps: usize,
+        problems: &mut Vec<Problem>,
+    ) -> Option<Type> {
+        let declaration = match (kind, address_steps, reference.name(0), reference.name(1)) {
+            (_, 2, Some(type_name), Some(name)) => self.declaration(kind, &[type_name, name]),
+            (SymbolKind::Resource, 1, Some(name), _) => {
+                self.declaration(kind, &[reference.root, name])
+            }
+            (_, 1, Some(name), _) => self.declaration(kind, &[name]),
+            (SymbolKind::Resource, 1, ..) => {
+                self.report(self.bare_name(reference));
+                None
+            }
+            _ => {
+                self.report(invalid_reference::incomplete(
+                    reference.span,
+                    reference.root,
+                    address_steps == 2,
+                ));
+                None
+            }
+        }?;
+        if self.context.section == Section::BeforeDestroy {
+            self.report(invalid_reference::in_destroy_provisioner(
+                reference.span_to(address_steps),
+            ));
+            return None;
+        }
+        self.visited.to_owner += usize::from(self.context.is_in(declaration));
+        self.add_edge(declaration, reference, address_steps);
+        if !matches!(kind, SymbolKind::Variable | SymbolKind::Local) {
+            return Some(self.instances(declaration, reference, address_steps, problems));
+        }
+        let value = self.values[declaration.id].clone();
+        if value.is_none() {
+            self.pending.push(declaration.id);
+        }
+        value.or(Some(Type::UNKNOWN))
+    }
+
     /// Reports an invalid reference, and returns its type.
     pub(super) fn invalid(&mut self, diagnostic: Diagnostic) -> Type {
         self.report(diagnostic);
@@ -125,83 +141,110 @@ impl Checker<'_> {
     }
 
     fn own_instance(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> Type {
-        match (self.context.section, self.context.owner) {
-            (Section::Postcondition | Section::AfterApply | Section::BeforeDestroy, Some(id)) => {
-                self.resource_type(id, (reference, 0), problems)
-            }
-            _ => self.invalid(message::misplaced_self(reference.span)),
+        let has_self = matches!(
+            self.context.section,
+            Section::Postcondition | Section::AfterApply | Section::BeforeDestroy
+        );
+        match self.context.owner.filter(|_| has_self) {
+            Some(resource) => self.resource_type(resource, reference, 0, problems),
+            None => self.invalid(invalid_reference::misplaced_self(reference.span)),
         }
     }
 
     fn built_in(&mut self, reference: &Reference<'_>) -> Type {
-        let (root, span) = (reference.root, reference.span_to(1));
+        let root = reference.root;
+        let span = reference.span_to(1);
         let Some(name) = reference.name(0) else {
-            return self.invalid(message::incomplete(reference.span, root, false));
+            return self.invalid(invalid_reference::incomplete(reference.span, root, false));
         };
-        let known: &[&str] = match (root, name) {
+        match (root, name) {
             ("each", "value") if self.context.section == Section::BeforeDestroy => {
-                return self.invalid(message::in_destroy_provisioner(span));
+                self.invalid(invalid_reference::in_destroy_provisioner(span))
             }
             ("each", "key" | "value") => {
-                let value = self.context.each.as_ref().and_then(|each| each.field(name)).cloned();
-                let iterator = self.context.iterators.last().map(|(name, _)| *name);
-                let other = iterator.or(self.context.has_count.then_some("count.index"));
-                return value.unwrap_or_else(|| {
-                    self.invalid(message::not_repeated(span, "each", "for_each", other))
-                });
+                if let Some(value) = self.context.each.as_ref().and_then(|each| each.field(name)) {
+                    return value.clone();
+                }
+                let iterator = self.context.iterators.last().map(|iterator| &*iterator.name);
+                let available = iterator.or(self.context.has_count.then_some("count.index"));
+                self.invalid(invalid_reference::not_repeated(span, "each", "for_each", available))
             }
-            ("count", "index") if self.context.has_count => return Type::NUMBER,
+            ("count", "index") if self.context.has_count => Type::NUMBER,
             ("count", "index") => {
-                let other = self.context.each.is_some().then_some("each.key");
-                return self.invalid(message::not_repeated(span, "count.index", "count", other));
+                let available = self.context.each.is_some().then_some("each.key");
+                self.invalid(invalid_reference::not_repeated(
+                    span,
+                    "count.index",
+                    "count",
+                    available,
+                ))
             }
-            ("path", "module") => return Type::path(MODULE),
-            ("path", "root") => return Type::path(ROOT),
-            ("path", "cwd") | ("terraform" | "tofu", "workspace") => return Type::STRING,
-            ("terraform" | "tofu", "applying") => return Type::BOOL.marked(Marks::EPHEMERAL),
-            ("each", _) => &["key", "value"],
-            ("count", _) => &["index"],
-            ("path", _) => &["module", "root", "cwd"],
-            _ => &["workspace", "applying"],
-        };
-        let mut diagnostic = unknown_attribute::of_object(reference.steps[0].span, name, known);
-        // Newer versions add attributes to this object. `env` was removed.
-        diagnostic.mild =
-            matches!(root, "terraform" | "tofu") && diagnostic.fix.is_none() && name != "env";
-        self.invalid(diagnostic)
+            ("path", "module") => Type::path(MODULE),
+            ("path", "root") => Type::path(ROOT),
+            ("path", "cwd") | ("terraform" | "tofu", "workspace") => Type::STRING,
+            ("terraform" | "tofu", "applying") => Type::BOOL.marked(Marks::EPHEMERAL),
+            _ => self.invalid(unknown_built_in(root, name, reference.steps[0].span)),
+        }
     }
 
     fn bare_name(&self, reference: &Reference<'_>) -> Diagnostic {
         let Reference { root, span, .. } = *reference;
-        let declared = [Kind::Variable, Kind::Local, Kind::Module].into_iter().find_map(|kind| {
-            let id = self.declarations.find(self.entries, kind, ("", root))?;
-            (self.context.owner != Some(id))
-                .then(|| self.declarations.all[id].address(self.entries))
-        });
-        let bound = reference.bound.iter().chain(&self.context.iterators).map(|(name, _)| *name);
-        let names: Vec<&str> = bound.chain(["true", "false", "null"]).collect();
-        let is_interpolated = self.entries.text(self.file)[..span.start as usize].ends_with("${");
-        let meant = declared.as_deref().or_else(|| similar_name(root, &names));
-        message::bare_name(span, root, meant, is_interpolated)
+        let kinds = [SymbolKind::Variable, SymbolKind::Local, SymbolKind::Module];
+        let declared = kinds
+            .into_iter()
+            .filter_map(|kind| self.declaration(kind, &[root]))
+            .find(|declaration| !self.context.is_in(declaration));
+        let loop_variables = reference.bound.iter().map(|(name, _)| *name);
+        let iterators = self.context.iterators.iter().map(|iterator| &*iterator.name);
+        let names: Vec<&str> =
+            loop_variables.chain(iterators).chain(["true", "false", "null"]).collect();
+        let suggestion = declared
+            .map(|declaration| &*declaration.symbol.address)
+            .or_else(|| similar_name(root, &names));
+        let before = self.sources.text(self.file).get(..span.start as usize);
+        invalid_reference::bare_name(
+            span,
+            root,
+            suggestion,
+            before.is_some_and(|before| before.ends_with("${")),
+        )
     }
 
     fn find_file(&self, path: &Type, read: bool) -> Option<File> {
-        let directory = &self.entries.0.directory;
+        let directory = &self.module.directory;
         let (start, relative) = match path.as_str() {
             Some(text) if text.starts_with(['/', '~']) || text.contains(':') => return None,
             Some(text) => (ROOT, text),
-            None => path.as_path()?.split_once('/').filter(|it| [MODULE, ROOT].contains(&it.0))?,
+            None => path
+                .as_path()?
+                .split_once('/')
+                .filter(|(start, _)| [MODULE, ROOT].contains(start))?,
         };
         if relative.contains('\\') || self.context.section == Section::Test {
             return None;
         }
-        let is_here = || start == MODULE || self.files.get::<Callers>(directory).0.is_empty();
+        let starts_here = || start == MODULE || callers(directory, self.files).is_empty();
         match self.files.locate(directory, Path::new(relative.trim_start_matches('/'))) {
-            None => is_here().then_some(File::Missing),
-            Some((path, EntryKind::File)) if read && is_here() => {
+            None => starts_here().then_some(File::Missing),
+            Some((path, EntryKind::File)) if read && starts_here() => {
                 Some(File::Template(self.files.get(&path)))
             }
             Some(_) => None,
         }
     }
+}
+
+/// Reports an attribute that `each`, `count`, `path` or `terraform` does not have.
+fn unknown_built_in(root: &str, name: &str, span: Span) -> Diagnostic {
+    let known: &[&str] = match root {
+        "each" => &["key", "value"],
+        "count" => &["index"],
+        "path" => &["module", "root", "cwd"],
+        _ => &["workspace", "applying"],
+    };
+    let diagnostic = unknown_attribute::of_object(span, name, known);
+    // Newer versions add attributes to this object. `env` was removed.
+    let may_be_new =
+        matches!(root, "terraform" | "tofu") && diagnostic.fix.is_none() && name != "env";
+    diagnostic.at_most(Severity::warning_if(may_be_new))
 }

@@ -1,10 +1,14 @@
 //! `count`, `for_each` and `dynamic` blocks: their values, their iterators, and instance keys.
 
-use super::checker::{Checker, Evaluation};
-use super::entry::Entry;
-use crate::messages::invalid_reference::terraform as reference_message;
-use crate::messages::{exposed_value, invalid_repetition as message};
-use crate::terraform::SymbolKind as Kind;
+use super::checker::{Checker, find};
+use super::context::Evaluation;
+use super::resources::open_object;
+use crate::diagnostic::Diagnostic;
+use crate::eval::Number;
+use crate::messages::invalid_reference::terraform as invalid_reference;
+use crate::messages::{exposed_value, invalid_repetition};
+use crate::syntax::document::Node;
+use crate::terraform::model::{Declaration, Repetition};
 use crate::types::{
     Access, Certainty, Collection, Field, Marks, Problem, Reference, Shape, Type, convert,
 };
@@ -20,16 +24,21 @@ fn iterator(key: Type, collection: &Type) -> Type {
 fn is_guard(value: &Type) -> bool {
     value.marks().has(Marks::GUARD)
         || value.length() == Some(0)
-        || value.as_number().is_some_and(crate::eval::Number::is_zero)
+        || value.as_number().is_some_and(Number::is_zero)
 }
 
-impl Checker<'_> {
-    /// Checks `count` and `for_each` in a body, and defines `count` and `each` for the rest of it.
-    pub(super) fn repetition(&mut self, body: &[Entry]) {
-        let [count, for_each] = ["count", "for_each"].map(|name| self.entries.find(body, name));
-        let number = count.map(|entry| self.count(entry));
-        let collection = for_each.map(|entry| self.for_each(entry));
-        for value in number.iter().chain(&collection) {
+/// Checks whether native syntax can be added around a value.
+fn is_editable(attribute: Node<'_>) -> bool {
+    !attribute.is_json() && !attribute.word().contains("<<")
+}
+
+impl<'m> Checker<'m> {
+    /// Checks `count` and `for_each` among the items of a block, and defines `count` and `each` for the
+    /// others.
+    pub(super) fn check_repetition(&mut self, items: &[Node<'m>]) {
+        let count = find(items, "count").map(|count| self.check_count(count));
+        let collection = find(items, "for_each").map(|for_each| self.check_for_each(for_each));
+        for value in count.iter().chain(&collection) {
             self.context.limit(if is_guard(value) {
                 Evaluation::Tested
             } else {
@@ -40,18 +49,20 @@ impl Checker<'_> {
         self.context.each = collection.map(|collection| iterator(Type::STRING, &collection));
     }
 
-    fn count(&mut self, entry: Entry) -> Type {
-        let (value, span) = (self.value(entry), self.entries.span(entry));
-        let is_invalid = |count: &Type| count.as_number().is_some_and(|it| it.as_index().is_none());
+    fn check_count(&mut self, attribute: Node<'m>) -> Type {
+        let value = self.infer(attribute);
+        let span = attribute.value_span();
+        let is_invalid =
+            |count: &Type| count.as_number().is_some_and(|number| number.as_index().is_none());
         let diagnostic = match convert(&value, &Type::NUMBER) {
-            _ if value.is_null() => message::count(span, &value.instead_of("a number")),
-            Err(_) if matches!(value.shape(), Shape::Bool(_)) => message::boolean_count(
-                span,
-                self.is_editable(entry) && !self.entries.word(entry).contains('?'),
-            ),
-            Err(mismatches) => message::count(span, &mismatches[0].reason),
+            _ if value.is_null() => invalid_repetition::count(span, &value.instead_of("a number")),
+            Err(_) if matches!(value.shape(), Shape::Bool(_)) => {
+                let can_fix = is_editable(attribute) && !attribute.word().contains('?');
+                invalid_repetition::boolean_count(span, can_fix)
+            }
+            Err(mismatches) => invalid_repetition::count(span, &mismatches[0].reason),
             Ok(count) if is_invalid(&count) => {
-                message::count(span, "expected a whole number of at least 0")
+                invalid_repetition::count(span, "expected a whole number of at least 0")
             }
             Ok(_) if value.marks().has(Marks::EPHEMERAL) => {
                 exposed_value::ephemeral(span, "`count`")
@@ -62,22 +73,27 @@ impl Checker<'_> {
         Type::UNKNOWN
     }
 
-    fn for_each(&mut self, entry: Entry) -> Type {
-        let (value, span) = (self.value(entry), self.entries.span(entry));
+    fn check_for_each(&mut self, attribute: Node<'m>) -> Type {
+        let value = self.infer(attribute);
+        let span = attribute.value_span();
         let is_set = value.kind() == Some(Collection::Set);
         let has_strings = || matches!(value.element().shape(), Shape::String(_) | Shape::Unknown);
         let mut certainty = Certainty::Always;
         let diagnostic = if value.is_null() {
-            message::for_each(span, "`null`", false)
+            invalid_repetition::for_each(span, "`null`", false)
         } else if value.is_primitive() || (value.is_sequence() && !is_set) {
-            let can_convert = value.is_sequence() && has_strings() && self.is_editable(entry);
-            message::for_each(span, value.noun(), can_convert)
+            let can_convert = value.is_sequence() && has_strings() && is_editable(attribute);
+            invalid_repetition::for_each(span, value.noun(), can_convert)
         } else if is_set && !has_strings() && value.length() != Some(0) {
             // An empty set is valid, whatever its type is.
             certainty = if value.is_present() { Certainty::Always } else { Certainty::Possible };
-            message::for_each(span, &format!("a set with {}", value.element().noun()), false)
+            invalid_repetition::for_each(
+                span,
+                &format!("a set with {}", value.element().noun()),
+                false,
+            )
         } else if is_set && value.parts().any(Type::is_null) {
-            message::for_each(span, "a set with `null`", false)
+            invalid_repetition::for_each(span, "a set with `null`", false)
         } else if value.marks().has(Marks::SENSITIVE) {
             certainty = Certainty::of(&value);
             exposed_value::sensitive_keys(span)
@@ -90,20 +106,14 @@ impl Checker<'_> {
         Type::UNKNOWN
     }
 
-    /// Checks whether native syntax can be added around a value.
-    fn is_editable(&self, entry: Entry) -> bool {
-        self.entries.document(entry.file).is_some_and(|document| !document.is_json())
-            && !self.entries.word(entry).contains("<<")
-    }
-
     /// Checks a `for_each` that accepts any collection, and returns the type of its iterator.
-    pub(super) fn iteration(&mut self, for_each: Entry) -> Type {
-        let value = self.value(for_each);
+    pub(super) fn check_iteration(&mut self, for_each: Node<'m>) -> Type {
+        let value = self.infer(for_each);
         if value.is_null() || value.is_primitive() {
             let reason = value.instead_of("a collection");
             self.fail(
                 Certainty::of(&value),
-                message::iteration(self.entries.span(for_each), &reason),
+                invalid_repetition::iteration(for_each.value_span(), &reason),
             );
         }
         self.context.limit(match Certainty::of(&value) {
@@ -114,74 +124,85 @@ impl Checker<'_> {
         iterator(value.key().marked(Marks::DEFERRED), &value)
     }
 
-    /// Returns the value of a resource or a module call whose address ends after `used` steps of a
-    /// reference, and checks that the next step has an instance key if it needs one.
+    /// Returns the value of a resource or a module call whose address ends after `address_steps` steps of
+    /// a reference.
     pub(super) fn instances(
         &mut self,
-        id: usize,
-        (reference, used): (&Reference<'_>, usize),
+        declaration: &Declaration,
+        reference: &Reference<'_>,
+        address_steps: usize,
         problems: &mut Vec<Problem>,
     ) -> Type {
-        let (entries, declaration) = (self.entries, &self.declarations.all[id]);
-        let is_call = declaration.kind == Kind::Module;
-        let argument = self.repeated_by(id);
+        let is_call = declaration.call().is_some();
         let instance = if is_call {
-            self.call_type(id)
+            self.graph.called(declaration.id).map_or_else(open_object, |called| called.instance())
         } else {
-            self.resource_type(id, (reference, used), problems)
+            self.resource_type(declaration, reference, address_steps, problems)
         };
-        let span = reference.span_to(used + 1);
-        let missing = |argument| {
-            reference_message::missing_key(span, &declaration.address(entries), argument)
-        };
-        let unexpected = || reference_message::unexpected_key(span, &declaration.address(entries));
-        let rest = &reference.steps[used..];
-        let (certainty, diagnostic) = match (argument, rest.first().map(|step| step.access)) {
-            (Some(argument), Some(Access::Attribute(_))) if !is_call || argument == "count" => {
-                (Certainty::Always, missing(argument))
+        match (wrong_key(declaration, reference, address_steps, &instance), declaration.repetition)
+        {
+            // References to resources are checked before anything is evaluated.
+            (Some(problem), _) if problem.certainty == Certainty::Always && !is_call => {
+                self.invalid(problem.diagnostic)
             }
-            // The name can also be the key of an instance.
-            (Some(argument), Some(Access::Attribute(name)))
-                if rest.len() == 1 && instance.field(name).is_some() =>
-            {
-                (Certainty::Possible, missing(argument))
+            (Some(problem), _) => {
+                problems.push(problem);
+                Type::UNKNOWN
             }
-            (Some("for_each"), Some(Access::Splat | Access::LegacySplat))
-                if rest.len() == 2 && reference.name(used + 1).is_some() =>
-            {
-                (
-                    Certainty::Possible,
-                    reference_message::splat_of_map(span, reference.span_to(used)),
-                )
-            }
-            (None, Some(Access::LegacyIndex(_) | Access::Index(Expression::Number(_)))) => {
-                (Certainty::Always, unexpected())
-            }
-            (None, Some(Access::Index(Expression::String(_)))) if !is_call => {
-                (Certainty::Always, unexpected())
-            }
-            (None, Some(Access::Index(Expression::Traversal(key))))
-                if key.expr.as_variable().is_some_and(|root| {
-                    root.as_str() == "count" || (root.as_str() == "each" && !is_call)
-                }) =>
-            {
-                (Certainty::Possible, unexpected())
-            }
-            (None, _) => return instance,
-            (Some("count"), _) => return Type::collection(Collection::Sequence, instance),
-            (Some(_), _) => return Type::collection(Collection::Mapping, instance),
-        };
-        // References to resources are checked before anything is evaluated.
-        if certainty == Certainty::Always && !is_call {
-            return self.invalid(diagnostic);
+            (None, None) => instance,
+            (None, Some(Repetition::Count)) => Type::collection(Collection::Sequence, instance),
+            (None, Some(Repetition::ForEach)) => Type::collection(Collection::Mapping, instance),
         }
-        problems.push(Problem { diagnostic, certainty, is_static: false });
-        Type::UNKNOWN
     }
+}
 
-    /// Returns the name of the argument that gives a declaration several instances.
-    pub(super) fn repeated_by(&self, id: usize) -> Option<&'static str> {
-        let body = &self.declarations.all[id].body;
-        ["for_each", "count"].into_iter().find(|name| self.entries.find(body, name).is_some())
+/// Checks that the step after the address of a declaration is the key of an instance if it has several,
+/// and only then.
+fn wrong_key(
+    declaration: &Declaration,
+    reference: &Reference<'_>,
+    address_steps: usize,
+    instance: &Type,
+) -> Option<Problem> {
+    let is_call = declaration.call().is_some();
+    let address = &declaration.symbol.address;
+    let rest = &reference.steps[address_steps..];
+    let access = rest.first()?.access;
+    let span = || reference.span_to(address_steps + 1);
+    let failure = |certainty, diagnostic: Diagnostic| {
+        Some(Problem { diagnostic, certainty, is_static: false })
+    };
+    let Some(repetition) = declaration.repetition else {
+        let certainty = match access {
+            Access::LegacyIndex(_) | Access::Index(Expression::Number(_)) => Certainty::Always,
+            Access::Index(Expression::String(_)) if !is_call => Certainty::Always,
+            Access::Index(Expression::Traversal(key)) => match key.expr.as_variable()?.as_str() {
+                "count" => Certainty::Possible,
+                "each" if !is_call => Certainty::Possible,
+                _ => return None,
+            },
+            _ => return None,
+        };
+        return failure(certainty, invalid_reference::unexpected_key(span(), address));
+    };
+    let missing = || invalid_reference::missing_key(span(), address, repetition.argument());
+    let selects_attribute = rest.len() == 2 && reference.name(address_steps + 1).is_some();
+    match access {
+        Access::Attribute(_) if !is_call || repetition == Repetition::Count => {
+            failure(Certainty::Always, missing())
+        }
+        // The name can also be the key of an instance.
+        Access::Attribute(name) if rest.len() == 1 && instance.field(name).is_some() => {
+            failure(Certainty::Possible, missing())
+        }
+        Access::Splat | Access::LegacySplat
+            if repetition == Repetition::ForEach && selects_attribute =>
+        {
+            failure(
+                Certainty::Possible,
+                invalid_reference::splat_of_map(span(), reference.span_to(address_steps)),
+            )
+        }
+        _ => None,
     }
 }

@@ -1,9 +1,10 @@
 //! Resources, data sources and ephemeral resources.
 
-use super::checker::{Checker, Evaluation, Section};
-use super::entry::Entry;
+use super::checker::{Checker, find};
+use super::context::{Evaluation, Section};
 use crate::messages::exposed_value;
-use crate::terraform::SymbolKind as Kind;
+use crate::syntax::document::Node;
+use crate::terraform::model::SymbolKind;
 use crate::types::{Certainty, Collection, Marks, Type};
 
 thread_local! {
@@ -16,64 +17,70 @@ pub(super) fn open_object() -> Type {
     OBJECT.with(Type::clone)
 }
 
-impl Checker<'_> {
+impl<'m> Checker<'m> {
+    pub(super) fn check_resource(&mut self, items: &[Node<'m>]) {
+        self.check_repetition(items);
+        self.check_lifecycle(items);
+        let mut connection = None;
+        let mut has_destroy_provisioner = false;
+        for &item in items {
+            match &*item.name() {
+                "count" | "for_each" | "provider" | "lifecycle" => {}
+                "depends_on" => self.add_dependencies(item),
+                "provisioner" => {
+                    for provisioner in item.blocks(1) {
+                        let is_destroy = provisioner
+                            .attribute("when")
+                            .is_some_and(|when| when.word() == "destroy");
+                        has_destroy_provisioner |= is_destroy;
+                        self.check_provisioner(provisioner, is_destroy);
+                    }
+                }
+                "connection" if item.is_block() => connection = Some(item),
+                _ => self.check_item(item),
+            }
+        }
+        if let Some(connection) = connection {
+            self.check_provisioner(connection, has_destroy_provisioner);
+        }
+    }
+
     /// Checks an argument of a provisioner or of a provider without a schema, at any depth.
-    pub(super) fn argument(&mut self, entry: Entry) {
-        let Some(value) = self.computed_value(entry) else { return };
-        let Some(owner) = self.context.owner.map(|id| &self.declarations.all[id]) else { return };
-        let is_stored = self.context.section == Section::Arguments && owner.kind != Kind::Ephemeral;
+    pub(super) fn check_unknown_argument(&mut self, argument: Node<'m>) {
+        let Some(value) = self.infer_unless_literal(argument) else { return };
+        let Some(owner) = self.context.owner.map(|owner| &owner.symbol) else { return };
+        let is_stored =
+            self.context.section == Section::Arguments && owner.kind != SymbolKind::Ephemeral;
         if !is_stored || !value.all_marks().has(Marks::EPHEMERAL) {
             return;
         }
+        let is_nested = self.context.depth > 0;
+        let is_never_write_only = owner.kind == SymbolKind::Data
+            || (owner.type_name() == Some("terraform_data") && !is_nested);
         // Only the provider knows which arguments are write-only. By convention, their names say so.
-        let name = self.entries.name(entry);
-        let certainty = match owner.names(self.entries) {
-            _ if owner.kind == Kind::Data => Certainty::of(&value),
-            ("terraform_data", _) if self.context.depth == 0 => Certainty::of(&value),
-            _ if name.contains("_wo") || self.context.depth > 0 => return,
-            _ => Certainty::Possible,
-        };
-        let place = "an argument that is not write-only";
-        self.fail(certainty, exposed_value::ephemeral(self.entries.span(entry), place));
+        if !is_never_write_only && (is_nested || argument.name().contains("_wo")) {
+            return;
+        }
+        let certainty =
+            if is_never_write_only { Certainty::of(&value) } else { Certainty::Possible };
+        self.fail(
+            certainty,
+            exposed_value::ephemeral(argument.value_span(), "an argument that is not write-only"),
+        );
     }
 
-    pub(super) fn resource(&mut self, body: &[Entry]) {
-        self.repetition(body);
-        self.lifecycle(body);
-        let (entries, mut connection, mut has_destroy) = (self.entries, None, false);
-        for &entry in body {
-            match self.entries.name(entry) {
-                "count" | "for_each" | "provider" | "lifecycle" => {}
-                "depends_on" => self.addresses(entry),
-                "provisioner" => {
-                    for (block, _) in entries.blocks(entry, 1) {
-                        let when = entries.find(&entries.body(block), "when");
-                        let is_destroy = when.is_some_and(|it| entries.word(it) == "destroy");
-                        has_destroy |= is_destroy;
-                        self.provisioner(block, is_destroy);
-                    }
-                }
-                "connection" if entries.is_block(entry) => connection = Some(entry),
-                _ => self.entry(entry),
-            }
-        }
-        if let Some(block) = connection {
-            self.provisioner(block, has_destroy);
-        }
-    }
-
-    /// Checks the `lifecycle` block in a body.
-    pub(super) fn lifecycle(&mut self, body: &[Entry]) {
-        let Some(lifecycle) = self.entries.find(body, "lifecycle") else { return };
-        for entry in self.entries.body(lifecycle) {
-            match self.entries.name(entry) {
-                "precondition" => self.conditions(entry, Section::Condition),
-                "postcondition" => self.conditions(entry, Section::Postcondition),
-                "ignore_changes" => self.ignored_changes(entry),
-                "replace_triggered_by" => self.addresses(entry),
+    /// Checks the `lifecycle` block among the items of a block.
+    pub(super) fn check_lifecycle(&mut self, items: &[Node<'m>]) {
+        let Some(lifecycle) = find(items, "lifecycle") else { return };
+        for item in lifecycle.items().iter() {
+            match &*item.name() {
+                "precondition" => self.check_conditions(item, Section::Condition),
+                "postcondition" => self.check_conditions(item, Section::Postcondition),
+                "ignore_changes" => self.check_ignored_changes(item),
+                "replace_triggered_by" => self.add_dependencies(item),
                 "enabled" => {
-                    let value = self.value(entry);
-                    self.expect(entry, &value, &Type::BOOL);
+                    let value = self.infer(item);
+                    self.expect(item, &value, &Type::BOOL);
                     self.context.limit(Evaluation::Tested);
                 }
                 _ => {}
@@ -82,14 +89,11 @@ impl Checker<'_> {
     }
 
     /// Checks a `provisioner` or a `connection` block.
-    fn provisioner(&mut self, block: Entry, is_destroy: bool) {
-        let body = self.entries.body(block);
-        self.nested(
-            if is_destroy { Section::BeforeDestroy } else { Section::AfterApply },
-            |this| {
-                this.context.limit(Evaluation::Validated);
-                this.entries_except(&body, &["when", "on_failure"]);
-            },
-        );
+    fn check_provisioner(&mut self, block: Node<'m>, is_destroy: bool) {
+        let section = if is_destroy { Section::BeforeDestroy } else { Section::AfterApply };
+        self.in_section(section, |checker| {
+            checker.context.limit(Evaluation::Validated);
+            checker.check_items_except(block.items().iter(), &["when", "on_failure"]);
+        });
     }
 }

@@ -1,12 +1,12 @@
 //! Cycles of dependencies between units.
 
+use super::Dependencies;
 use crate::db::{Derived, Files};
 use crate::messages::reference_cycle;
 use crate::span::Span;
 use crate::table_checker::Checker;
-use crate::terragrunt::checks::Dependencies;
 use crate::terragrunt::readers::runs_in_place;
-use crate::terragrunt::strings::{relative, shown};
+use crate::terragrunt::texts::{relative, shown};
 use crate::terragrunt::{Unit, Units};
 use foldhash::{HashMap, HashSet};
 use std::collections::VecDeque;
@@ -17,19 +17,19 @@ use std::path::{Path, PathBuf};
 const MAX_VISITED: usize = 32;
 
 /// Reports a cycle that starts at a block of the unit's own configuration.
-pub(crate) fn check(checker: &mut Checker<'_>, unit: &Unit) {
+pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
     let files = checker.files;
     let root = files.repository(&unit.directory);
     let name = |directory: &Path| shown(&relative(&root, directory));
     let found = match shortest_cycle(&unit.directory, files) {
-        Search::Found(header, cycle) => {
-            let names: Vec<String> = cycle.iter().map(|directory| name(directory)).collect();
+        Search::Found { header, units } => {
+            let names: Vec<String> = units.iter().map(|directory| name(directory)).collect();
             Some(reference_cycle::cycle(header, &names))
         }
         Search::NoCycle => None,
         Search::TooManyUnits => {
             let components = files.get::<Components>(&root);
-            files.get::<Dependencies>(&unit.directory).0.iter().find_map(|next| {
+            files.get::<Dependencies>(&unit.directory).all.iter().find_map(|next| {
                 let header = next
                     .header
                     .filter(|_| components.are_connected(&unit.directory, &next.directory))?;
@@ -41,12 +41,16 @@ pub(crate) fn check(checker: &mut Checker<'_>, unit: &Unit) {
             })
         }
     };
-    checker.found[0].extend(found.filter(|_| runs_in_place(&checker.tree.paths[0], files)));
+    let path = &checker.unit.paths[0];
+    checker.report_in(0, found.filter(|_| runs_in_place(path, files)));
 }
 
 enum Search {
-    /// The header of the first block of a cycle, and its units.
-    Found(Span, Vec<PathBuf>),
+    Found {
+        /// The header of the first block of the cycle.
+        header: Span,
+        units: Vec<PathBuf>,
+    },
     NoCycle,
     TooManyUnits,
 }
@@ -55,13 +59,13 @@ fn shortest_cycle(start: &Path, files: Files<'_>) -> Search {
     let mut before: HashMap<PathBuf, PathBuf> = HashMap::default();
     let mut left = VecDeque::from([(start.to_owned(), None)]);
     while let Some((from, first_header)) = left.pop_front() {
-        for next in &files.get::<Dependencies>(&from).0 {
+        for next in &files.get::<Dependencies>(&from).all {
             let Some(header) = first_header.or(next.header) else { continue };
             if next.directory == start {
                 let mut cycle: Vec<_> =
                     successors(Some(&from), |unit| before.get(*unit)).cloned().collect();
                 cycle.reverse();
-                return Search::Found(header, cycle);
+                return Search::Found { header, units: cycle };
             }
             if !before.contains_key(&next.directory) {
                 before.insert(next.directory.clone(), from.clone());
@@ -77,12 +81,14 @@ fn shortest_cycle(start: &Path, files: Files<'_>) -> Search {
 
 /// The strongly connected components of the units of a repository: a number for each directory.
 #[derive(PartialEq, Eq)]
-struct Components(HashMap<PathBuf, usize>);
+struct Components {
+    numbers: HashMap<PathBuf, usize>,
+}
 
 impl Components {
     /// Checks whether each of two units depends on the other.
     fn are_connected(&self, a: &Path, b: &Path) -> bool {
-        self.0.get(a).is_some_and(|component| self.0.get(b) == Some(component))
+        self.numbers.get(a).is_some_and(|component| self.numbers.get(b) == Some(component))
     }
 }
 
@@ -102,7 +108,7 @@ impl Derived for Components {
                 finished.push(unit);
             } else if visited.insert(unit.clone()) {
                 stack.push((unit.clone(), true));
-                for next in &files.get::<Dependencies>(&unit).0 {
+                for next in &files.get::<Dependencies>(&unit).all {
                     dependents.entry(next.directory.clone()).or_default().push(unit.clone());
                     stack.push((next.directory.clone(), false));
                 }
@@ -116,6 +122,6 @@ impl Derived for Components {
                 components.entry(unit).or_insert(number);
             }
         }
-        Self(components)
+        Self { numbers: components }
     }
 }

@@ -1,120 +1,144 @@
 //! Dependencies between units: which they are, and their outputs.
 
+use super::DEPENDENCY;
+use super::inputs::UnitModule;
 use crate::db::{Derived, Files, ParsedFile, parent};
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::unknown_attribute;
 use crate::span::Span;
-use crate::table_checker::{Checker, Node, failure, step, unknown_name};
+use crate::syntax::document::{Node, ValueTree};
+use crate::table_checker::{Checker, Item, NamedStep, failure, named_step, unknown_name};
 use crate::terragrunt::Unit;
-use crate::terragrunt::checks::DEPENDENCY;
-use crate::terragrunt::checks::inputs::Interface;
-use crate::terragrunt::checks::paths::text;
 use crate::terragrunt::readers::{config_at, own_unit, runs_in_place};
-use crate::terragrunt::strings::{attribute, blocks};
+use crate::terragrunt::texts::{certain_text, tree_of};
 use crate::types::{Problem, Reference, Type};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
 /// The units that the unit in a directory certainly depends on.
-#[derive(PartialEq, Eq)]
-pub(crate) struct Dependencies(pub(crate) Vec<Dependency>);
+#[derive(Default, PartialEq, Eq)]
+pub(crate) struct Dependencies {
+    pub(crate) all: Vec<Dependency>,
+}
 
 #[derive(PartialEq, Eq)]
 pub(crate) struct Dependency {
     pub(crate) directory: PathBuf,
     label: Option<String>,
     /// The header of the block, if it is in the unit's own configuration.
-    pub(crate) header: Option<Span>,
+    pub(super) header: Option<Span>,
 }
 
 impl Derived for Dependencies {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
-    fn derive(unit: &Path, files: Files<'_>) -> Self {
-        let (mut all, mut labels) = (Vec::new(), HashSet::default());
-        let configs = &files.get::<Unit>(unit).configs;
-        let Some((own, included)) = configs.split_first() else { return Self(all) };
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let unit = files.get::<Unit>(directory);
+        let Some((own, included)) = unit.configs.split_first() else { return Self::default() };
         let merged = included.iter().rev().filter(|_| !files.may_contain(own, "no_merge"));
+        let mut all = Vec::new();
+        // Of the blocks with the same label, the first in this order applies.
+        let mut labels = HashSet::default();
         for file in [own].into_iter().chain(merged) {
             let parsed = files.get::<ParsedFile>(file);
-            let Some(document) = parsed.document() else { continue };
-            let found: Vec<_> =
-                blocks(document, "dependencies").chain(blocks(document, "dependency")).collect();
-            for block in found.iter().rev() {
-                let label = block.labels.first().map(|it| it.text.to_string());
-                let value = |name| Some(attribute(document, Some(block), name)?.0);
-                if !labels.insert(label.clone())
-                    || value("enabled").is_some_and(|it| it.as_bool() != Some(true))
-                {
+            let Some(items) = parsed.document().map(|document| document.top_level()) else {
+                continue;
+            };
+            let blocks: Vec<_> =
+                items.blocks("dependencies", 0).chain(items.blocks("dependency", 1)).collect();
+            for block in blocks.into_iter().rev() {
+                let label = block.label().map(|label| label.text.into_owned());
+                let is_enabled = block
+                    .attribute("enabled")
+                    .is_none_or(|enabled| enabled.text(enabled.value_span()) == "true");
+                if !labels.insert(label.clone()) || !is_enabled {
                     continue;
                 }
-                let paths = value("paths")
-                    .and_then(|it| it.as_array())
-                    .into_iter()
-                    .flatten()
-                    .chain(value("config_path"));
-                let configs = paths
-                    .filter_map(|expr| config_at(unit, &text(expr, file, unit, files)?, files));
-                all.extend(configs.filter(|it| it.ends_with("terragrunt.hcl")).map(|config| {
-                    Dependency {
-                        directory: parent(&config).to_owned(),
-                        label: label.clone(),
-                        header: (file == own).then_some(block.header),
-                    }
-                }));
+                let header = (file == own).then(|| block.header());
+                let dependency = |directory| Dependency { directory, label: label.clone(), header };
+                all.extend(named_units(block, file, directory, files).into_iter().map(dependency));
             }
         }
-        Self(all)
+        Self { all }
     }
+}
+
+/// Returns the directories of the units that a block in `file` certainly names for the one in `unit`.
+fn named_units(block: Node<'_>, file: &Path, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    let list = block.attribute("paths").and_then(tree_of);
+    let single = block.attribute("config_path").and_then(tree_of);
+    let listed = list.iter().filter_map(|list| list.expression().as_array()).flatten();
+    let paths = listed.chain(single.iter().map(ValueTree::expression));
+    let configs =
+        paths.filter_map(|path| config_at(unit, &certain_text(path, file, unit, files)?, files));
+    configs
+        .filter(|config| config.ends_with("terragrunt.hcl"))
+        .map(|config| parent(&config).to_owned())
+        .collect()
 }
 
 /// Returns the outputs of a dependency of the configuration at `path` as an object, if all are known.
 pub(crate) fn outputs(path: &Path, label: &str, files: Files<'_>) -> Option<Type> {
-    let all = files.get::<Dependencies>(&own_unit(path, files)?.directory);
-    let found = all.0.iter().find(|it| it.label.as_deref() == Some(label))?;
-    files.get::<Interface>(&found.directory).outputs.clone()
+    let dependencies = files.get::<Dependencies>(&own_unit(path, files)?.directory);
+    let dependency =
+        dependencies.all.iter().find(|dependency| dependency.label.as_deref() == Some(label))?;
+    files.get::<UnitModule>(&dependency.directory).outputs.clone()
 }
 
 /// Checks a reference such as `dependency.vpc.outputs.id`.
-pub(crate) fn reference<'a>(
+pub(super) fn check_reference<'a>(
     checker: &mut Checker<'a>,
-    at: Node<'a>,
+    attribute: Item<'a>,
     reference: &Reference<'_>,
     problems: &mut Vec<Problem>,
 ) {
-    checker.resolve(&DEPENDENCY, at, reference, problems);
-    let Some(((label, _), (part, span))) = step(reference, 0).zip(step(reference, 1)) else {
+    checker.resolve(&DEPENDENCY, attribute, reference, problems);
+    let Some((label, part)) = named_step(reference, 0).zip(named_step(reference, 1)) else {
         return;
     };
-    let Some(block) = checker.definition(&DEPENDENCY, label, 0).map(|id| checker.defining(id))
-    else {
-        return;
+    let Some(id) = checker.definition(&DEPENDENCY, label.name, attribute.file) else { return };
+    let block = checker.defining(id);
+    let mistake = match (part.name, named_step(reference, 2)) {
+        ("outputs", Some(output)) => check_output(checker, attribute, block, output),
+        ("outputs" | "inputs", _) => None,
+        _ if !block.select("expansion").is_empty() => None,
+        _ => Some(unknown_attribute::of_object(part.span, part.name, &["outputs"])),
     };
-    if !matches!(part, "outputs" | "inputs") && block.select("expansion").is_empty() {
-        problems.push(failure(unknown_attribute::of_object(span, part, &["outputs"])));
-    }
-    let Some((name, span)) = step(reference, 2).filter(|_| part == "outputs") else { return };
-    let mocks = block.attribute("mock_outputs").map(|it| checker.type_of(it));
-    let may_be_mocked =
-        mocks.as_ref().is_some_and(|it| it.fields().is_none() || it.field(name).is_some());
+    problems.extend(mistake.map(failure));
+}
+
+/// Checks the name of an output of the dependency that `block` defines.
+fn check_output<'a>(
+    checker: &mut Checker<'a>,
+    attribute: Item<'a>,
+    block: Item<'a>,
+    output: NamedStep<'_>,
+) -> Option<Diagnostic> {
+    let path = attribute.path();
+    let mocks = block.attribute("mock_outputs").map(|mocks| checker.type_of(mocks));
+    let may_be_mocked = mocks
+        .as_ref()
+        .is_some_and(|mocks| mocks.fields().is_none() || mocks.field(output.name).is_some());
     // Otherwise mocks are only used until the unit has a state.
-    let keeps_mocks =
-        block.children().any(|it| it.name() == "skip_outputs" || it.name().ends_with("with_state"));
-    let only_mocks = block
+    let keeps_mocks = block
+        .children()
+        .any(|item| item.name() == "skip_outputs" || item.name().ends_with("with_state"));
+    let has_only_mocks = block
         .attribute("skip_outputs")
-        .is_some_and(|it| checker.type_of(it).as_bool() == Some(true));
-    let is_merged = at.document.may_hold("\"deep");
-    if (may_be_mocked && keeps_mocks) || is_merged || own_unit(at.path(), checker.files).is_none() {
-        return;
+        .is_some_and(|skip| checker.type_of(skip).as_bool() == Some(true));
+    let may_be_merged = attribute.node.document().may_hold("\"deep");
+    if (may_be_mocked && keeps_mocks) || may_be_merged || own_unit(path, checker.files).is_none() {
+        return None;
     }
-    let known = mocks.filter(|_| only_mocks).or_else(|| outputs(at.path(), label, checker.files));
-    if let Some(known) =
-        known.filter(|it| it.field(name).is_none() && runs_in_place(at.path(), checker.files))
-    {
-        let meant = checker.budget.similar_name(name, known.names().into_iter());
-        let mut found =
-            unknown_name(at, span, if only_mocks { "mock output" } else { "output" }, name, meant);
-        // The state can still have an output that the module no longer has.
-        found.mild = !only_mocks && (may_be_mocked || meant.is_none());
-        problems.push(failure(found));
+    let known = mocks
+        .filter(|_| has_only_mocks)
+        .or_else(|| outputs(path, block.label()?, checker.files))?;
+    if known.field(output.name).is_some() || !runs_in_place(path, checker.files) {
+        return None;
     }
+    let suggestion = checker.searches.similar_name(output.name, known.names().into_iter());
+    // The state can still have an output that the module no longer has.
+    let severity = Severity::error_if(has_only_mocks || (suggestion.is_some() && !may_be_mocked));
+    let noun = if has_only_mocks { "mock output" } else { "output" };
+    Some(unknown_name(attribute, output.span, noun, output.name, suggestion).at_most(severity))
 }

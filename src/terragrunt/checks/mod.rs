@@ -1,33 +1,28 @@
-//! Configurations and stacks of Terragrunt.
+//! The tables and the rules for configurations and stacks.
 
 mod cycles;
 mod dependencies;
 mod imports;
 mod inputs;
+mod judge;
 mod paths;
 
-pub(crate) use dependencies::{Dependencies, outputs};
-pub(crate) use imports::{imported_locals, unresolved_use};
-pub(crate) use inputs::unchecked_inputs;
+pub(super) use dependencies::{Dependencies, outputs};
+pub(super) use imports::imported_locals;
+pub(super) use inputs::unchecked_inputs;
 
+use super::readers::{is_template, own_unit};
+use super::{Readers, STACK_FILE, Unit};
 use crate::db::{Files, ParsedFile};
-use crate::languages::{FileType, Semantics};
-use crate::messages::{
-    deprecated_attribute, invalid_label, missing_attribute, unknown_attribute, unknown_block,
-    unknown_symbol, value_not_permitted,
-};
+use crate::diagnostic::Severity;
+use crate::languages::Family;
+use crate::messages::{unknown_block, unknown_symbol};
 use crate::schema::built_in::BuiltIn;
-use crate::span::Span;
 use crate::table_checker::{
-    Checker, Definer, Kind, LOCAL, Node, Rules, Tool, failure, functions, object,
+    Call, Checker, Definer, Item, Judge, Kind, LOCAL, Rules, Tool, failure, functions, object,
 };
-use crate::terragrunt::readers::{is_template, own_unit};
-use crate::terragrunt::strings::{attribute, blocks};
-use crate::terragrunt::{Readers, STACK_FILE};
 use crate::types::{Problem, Reference, Type};
-use crate::version::Constraint;
-use hcl_edit::expr::FuncCall;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 pub(crate) static TERRAGRUNT: Tool = tool(
@@ -40,14 +35,14 @@ pub(crate) static STACK: Tool =
     tool("terragrunt-stack", include_str!("stack.schema.hcl"), &[&LOCAL]);
 
 const DEPENDENCY: Kind =
-    Kind { is_public: false, ..Kind::block("dependency", &[Definer::Labels("dependency", 1)]) };
+    Kind { is_public: false, ..Kind::block("dependency", &[Definer::label("dependency")]) };
 
 const INCLUDE: Kind =
-    Kind { is_public: false, ..Kind::block("include", &[Definer::Labels("include", 1)]) };
+    Kind { is_public: false, ..Kind::block("include", &[Definer::label("include")]) };
 
 const FEATURE: Kind = Kind {
     fixed: Some("the command line sets it by its name"),
-    ..Kind::block("feature", &[Definer::Labels("feature", 1)])
+    ..Kind::block("feature", &[Definer::label("feature")])
 };
 
 const fn tool(
@@ -57,12 +52,13 @@ const fn tool(
 ) -> Tool {
     Tool {
         language,
+        family: Family::Terragrunt,
         schema: BuiltIn::new(schema),
         functions: LazyLock::new(|| functions(&[include_str!("functions.txt")])),
         kinds,
         durations: &[],
         reads_directory: false,
-        rules: &Terragrunt,
+        rules: &TerragruntRules,
     }
 }
 
@@ -71,23 +67,9 @@ pub(crate) fn tool_of(path: &Path) -> &'static Tool {
     if path.ends_with(STACK_FILE) { &STACK } else { &TERRAGRUNT }
 }
 
-/// Checks whether a file belongs to Terragrunt, by its name or because a unit includes or reads it.
-pub(crate) fn is_configuration(path: &Path, file_type: FileType, files: Files<'_>) -> bool {
-    let is_named = file_type.semantics() == Semantics::Terragrunt;
-    if file_type != FileType::HCL && !path.ends_with("root.hcl") {
-        return is_named;
-    }
-    let (file, (schema, root)) = (files.get::<ParsedFile>(path), TERRAGRUNT.schema.root());
-    let (items, body) = (file.document().map(|it| it.plain_items(it.root())), schema.body(root));
-    let mut names = items.iter().flatten().map(|item| &item.name().text);
-    let is_likely = names.any(|name| body.block(name).is_some() || body.attribute(name).is_some());
-    (is_named && is_likely)
-        || ((is_named || is_likely) && Readers::around(path, files).is_used(path))
-}
+struct TerragruntRules;
 
-struct Terragrunt;
-
-impl Rules for Terragrunt {
+impl Rules for TerragruntRules {
     fn describes(&self, path: &Path, file: &ParsedFile) -> bool {
         !file.file_type.is_json && !path.ends_with("terragrunt.values.hcl")
     }
@@ -95,41 +77,41 @@ impl Rules for Terragrunt {
     fn resolve<'a>(
         &self,
         checker: &mut Checker<'a>,
-        at: Node<'a>,
+        attribute: Item<'a>,
         reference: &Reference<'_>,
         problems: &mut Vec<Problem>,
     ) -> Option<(Type, usize)> {
+        let path = attribute.path();
         match reference.root {
             "local" => {
-                imports::check(checker, at, reference, problems);
+                imports::check_imported_local(checker, attribute, reference, problems);
                 return None;
             }
             // Stacks and the files that they generate have further names.
-            _ if at.path().ends_with(STACK_FILE) => {}
+            _ if path.ends_with(STACK_FILE) => {}
             "values" => {
-                return Some((
-                    imports::values(at.path(), checker.files).unwrap_or(Type::UNKNOWN),
-                    0,
+                return Some((imports::values(path, checker.files).unwrap_or(Type::UNKNOWN), 0));
+            }
+            "each" | "count" if !attribute.top().select("expansion").is_empty() => {}
+            "dependency" if attribute.top().name() == "locals" => {
+                checker.resolve(&DEPENDENCY, attribute, reference, &mut Vec::new());
+                // The file that reads or includes this one may have evaluated its own already.
+                let severity =
+                    Severity::warning_if(Readers::around(path, checker.files).is_used(path));
+                let reason = "local values are evaluated before dependencies";
+                problems.push(failure(
+                    unknown_symbol::unavailable(reference.span, "dependency", reason)
+                        .at_most(severity),
                 ));
             }
-            "each" | "count" if !at.top().select("expansion").is_empty() => {}
-            "dependency" if at.top().name() == "locals" => {
-                checker.resolve(&DEPENDENCY, at, reference, &mut Vec::new());
-                let mut found = unknown_symbol::unavailable(
-                    reference.span,
-                    "dependency",
-                    "local values are evaluated before dependencies",
-                );
-                // The file that reads or includes this one may have evaluated its own already.
-                found.mild = Readers::around(at.path(), checker.files).is_used(at.path());
-                problems.push(failure(found));
+            "dependency" => dependencies::check_reference(checker, attribute, reference, problems),
+            "include" => imports::check_include(checker, attribute, reference, problems),
+            "feature" => {
+                let (_, steps) = checker.resolve(&FEATURE, attribute, reference, problems);
+                if steps == 1 {
+                    return Some((object(&["name", "value"], &Type::UNKNOWN), steps));
+                }
             }
-            "dependency" => dependencies::reference(checker, at, reference, problems),
-            "include" => imports::include(checker, at, reference, problems),
-            "feature" if checker.resolve(&FEATURE, at, reference, problems).1 == 1 => {
-                return Some((object(&["name", "value"], &Type::UNKNOWN), 1));
-            }
-            "feature" => {}
             _ => return None,
         }
         Some((Type::UNKNOWN, 0))
@@ -138,140 +120,85 @@ impl Rules for Terragrunt {
     fn call<'a>(
         &self,
         checker: &mut Checker<'a>,
-        at: Node<'a>,
-        call: (&FuncCall, Span),
+        call: Call<'_, 'a>,
         problems: &mut Vec<Problem>,
     ) -> bool {
-        problems.extend(paths::check_call(at, call, checker.files).map(failure));
+        problems.extend(paths::check_call(call, checker.files).map(failure));
         false
     }
 
     /// Blocks are merged across an include in both directions.
     fn is_defined_elsewhere(
         &self,
-        at: Node<'_>,
+        item: Item<'_>,
         kind: &Kind,
         name: &str,
         files: Files<'_>,
     ) -> bool {
-        let defines = |path: &std::path::PathBuf| {
-            let file = files.get::<ParsedFile>(path);
-            let native = file.valid_document().filter(|it| !it.is_json());
-            native.is_none_or(|it| {
-                blocks(it, kind.noun)
-                    .any(|block| block.labels.first().is_none_or(|label| label.text == name))
-            })
-        };
-        !kind.is_value && {
-            let units = Readers::around(at.path(), files).units(at.path(), files);
-            units.is_empty()
-                || units
-                    .iter()
-                    .any(|unit| unit.has_unknown_include || unit.configs.iter().any(defines))
-                || units
-                    .iter()
-                    .any(|unit| unit.configs.first().is_some_and(|own| is_template(own, files)))
+        if kind.is_value {
+            return false;
         }
+        let units = Readers::around(item.path(), files).units(item.path(), files);
+        units.is_empty() || units.iter().any(|unit| may_define(unit, kind.noun, name, files))
     }
 
-    fn is_used_elsewhere(&self, at: Node<'_>, name: &str, files: Files<'_>) -> bool {
+    fn is_used_elsewhere(&self, item: Item<'_>, name: &str, files: Files<'_>) -> bool {
         // It may only be there to run a program, or for Atlantis, which reads some local values.
-        ["run_cmd", "_as_read"].iter().any(|call| at.text(at.span()).contains(call))
+        let written = item.node.text(item.span());
+        written.contains("run_cmd")
+            || written.contains("_as_read")
             || name.contains("atlantis")
-            || files.get::<imports::Exported>(at.path()).contains(name)
+            || files.get::<imports::Exported>(item.path()).contains(name)
     }
 
     fn check(&self, checker: &mut Checker<'_>) {
-        let (tree, files) = (checker.tree, checker.files);
-        let path = &tree.paths[0];
-        for at in tree.top_level() {
-            match at.name() {
+        let files = checker.files;
+        let path = &checker.unit.paths[0];
+        let own = own_unit(path, files);
+        for item in checker.unit.top_level() {
+            match item.name() {
                 "inputs" | "generate" | "remote_state" => {
-                    checker.expect_kind(at, Type::is_keyed, "an object");
+                    checker.expect_kind(item, Type::is_keyed, "an object")
                 }
                 "terraform_version_constraint" | "terragrunt_version_constraint" => {
-                    drop(checker.expect_versions(at));
+                    checker.expect_versions(item)
                 }
-                "include"
-                    if own_unit(path, files).is_none()
-                        && Readers::around(path, files).is_included(path) =>
-                {
-                    checker.report(at, unknown_block::not_allowed(at.key(), "an included file"));
+                "include" if own.is_none() && Readers::around(path, files).is_included(path) => {
+                    checker
+                        .report(item, unknown_block::not_allowed(item.key(), "an included file"));
                 }
                 _ => {}
             }
         }
-        // It is only read once the dependency has a state.
-        checker.soften(&tree.select("dependency.mock_outputs_merge_strategy_with_state"), |it| {
-            it.lint == value_not_permitted::NAME
-        });
-        ignored_in_stacks(checker);
-        removed_in_1_0(checker);
-        merged_blocks(checker);
         paths::check(checker);
-        if let Some(unit) =
-            own_unit(path, files).filter(|_| tree.parsed[0].valid_document().is_some())
-        {
+        if let Some(unit) = own.filter(|_| checker.unit.is_complete) {
             cycles::check(checker, &unit);
             inputs::check(checker, &unit);
         }
     }
-}
 
-/// Makes unknown items directly in a `unit` or `stack` block warnings, since Terragrunt ignores them.
-fn ignored_in_stacks(checker: &mut Checker<'_>) {
-    let blocks = checker.tree.top_level().filter(|block| matches!(block.name(), "unit" | "stack"));
-    let names: foldhash::HashSet<Span> =
-        blocks.flat_map(Node::children).map(|item| item.key().span).collect();
-    for found in &mut checker.found[0] {
-        let is_unknown = [unknown_attribute::NAME, unknown_block::NAME].contains(&found.lint);
-        found.mild |= is_unknown && names.contains(&found.span);
+    fn judge<'a>(&self, checker: &Checker<'a>) -> Judge<'a> {
+        let files = checker.files;
+        Box::new(move |item, found| match item {
+            Some(item) => judge::judge(item, found, files),
+            None => Some(found),
+        })
     }
 }
 
-/// Allows a `dependency` without a path if the other side of a deep merge may have one.
-fn merged_blocks(checker: &mut Checker<'_>) {
-    let (path, files) = (&checker.tree.paths[0], checker.files);
-    let blocks = checker.tree.select("dependency").into_iter();
-    let partial: Vec<_> =
-        blocks.filter(|it| it.attribute("config_path").is_none()).map(Node::span).collect();
-    let is_deep = || {
-        Readers::around(path, files)
-            .units(path, files)
-            .iter()
-            .filter_map(|it| it.configs.first())
-            .any(|own| files.may_contain(own, "\"deep"))
-    };
-    if !partial.is_empty() && is_deep() {
-        checker.found[0].retain(|it| {
-            it.lint != missing_attribute::NAME || partial.binary_search(&it.span).is_err()
-        });
-    }
-}
-
-/// Makes what only versions before 1.0 accept an error if they are excluded, and otherwise a warning.
-fn removed_in_1_0(checker: &mut Checker<'_>) {
-    let (path, files) = (&checker.tree.paths[0], checker.files);
-    let configs = own_unit(path, files).map_or(vec![path.clone()], |unit| unit.configs.clone());
-    let old = configs.iter().find_map(|path| {
+/// Checks whether a unit may have a block with this type and label.
+fn may_define(unit: &Unit, block_type: &str, label: &str, files: Files<'_>) -> bool {
+    let may_have_block = |path: &PathBuf| {
         let file = files.get::<ParsedFile>(path);
-        let text =
-            attribute(file.document()?, None, "terragrunt_version_constraint")?.0.as_str()?;
-        Constraint::parse(&format!("{text}, < 0.999")).ok()
-    });
-    if old.is_some_and(|it| it.is_contradictory()) {
-        let keys: foldhash::HashMap<_, _> =
-            checker.tree.top_level().map(|it| (it.key().span, it.key())).collect();
-        for found in checker.found[0].iter_mut().filter(|it| it.lint == deprecated_attribute::NAME)
-        {
-            if let Some(key) = keys.get(&found.span) {
-                *found = unknown_attribute::not_allowed(key, "the required version")
-                    .help(&*found.message);
-            }
-        }
-    } else {
-        let mut bare = checker.tree.select("include");
-        bare.retain(|it| it.labels().is_empty());
-        checker.soften(&bare, |it| it.lint == invalid_label::NAME);
-    }
+        let Some(document) = file.valid_document().filter(|document| !document.is_json()) else {
+            return true;
+        };
+        document
+            .top_level()
+            .blocks(block_type, 1)
+            .any(|block| block.label().is_none_or(|own| own.text == label))
+    };
+    unit.has_unknown_include
+        || unit.configs.iter().any(may_have_block)
+        || unit.configs.first().is_some_and(|own| is_template(own, files))
 }

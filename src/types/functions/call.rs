@@ -75,7 +75,6 @@ impl<'a> Inference<'a> {
             self.report(Certainty::Always, diagnostic);
             return Type::UNKNOWN;
         }
-        self.scope.observe_call(signature.name, self.argument(call, 0), &arguments);
         self.apply(signature, call, arguments).marked(deferred)
     }
 

@@ -1,0 +1,159 @@
+//! The order in which files are checked: unit by unit, so that the syntax of each can be freed.
+
+use super::checked::{CheckedFile, Linted};
+use super::file::State;
+use super::{FEW, Problem, Project, analyzers};
+use crate::analysis::Analyzer;
+use crate::db::Text;
+use foldhash::HashMap;
+use std::any::Any;
+use std::mem;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::{Path, PathBuf};
+use std::sync::atomic::Ordering;
+
+/// Number of files above which those of one unit are read in parallel, even if there are other units.
+const LARGE_UNIT: usize = 256;
+
+/// The result of checking the file with an index.
+pub(super) struct Outcome {
+    pub(super) file: usize,
+    pub(super) state: State,
+    /// Why it could not be read.
+    pub(super) problem: Option<Problem>,
+}
+
+#[derive(Clone)]
+struct Unit {
+    analyzer: &'static dyn Analyzer,
+    path: PathBuf,
+}
+
+/// The files of one unit that have to be checked.
+struct Batch {
+    unit: Unit,
+    files: Vec<usize>,
+}
+
+/// What the first look at a file shows.
+enum Sorted {
+    Member(Unit),
+    /// It has no unit, and is already checked.
+    Alone(Outcome),
+}
+
+/// Runs a step that only prepares a check. A panic in it happens again in that check.
+fn quietly<T>(step: impl FnOnce() -> T) -> Option<T> {
+    catch_unwind(AssertUnwindSafe(step)).ok()
+}
+
+impl Project {
+    /// Checks the files with these indexes. The results are in the order of the indexes.
+    pub(super) fn check_by_units(&self, indexes: &[usize]) -> Vec<Outcome> {
+        let mut outcomes = Vec::with_capacity(indexes.len());
+        let mut batches: Vec<Batch> = Vec::new();
+        let mut positions = HashMap::default();
+        for (&file, sorted) in indexes.iter().zip(self.map(indexes, |file| self.sort(*file))) {
+            match sorted {
+                Sorted::Alone(outcome) => outcomes.push(outcome),
+                Sorted::Member(unit) => {
+                    let key = (Any::type_id(unit.analyzer), unit.path.clone().into_os_string());
+                    let position = *positions.entry(key).or_insert(batches.len());
+                    if position == batches.len() {
+                        batches.push(Batch { unit, files: Vec::new() });
+                    }
+                    batches[position].files.push(file);
+                }
+            }
+        }
+        let has_few_units = batches.len() <= FEW;
+        let checked =
+            self.map(&self.in_order(&batches), |batch| self.check_batch(batch, has_few_units));
+        outcomes.extend(checked.into_iter().flatten());
+        outcomes.sort_by_key(|outcome| outcome.file);
+        outcomes
+    }
+
+    fn sort(&self, file: usize) -> Sorted {
+        let files = self.workspace.files();
+        let path = &self.files[file].key;
+        let find_unit = || {
+            let analyzer = analyzers::of(path, files)?;
+            Some(Unit { analyzer, path: analyzer.unit_of(path, files)? })
+        };
+        if let Some(unit) = quietly(find_unit).flatten() {
+            return Sorted::Member(unit);
+        }
+        let outcome = self.check_file(file);
+        files.release(path);
+        Sorted::Alone(outcome)
+    }
+
+    /// Returns the batches with each one after its prerequisites, as far as there are no cycles.
+    fn in_order<'b>(&self, batches: &'b [Batch]) -> Vec<&'b Batch> {
+        let files = self.workspace.files();
+        let find = |Batch { unit, .. }: &Batch| {
+            quietly(|| unit.analyzer.prerequisites(&unit.path, files)).unwrap_or_default()
+        };
+        let mut prerequisites = self.map(batches, find);
+        let positions: HashMap<&Path, usize> =
+            batches.iter().map(|batch| &*batch.unit.path).zip(0..).collect();
+        let mut is_reached = vec![false; batches.len()];
+        let mut ordered = Vec::with_capacity(batches.len());
+        for first in 0..batches.len() {
+            let mut path =
+                Vec::from_iter((!mem::replace(&mut is_reached[first], true)).then_some(first));
+            while let Some(&current) = path.last() {
+                let Some(needed) = prerequisites[current].pop() else {
+                    ordered.extend(path.pop().map(|done| &batches[done]));
+                    continue;
+                };
+                let next = positions.get(&*needed).copied();
+                path.extend(next.filter(|next| !mem::replace(&mut is_reached[*next], true)));
+            }
+        }
+        ordered
+    }
+
+    fn check_batch(
+        &self,
+        Batch { unit, files: members }: &Batch,
+        has_few_units: bool,
+    ) -> Vec<Outcome> {
+        let files = self.workspace.files();
+        let path = |file: &usize| &*self.files[*file].key;
+        if has_few_units || members.len() > LARGE_UNIT {
+            self.map(members, |file| {
+                quietly(|| {
+                    files.get::<Linted>(path(file));
+                    unit.analyzer.index(path(file), files);
+                })
+            });
+        }
+        let outcomes = members.iter().map(|file| self.check_file(*file)).collect();
+        files.release(&unit.path);
+        members.iter().for_each(|file| files.release(path(file)));
+        outcomes
+    }
+
+    fn check_file(&self, index: usize) -> Outcome {
+        let file = &self.files[index];
+        let files = self.workspace.files();
+        let check = || {
+            let checked = files.get::<CheckedFile>(&file.key);
+            let directives = &checked.linted.directives;
+            if let Some(skip) =
+                checked.skip_cause.and_then(|cause| self.skip(file, cause, directives))
+            {
+                return (State::Skipped(skip), None);
+            }
+            let may_be_unread = checked.linted.report.text.is_empty() && file.is_requested();
+            let error = may_be_unread.then(|| files.get::<Text>(&file.key).take_error()).flatten();
+            (State::Checked(AssertUnwindSafe(checked)), error.map(Problem::from))
+        };
+        let (state, problem) = Problem::catch(&file.entry.path, check)
+            .unwrap_or_else(|problem| (State::Failed, Some(problem)));
+        self.progress.fetch_add(1, Ordering::Relaxed);
+        Outcome { file: index, state, problem }
+    }
+}

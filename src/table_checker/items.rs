@@ -1,0 +1,302 @@
+//! The nodes of a unit with their declarations in the schema, and with links to the blocks around them.
+//!
+//! The `content` of `dynamic "x"` appears as a block `x` without labels, next to the `dynamic` block.
+
+use super::Tool;
+use crate::db::ParsedFile;
+use crate::schema::rules::AttributeRules;
+use crate::schema::{BodyId, Labels};
+use crate::span::{Name, Span};
+use crate::syntax::document::{Dynamic, Items, Node, ValueRef};
+use std::borrow::Cow;
+use std::iter::successors;
+use std::ops::Deref;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// Maximum nesting depth of the blocks that are read.
+const MAX_DEPTH: usize = 64;
+
+/// All attributes and blocks of a unit.
+pub(crate) struct UnitItems<'t> {
+    pub(crate) paths: &'t [PathBuf],
+    pub(crate) parsed: &'t [Arc<ParsedFile>],
+    /// Whether all items of all files were read.
+    pub(crate) is_complete: bool,
+    tool: &'static Tool,
+    entries: Vec<Entry<'t>>,
+    top_level: Vec<usize>,
+}
+
+/// An attribute or a block.
+pub(crate) struct Entry<'t> {
+    pub(crate) node: Node<'t>,
+    /// The index of its file.
+    pub(crate) file: usize,
+    /// In JSON, only what the schema declares as a block is one.
+    pub(crate) is_block: bool,
+    /// The declaration of an attribute.
+    pub(crate) rules: Option<&'static AttributeRules>,
+    /// The declaration of the body of a block.
+    pub(crate) body: Option<BodyId>,
+    /// For a `dynamic` block and its content, the name of the current element.
+    pub(super) iterator: Option<Cow<'t, str>>,
+    key: Name<'t>,
+    labels: Vec<Name<'t>>,
+    /// The `dynamic` block whose content it is.
+    generator: Option<usize>,
+    parent: Option<usize>,
+    children: Vec<usize>,
+}
+
+/// An [`Entry`] with access to those around it.
+#[derive(Clone, Copy)]
+pub(crate) struct Item<'t> {
+    unit: &'t UnitItems<'t>,
+    pub(crate) id: usize,
+}
+
+/// The body that is being read.
+#[derive(Clone, Copy)]
+struct Position {
+    parent: Option<usize>,
+    declared: Option<BodyId>,
+    depth: usize,
+}
+
+impl<'t> UnitItems<'t> {
+    pub(super) fn new(
+        tool: &'static Tool,
+        paths: &'t [PathBuf],
+        parsed: &'t [Arc<ParsedFile>],
+    ) -> Self {
+        let mut unit = Self {
+            paths,
+            parsed,
+            is_complete: true,
+            tool,
+            entries: Vec::new(),
+            top_level: Vec::new(),
+        };
+        let (_, root) = tool.schema.root();
+        for (index, (path, file)) in paths.iter().zip(parsed).enumerate() {
+            if !tool.rules.describes(path, file) {
+                continue;
+            }
+            unit.is_complete &= file.valid_document().is_some();
+            if let Some(document) = file.document() {
+                let position = Position { parent: None, declared: Some(root), depth: 0 };
+                unit.add_all(document.top_level_of_file(index), position);
+            }
+        }
+        unit
+    }
+
+    fn add_all(&mut self, items: Items<'t>, position: Position) {
+        for node in items.iter() {
+            self.add(node, position);
+        }
+    }
+
+    fn add(&mut self, node: Node<'t>, position: Position) {
+        let outer = position.declared.map(|id| self.tool.body(id));
+        let declared = outer.and_then(|outer| outer.block(&node.name()));
+        let is_block = if node.is_json() { declared.is_some() } else { node.is_block() };
+        if !is_block {
+            let id = self.push(node, position);
+            let attribute = outer.and_then(|outer| outer.attribute(&node.name()));
+            self.entries[id].rules = attribute.and_then(|attribute| attribute.rules.as_deref());
+            return;
+        }
+        let label_count = match declared.map(|block| block.labels) {
+            Some(Labels::Exactly(count)) => count,
+            Some(Labels::Optional) | None => 0,
+        };
+        for block in node.blocks(label_count).into_iter().filter(|block| block.is_block()) {
+            self.add_block(block, position);
+        }
+    }
+
+    /// Adds a block with everything in it, and returns its id.
+    fn add_block(&mut self, block: Node<'t>, position: Position) -> usize {
+        let id = self.push(block, position);
+        self.entries[id].is_block = true;
+        self.entries[id].labels = block.labels();
+        if position.depth > MAX_DEPTH {
+            self.is_complete = false;
+            return id;
+        }
+        let outer = position.declared.map(|id| self.tool.body(id));
+        let body = outer.and_then(|outer| Some(outer.block(&block.name())?.body));
+        self.entries[id].body = body;
+        let inside = Position { parent: Some(id), declared: body, depth: position.depth + 1 };
+        let is_dynamic = block.is("dynamic") && position.depth > 0;
+        let Some(dynamic) = is_dynamic.then(|| Dynamic::new(block)).flatten() else {
+            self.add_all(block.items(), inside);
+            return id;
+        };
+        self.entries[id].iterator = Some(dynamic.iterator.clone());
+        for node in block.items().iter().filter(|node| !(node.is("content") && node.is_block())) {
+            self.add(node, inside);
+        }
+        for content in dynamic.generated() {
+            let generated = self.add_block(content, Position { depth: inside.depth, ..position });
+            self.entries[generated].iterator = Some(dynamic.iterator.clone());
+            self.entries[generated].generator = Some(id);
+        }
+        id
+    }
+
+    /// Adds a node as an attribute without a declaration, and returns its id.
+    fn push(&mut self, node: Node<'t>, position: Position) -> usize {
+        let id = self.entries.len();
+        self.entries.push(Entry {
+            node,
+            file: node.file,
+            is_block: false,
+            rules: None,
+            body: None,
+            iterator: None,
+            key: node.key(),
+            labels: Vec::new(),
+            generator: None,
+            parent: position.parent,
+            children: Vec::new(),
+        });
+        match position.parent {
+            Some(parent) => self.entries[parent].children.push(id),
+            None => self.top_level.push(id),
+        }
+        id
+    }
+
+    pub(super) fn item(&'t self, id: usize) -> Item<'t> {
+        Item { unit: self, id }
+    }
+
+    /// Returns the items at any depth, each before those inside of it.
+    pub(crate) fn all(&'t self) -> impl ExactSizeIterator<Item = Item<'t>> {
+        (0..self.entries.len()).map(|id| self.item(id))
+    }
+
+    pub(crate) fn top_level(&'t self) -> impl Iterator<Item = Item<'t>> {
+        self.top_level.iter().map(|id| self.item(*id))
+    }
+
+    /// Returns the items at a path of names from the top level, such as `job.group`.
+    pub(crate) fn select(&'t self, path: &str) -> Vec<Item<'t>> {
+        select(self.top_level(), path)
+    }
+
+    /// Returns the innermost item in which a span of a file starts.
+    pub(super) fn around(&'t self, file: usize, span: Span) -> Option<Item<'t>> {
+        let mut found = None;
+        let mut siblings = &self.top_level;
+        loop {
+            let starts_before = |id: &usize| {
+                let node = self.entries[*id].node;
+                (node.file, node.extent().start) <= (file, span.start)
+            };
+            // A `dynamic` block precedes its content, and can end after it.
+            let mut candidates =
+                siblings[..siblings.partition_point(starts_before)].iter().rev().take(2);
+            let contains = |id: &&usize| {
+                let node = self.entries[**id].node;
+                node.file == file && span.start < node.extent().end
+            };
+            let Some(&id) = candidates.find(contains) else { return found };
+            found = Some(self.item(id));
+            siblings = &self.entries[id].children;
+        }
+    }
+}
+
+fn select<'t>(items: impl Iterator<Item = Item<'t>>, path: &str) -> Vec<Item<'t>> {
+    match path.split_once('.') {
+        Some((name, rest)) => {
+            items.filter(|item| item.name() == name).flat_map(|item| item.select(rest)).collect()
+        }
+        None => items.filter(|item| item.name() == path).collect(),
+    }
+}
+
+impl<'t> Deref for Item<'t> {
+    type Target = Entry<'t>;
+
+    fn deref(&self) -> &Entry<'t> {
+        self.entry()
+    }
+}
+
+impl<'t> Item<'t> {
+    fn entry(self) -> &'t Entry<'t> {
+        &self.unit.entries[self.id]
+    }
+
+    pub(crate) fn path(self) -> &'t Path {
+        &self.unit.paths[self.file]
+    }
+
+    /// Returns the name of an attribute or the type of a block.
+    pub(crate) fn key(self) -> &'t Name<'t> {
+        &self.entry().key
+    }
+
+    pub(crate) fn name(self) -> &'t str {
+        &self.key().text
+    }
+
+    pub(crate) fn labels(self) -> &'t [Name<'t>] {
+        &self.entry().labels
+    }
+
+    pub(crate) fn label(self) -> Option<&'t str> {
+        Some(&self.labels().first()?.text)
+    }
+
+    pub(crate) fn value(self) -> Option<ValueRef<'t>> {
+        self.node.value().filter(|_| !self.is_block)
+    }
+
+    /// Returns the span of the value of an attribute, or of the header of a block.
+    pub(crate) fn span(self) -> Span {
+        if self.is_block { self.node.header() } else { self.node.value_span() }
+    }
+
+    pub(crate) fn parent(self) -> Option<Self> {
+        Some(self.unit.item(self.parent?))
+    }
+
+    /// Checks whether it is directly in a block of this type.
+    pub(crate) fn is_in(self, block_type: &str) -> bool {
+        self.parent().is_some_and(|parent| parent.name() == block_type)
+    }
+
+    /// Returns the item and the blocks around it, from the inside to the outside.
+    pub(crate) fn ancestors(self) -> impl Iterator<Item = Self> {
+        successors(Some(self), |item| item.parent())
+    }
+
+    /// Returns the item at the top level that is or contains this one.
+    pub(crate) fn top(self) -> Self {
+        self.ancestors().last().unwrap_or(self)
+    }
+
+    /// Returns the `dynamic` block whose content this is.
+    pub(super) fn generator(self) -> Option<Self> {
+        Some(self.unit.item(self.generator?))
+    }
+
+    pub(crate) fn children(self) -> impl Iterator<Item = Self> {
+        self.entry().children.iter().map(move |id| self.unit.item(*id))
+    }
+
+    pub(crate) fn attribute(self, name: &str) -> Option<Self> {
+        self.children().find(|child| child.name() == name && !child.is_block)
+    }
+
+    /// Returns the items at a path of names in this block.
+    pub(crate) fn select(self, path: &str) -> Vec<Self> {
+        select(self.children(), path)
+    }
+}

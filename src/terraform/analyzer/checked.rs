@@ -1,0 +1,186 @@
+//! The check of one module: its passes, its types and its other rules.
+//!
+//! A module is first checked with its own files. Only if that finds something is the repository
+//! searched for what can refute it: Terragrunt units, and modules that share its files.
+
+use super::queries::Queries;
+use super::{deployed, omissions};
+use crate::analysis::{MemberReport, Passes, UnitFile};
+use crate::db::{Derived, Files};
+use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::languages::Family;
+use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};
+use crate::omission::Omissions;
+use crate::span::Span;
+use crate::terraform::checks;
+use crate::terraform::model::{Gap, Module, ModuleFile, References, Sources, SymbolKind, callers};
+use crate::terraform::pass::{ModulePass, ModuleQueries};
+use foldhash::HashSet;
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::sync::Arc;
+
+/// A module with the diagnostics that it has if no other module shares its files.
+pub(super) struct CheckedModule {
+    pub(super) module: Arc<Module>,
+    /// For each file, with the diagnostics in the order of their spans.
+    pub(super) members: Vec<MemberReport>,
+    pub(super) omissions: Omissions,
+    /// The lints that nothing outside of the module can refute.
+    self_contained: Vec<&'static str>,
+}
+
+impl Derived for CheckedModule {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let own = files.get::<Module>(directory);
+        let passes = files.engine().passes(&mut own.files.iter().map(|file| &*file.path), files);
+        let check = |module: &Arc<Module>| Self::new(module, &passes, files);
+        // An undefined name needs the search in any case.
+        let has_undefined = passes.need_analysis_of(Family::Terraform, files)
+            && References::of(&own, files).undefined(&own).next().is_some();
+        let alone = (!has_undefined).then(|| check(&own));
+        let needs_search = alone
+            .as_ref()
+            .is_none_or(|alone| alone.diagnostics().any(|found| alone.may_depend_on_others(found)));
+        let checked = match needs_search.then(|| deployed::with_added_files(&own, files)).flatten()
+        {
+            Some(whole) => check(&Arc::new(whole)),
+            None => alone.unwrap_or_else(|| check(&own)),
+        };
+        // With the checks of its single files, nothing is left that needs the syntax.
+        for file in own.files.iter().filter(|file| files.is_requested(&file.path)) {
+            files.engine().file_report(&file.path, files);
+        }
+        own.release(files);
+        checked
+    }
+}
+
+impl CheckedModule {
+    fn new(module: &Arc<Module>, passes: &Passes, files: Files<'_>) -> Self {
+        let mut checked = Self {
+            module: Arc::clone(module),
+            members: vec![MemberReport::default(); module.files.len()],
+            omissions: Omissions::default(),
+            self_contained: passes.self_contained(),
+        };
+        if module.files.is_empty() {
+            return checked;
+        }
+        let sources = Sources::new(module, files);
+        let queries = Queries::new(module, &sources, files);
+        let mut found = checked.run_passes_and_checks(&queries, passes);
+        if passes.need_analysis_besides::<ModulePass>(Family::Terraform, files) {
+            checked.omissions.extend(&queries.typing().omissions);
+            add_type_errors(&queries, &mut found);
+        }
+        found.retain(|found| module.files[found.file].is_own());
+        found.sort_by_key(|found| found.diagnostic.span);
+        for FileDiagnostic { file, diagnostic } in found {
+            checked.members[file].diagnostics.push(diagnostic);
+        }
+        // Only the providers know which values an excerpt must not show.
+        let has_diagnostics = |file: &ModuleFile| {
+            file.is_own() && !files.engine().file_report(&file.path, files).diagnostics.is_empty()
+        };
+        if queries.has_typing()
+            || checked.diagnostics().next().is_some()
+            || module.files.iter().any(has_diagnostics)
+        {
+            for (member, sensitive) in checked.members.iter_mut().zip(&queries.typing().sensitive) {
+                member.sensitive.clone_from(sensitive);
+            }
+        }
+        checked
+    }
+
+    /// Checks whether files outside of the module may show that a diagnostic is wrong.
+    pub(super) fn is_refutable(&self, found: &Diagnostic) -> bool {
+        !self.self_contained.contains(&found.lint)
+    }
+
+    /// Like [`Self::is_refutable`], for the diagnostic or its fix.
+    pub(super) fn may_depend_on_others(&self, found: &Diagnostic) -> bool {
+        self.is_refutable(found) || found.fix.is_some()
+    }
+
+    fn diagnostics(&self) -> impl Iterator<Item = &Diagnostic> {
+        self.members.iter().flat_map(|member| &member.diagnostics)
+    }
+
+    fn run_passes_and_checks(
+        &mut self,
+        queries: &Queries<'_>,
+        passes: &Passes,
+    ) -> Vec<FileDiagnostic> {
+        let Queries { sources, files, .. } = *queries;
+        let own = sources.module.files.iter().enumerate().filter(|(_, file)| file.is_own());
+        let valid = own.filter_map(|(index, file)| {
+            Some(UnitFile { index, path: &file.path, document: sources.valid_document(index)? })
+        });
+        let mut found = passes.run_on_unit(Family::Terraform, &valid.collect::<Vec<_>>(), queries);
+        let needs_checks = passes.need_analysis_of(Family::Terraform, files);
+        if !needs_checks && passes.of_type::<ModulePass>().next().is_none() {
+            return found;
+        }
+        let fragment = as_fragment(queries, &mut found);
+        let module = fragment.as_ref().unwrap_or(sources.module);
+        for (lint, pass) in passes.of_type::<ModulePass>() {
+            found.extend(pass.run(module, queries, passes.options_of(lint)));
+        }
+        if needs_checks {
+            omissions::add_all(module, queries, &mut self.omissions);
+            found.extend(checks::check(module, sources, queries, files));
+        }
+        found
+    }
+}
+
+/// Returns the module with a gap, if it looks like a part that another program completes.
+fn as_fragment(queries: &Queries<'_>, found: &mut Vec<FileDiagnostic>) -> Option<Module> {
+    let module = queries.sources.module;
+    let (file, reference) = queries.references().sign_of_fragment(module)?;
+    if module.is_deployed || !callers(&module.directory, queries.files).is_empty() {
+        return None;
+    }
+    if module.is_complete {
+        found.push(FileDiagnostic { file, diagnostic: unknown_symbol::fragment(reference.span) });
+    }
+    let mut fragment = module.clone();
+    fragment.add_gap(Gap::unknown("it uses variables but defines none"));
+    Some(fragment)
+}
+
+/// Adds the mistakes that inference has found, unless a pass has reported them.
+fn add_type_errors(queries: &Queries<'_>, found: &mut Vec<FileDiagnostic>) {
+    let module = queries.sources.module;
+    let errors = queries.typing().diagnostics(module, queries.files);
+    if errors.is_empty() {
+        return;
+    }
+    // `unknown-symbol` reports the outputs that a local module does not have.
+    let is_local = |call: &str| {
+        module
+            .named(SymbolKind::Module, &[call])
+            .and_then(|call| call.source()?.local_path())
+            .is_some()
+    };
+    let outputs =
+        queries.references().required_outputs(module).filter(|required| is_local(required.call));
+    let output_starts: BTreeSet<_> =
+        outputs.map(|required| (required.file, required.output.span.start)).collect();
+    let is_about_output = |FileDiagnostic { file, diagnostic }: &FileDiagnostic| {
+        let Span { start, end } = diagnostic.span;
+        [unknown_attribute::NAME, invalid_index::NAME].contains(&diagnostic.lint)
+            && output_starts.range((*file, start)..(*file, end)).next().is_some()
+    };
+    let place = |found: &FileDiagnostic| (found.file, found.diagnostic.span, found.diagnostic.lint);
+    let reported: HashSet<_> = found.iter().map(place).collect();
+    // The body of a loop is visited for each element.
+    let mut seen = HashSet::default();
+    let is_new = |error: &FileDiagnostic| {
+        !reported.contains(&place(error))
+            && seen.insert((place(error), error.diagnostic.message.clone()))
+    };
+    found.extend(errors.into_iter().filter(|error| !is_about_output(error)).filter(is_new));
+}

@@ -1,0 +1,141 @@
+//! The answers to what passes ask about a module. Each is computed when it is first needed.
+
+use crate::analysis::{Resource, TypedUnit};
+use crate::db::Files;
+use crate::diagnostic::{RelatedFile, Severity};
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::terraform::model::{
+    Argument, Declaration, Module, References, Sources, SymbolKind, callers,
+};
+use crate::terraform::pass::ModuleQueries;
+use crate::terraform::typing::Typing;
+use crate::types::{Marks, Type};
+use foldhash::HashMap;
+use hcl_edit::expr::{Expression, TraversalOperator};
+use std::cell::{OnceCell, RefCell};
+use std::sync::Arc;
+
+pub(super) struct Queries<'a> {
+    module: &'a Arc<Module>,
+    pub(super) sources: &'a Sources<'a>,
+    pub(super) files: Files<'a>,
+    references: OnceCell<References>,
+    typing: OnceCell<Arc<Typing>>,
+    /// By the id of the call.
+    called: RefCell<HashMap<usize, Option<Arc<Module>>>>,
+    /// By the id of the variable.
+    nullable: RefCell<HashMap<usize, bool>>,
+}
+
+impl<'a> Queries<'a> {
+    pub(super) fn new(module: &'a Arc<Module>, sources: &'a Sources<'a>, files: Files<'a>) -> Self {
+        Self {
+            module,
+            sources,
+            files,
+            references: OnceCell::new(),
+            typing: OnceCell::new(),
+            called: RefCell::default(),
+            nullable: RefCell::default(),
+        }
+    }
+
+    pub(super) fn typing(&self) -> &Typing {
+        self.typing.get_or_init(|| Typing::of(self.module, self.files))
+    }
+
+    pub(super) fn has_typing(&self) -> bool {
+        self.typing.get().is_some()
+    }
+
+    /// Checks whether a variable is `null` by default, the module tests it for that, or it is given
+    /// something that is not a written list or object.
+    fn may_be_null(&self, variable: &Declaration) -> bool {
+        let items = self.sources.items(variable);
+        let written = |name: &str| items.iter().find(|item| item.is(name)).map(|item| item.word());
+        if written("nullable") == Some("false") {
+            return false;
+        }
+        let name = variable.symbol.name();
+        let tests = ["==", "!="].map(|operator| format!("var.{name} {operator} null"));
+        let has_test =
+            |file: usize| tests.iter().any(|test| self.sources.text(file).contains(test));
+        let may_pass_null =
+            |argument: &Argument| *argument.name.name == *name && !argument.is_collection;
+        let caller_may_pass_null = |caller: &Module| {
+            caller.call_blocks().flat_map(|block| &block.call.arguments).any(may_pass_null)
+        };
+        written("default").is_some_and(|default| !default.starts_with(['[', '{']))
+            || (0..self.module.files.len()).any(has_test)
+            || self.module.files.iter().flat_map(|file| &file.values).any(may_pass_null)
+            || callers(&self.module.directory, self.files)
+                .iter()
+                .any(|caller| caller_may_pass_null(&self.files.get(caller)))
+    }
+}
+
+impl ModuleQueries for Queries<'_> {
+    fn references(&self) -> &References {
+        self.references.get_or_init(|| References::of(self.module, self.files))
+    }
+
+    fn called(&self, call: &Declaration) -> Option<Arc<Module>> {
+        let mut called = self.called.borrow_mut();
+        called.entry(call.id).or_insert_with(|| self.module.called(call, self.files)).clone()
+    }
+
+    fn text(&self, file: usize) -> Arc<str> {
+        Arc::clone(&self.sources.parsed(file).text)
+    }
+
+    fn related(&self, file: usize) -> Arc<RelatedFile> {
+        let source = &self.module.files[file];
+        if source.is_own() {
+            return self.files.get(&source.path);
+        }
+        Arc::new(RelatedFile::new(self.files.shown(&source.path), self.sources.text(file)))
+    }
+
+    fn severity_at(&self, file: usize, span: Span) -> Severity {
+        self.typing().severity_at(file, span)
+    }
+}
+
+impl TypedUnit for Queries<'_> {
+    fn type_at(&self, file: usize, span: Span) -> Option<Type> {
+        // An override file that is not there yet can change any type.
+        let marks = Marks::DEFERRED.when(!self.module.is_complete);
+        Some(self.typing().types.get(file, span)?.marked(marks))
+    }
+
+    fn resources(&self, type_name: &str) -> Vec<Resource<'_>> {
+        let is_wanted = |declaration: &&Declaration| {
+            declaration.symbol.kind == SymbolKind::Resource
+                && declaration.symbol.type_name() == Some(type_name)
+                && self.module.is_reliable(declaration)
+        };
+        let resource = |declaration: &Declaration| {
+            let block: Node<'_> = self.sources.nodes(declaration).next()?;
+            let schema = self.typing().schemas[declaration.id].clone();
+            Some(Resource { block, items: self.sources.items(declaration), schema })
+        };
+        self.module.declarations.iter().filter(is_wanted).filter_map(resource).collect()
+    }
+
+    fn is_never_null(&self, expression: &Expression) -> bool {
+        if let Expression::Traversal(traversal) = expression
+            && traversal.expr.as_variable().is_some_and(|root| root.as_str() == "var")
+            && let [step] = &traversal.operators[..]
+            && let TraversalOperator::GetAttr(name) = step.value()
+            && let Some(variable) = self.module.named(SymbolKind::Variable, &[name])
+        {
+            return !*self
+                .nullable
+                .borrow_mut()
+                .entry(variable.id)
+                .or_insert_with(|| self.may_be_null(variable));
+        }
+        false
+    }
+}

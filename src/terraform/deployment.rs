@@ -1,0 +1,52 @@
+//! What a program that runs Terraform, which is Terragrunt, adds to modules. Terraform cannot import it,
+//! so the engine hands it over as an [`Orchestrator`].
+
+use super::editor::UseSearch;
+use crate::db::Files;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The identifier that replaces unknown parts of generated files.
+pub(crate) const UNKNOWN_NAME: &str = "__unknown__";
+
+/// A directory from which a module is run with further files: a unit of Terragrunt.
+#[derive(Default, PartialEq, Eq)]
+pub(crate) struct Deployment {
+    pub(crate) directory: PathBuf,
+    /// Its own configuration, followed by those that it includes. Empty for any other directory.
+    pub(crate) configs: Vec<PathBuf>,
+    /// The directories of the local modules that it runs; several if that depends on a condition.
+    pub(crate) modules: Vec<PathBuf>,
+    pub(crate) generated: Vec<Generated>,
+    /// Whether it may generate further files.
+    pub(crate) is_partial: bool,
+    /// The files whose text it reads.
+    pub(crate) templates: Vec<PathBuf>,
+}
+
+/// A Terraform file that a deployment generates.
+#[derive(PartialEq, Eq, Hash)]
+pub(crate) struct Generated {
+    /// The configuration with the `generate` block.
+    pub(crate) origin: PathBuf,
+    pub(crate) name: PathBuf,
+    pub(crate) text: Arc<str>,
+}
+
+pub(crate) trait Orchestrator: Sync {
+    /// Returns the deployment in a directory, which is empty if there is none.
+    fn deployment_in(&self, directory: &Path, files: Files<'_>) -> Arc<Deployment>;
+
+    /// Returns the deployments that run or may run a module. Searches the repository.
+    fn deployments_of(&self, module: &Path, files: Files<'_>) -> Vec<Arc<Deployment>>;
+
+    /// Checks whether a deployment reads the text of a file. Searches the repository.
+    fn is_template(&self, path: &Path, files: Files<'_>) -> bool;
+
+    /// Refuses a rename if a deployment may use the symbol in a way that cannot be changed.
+    fn check_rename(&self, search: &UseSearch<'_>) -> Result<(), String>;
+}
+
+pub(super) fn orchestrator(files: Files<'_>) -> &'static dyn Orchestrator {
+    *files.option().expect("a project gives its workspace the orchestrator")
+}

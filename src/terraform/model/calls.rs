@@ -1,0 +1,177 @@
+//! The calls between modules.
+
+use super::files::terraform_files;
+use super::{Declaration, FileDefinitions, Module, SymbolKind, installed};
+use crate::db::{Derived, Files, Listing};
+use foldhash::{HashMap, HashSet};
+use std::collections::BTreeSet;
+use std::ops::Deref;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// Maximum depth of nested calls that are followed.
+const MAX_DEPTH: usize = 32;
+
+impl Module {
+    /// Returns the directory of the module that a call runs, or why it is not known.
+    pub(crate) fn target(
+        &self,
+        call: &Declaration,
+        files: Files<'_>,
+    ) -> Result<PathBuf, &'static str> {
+        let source = call.source().ok_or("the source is not a constant")?;
+        if let Some(path) = source.local_path() {
+            return files
+                .directory(&self.directory, &*path)
+                .ok_or("the source is not a directory of the repository");
+        }
+        let version = match call.call().and_then(|call| call.version.as_ref()) {
+            Some(version) if version.text.as_deref() == Some("") => None,
+            Some(version) => Some(version.constraint().ok_or("the version is not a constant")?),
+            None => None,
+        };
+        let wanted = installed::Wanted { name: call.symbol.name(), source, version };
+        installed::find(&self.directory, &wanted, files)
+            .ok_or("the module is not installed; run `terraform get`")
+    }
+
+    /// Returns the module that a call runs, if it is local or installed. For a caller with `*.tofu`
+    /// files, it does not have the files that OpenTofu skips.
+    pub(crate) fn called(&self, call: &Declaration, files: Files<'_>) -> Option<Arc<Self>> {
+        let called = files.get::<Self>(&self.target(call, files).ok()?);
+        if !called.files.iter().any(|file| file.is_replaced) || !self.has_tofu_files() {
+            return Some(called);
+        }
+        let read = called.files.iter().filter(|file| !file.is_replaced).cloned().collect();
+        Some(Arc::new(called.with_files(read)))
+    }
+}
+
+/// Directories of modules, sorted.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(crate) struct Directories(Arc<[PathBuf]>);
+
+impl Deref for Directories {
+    type Target = [PathBuf];
+
+    fn deref(&self) -> &[PathBuf] {
+        &self.0
+    }
+}
+
+impl FromIterator<PathBuf> for Directories {
+    fn from_iter<I: IntoIterator<Item = PathBuf>>(directories: I) -> Self {
+        Self(BTreeSet::from_iter(directories).into_iter().collect())
+    }
+}
+
+/// Returns the local modules that the module in `directory` calls. Only reads files that may have calls.
+pub(crate) fn local_calls(directory: &Path, files: Files<'_>) -> Directories {
+    files.get::<LocalCalls>(directory).0.clone()
+}
+
+#[derive(PartialEq, Eq)]
+struct LocalCalls(Directories);
+
+impl Derived for LocalCalls {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let mut called = Vec::new();
+        let listing = files.get::<Listing>(directory);
+        let may_call =
+            |path: &&Path| files.may_contain(path, "\".") && files.may_contain(path, "module");
+        for path in terraform_files(&listing).filter(may_call) {
+            let file = files.get::<FileDefinitions>(path);
+            let paths =
+                file.definitions.iter().filter_map(|definition| definition.source()?.local_path());
+            called.extend(paths.filter_map(|path| files.directory(directory, &*path)));
+        }
+        Self(called.into_iter().collect())
+    }
+}
+
+/// Returns the modules that call the module in `directory`. Searches the repository.
+pub(crate) fn callers(directory: &Path, files: Files<'_>) -> Directories {
+    files.get::<Callers>(directory).0.clone()
+}
+
+#[derive(PartialEq, Eq)]
+struct Callers(Directories);
+
+impl Derived for Callers {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let graph = files.get::<CallGraph>(&files.repository(directory));
+        Self(graph.callers.get(directory).into_iter().flatten().cloned().collect())
+    }
+}
+
+/// The calls in a repository.
+struct CallGraph {
+    callers: HashMap<PathBuf, Vec<PathBuf>>,
+}
+
+impl Derived for CallGraph {
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let mut callers: HashMap<PathBuf, Vec<PathBuf>> = HashMap::default();
+        for (directory, _) in &files.tree(root).directories {
+            for called in local_calls(directory, files).iter() {
+                callers.entry(called.clone()).or_default().push(directory.clone());
+            }
+        }
+        Self { callers }
+    }
+}
+
+/// Returns `start`, followed by the directories that `next` leads to from it.
+pub(crate) fn reachable(start: &Path, next: impl Fn(&Path) -> Directories) -> Vec<PathBuf> {
+    let mut all = vec![start.to_owned()];
+    let mut seen = HashSet::from_iter([start.to_owned()]);
+    let mut visited = 0;
+    while let Some(directory) = all.get(visited) {
+        all.extend(next(directory).iter().filter(|next| seen.insert((*next).clone())).cloned());
+        visited += 1;
+    }
+    all
+}
+
+/// The local and installed modules that a module calls.
+#[derive(PartialEq, Eq)]
+struct Targets(Directories);
+
+impl Derived for Targets {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let module = files.get::<Module>(directory);
+        let calls = module
+            .declarations
+            .iter()
+            .filter(|declaration| declaration.symbol.kind == SymbolKind::Module);
+        Self(calls.filter_map(|call| module.target(call, files).ok()).collect())
+    }
+}
+
+/// Checks whether the calls below the module in `directory` end. If not, something that is computed
+/// from the called modules could wait for itself.
+pub(crate) fn has_finite_calls(directory: &Path, files: Files<'_>) -> bool {
+    files.get::<HasFiniteCalls>(directory).0
+}
+
+#[derive(PartialEq, Eq)]
+struct HasFiniteCalls(bool);
+
+impl Derived for HasFiniteCalls {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let mut level = BTreeSet::from([directory.to_owned()]);
+        for _ in 0..MAX_DEPTH {
+            level =
+                level.iter().flat_map(|caller| files.get::<Targets>(caller).0.to_vec()).collect();
+        }
+        Self(level.is_empty())
+    }
+}

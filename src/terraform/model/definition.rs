@@ -1,0 +1,212 @@
+//! What one block or attribute defines.
+
+use super::{ModuleSource, Place, Symbol, Variable};
+use crate::span::Span;
+use crate::syntax::document::NodeId;
+use crate::version::Constraint;
+
+/// A definition of a symbol in a file.
+#[derive(Clone, Debug)]
+pub(crate) struct Definition {
+    pub(crate) symbol: Symbol,
+    /// The span of its name, without quotes.
+    pub(crate) name: Span,
+    /// The span from the type of the block to its last label, or the name of a local value.
+    pub(crate) header: Span,
+    /// The span of the whole block or attribute.
+    pub(crate) span: Span,
+    /// The block or attribute. An entry of `configuration_aliases` has none.
+    pub(crate) node: Option<NodeId>,
+    pub(crate) repetition: Option<Repetition>,
+    pub(crate) details: Details,
+}
+
+/// The argument that gives a resource or a module call several instances.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Repetition {
+    Count,
+    ForEach,
+}
+
+impl Repetition {
+    pub(crate) const fn argument(self) -> &'static str {
+        match self {
+            Self::Count => "count",
+            Self::ForEach => "for_each",
+        }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Details {
+    Local,
+    Variable(Variable),
+    Output {
+        has_description: bool,
+    },
+    /// Of a resource, a data source or an ephemeral resource.
+    Resource(Resource),
+    Call(Box<Call>),
+    Provider(ProviderBlock),
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Resource {
+    /// The name of the provider, if it is not the first word of the type.
+    pub(crate) provider: Option<Box<str>>,
+    /// Whether there are conditions, which are checked even if nothing refers to the resource.
+    pub(crate) has_conditions: bool,
+    /// The `check` block that contains the data source. It can only be used there.
+    pub(crate) check_block: Option<Span>,
+}
+
+#[derive(Clone, Default, Debug)]
+pub(crate) struct ProviderBlock {
+    pub(crate) version: Option<VersionText>,
+    /// Whether it is an entry of `configuration_aliases`, which the caller passes.
+    pub(crate) is_passed: bool,
+    /// Whether it sets anything but an alias and a version.
+    pub(crate) has_settings: bool,
+}
+
+/// A call of a module.
+#[derive(Clone, Default, Debug)]
+pub(crate) struct Call {
+    /// The source, if it is a literal.
+    pub(crate) source: Option<ModuleSource>,
+    pub(crate) version: Option<VersionText>,
+    /// What the module gets for its variables.
+    pub(crate) arguments: Vec<Argument>,
+    pub(crate) providers: Option<PassedProviders>,
+}
+
+/// A value for a variable, in a call or in a `*.tfvars` file.
+#[derive(Clone, Debug)]
+pub(crate) struct Argument {
+    pub(crate) name: Place,
+    /// Whether it is written as a list or an object, and so is not `null`.
+    pub(crate) is_collection: bool,
+}
+
+/// The `providers` of a call.
+#[derive(Clone, Debug)]
+pub(crate) enum PassedProviders {
+    Unknown,
+    Listed(Vec<PassedProvider>),
+}
+
+/// An entry such as `aws.source = aws.west`.
+#[derive(Clone, Debug)]
+pub(crate) struct PassedProvider {
+    pub(super) in_module: String,
+    pub(super) in_caller: String,
+}
+
+/// An attribute with a constraint for versions.
+#[derive(Clone, Default, Debug)]
+pub(crate) struct VersionText {
+    /// The text, if it is a constant.
+    pub(crate) text: Option<Box<str>>,
+    /// The span of the value, without quotes.
+    pub(crate) span: Span,
+}
+
+impl VersionText {
+    /// Returns the constraint, if it is known and valid.
+    pub(crate) fn constraint(&self) -> Option<Constraint> {
+        Constraint::parse(self.text.as_ref()?).ok()
+    }
+}
+
+impl Call {
+    /// Checks whether it can pass the provider configuration with this name in the called module.
+    pub(crate) fn may_pass(&self, configuration: &str) -> bool {
+        match &self.providers {
+            None => false,
+            Some(PassedProviders::Unknown) => true,
+            Some(PassedProviders::Listed(all)) => {
+                all.iter().any(|provider| provider.in_module == configuration)
+            }
+        }
+    }
+
+    /// Returns the local names in the called module that get a provider with another name.
+    pub(super) fn replaced_providers(&self) -> impl Iterator<Item = &str> {
+        let listed = match &self.providers {
+            Some(PassedProviders::Listed(all)) => &all[..],
+            Some(PassedProviders::Unknown) | None => &[],
+        };
+        listed.iter().filter_map(|provider| {
+            let name = first_name(&provider.in_module);
+            (name != first_name(&provider.in_caller)).then_some(name)
+        })
+    }
+}
+
+fn first_name(address: &str) -> &str {
+    address.split_once('.').map_or(address, |(name, _)| name)
+}
+
+impl Definition {
+    pub(crate) fn variable(&self) -> Option<Variable> {
+        if let Details::Variable(variable) = self.details { Some(variable) } else { None }
+    }
+
+    pub(crate) fn resource(&self) -> Option<&Resource> {
+        if let Details::Resource(resource) = &self.details { Some(resource) } else { None }
+    }
+
+    pub(crate) fn call(&self) -> Option<&Call> {
+        if let Details::Call(call) = &self.details { Some(call) } else { None }
+    }
+
+    pub(crate) fn provider(&self) -> Option<&ProviderBlock> {
+        if let Details::Provider(provider) = &self.details { Some(provider) } else { None }
+    }
+
+    /// Returns the source of a module call, if it is a literal.
+    pub(crate) fn source(&self) -> Option<&ModuleSource> {
+        self.call()?.source.as_ref()
+    }
+
+    /// Returns the local name of the provider that a resource uses, or that a block configures.
+    pub(crate) fn provider_name(&self) -> Option<&str> {
+        match &self.details {
+            Details::Resource(Resource { provider: Some(name), .. }) => Some(name),
+            Details::Resource(_) => self.symbol.type_name()?.split('_').next(),
+            Details::Provider(_) => Some(first_name(self.symbol.full_name())),
+            _ => None,
+        }
+    }
+
+    /// Applies a definition of the same symbol in an override file.
+    pub(super) fn apply_override(&mut self, other: &Self) {
+        self.repetition = other.repetition.or(self.repetition);
+        match (&mut self.details, &other.details) {
+            (Details::Variable(own), Details::Variable(other)) => own.combine(*other),
+            (Details::Output { has_description }, Details::Output { has_description: other }) => {
+                *has_description |= other
+            }
+            (Details::Resource(own), Details::Resource(other)) => {
+                own.provider = other.provider.clone().or(own.provider.take());
+            }
+            (Details::Call(own), Details::Call(other)) => {
+                own.source = other.source.clone().or(own.source.take());
+                own.version = other.version.clone().or(own.version.take());
+                own.providers = other.providers.clone().or(own.providers.take());
+                own.arguments.extend_from_slice(&other.arguments);
+            }
+            _ => {}
+        }
+    }
+}
+
+impl Variable {
+    /// Adds what another definition of the variable has.
+    pub(super) fn combine(&mut self, other: Self) {
+        self.has_type |= other.has_type;
+        self.collection = other.collection.or(self.collection);
+        self.has_default |= other.has_default;
+        self.has_description |= other.has_description;
+    }
+}

@@ -1,0 +1,364 @@
+//! What a file defines and requires. This needs its outline, and hardly any trees.
+
+use super::definition::PassedProvider;
+use super::{
+    Argument, Call, Definition, Details, ModuleSource, PassedProviders, Place, ProviderBlock,
+    Repetition, Resource, Role, Symbol, SymbolKind, Variable, VersionText,
+};
+use crate::db::{Derived, Files, ParsedFile};
+use crate::span::{Name, Span};
+use crate::syntax::document::{Document, Node, ValueRef};
+use crate::syntax::literal::trimmed;
+use crate::syntax::token::TokenKind;
+use crate::types::{Type, convert, infer_constant};
+use smallvec::SmallVec;
+use std::path::Path;
+use std::sync::Arc;
+
+/// Arguments of a `module` block that are not passed to the module.
+const META_ARGUMENTS: [&str; 6] =
+    ["count", "depends_on", "for_each", "ignore_nested_deprecations", "lifecycle", "locals"];
+
+#[derive(Default, Debug)]
+pub(crate) struct FileDefinitions {
+    pub(crate) role: Role,
+    /// The name of the file, without extensions.
+    pub(crate) stem: Box<str>,
+    pub(crate) definitions: Vec<Arc<Definition>>,
+    /// The variables that a `*.tfvars` file sets.
+    pub(crate) values: Vec<Argument>,
+    pub(crate) required_providers: Vec<RequiredProvider>,
+    pub(crate) required_versions: Vec<VersionText>,
+    /// The headers of the `terraform` blocks.
+    pub(crate) settings: Vec<Span>,
+    /// The header of the first block that only a root module has: `backend` or `cloud`.
+    pub(crate) backend: Option<Span>,
+    /// The labels of the `check` blocks.
+    pub(crate) checks: Vec<Place>,
+    /// The text, if definitions may be missing because it cannot be read or has syntax errors.
+    pub(crate) broken_text: Option<Arc<str>>,
+}
+
+/// An entry of `required_providers`.
+#[derive(Debug)]
+pub(crate) struct RequiredProvider {
+    pub(crate) name: Place,
+    pub(crate) source: ProviderSource,
+    pub(crate) version: Option<VersionText>,
+}
+
+#[derive(Default, PartialEq, Eq, Debug)]
+pub(crate) enum ProviderSource {
+    /// There is no `source`, so the name decides.
+    Implied,
+    Written(Box<str>),
+    #[default]
+    Unknown,
+}
+
+impl RequiredProvider {
+    /// Creates an entry of which only the name is known, and whether it has a version.
+    pub(crate) fn named(name: Place, has_version: bool) -> Self {
+        Self {
+            name,
+            source: ProviderSource::Unknown,
+            version: has_version.then(VersionText::default),
+        }
+    }
+
+    pub(crate) fn lacks_source(&self) -> bool {
+        self.source == ProviderSource::Implied
+    }
+
+    /// Checks whether it has a version, or is a part of Terraform and needs none.
+    pub(crate) fn is_pinned(&self) -> bool {
+        let is_built_in = matches!(&self.source, ProviderSource::Written(source) if source.starts_with("terraform.io/builtin/"));
+        self.version.is_some() || is_built_in
+    }
+}
+
+impl Derived for FileDefinitions {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        Self::of_file(&files.get(path), path)
+    }
+}
+
+impl FileDefinitions {
+    pub(crate) fn of_file(file: &ParsedFile, path: &Path) -> Self {
+        let broken_text = file.valid_document().is_none().then(|| Arc::clone(&file.text));
+        Self { broken_text, ..Self::new(file.document(), path) }
+    }
+
+    /// Reads a document. The name of the file at `path` says what it is for.
+    pub(crate) fn new(document: Option<Document<'_>>, path: &Path) -> Self {
+        let (role, stem) = Role::of(path);
+        let mut file = Self { role, stem: stem.into(), ..Self::default() };
+        for item in document.iter().flat_map(|document| document.top_level().iter()) {
+            if role == Role::Values {
+                file.values.push(argument(item));
+                continue;
+            }
+            let block_type = item.name();
+            for block in item.blocks(label_count(&block_type)) {
+                file.add_block(&block_type, block);
+            }
+        }
+        file
+    }
+
+    /// Checks whether definitions and references may be missing.
+    pub(crate) fn is_broken(&self) -> bool {
+        self.broken_text.is_some()
+    }
+
+    fn add_block(&mut self, block_type: &str, block: Node<'_>) {
+        match block_type {
+            "variable" => {
+                self.define(SymbolKind::Variable, block, Details::Variable(variable(block)))
+            }
+            "output" => {
+                let has_description = block.attribute("description").is_some_and(is_description);
+                self.define(SymbolKind::Output, block, Details::Output { has_description });
+            }
+            "locals" => self.definitions.extend(block.items().iter().map(local).map(Arc::new)),
+            "module" => {
+                self.define(SymbolKind::Module, block, Details::Call(Box::new(call(block))))
+            }
+            "resource" => self.add_resource(SymbolKind::Resource, block, None),
+            "data" => self.add_resource(SymbolKind::Data, block, None),
+            "ephemeral" => self.add_resource(SymbolKind::Ephemeral, block, None),
+            "provider" => self.definitions.extend(provider(block).map(Arc::new)),
+            "terraform" => self.add_settings(block),
+            "check" => {
+                self.checks.extend(block.label().map(|label| place(block, &label)));
+                for data in block.items().blocks("data", 2) {
+                    self.add_resource(SymbolKind::Data, data, Some(block.extent()));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Adds a definition whose names are the labels of `block`.
+    fn define(&mut self, kind: SymbolKind, block: Node<'_>, details: Details) {
+        let labels = block.labels();
+        let Some(last) = labels.last() else { return };
+        let is_resource = matches!(details, Details::Resource(_));
+        if is_resource && labels.len() != 2 {
+            return;
+        }
+        let names: SmallVec<[&str; 2]> = labels.iter().map(|label| &*label.text).collect();
+        let can_repeat = is_resource || kind == SymbolKind::Module;
+        self.definitions.push(Arc::new(Definition {
+            symbol: Symbol::new(kind, &names),
+            name: block.document().without_quotes(last.span),
+            header: block.header(),
+            span: block.extent(),
+            node: Some(block.id()),
+            repetition: can_repeat.then(|| repetition(block)).flatten(),
+            details,
+        }));
+    }
+
+    fn add_resource(&mut self, kind: SymbolKind, block: Node<'_>, check_block: Option<Span>) {
+        let mut resource = Resource { provider: None, has_conditions: false, check_block };
+        let is_condition = |item: Node<'_>| item.is("precondition") || item.is("postcondition");
+        for item in block.items().iter() {
+            if item.is("provider") && !item.is_block() {
+                resource.provider = item.word().split(['.', '[']).next().map(Into::into);
+            } else if item.is("lifecycle") {
+                resource.has_conditions |= item.items().iter().any(is_condition);
+            }
+        }
+        self.define(kind, block, Details::Resource(resource));
+    }
+
+    fn add_settings(&mut self, block: Node<'_>) {
+        self.settings.push(block.header());
+        for item in block.items().iter() {
+            match &*item.name() {
+                "required_version" => self.required_versions.push(version_text(item)),
+                "required_providers" => {
+                    item.items().iter().for_each(|entry| self.add_required_provider(entry))
+                }
+                name @ ("backend" | "cloud") => {
+                    let blocks = item.blocks(usize::from(name == "backend"));
+                    self.backend = self.backend.or(blocks.first().map(|block| block.header()));
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn add_required_provider(&mut self, entry: Node<'_>) {
+        let document = entry.document();
+        let value = infer_constant(entry).of;
+        let source = match value.field("source") {
+            Some(source) => source
+                .as_str()
+                .map_or(ProviderSource::Unknown, |text| ProviderSource::Written(text.into())),
+            None if value.fields().is_some() || value.is_constant() => ProviderSource::Implied,
+            None => ProviderSource::Unknown,
+        };
+        // The old form is only a version.
+        let mut version = value.is_primitive().then(|| version_text(entry));
+        for (key, written) in entry.entries().unwrap_or_default() {
+            if key.text == "version" {
+                let text = value.field("version").and_then(constant_text);
+                version = Some(VersionText { text, span: document.without_quotes(written.span()) });
+            } else if key.text == "configuration_aliases" {
+                let aliases = written.elements(document.text()).into_iter().flatten();
+                self.definitions.extend(
+                    aliases.filter_map(|alias| passed_provider(document, alias)).map(Arc::new),
+                );
+            }
+        }
+        self.required_providers.push(RequiredProvider {
+            name: place(entry, &entry.key()),
+            source,
+            version,
+        });
+    }
+}
+
+/// Returns the number of labels of a top-level block, which JSON does not show.
+pub(super) fn label_count(block_type: &str) -> usize {
+    match block_type {
+        "action" | "data" | "ephemeral" | "list" | "resource" => 2,
+        "check" | "mock_provider" | "module" | "output" | "provider" | "run" | "variable" => 1,
+        _ => 0,
+    }
+}
+
+pub(super) fn place(item: Node<'_>, name: &Name<'_>) -> Place {
+    Place { name: name.text.as_ref().into(), span: item.document().without_quotes(name.span) }
+}
+
+fn argument(item: Node<'_>) -> Argument {
+    let is_collection = item.text(item.value_span()).starts_with(['[', '{']);
+    Argument { name: place(item, &item.key()), is_collection }
+}
+
+fn constant_text(value: &Type) -> Option<Box<str>> {
+    Some(convert(value, &Type::STRING).ok()?.as_str()?.into())
+}
+
+fn version_text(attribute: Node<'_>) -> VersionText {
+    let text = constant_text(&infer_constant(attribute).of).filter(|text| !text.contains("${"));
+    VersionText { text, span: attribute.document().without_quotes(attribute.value_span()) }
+}
+
+fn repetition(block: Node<'_>) -> Option<Repetition> {
+    block.items().iter().find_map(|item| {
+        [Repetition::Count, Repetition::ForEach]
+            .into_iter()
+            .find(|repetition| item.is(repetition.argument()))
+    })
+}
+
+/// Checks whether the value of a `description` is neither `""` nor a heredoc without lines.
+fn is_description(attribute: Node<'_>) -> bool {
+    match attribute.value() {
+        Some(ValueRef::Native(tokens)) => !matches!(
+            trimmed(tokens),
+            [_, last] if matches!(last.kind, TokenKind::CloseQuote | TokenKind::CloseHeredoc)
+        ),
+        Some(ValueRef::Json(_)) => !attribute.word().is_empty(),
+        None => false,
+    }
+}
+
+fn variable(block: Node<'_>) -> Variable {
+    let mut variable = Variable::default();
+    for item in block.items().iter() {
+        match &*item.name() {
+            "type" if item.value().is_some() => {
+                let written = item.word().trim_start_matches(['$', '{', ' ']);
+                let word = written.split(|c: char| !c.is_ascii_alphanumeric()).next();
+                variable.has_type = true;
+                variable.collection =
+                    ["list", "set", "map"].into_iter().find(|known| word == Some(known));
+            }
+            "default" => variable.has_default = true,
+            "description" => variable.has_description = is_description(item),
+            _ => {}
+        }
+    }
+    variable
+}
+
+fn local(item: Node<'_>) -> Definition {
+    Definition {
+        symbol: Symbol::new(SymbolKind::Local, &[&item.name()]),
+        name: item.name_span(),
+        header: item.name_span(),
+        span: item.extent(),
+        node: Some(item.id()),
+        repetition: None,
+        details: Details::Local,
+    }
+}
+
+fn call(block: Node<'_>) -> Call {
+    let mut call = Call::default();
+    for item in block.items().iter() {
+        match &*item.name() {
+            "source" => {
+                call.source = item.literal().map(|source| ModuleSource::new(place(item, &source)))
+            }
+            "version" => call.version = Some(version_text(item)),
+            "providers" => call.providers = Some(passed_providers(item)),
+            // This block has the arguments that are named like those above.
+            "_" if item.is_block() => call.arguments.extend(item.items().iter().map(argument)),
+            name if META_ARGUMENTS.contains(&name) || item.value().is_none() => {}
+            _ => call.arguments.push(argument(item)),
+        }
+    }
+    call
+}
+
+fn passed_providers(attribute: Node<'_>) -> PassedProviders {
+    let Some(entries) = attribute.entries().filter(|entries| !entries.is_empty()) else {
+        return PassedProviders::Unknown;
+    };
+    let passed = entries.into_iter().map(|(key, value)| PassedProvider {
+        in_module: key.text.replace(' ', ""),
+        in_caller: attribute.text(value.span()).replace([' ', '"'], ""),
+    });
+    PassedProviders::Listed(passed.collect())
+}
+
+fn provider(block: Node<'_>) -> Option<Definition> {
+    let label = block.label()?;
+    let alias = block.attribute("alias").and_then(Node::literal);
+    let names: Vec<&str> = [&label].into_iter().chain(&alias).map(|name| &*name.text).collect();
+    Some(Definition {
+        symbol: Symbol::new(SymbolKind::Provider, &names),
+        name: block.document().without_quotes(alias.as_ref().unwrap_or(&label).span),
+        header: block.header(),
+        span: block.extent(),
+        node: Some(block.id()),
+        repetition: None,
+        details: Details::Provider(ProviderBlock {
+            version: block.attribute("version").map(version_text),
+            is_passed: false,
+            has_settings: block.items().iter().any(|item| !item.is("alias") && !item.is("version")),
+        }),
+    })
+}
+
+/// Reads an entry of `configuration_aliases`, such as `aws.west`.
+fn passed_provider(document: Document<'_>, entry: ValueRef<'_>) -> Option<Definition> {
+    let span = document.without_quotes(entry.span());
+    let (provider, alias) = document.text()[span.range()].split_once('.')?;
+    let alias = alias.trim_start();
+    Some(Definition {
+        symbol: Symbol::new(SymbolKind::Provider, &[provider.trim_end(), alias]),
+        name: Span { start: span.end - alias.len() as u32, end: span.end },
+        header: span,
+        span,
+        node: None,
+        repetition: None,
+        details: Details::Provider(ProviderBlock { is_passed: true, ..ProviderBlock::default() }),
+    })
+}

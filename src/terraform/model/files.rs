@@ -1,0 +1,181 @@
+//! The files of a module.
+
+use super::{FileDefinitions, FileReferences, Gap, Role};
+use crate::db::{Derived, Entry, EntryKind, Files, Listing, ParsedFile, parent};
+use crate::languages::{FileType, Semantics};
+use crate::terraform::deployment::Generated;
+use std::collections::VecDeque;
+use std::ops::Deref;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, PoisonError};
+
+/// Maximum number of generated files that are kept for one configuration of Terragrunt.
+const MAX_GENERATED: usize = 32;
+
+/// A file of a module, with what it defines.
+#[derive(Clone)]
+pub(crate) struct ModuleFile {
+    /// The path. For a generated file, it is that of the file that contains the text.
+    pub(crate) path: PathBuf,
+    pub(crate) origin: FileOrigin,
+    /// Whether it is a `*.tf` file in whose place OpenTofu reads a `*.tofu` file.
+    pub(crate) is_replaced: bool,
+    contents: Arc<FileDefinitions>,
+}
+
+/// Where a file of a module comes from. Something is only reported in the module's own files.
+#[derive(Clone)]
+pub(crate) enum FileOrigin {
+    Own,
+    /// Terragrunt copies it from the directory of a unit.
+    Copied,
+    Generated(Arc<GeneratedFile>),
+}
+
+/// A file that only exists as a text in a configuration of Terragrunt.
+pub(crate) struct GeneratedFile {
+    name: PathBuf,
+    parsed: Arc<ParsedFile>,
+    definitions: Arc<FileDefinitions>,
+    references: Arc<FileReferences>,
+}
+
+/// The files that were last generated from one configuration. Many units generate the same.
+#[derive(Default)]
+struct RecentlyGenerated(Mutex<VecDeque<Arc<GeneratedFile>>>);
+
+impl Derived for RecentlyGenerated {
+    fn derive(_: &Path, _: Files<'_>) -> Self {
+        Self::default()
+    }
+}
+
+impl RecentlyGenerated {
+    fn get(&self, Generated { name, text, .. }: &Generated) -> Arc<GeneratedFile> {
+        let mut recent = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(file) =
+            recent.iter().find(|file| file.name == *name && file.parsed.text == *text)
+        {
+            return Arc::clone(file);
+        }
+        let parsed = Arc::new(ParsedFile::new(Arc::clone(text), FileType::of(name)));
+        let file = Arc::new(GeneratedFile {
+            name: name.clone(),
+            definitions: Arc::new(FileDefinitions::of_file(&parsed, name)),
+            references: Arc::new(FileReferences::new(parsed.document(), name)),
+            parsed,
+        });
+        recent.push_front(Arc::clone(&file));
+        recent.truncate(MAX_GENERATED);
+        file
+    }
+}
+
+impl Deref for ModuleFile {
+    type Target = FileDefinitions;
+
+    fn deref(&self) -> &FileDefinitions {
+        &self.contents
+    }
+}
+
+impl ModuleFile {
+    pub(crate) fn own(path: PathBuf, contents: Arc<FileDefinitions>) -> Self {
+        Self { path, origin: FileOrigin::Own, is_replaced: false, contents }
+    }
+
+    pub(crate) fn generated(generated: &Generated, files: Files<'_>) -> Self {
+        let file = files.get::<RecentlyGenerated>(&generated.origin).get(generated);
+        let contents = Arc::clone(&file.definitions);
+        Self {
+            origin: FileOrigin::Generated(file),
+            ..Self::own(generated.origin.clone(), contents)
+        }
+    }
+
+    /// Returns the file as a part of another module, into which it is copied.
+    pub(crate) fn copied(&self) -> Self {
+        Self { origin: FileOrigin::Copied, ..self.clone() }
+    }
+
+    pub(crate) fn is_own(&self) -> bool {
+        matches!(self.origin, FileOrigin::Own)
+    }
+
+    /// Checks whether it is configuration that is neither an override nor replaced.
+    pub(crate) fn is_primary(&self) -> bool {
+        matches!(self.role, Role::Terraform | Role::OpenTofu) && !self.is_replaced
+    }
+
+    /// Checks whether it is one of the module's own files that both Terraform and OpenTofu read.
+    pub(crate) fn is_read_by_both(&self) -> bool {
+        self.is_own() && !self.is_replaced && self.role != Role::OpenTofu
+    }
+
+    pub(crate) fn is_json(&self) -> bool {
+        self.path.extension().is_some_and(|extension| extension == "json")
+    }
+
+    pub(crate) fn name(&self) -> String {
+        self.path.file_name().unwrap_or_default().to_string_lossy().into_owned()
+    }
+
+    pub(crate) fn text(&self, files: Files<'_>) -> Arc<str> {
+        match &self.origin {
+            FileOrigin::Generated(file) => Arc::clone(&file.parsed.text),
+            FileOrigin::Own | FileOrigin::Copied => files.text(&self.path).unwrap_or_default(),
+        }
+    }
+
+    pub(super) fn parsed(&self, files: Files<'_>) -> Arc<ParsedFile> {
+        match &self.origin {
+            FileOrigin::Generated(file) => Arc::clone(&file.parsed),
+            FileOrigin::Own | FileOrigin::Copied => files.get(&self.path),
+        }
+    }
+
+    pub(super) fn references(&self, files: Files<'_>) -> Arc<FileReferences> {
+        match &self.origin {
+            FileOrigin::Generated(file) => Arc::clone(&file.references),
+            FileOrigin::Own | FileOrigin::Copied => files.get(&self.path),
+        }
+    }
+
+    /// Returns the gap that the file leaves in its module, if it is broken.
+    pub(super) fn gap(&self) -> Option<Gap> {
+        let text = self.broken_text.as_ref().filter(|_| self.role.is_configuration())?;
+        let reason = if self.is_own() {
+            format!("`{}` cannot be read as HCL", self.name())
+        } else {
+            format!("the contents of a file that `{}` generates are not known", self.name())
+        };
+        Some(Gap { text: Some(Arc::clone(text)), ..Gap::unknown(reason) })
+    }
+}
+
+pub(super) fn terraform_files(listing: &Listing) -> impl Iterator<Item = &Path> {
+    let is_terraform =
+        |entry: &&Entry| entry.file_type.map(FileType::semantics) == Some(Semantics::Terraform);
+    listing.entries.iter().filter(is_terraform).map(|entry| &*entry.path)
+}
+
+/// Returns the directory of the module that the file at `path` belongs to.
+pub(crate) fn module_directory(path: &Path) -> &Path {
+    let directory = parent(path);
+    let is_in_tests = directory.as_os_str().as_encoded_bytes().ends_with(b"tests")
+        && directory.ends_with("tests");
+    if is_in_tests && Role::of_file(path) == Role::Test { parent(directory) } else { directory }
+}
+
+/// Returns the paths of the files of the module in `directory`, without reading them.
+pub(crate) fn module_paths(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    let own = files.get::<Listing>(directory);
+    let tests =
+        own.entry(&directory.join("tests")).filter(|tests| tests.kind == EntryKind::Directory);
+    let tests = tests.map(|tests| files.get::<Listing>(&tests.path));
+    let paths = [&own].into_iter().chain(&tests).flat_map(|listing| terraform_files(listing));
+    paths
+        .filter(|path| module_directory(path).as_os_str() == directory.as_os_str())
+        .map(Path::to_owned)
+        .collect()
+}

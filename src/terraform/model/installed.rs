@@ -1,0 +1,139 @@
+//! Modules that `terraform get` has installed.
+//!
+//! Each root module has a manifest of all calls below it. The key of a call is the path of the names of
+//! the calls that lead to it, such as `app.network`.
+
+use super::calls::Directories;
+use super::{ModuleSource, callers, reachable};
+use crate::db::{Derived, Files};
+use crate::source::absolute;
+use crate::version::{Constraint, Version};
+use foldhash::HashMap;
+use serde::Deserialize;
+use std::path::{Path, PathBuf};
+
+const DEFAULT_DATA_DIRECTORY: &str = ".terraform";
+
+/// The value of `TF_DATA_DIR`, as an option of a workspace. It can be relative to each root module.
+pub(crate) struct DataDirectory(pub(crate) PathBuf);
+
+/// Returns the data directories in which a root module may have its modules.
+fn data_directories(files: Files<'_>) -> impl Iterator<Item = &Path> {
+    let configured = files.option::<DataDirectory>().map(|directory| directory.0.as_path());
+    configured.into_iter().chain([Path::new(DEFAULT_DATA_DIRECTORY)])
+}
+
+/// The content of `modules.json`.
+#[derive(Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct ManifestFile {
+    modules: Vec<Record>,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct Record {
+    key: String,
+    source: String,
+    #[serde(default)]
+    version: String,
+    dir: PathBuf,
+}
+
+/// The manifest of the root module in a directory. It is empty if there is none.
+#[derive(Default)]
+struct Manifest {
+    data_directory: PathBuf,
+    /// The records by their keys, with absolute directories.
+    records: HashMap<String, Record>,
+    /// The keys of the calls of each module.
+    keys: HashMap<PathBuf, Vec<String>>,
+}
+
+impl Derived for Manifest {
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        data_directories(files)
+            .find_map(|data| Self::read(root, absolute(root, data), files))
+            .unwrap_or_default()
+    }
+}
+
+impl Manifest {
+    fn read(root: &Path, data_directory: PathBuf, files: Files<'_>) -> Option<Self> {
+        let text = files.text(&files.file(&data_directory, "modules/modules.json")?)?;
+        let file: ManifestFile = serde_json::from_str(&text).ok()?;
+        let mut manifest = Self { data_directory, ..Self::default() };
+        manifest.keys.insert(root.to_owned(), vec![String::new()]);
+        for mut record in file.modules.into_iter().filter(|record| !record.key.is_empty()) {
+            record.dir = absolute(root, &record.dir);
+            manifest.keys.entry(record.dir.clone()).or_default().push(record.key.clone());
+            manifest.records.insert(record.key.clone(), record);
+        }
+        Some(manifest)
+    }
+
+    /// Returns the records of the call `name` in the module in `directory`.
+    fn calls<'a>(&'a self, directory: &Path, name: &'a str) -> impl Iterator<Item = &'a Record> {
+        self.keys.get(directory).into_iter().flatten().filter_map(move |parent| {
+            let separator = if parent.is_empty() { "" } else { "." };
+            self.records.get(&format!("{parent}{separator}{name}"))
+        })
+    }
+}
+
+/// The other root modules whose manifests may have the calls of a module. Searches the repository.
+#[derive(PartialEq, Eq)]
+struct InstallingRoots(Directories);
+
+impl Derived for InstallingRoots {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let installed_for = data_directories(files).find_map(|data| {
+            let data: PathBuf =
+                data.components().skip_while(|part| part.as_os_str() == ".").collect();
+            let found = directory.ancestors().find(|above| above.ends_with(&data))?;
+            Some(found.ancestors().nth(data.components().count())?.to_owned())
+        });
+        let roots = match installed_for {
+            Some(root) => vec![root],
+            None => reachable(directory, |module| callers(module, files)).split_off(1),
+        };
+        Self(
+            roots
+                .into_iter()
+                .filter(|root| !files.get::<Manifest>(root).records.is_empty())
+                .collect(),
+        )
+    }
+}
+
+/// A call of a module that is not local.
+pub(super) struct Wanted<'a> {
+    pub(super) name: &'a str,
+    pub(super) source: &'a ModuleSource,
+    pub(super) version: Option<Constraint>,
+}
+
+impl Wanted<'_> {
+    /// Checks whether what was installed still has the source and a version that the call asks for.
+    fn accepts(&self, record: &Record) -> bool {
+        let allows = |constraint: &Constraint| {
+            Version::parse(&record.version).is_some_and(|installed| constraint.allows(&installed))
+        };
+        self.source.is_recorded_as(&record.source) && self.version.as_ref().is_none_or(allows)
+    }
+}
+
+/// Returns the directory that was installed for a call in the module in `directory`.
+pub(super) fn find(directory: &Path, wanted: &Wanted<'_>, files: Files<'_>) -> Option<PathBuf> {
+    let in_manifest_of = |root: &Path| {
+        let manifest = files.get::<Manifest>(root);
+        let mut current =
+            manifest.calls(directory, wanted.name).filter(|record| wanted.accepts(record));
+        current.find_map(|record| files.directory(&manifest.data_directory, &record.dir))
+    };
+    in_manifest_of(directory).or_else(|| {
+        files.get::<InstallingRoots>(directory).0.iter().find_map(|root| in_manifest_of(root))
+    })
+}

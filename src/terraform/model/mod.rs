@@ -1,0 +1,40 @@
+//! The model of a module.
+//!
+//! A [`Module`] has the declarations of a directory, with override files applied. It has no syntax, and
+//! is kept so that other modules can read it. Its [`Sources`] and its [`References`] are large, and are
+//! freed when the module is checked.
+
+mod absence;
+mod calls;
+mod definition;
+mod file_definitions;
+mod files;
+mod gaps;
+mod installed;
+mod module;
+mod module_source;
+mod pinned;
+mod references;
+mod requirements;
+mod role;
+mod sources;
+mod symbol;
+
+pub(crate) use absence::Absence;
+pub(crate) use calls::{callers, has_finite_calls, local_calls, reachable};
+pub(crate) use definition::{
+    Argument, Call, Definition, Details, PassedProviders, ProviderBlock, Repetition, Resource,
+    VersionText,
+};
+pub(crate) use file_definitions::{FileDefinitions, RequiredProvider};
+pub(crate) use files::{ModuleFile, module_directory, module_paths};
+pub(crate) use gaps::Gap;
+pub(crate) use installed::DataDirectory;
+pub(crate) use module::{Declaration, Flavor, Module};
+pub(crate) use module_source::{ModuleSource, SourceKind};
+pub(crate) use pinned::pinned_version;
+pub(crate) use references::{CallUse, FileReferences, References, Selector};
+pub(crate) use requirements::{Demand, Requirements};
+pub use role::Role;
+pub(crate) use sources::Sources;
+pub use symbol::{Place, Reference, Symbol, SymbolKind, Usage, Variable};

@@ -1,0 +1,385 @@
+//! A module: the files of a directory, and the symbols that they declare together.
+
+use super::{
+    Call, Definition, Details, Gap, ModuleFile, ModuleSource, Requirements, Role, Symbol,
+    SymbolKind, VersionText, gaps, module_paths,
+};
+use crate::db::{Derived, Files, Listing, Storage};
+use crate::span::Span;
+use crate::syntax::document::NodeId;
+use foldhash::{HashMap, HashMapExt, HashSet};
+use smallvec::SmallVec;
+use std::borrow::Borrow;
+use std::hash::{Hash, Hasher};
+use std::ops::Deref;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+#[derive(Clone)]
+pub(crate) struct Module {
+    pub(crate) directory: PathBuf,
+    /// The files in the order of their paths, then the tests in `tests`, then those that Terragrunt adds.
+    pub(crate) files: Vec<ModuleFile>,
+    /// One for each definition that does not override another, outside of tests.
+    pub(crate) declarations: Vec<Declaration>,
+    pub(crate) requirements: Arc<Requirements>,
+    /// The parts that cannot be read.
+    pub(crate) gaps: Vec<Gap>,
+    /// Whether all definitions are known, so that others are missing.
+    pub(crate) is_complete: bool,
+    /// Whether it is one text without a path, so that most names are defined elsewhere.
+    pub(crate) is_excerpt: bool,
+    /// Whether Terragrunt is known to run it.
+    pub(crate) is_deployed: bool,
+    has_broken_override: bool,
+    /// The id of the first declaration of each address.
+    ids: HashMap<ByAddress, usize>,
+}
+
+/// A definition, with what override files change in it.
+#[derive(Clone)]
+pub(crate) struct Declaration {
+    /// Its index in [`Module::declarations`].
+    pub(crate) id: usize,
+    /// The index of its file.
+    pub(crate) file: usize,
+    /// The spans are those in its own file, except for the details that were overridden.
+    definition: Arc<Definition>,
+    pub(crate) overrides: Vec<Override>,
+    /// The id of the first declaration of the address, which may be this one.
+    pub(crate) first: usize,
+    /// On the first declaration of an address, the ids of the others. They are duplicates, or take its
+    /// place for OpenTofu or in a Terragrunt unit.
+    pub(crate) alternatives: Vec<usize>,
+}
+
+/// A definition in an override file.
+#[derive(Clone)]
+pub(crate) struct Override {
+    pub(crate) file: usize,
+    pub(crate) node: Option<NodeId>,
+    /// The span of the whole block or attribute.
+    pub(crate) span: Span,
+}
+
+/// The program that reads a module.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Flavor {
+    Terraform,
+    OpenTofu,
+}
+
+impl Flavor {
+    /// Returns the program as which a file is checked. If both read it, that is OpenTofu: a module with
+    /// `*.tofu` files is certainly run with it.
+    pub(crate) fn of(file: &ModuleFile) -> Self {
+        if file.is_replaced { Self::Terraform } else { Self::OpenTofu }
+    }
+
+    fn reads(self, file: &ModuleFile) -> bool {
+        match self {
+            Self::Terraform => file.role != Role::OpenTofu,
+            Self::OpenTofu => !file.is_replaced,
+        }
+    }
+}
+
+impl Deref for Declaration {
+    type Target = Definition;
+
+    fn deref(&self) -> &Definition {
+        &self.definition
+    }
+}
+
+/// A definition as the key of a map, which saves a copy of its address.
+#[derive(Clone)]
+struct ByAddress(Arc<Definition>);
+
+impl Borrow<[u8]> for ByAddress {
+    fn borrow(&self) -> &[u8] {
+        self.0.symbol.address.as_bytes()
+    }
+}
+
+impl Hash for ByAddress {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.0.symbol.address.as_bytes().hash(state);
+    }
+}
+
+impl PartialEq for ByAddress {
+    fn eq(&self, other: &Self) -> bool {
+        self.0.symbol.address == other.0.symbol.address
+    }
+}
+
+impl Eq for ByAddress {}
+
+impl Derived for Module {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let is_excerpt = files.storage() == Storage::Excerpt;
+        let gaps = if is_excerpt {
+            vec![Gap::unknown("standard input has no path; set `--stdin-filename`")]
+        } else if files.get::<Listing>(directory).is_unreadable {
+            vec![Gap::unknown("the directory cannot be read")]
+        } else {
+            gaps::missing_files(directory, files)
+        };
+        let read = |path: PathBuf| {
+            let contents = files.get(&path);
+            ModuleFile::own(path, contents)
+        };
+        let own = module_paths(directory, files).into_iter().map(read).collect();
+        Self { is_excerpt, ..Self::new(directory.to_owned(), own, gaps) }
+    }
+}
+
+impl Module {
+    /// Combines files. `gaps` are the parts besides them that cannot be read.
+    pub(crate) fn new(directory: PathBuf, mut files: Vec<ModuleFile>, gaps: Vec<Gap>) -> Self {
+        mark_replaced(&mut files);
+        let count = files.iter().map(|file| file.definitions.len()).sum();
+        let mut module = Self {
+            directory,
+            declarations: Vec::with_capacity(count),
+            requirements: Arc::new(Requirements::new(&files)),
+            gaps: Vec::new(),
+            is_complete: files.iter().any(|file| file.role.is_configuration()),
+            is_excerpt: false,
+            is_deployed: false,
+            has_broken_override: files
+                .iter()
+                .any(|file| file.role == Role::Override && file.is_broken()),
+            ids: HashMap::with_capacity(count),
+            files: Vec::new(),
+        };
+        for gap in gaps.into_iter().chain(files.iter().filter_map(ModuleFile::gap)) {
+            module.add_gap(gap);
+        }
+        for (index, file) in files.iter().enumerate() {
+            if matches!(file.role, Role::Terraform | Role::OpenTofu) {
+                file.definitions.iter().for_each(|definition| module.declare(index, definition));
+            }
+        }
+        for (index, file) in
+            files.iter().enumerate().filter(|(_, file)| file.role == Role::Override)
+        {
+            file.definitions.iter().for_each(|definition| module.apply_override(index, definition));
+        }
+        module.files = files;
+        module
+    }
+
+    /// Returns the gaps of the module in a directory that are not due to broken files.
+    pub(crate) fn missing_files(&self) -> &[Gap] {
+        let broken = self.files.iter().filter_map(ModuleFile::gap).count();
+        &self.gaps[..self.gaps.len() - broken]
+    }
+
+    /// Returns the module in a directory with other files.
+    pub(crate) fn with_files(&self, files: Vec<ModuleFile>) -> Self {
+        Self {
+            is_excerpt: self.is_excerpt,
+            ..Self::new(self.directory.clone(), files, self.missing_files().to_vec())
+        }
+    }
+
+    pub(crate) fn add_gap(&mut self, gap: Gap) {
+        self.is_complete &= gap.is_doubtful();
+        self.gaps.push(gap);
+    }
+
+    fn declare(&mut self, file: usize, definition: &Arc<Definition>) {
+        let id = self.declarations.len();
+        let first = *self.ids.entry(ByAddress(Arc::clone(definition))).or_insert(id);
+        self.declarations.push(Declaration {
+            id,
+            file,
+            definition: Arc::clone(definition),
+            overrides: Vec::new(),
+            first,
+            alternatives: Vec::new(),
+        });
+        if first == id {
+            return;
+        }
+        // The first declaration stands for all, so it only demands what all of them demand.
+        let first = &mut self.declarations[first];
+        first.alternatives.push(id);
+        match (&mut Arc::make_mut(&mut first.definition).details, &definition.details) {
+            (Details::Variable(variable), Details::Variable(other)) => variable.combine(*other),
+            (Details::Call(call), Details::Call(other)) => {
+                call.source.take_if(|source| {
+                    other.source.as_ref().is_none_or(|other| other.text != source.text)
+                });
+            }
+            _ => {}
+        }
+    }
+
+    fn apply_override(&mut self, file: usize, definition: &Arc<Definition>) {
+        let Some(first) = self.symbol(&definition.symbol.address) else {
+            return self.declare(file, definition);
+        };
+        // Each program reads at most one of them without an error.
+        let ids = [Some(first.id), first.alternatives.first().copied()];
+        for id in ids.into_iter().flatten() {
+            let declaration = &mut self.declarations[id];
+            Arc::make_mut(&mut declaration.definition).apply_override(definition);
+            declaration.overrides.push(Override {
+                file,
+                node: definition.node,
+                span: definition.span,
+            });
+        }
+    }
+
+    /// Returns the first declaration with an address.
+    pub(crate) fn symbol(&self, address: &str) -> Option<&Declaration> {
+        Some(&self.declarations[*self.ids.get(address.as_bytes())?])
+    }
+
+    /// Like [`Self::symbol`], for the names in an address: one, or the type and the name.
+    pub(crate) fn named(&self, kind: SymbolKind, names: &[&str]) -> Option<&Declaration> {
+        let mut address = SmallVec::<[u8; 128]>::from_slice(kind.prefix().as_bytes());
+        for name in names {
+            address.extend_from_slice(name.as_bytes());
+            address.push(b'.');
+        }
+        address.pop();
+        Some(&self.declarations[*self.ids.get(&address[..])?])
+            .filter(|found| found.symbol.kind == kind)
+    }
+
+    /// Returns the first declaration of each symbol of a kind.
+    pub(crate) fn symbols(&self, kind: SymbolKind) -> impl Iterator<Item = &Declaration> {
+        self.declarations
+            .iter()
+            .filter(move |found| found.symbol.kind == kind && found.first == found.id)
+    }
+
+    /// Returns the only declaration that a program reads of those for which `first` stands.
+    pub(crate) fn resolve<'a>(
+        &'a self,
+        first: &'a Declaration,
+        flavor: Flavor,
+    ) -> Option<&'a Declaration> {
+        if first.alternatives.is_empty() {
+            return Some(first);
+        }
+        let all =
+            [&first.id].into_iter().chain(&first.alternatives).map(|id| &self.declarations[*id]);
+        let mut read = all.filter(|declaration| flavor.reads(&self.files[declaration.file]));
+        read.next().filter(|_| read.next().is_none())
+    }
+
+    /// Checks whether a declaration is in an override file, and so has nothing to override.
+    pub(crate) fn lacks_base(&self, declaration: &Declaration) -> bool {
+        self.files[declaration.file].role == Role::Override
+    }
+
+    /// Checks whether a declaration is certainly what it looks like: no syntax error can hide a part of it.
+    pub(crate) fn is_reliable(&self, declaration: &Declaration) -> bool {
+        !self.lacks_base(declaration)
+            && !self.files[declaration.file].is_broken()
+            && !self.has_broken_override
+    }
+
+    /// Returns the files that are neither tests nor values, with their indexes.
+    pub(crate) fn configuration(&self) -> impl Iterator<Item = (usize, &ModuleFile)> {
+        self.files.iter().enumerate().filter(|(_, file)| file.role.is_configuration())
+    }
+
+    /// Returns the definitions in all files as they are written, each after the index of its file.
+    pub(crate) fn definitions(&self) -> impl Iterator<Item = (usize, &Definition)> {
+        let files = self.files.iter().enumerate();
+        files.flat_map(|(index, file)| {
+            file.definitions.iter().map(move |definition| (index, &**definition))
+        })
+    }
+
+    /// Returns the `module` blocks in all files.
+    pub(crate) fn call_blocks(&self) -> impl Iterator<Item = CallBlock<'_>> {
+        self.definitions().filter_map(|(file, definition)| {
+            let call = definition.call()?;
+            let merged = self.symbol(&definition.symbol.address)?;
+            Some(CallBlock { file, call, merged })
+        })
+    }
+
+    /// Returns the declarations that conflict with the first one of their address.
+    pub(crate) fn duplicates(&self) -> impl Iterator<Item = &Declaration> {
+        self.declarations.iter().filter(|again| {
+            let first = &self.declarations[again.first];
+            let can_conflict = |declaration: &Declaration| {
+                let file = &self.files[declaration.file];
+                file.is_own()
+                    && !file.is_replaced
+                    && declaration.provider().is_none_or(|provider| !provider.is_passed)
+            };
+            // If the first file is a template, it may only have the definition under a condition.
+            let is_certain = || first.file == again.file || !self.files[first.file].is_broken();
+            again.id != first.id && can_conflict(first) && can_conflict(again) && is_certain()
+        })
+    }
+
+    /// Checks whether it has a block that only a root module has.
+    pub(crate) fn has_backend(&self) -> bool {
+        self.files.iter().any(|file| file.backend.is_some())
+    }
+
+    pub(crate) fn has_tofu_files(&self) -> bool {
+        self.files.iter().any(|file| file.role == Role::OpenTofu)
+    }
+
+    /// Returns the symbols that are defined in tests.
+    pub(super) fn test_symbols(&self) -> HashSet<&Symbol> {
+        let tests = self.files.iter().filter(|file| file.role == Role::Test);
+        tests.flat_map(|file| &file.definitions).map(|definition| &definition.symbol).collect()
+    }
+
+    /// Frees the syntax, the references and the types of the module.
+    pub(crate) fn release(&self, files: Files<'_>) {
+        files.release(&self.directory);
+        for file in self.files.iter().filter(|file| file.is_own()) {
+            files.release(&file.path);
+        }
+    }
+}
+
+/// A `module` block as it is written.
+pub(crate) struct CallBlock<'a> {
+    pub(crate) file: usize,
+    pub(crate) call: &'a Call,
+    /// The call with all overrides.
+    pub(crate) merged: &'a Declaration,
+}
+
+impl<'a> CallBlock<'a> {
+    /// Returns its source, unless an override file replaces that.
+    pub(crate) fn source(&self) -> Option<&'a ModuleSource> {
+        let source = self.call.source.as_ref()?;
+        let is_last =
+            |merged: &ModuleSource| merged.span == source.span && merged.text == source.text;
+        (self.merged.overrides.is_empty() || self.merged.source().is_none_or(is_last))
+            .then_some(source)
+    }
+
+    /// Returns its version, unless an override file replaces that.
+    pub(crate) fn version(&self) -> Option<&'a VersionText> {
+        let version = self.call.version.as_ref()?;
+        let merged = self.merged.call()?.version.as_ref();
+        let is_last =
+            |merged: &VersionText| merged.span == version.span && merged.text == version.text;
+        (self.merged.overrides.is_empty() || merged.is_none_or(is_last)).then_some(version)
+    }
+}
+
+fn mark_replaced(files: &mut [ModuleFile]) {
+    let tofu_files = files.iter().filter(|file| file.role == Role::OpenTofu);
+    let stems: HashSet<Box<str>> = tofu_files.map(|file| file.stem.clone()).collect();
+    for file in files {
+        file.is_replaced = file.role == Role::Terraform && stems.contains(&file.stem);
+    }
+}

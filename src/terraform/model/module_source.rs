@@ -1,0 +1,168 @@
+//! The `source` of a module call.
+
+use super::Place;
+use crate::span::Span;
+use std::borrow::Cow;
+
+/// The starts of the sources that are Git or Mercurial repositories.
+const REPOSITORIES: [&str; 6] =
+    ["git::", "git://", "hg::", "git@", "github.com/", "bitbucket.org/"];
+
+/// What Terraform adds in front of the short forms of sources.
+const IMPLIED_STARTS: [&str; 5] =
+    ["registry.terraform.io/", "registry.opentofu.org/", "git::", "https://", "ssh://"];
+
+#[derive(Clone, Debug)]
+pub(crate) struct ModuleSource {
+    pub(crate) text: Box<str>,
+    /// The span without quotes.
+    pub(crate) span: Span,
+    pub(crate) kind: SourceKind,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum SourceKind {
+    /// A relative path.
+    Local,
+    /// `[HOST/]NAMESPACE/NAME/PROVIDER[//DIRECTORY]`
+    Registry,
+    /// A Git or Mercurial repository.
+    Repository,
+    /// An archive, a bucket, an absolute path, or something invalid.
+    Other,
+}
+
+impl SourceKind {
+    pub(crate) fn of(source: &str) -> Self {
+        let starts_with_any =
+            |starts: &[&str]| starts.iter().any(|start| source.starts_with(start));
+        if starts_with_any(&["./", "../", ".\\", "..\\"]) {
+            Self::Local
+        } else if starts_with_any(&REPOSITORIES) {
+            Self::Repository
+        } else if is_in_registry(source) {
+            Self::Registry
+        } else {
+            Self::Other
+        }
+    }
+}
+
+fn is_in_registry(source: &str) -> bool {
+    let is_word = |word: &&str| {
+        !word.is_empty() && word.chars().all(|c| c.is_alphanumeric() || "-_".contains(c))
+    };
+    let address = source.split_once("//").map_or(source, |(address, _)| address);
+    match &address.split('/').collect::<Vec<_>>()[..] {
+        names @ [_, _, _] => names.iter().all(is_word),
+        [host, names @ ..] if names.len() == 3 => {
+            host.contains('.')
+                && host.starts_with(char::is_alphanumeric)
+                && names.iter().all(is_word)
+        }
+        _ => false,
+    }
+}
+
+impl ModuleSource {
+    pub(crate) fn new(Place { name: text, span }: Place) -> Self {
+        Self { kind: SourceKind::of(&text), text, span }
+    }
+
+    /// Returns the relative path of a local module, with `/` as the separator.
+    pub(crate) fn local_path(&self) -> Option<Cow<'_, str>> {
+        match self.kind {
+            SourceKind::Local if self.text.contains('\\') => {
+                Some(self.text.replace('\\', "/").into())
+            }
+            SourceKind::Local => Some(Cow::Borrowed(&self.text)),
+            // The grammar reports these, but it is clear what they mean.
+            _ => matches!(&*self.text, "." | "..").then_some(Cow::Borrowed(&self.text)),
+        }
+    }
+
+    /// Returns the value of a parameter after the `?`.
+    pub(crate) fn parameter(&self, name: &str) -> Option<&str> {
+        let (_, query) = self.text.split_once('?')?;
+        query.split('&').find_map(|parameter| parameter.strip_prefix(name)?.strip_prefix('='))
+    }
+
+    /// Returns the branch, tag or commit of a repository.
+    pub(crate) fn revision(&self) -> Option<&str> {
+        self.parameter("ref").or_else(|| self.parameter("rev")).filter(|name| !name.is_empty())
+    }
+
+    pub(crate) fn is_mercurial(&self) -> bool {
+        self.text.starts_with("hg::")
+    }
+
+    /// Checks whether Terraform writes it as `recorded` when it installs the module.
+    pub(super) fn is_recorded_as(&self, recorded: &str) -> bool {
+        NormalForm::of(&self.text) == NormalForm::of(recorded)
+    }
+}
+
+/// What all spellings of a remote source have in common.
+#[derive(PartialEq, Eq)]
+struct NormalForm {
+    /// The host, the repository and the directory in it.
+    segments: Vec<String>,
+    /// The parameters, sorted.
+    parameters: Vec<String>,
+}
+
+impl NormalForm {
+    fn of(source: &str) -> Self {
+        let source = IMPLIED_STARTS
+            .iter()
+            .fold(source, |rest, start| rest.strip_prefix(start).unwrap_or(rest));
+        let (location, query) = source.split_once('?').unwrap_or((source, ""));
+        let segments = location.split(['/', ':']).filter(|segment| !matches!(*segment, "" | "."));
+        let segments =
+            segments.map(|segment| segment.trim_end_matches(".git").to_owned()).collect();
+        let decoded = query.replace("%2F", "/").replace("%2B", "+").replace("%40", "@");
+        let mut parameters: Vec<_> = decoded.split('&').map(str::to_owned).collect();
+        parameters.sort();
+        Self { segments, parameters }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn source(text: &str) -> ModuleSource {
+        ModuleSource::new(Place { name: text.into(), span: Span::default() })
+    }
+
+    #[test]
+    fn kinds_are_distinguished() {
+        for (text, kind) in [
+            ("example/network/aws", SourceKind::Registry),
+            ("example/network/aws//modules/a", SourceKind::Registry),
+            ("registry.example.com/example/network/aws", SourceKind::Registry),
+            ("./modules/a", SourceKind::Local),
+            ("../a/b/c", SourceKind::Local),
+            ("..\\a", SourceKind::Local),
+            ("git::https://example.com/a.git", SourceKind::Repository),
+            ("github.com/example/a/b", SourceKind::Repository),
+            ("git@github.com:example/a.git", SourceKind::Repository),
+            ("https://example.com/a.zip", SourceKind::Other),
+            ("s3::https://s3.amazonaws.com/a/b.zip", SourceKind::Other),
+            ("oci://example.com/a/b", SourceKind::Other),
+        ] {
+            assert_eq!(source(text).kind, kind, "{text}");
+        }
+        assert_eq!(source("..\\a\\b").local_path().unwrap(), "../a/b");
+    }
+
+    #[test]
+    fn the_revision_is_in_the_query() {
+        assert_eq!(source("git::https://example.com/a.git?ref=v1.0").revision(), Some("v1.0"));
+        assert_eq!(
+            source("git::https://example.com/a.git//b?depth=1&ref=main").revision(),
+            Some("main")
+        );
+        assert_eq!(source("git::https://example.com/a.git").revision(), None);
+    }
+}

@@ -1,0 +1,123 @@
+//! Names of other modules in expressions: the outputs that are selected from module calls, and the
+//! rest of addresses.
+
+use super::expression::{ExpressionVisitor, Step, Word};
+use super::uses::{CallUse, Mention, Selector};
+use crate::terraform::model::{Place, Symbol, SymbolKind, Usage};
+use hcl_edit::expr::{Expression, FuncCall};
+use hcl_edit::visit::Visit;
+
+/// Returns the only argument of a call of one of these functions.
+pub(super) fn only_argument<'e>(call: &'e FuncCall, functions: &[&str]) -> Option<&'e Expression> {
+    let is_wanted = call.name.namespace.is_empty() && functions.contains(&call.name.name.as_str());
+    call.args.get(0).filter(|_| is_wanted && call.args.len() == 1)
+}
+
+/// Returns the argument of a call of `function`, if `expression` is one.
+fn argument_of<'e>(function: &str, expression: &'e Expression) -> Option<&'e Expression> {
+    only_argument(expression.as_func_call()?, &[function])
+}
+
+impl ExpressionVisitor<'_> {
+    /// Adds what follows the address of a module call. Returns the first attribute.
+    pub(super) fn add_call(&mut self, call: Word<'_>, steps: &[Step<'_>]) -> Option<Place> {
+        let mut names = steps.iter().filter_map(|step| step.attribute());
+        if self.usage == Usage::Address {
+            self.add_address(call, names);
+            return None;
+        }
+        let selectors = steps.iter().map(|step| step.selector()).collect();
+        self.found.call_uses.push(CallUse::direct(call.place(), selectors, self.usage));
+        names.next().map(Word::place)
+    }
+
+    /// Adds the module calls and the resource in an address such as `module.a.module.b.t.n`.
+    fn add_address<'s>(&mut self, call: Word<'_>, mut names: impl Iterator<Item = Word<'s>>) {
+        let mut calls = vec![call.text.into()];
+        while let Some(first) = names.next() {
+            let (kind, type_name) = match first.text {
+                "module" => (SymbolKind::Module, None),
+                "data" => (SymbolKind::Data, names.next()),
+                "resource" => (SymbolKind::Resource, names.next()),
+                _ => (SymbolKind::Resource, Some(first)),
+            };
+            let Some(last) = names.next() else { return };
+            let parts: Vec<&str> = type_name.iter().chain([&last]).map(|part| part.text).collect();
+            let symbol = Symbol::new(kind, &parts);
+            self.found.mentions.push(Mention {
+                source: None,
+                calls: calls.clone(),
+                symbol,
+                name: last.span,
+            });
+            calls.push(last.text.into());
+        }
+    }
+
+    /// Adds the output in `output.NAME` or `run.LABEL.NAME` of a test.
+    pub(super) fn add_test_output<'s>(
+        &mut self,
+        root: &str,
+        mut steps: impl Iterator<Item = Step<'s>>,
+    ) {
+        let mut next_name = || match steps.next()? {
+            Step::Attribute(name) | Step::Key(name) => Some(name),
+            Step::Index | Step::Splat => None,
+        };
+        let source = match root {
+            _ if !self.is_in_test => return,
+            "output" => None,
+            "run" => {
+                let Some(label) = next_name() else { return };
+                let run = self.found.runs.iter().find(|run| *run.label == *label.text);
+                Some(run.map_or("./".into(), |run| run.source.clone()))
+            }
+            _ => return,
+        };
+        if let Some(output) = next_name() {
+            let symbol = Symbol::new(SymbolKind::Output, &[output.text]);
+            self.found.mentions.push(Mention {
+                source,
+                calls: Vec::new(),
+                symbol,
+                name: output.span,
+            });
+        }
+    }
+
+    /// Visits a collection of which only the elements or keys are used. Returns its elements if they
+    /// are part of the value of a module call.
+    pub(super) fn elements_of(&mut self, collection: &Expression) -> Option<CallUse> {
+        let collection = argument_of("values", collection).unwrap_or(collection);
+        let first = self.found.call_uses.len();
+        self.visit_expr(collection);
+        let root = collection.as_traversal().map_or(collection, |traversal| &traversal.expr);
+        let is_call = |name: &str| match self.bound.iter().rfind(|binding| binding.name == name) {
+            Some(binding) => binding.element.is_some(),
+            None => name == "module",
+        };
+        root.as_variable().filter(|name| is_call(name))?;
+        let used = self.found.call_uses.get_mut(first)?;
+        if !matches!(used.selectors.last(), Some(Selector::Splat)) {
+            used.selectors.push(Selector::Element);
+        }
+        used.escapes = false;
+        Some(CallUse { escapes: true, is_direct: false, ..used.clone() })
+    }
+
+    /// Visits the start of a traversal that is not a name, as in `values(module.m)[*].id`.
+    pub(super) fn select_from(&mut self, start: &Expression, steps: &[Step<'_>]) {
+        let (collection, steps) = if let Some(collection) = argument_of("one", start) {
+            (collection, steps)
+        } else if let Some(collection) = argument_of("values", start) {
+            // The first step selects the element.
+            (collection, steps.get(1..).unwrap_or_default())
+        } else {
+            return self.visit_expr(start);
+        };
+        if let Some(mut element) = self.elements_of(collection) {
+            element.selectors.extend(steps.iter().map(|step| step.selector()));
+            self.found.call_uses.push(element);
+        }
+    }
+}

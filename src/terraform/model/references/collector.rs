@@ -1,0 +1,264 @@
+//! The walk over the blocks of a file, which hands each value to an [`ExpressionVisitor`].
+
+use super::FileReferences;
+use super::expression::{Binding, ExpressionVisitor, Meaning};
+use crate::span::Span;
+use crate::syntax::document::json::{StringIn, strings};
+use crate::syntax::document::{Document, Dynamic, Node, ValueRef, ValueTree};
+use crate::syntax::json::JsonString;
+use crate::syntax::literal::trimmed;
+use crate::syntax::template::is_template;
+use crate::syntax::token::TokenKind;
+use crate::terraform::model::file_definitions::label_count;
+use crate::terraform::model::{Role, Usage};
+use hcl_edit::visit::Visit;
+
+pub(super) struct Collector<'t> {
+    pub(super) document: Document<'t>,
+    role: Role,
+    pub(super) found: FileReferences,
+    /// The iterators of the blocks around the current item.
+    bindings: Vec<Binding>,
+}
+
+/// The body that an item is in, which decides whether its name has a meaning.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Level {
+    /// That of a top-level block that cannot select providers, such as an output.
+    Plain,
+    /// That of a resource or a similar block.
+    Resource,
+    Lifecycle,
+    Nested,
+}
+
+impl<'t> Collector<'t> {
+    pub(super) fn collect(document: Document<'t>, role: Role) -> FileReferences {
+        let mut collector =
+            Self { document, role, found: FileReferences::default(), bindings: Vec::new() };
+        for item in document.top_level().iter() {
+            if !item.is_block() {
+                collector.attribute(item, Meaning::Expression);
+            }
+            let block_type = item.name();
+            for block in item.blocks(label_count(&block_type)) {
+                collector.top_level_block(&block_type, block);
+                collector.bindings.clear();
+            }
+        }
+        collector.found
+    }
+
+    fn top_level_block(&mut self, block_type: &str, block: Node<'t>) {
+        match block_type {
+            "variable" => {
+                self.items_except(block, &["type", "default", "description", "deprecated"])
+            }
+            // In JSON, these are literal text and not templates.
+            "output" if block.is_json() => self.items_except(block, &["description", "deprecated"]),
+            "terraform" => self.items_except(block, &["required_version", "required_providers"]),
+            "locals" => block.items().iter().for_each(|local| self.content(local)),
+            "module" | "resource" | "data" | "ephemeral" => {
+                self.repeated(block, "each", Level::Resource)
+            }
+            "check" => self.check(block),
+            "moved" | "removed" | "import" => self.refactoring(block_type, block),
+            "action" => {
+                // The resource that triggers it.
+                self.bindings.push(Binding::plain("caller"));
+                self.items(block, Level::Resource);
+            }
+            "list" => self.items(block, Level::Resource),
+            "run" if self.role == Role::Test => self.run(block),
+            "variables" | "override_module" if self.role == Role::Test => self.test_block(block),
+            _ => self.items(block, Level::Plain),
+        }
+    }
+
+    fn items(&mut self, block: Node<'t>, level: Level) {
+        block.items().iter().for_each(|item| self.item(item, level));
+    }
+
+    fn items_except(&mut self, block: Node<'t>, skipped: &[&str]) {
+        for item in block.items().iter().filter(|item| !skipped.iter().any(|name| item.is(name))) {
+            self.item(item, Level::Plain);
+        }
+    }
+
+    /// Visits a block in which `iterator` is the current element of its `for_each`.
+    fn repeated(&mut self, block: Node<'t>, iterator: &str, level: Level) {
+        let may_be_call =
+            |for_each: &Node<'_>| !for_each.is_json() && for_each.word().contains("module");
+        let calls = block.attribute("for_each").filter(may_be_call).and_then(Node::tree);
+        let element = calls.as_ref().and_then(|tree| {
+            self.visitor(Some(tree), Meaning::Expression).elements_of(tree.expression())
+        });
+        let outside = self.bindings.len();
+        self.bindings.push(Binding { name: iterator.to_owned(), is_iterator: true, element });
+        for item in block.items().iter().filter(|item| calls.is_none() || !item.is("for_each")) {
+            self.item(item, level);
+        }
+        self.bindings.truncate(outside);
+    }
+
+    fn check(&mut self, block: Node<'t>) {
+        for item in block.items().iter() {
+            if item.is("data") && item.is_block() {
+                item.blocks(2)
+                    .into_iter()
+                    .for_each(|data| self.repeated(data, "each", Level::Resource));
+            } else {
+                self.item(item, Level::Plain);
+            }
+        }
+    }
+
+    /// Visits a block that changes or imports resources, which may be gone or in a module.
+    fn refactoring(&mut self, block_type: &str, block: Node<'t>) {
+        for item in block.items().iter() {
+            if item.is_block() || !(item.is("from") || item.is("to")) {
+                self.item(item, Level::Resource);
+                continue;
+            }
+            match block_type {
+                "moved" => self.found.moved.push(item.extent()),
+                "removed" => self.found.removed.push(item.extent()),
+                _ => {}
+            }
+            self.attribute(item, Meaning::Addresses(Usage::Address));
+        }
+    }
+
+    pub(super) fn item(&mut self, item: Node<'t>, level: Level) {
+        let meaning = match (&*item.name(), level) {
+            ("depends_on", Level::Plain | Level::Resource) => Meaning::Addresses(Usage::Value),
+            ("provider" | "providers", Level::Resource) => Meaning::Providers,
+            ("ignore_changes", Level::Lifecycle) => return,
+            ("target" | "targets" | "replace", _) if self.role == Role::Test => {
+                Meaning::Addresses(Usage::Address)
+            }
+            _ => return self.content(item),
+        };
+        if item.is_block() {
+            return item.items().iter().for_each(|entry| self.attribute(entry, meaning));
+        }
+        let first = self.found.call_uses.len();
+        self.attribute(item, meaning);
+        for used in &mut self.found.call_uses[first..] {
+            used.escapes = false;
+            used.is_dependency = item.is("depends_on");
+        }
+    }
+
+    /// Visits an item whose name has no meaning in the language.
+    pub(super) fn content(&mut self, item: Node<'t>) {
+        if item.is_json() {
+            // The name of a property is a template if the object is an expression.
+            self.json_string(
+                &JsonString { span: item.key().span, escaped: true },
+                Meaning::Expression,
+            );
+        }
+        if !item.is_block() {
+            self.attribute(item, Meaning::Expression);
+        } else if item.is("dynamic") {
+            for block in item.blocks(1) {
+                match Dynamic::new(block) {
+                    Some(dynamic) if block.is_block() => {
+                        self.repeated(block, &dynamic.iterator, Level::Nested)
+                    }
+                    _ if block.is_block() => self.items(block, Level::Nested),
+                    _ => self.attribute(block, Meaning::Expression),
+                }
+            }
+        } else {
+            self.items(item, if item.is("lifecycle") { Level::Lifecycle } else { Level::Nested });
+        }
+    }
+
+    fn attribute(&mut self, attribute: Node<'t>, meaning: Meaning) {
+        match attribute.value() {
+            Some(ValueRef::Json(value)) => {
+                for string in strings(self.document.text(), value) {
+                    match string {
+                        StringIn::Key(key) => self.json_string(key, Meaning::Expression),
+                        StringIn::Value(string) => self.json_string(string, meaning),
+                    }
+                }
+            }
+            Some(value) if meaning == Meaning::Expression => {
+                self.native_value(value, meaning, || attribute.tree())
+            }
+            Some(value) => {
+                for address in attribute.elements().unwrap_or_else(|| vec![value]) {
+                    let document = self.document;
+                    if address.string(document.text()).is_none() {
+                        self.native_value(address, meaning, || document.tree(address));
+                    } else if let Some(tree) = document.unquoted_tree(address) {
+                        self.visit(&tree, meaning);
+                    }
+                }
+            }
+            None => {}
+        }
+    }
+
+    /// Visits a value in native syntax. Most need no tree.
+    fn native_value(
+        &mut self,
+        value: ValueRef<'t>,
+        meaning: Meaning,
+        tree: impl FnOnce() -> Option<ValueTree<'t>>,
+    ) {
+        let ValueRef::Native(tokens) = value else { return };
+        let tokens = trimmed(tokens);
+        // Every reference contains a dot, but the names of providers can be quoted.
+        if meaning != Meaning::Providers && !tokens.iter().any(|token| token.kind == TokenKind::Dot)
+        {
+            return;
+        }
+        let text = self.document.text();
+        if !self.visitor(None, meaning).add_plain(text, tokens) {
+            self.visit_or_note(tree(), value.span(), meaning);
+        }
+    }
+
+    /// Visits a JSON string, which is a template or an address.
+    fn json_string(&mut self, string: &JsonString, meaning: Meaning) {
+        let text = self.document.text();
+        if is_template(&string.value(text)) {
+            self.visit_or_note(ValueTree::of_template(text, string), string.span, meaning);
+        } else if meaning != Meaning::Expression
+            && let Some(tree) = ValueTree::of_json_string(text, string)
+        {
+            self.visit(&tree, meaning);
+        }
+    }
+
+    /// Visits the tree of the value at `span`, or records that it has none.
+    fn visit_or_note(&mut self, tree: Option<ValueTree<'_>>, span: Span, meaning: Meaning) {
+        match tree {
+            Some(tree) => self.visit(&tree, meaning),
+            None => self.found.unread.push(span),
+        }
+    }
+
+    fn visit(&mut self, tree: &ValueTree<'_>, meaning: Meaning) {
+        self.visitor(Some(tree), meaning).visit_expr(tree.expression());
+    }
+
+    fn visitor<'a>(
+        &'a mut self,
+        tree: Option<&'a ValueTree<'a>>,
+        meaning: Meaning,
+    ) -> ExpressionVisitor<'a> {
+        ExpressionVisitor {
+            tree,
+            bound: &mut self.bindings,
+            usage: if let Meaning::Addresses(usage) = meaning { usage } else { Usage::Value },
+            to_providers: meaning == Meaning::Providers,
+            is_in_test: self.role == Role::Test,
+            found: &mut self.found,
+        }
+    }
+}

@@ -1,0 +1,306 @@
+//! References in expressions.
+
+use super::calls::only_argument;
+use super::{CallUse, FileReferences, Selector};
+use crate::span::Span;
+use crate::syntax::document::ValueTree;
+use crate::syntax::token::{Token, TokenKind};
+use crate::terraform::model::{Place, Reference, Symbol, SymbolKind, Usage};
+use hcl_edit::expr::{Expression, ForExpr, FuncCall, ObjectKey, Traversal, TraversalOperator};
+use hcl_edit::template::ForTemplateExpr;
+use hcl_edit::visit::{self, Visit};
+use hcl_edit::{Decorated, Ident};
+use smallvec::SmallVec;
+use std::mem;
+
+/// Checks whether the root of an expression is not the type of a resource. Only tests can refer to some
+/// of these.
+fn is_built_in(root: &str) -> bool {
+    matches!(
+        root,
+        "action"
+            | "check"
+            | "count"
+            | "each"
+            | "key_provider"
+            | "list"
+            | "method"
+            | "output"
+            | "path"
+            | "run"
+            | "self"
+            | "state_store"
+            | "template"
+            | "terraform"
+            | "tofu"
+    )
+}
+
+/// What a value stands for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Meaning {
+    Expression,
+    /// One or more addresses, which can be quoted.
+    Addresses(Usage),
+    /// One or more provider configurations, which can be quoted.
+    Providers,
+}
+
+/// A name in an expression, without quotes.
+#[derive(Clone, Copy)]
+pub(super) struct Word<'a> {
+    pub(super) text: &'a str,
+    pub(super) span: Span,
+}
+
+impl Word<'_> {
+    pub(super) fn place(self) -> Place {
+        Place { name: self.text.into(), span: self.span }
+    }
+}
+
+/// A step of a traversal.
+#[derive(Clone, Copy)]
+pub(super) enum Step<'a> {
+    /// `.name`
+    Attribute(Word<'a>),
+    /// `["name"]`
+    Key(Word<'a>),
+    /// Any other index.
+    Index,
+    Splat,
+}
+
+impl<'a> Step<'a> {
+    pub(super) fn attribute(self) -> Option<Word<'a>> {
+        if let Self::Attribute(name) = self { Some(name) } else { None }
+    }
+
+    pub(super) fn selector(self) -> Selector {
+        match self {
+            Self::Attribute(name) | Self::Key(name) => Selector::Name(name.place()),
+            Self::Index => Selector::Element,
+            Self::Splat => Selector::Splat,
+        }
+    }
+}
+
+/// A name that is defined around an expression.
+pub(super) struct Binding {
+    pub(super) name: String,
+    /// Whether the element is in its attribute `value`, as in `each.value`.
+    pub(super) is_iterator: bool,
+    /// The element, if it is a part of the value of a module call.
+    pub(super) element: Option<CallUse>,
+}
+
+impl Binding {
+    pub(super) fn plain(name: &str) -> Self {
+        Self { name: name.to_owned(), is_iterator: false, element: None }
+    }
+}
+
+/// Collects the references in an expression.
+pub(super) struct ExpressionVisitor<'a> {
+    /// The tree that is visited. Tokens need none.
+    pub(super) tree: Option<&'a ValueTree<'a>>,
+    /// The iterators of the blocks around the expression, followed by the variables of `for` expressions.
+    pub(super) bound: &'a mut Vec<Binding>,
+    pub(super) usage: Usage,
+    /// Whether names refer to provider configurations.
+    pub(super) to_providers: bool,
+    pub(super) is_in_test: bool,
+    pub(super) found: &'a mut FileReferences,
+}
+
+impl ExpressionVisitor<'_> {
+    /// Adds what a traversal refers to, if anything.
+    fn add<'s>(&mut self, root: Word<'s>, mut steps: impl Iterator<Item = Step<'s>>) {
+        if self.to_providers {
+            return self.add_reference(SymbolKind::Provider, root, steps);
+        }
+        if let Some(binding) = self.bound.iter().rfind(|binding| binding.name == root.text) {
+            let Some(mut element) = binding.element.clone() else { return };
+            let is_key = binding.is_iterator
+                && steps.next().and_then(Step::attribute).is_some_and(|name| name.text == "key");
+            if !is_key {
+                element.call.span = root.span;
+                element.selectors.extend(steps.map(Step::selector));
+                self.found.call_uses.push(element);
+            }
+            return;
+        }
+        let kind = match root.text {
+            "var" => SymbolKind::Variable,
+            "local" => SymbolKind::Local,
+            "module" => SymbolKind::Module,
+            "data" => SymbolKind::Data,
+            "ephemeral" => SymbolKind::Ephemeral,
+            name if is_built_in(name) => return self.add_test_output(name, steps),
+            _ => SymbolKind::Resource,
+        };
+        self.add_reference(kind, root, steps);
+    }
+
+    fn add_reference<'s>(
+        &mut self,
+        kind: SymbolKind,
+        root: Word<'s>,
+        mut steps: impl Iterator<Item = Step<'s>>,
+    ) {
+        let mut next_name = || steps.next().and_then(Step::attribute);
+        let type_name = match kind {
+            SymbolKind::Data | SymbolKind::Ephemeral => next_name(),
+            SymbolKind::Resource if root.text == "resource" => next_name(),
+            SymbolKind::Resource | SymbolKind::Provider => Some(root),
+            _ => None,
+        };
+        let Some(name) = next_name() else { return };
+        let symbol = match type_name {
+            Some(type_name) => Symbol::new(kind, &[type_name.text, name.text]),
+            None => Symbol::new(kind, &[name.text]),
+        };
+        let output = (kind == SymbolKind::Module)
+            .then(|| self.add_call(name, &steps.collect::<Vec<_>>()))
+            .flatten();
+        self.found.references.push(Reference {
+            symbol,
+            span: root.span.to(name.span),
+            name: name.span,
+            output,
+            usage: self.usage,
+        });
+    }
+
+    /// Adds the reference in `tokens` if they are a traversal that consists only of names, and
+    /// returns whether they are. Many values are of this form, and parsing them takes much longer.
+    pub(super) fn add_plain(&mut self, text: &str, tokens: &[Token]) -> bool {
+        let Some((root, rest)) = tokens.split_first() else { return true };
+        let is_step = |pair: &[Token]| match pair {
+            [dot, name] => dot.kind == TokenKind::Dot && name.kind == TokenKind::Identifier,
+            _ => false,
+        };
+        if root.kind != TokenKind::Identifier || !rest.chunks(2).all(is_step) {
+            return false;
+        }
+        let word = |token: &Token| Word { text: token.text(text), span: token.span };
+        self.add(word(root), rest.iter().skip(1).step_by(2).map(word).map(Step::Attribute));
+        true
+    }
+
+    fn word<'e>(&self, text: &'e str, node: &impl hcl_edit::Span) -> Word<'e> {
+        Word { text, span: self.tree.map(|tree| tree.span_of(node)).unwrap_or_default() }
+    }
+
+    fn step<'e>(&self, operator: &'e TraversalOperator) -> Step<'e> {
+        match operator {
+            TraversalOperator::GetAttr(name) => Step::Attribute(self.word(name, name)),
+            TraversalOperator::Index(Expression::String(key)) => {
+                let Span { start, end } = self.word(key, key).span;
+                // With escapes, the span is not that of the name.
+                if !key.is_empty() && (end - start) as usize == key.len() + 2 {
+                    Step::Key(Word { text: key, span: Span { start: start + 1, end: end - 1 } })
+                } else {
+                    Step::Index
+                }
+            }
+            TraversalOperator::Index(_) | TraversalOperator::LegacyIndex(_) => Step::Index,
+            TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_) => Step::Splat,
+        }
+    }
+
+    /// Visits the collection of a `for`, and then its body with the names of the key and the value.
+    fn iterate(
+        &mut self,
+        key: Option<&Ident>,
+        value: &Ident,
+        collection: &Expression,
+        visit_body: impl FnOnce(&mut Self),
+    ) {
+        let element = self.elements_of(collection);
+        let outside = self.bound.len();
+        self.bound.extend(key.map(|key| Binding::plain(key)));
+        self.bound.push(Binding { element, ..Binding::plain(value) });
+        visit_body(self);
+        self.bound.truncate(outside);
+    }
+}
+
+impl Visit for ExpressionVisitor<'_> {
+    fn visit_traversal(&mut self, node: &Traversal) {
+        let steps: SmallVec<[Step<'_>; 4]> =
+            node.operators.iter().map(|operator| self.step(operator)).collect();
+        match &node.expr {
+            Expression::Variable(root) => self.add(self.word(root, root), steps.into_iter()),
+            // There is a provider with this name.
+            Expression::Null(null) if self.to_providers => {
+                self.add(self.word("null", null), steps.into_iter())
+            }
+            start => self.select_from(start, &steps),
+        }
+        let to_providers = mem::take(&mut self.to_providers);
+        for operator in &node.operators {
+            if let TraversalOperator::Index(key) = operator.value() {
+                self.visit_expr(key);
+            }
+        }
+        self.to_providers = to_providers;
+    }
+
+    fn visit_string(&mut self, node: &Decorated<String>) {
+        if self.to_providers
+            && let Some((provider, alias)) = node.split_once('.')
+        {
+            let after_quote = self.word(node, node).span.start + 1;
+            let word = |start: usize, text| Word {
+                text,
+                span: Span::new(start, start + str::len(text)).shifted(after_quote),
+            };
+            self.add(
+                word(0, provider),
+                [Step::Attribute(word(provider.len() + 1, alias))].into_iter(),
+            );
+        }
+    }
+
+    fn visit_object_key(&mut self, node: &ObjectKey) {
+        // The keys of `providers` are names in the called module.
+        if !self.to_providers {
+            visit::visit_object_key(self, node);
+        }
+    }
+
+    fn visit_func_call(&mut self, node: &FuncCall) {
+        let usage = self.usage;
+        if node.name.namespace.is_empty() && matches!(node.name.name.as_str(), "try" | "can") {
+            self.usage = Usage::Fallback;
+        }
+        match only_argument(node, &["keys", "length"]) {
+            Some(collection) => drop(self.elements_of(collection)),
+            None => visit::visit_func_call(self, node),
+        }
+        self.usage = usage;
+    }
+
+    fn visit_for_expr(&mut self, node: &ForExpr) {
+        let intro = &node.intro;
+        self.iterate(intro.key_var.as_deref(), &intro.value_var, &intro.collection_expr, |body| {
+            node.key_expr.iter().for_each(|key| body.visit_expr(key));
+            body.visit_expr(&node.value_expr);
+            node.cond.iter().for_each(|condition| body.visit_expr(&condition.expr));
+        });
+    }
+
+    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
+        self.iterate(node.key_var.as_deref(), &node.value_var, &node.collection_expr, |body| {
+            body.visit_template(&node.template);
+        });
+    }
+
+    fn visit_expr(&mut self, node: &Expression) {
+        match node {
+            Expression::Variable(name) => self.add(self.word(name, name), [].into_iter()),
+            _ => visit::visit_expr(self, node),
+        }
+    }
+}

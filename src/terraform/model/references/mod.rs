@@ -1,0 +1,140 @@
+//! What the expressions of a module refer to.
+
+mod calls;
+mod collector;
+mod expression;
+mod test_files;
+mod uses;
+
+pub(crate) use uses::{CallUse, Selector};
+
+use super::{Module, Place, Reference, Role, SymbolKind, Usage};
+use crate::db::{Derived, Files, ParsedFile};
+use crate::span::Span;
+use crate::syntax::document::Document;
+use collector::Collector;
+use std::path::Path;
+use std::sync::Arc;
+use uses::{Mention, TestRun};
+
+/// What a file refers to.
+#[derive(Default, Debug)]
+pub(crate) struct FileReferences {
+    pub(crate) references: Vec<Reference>,
+    pub(crate) call_uses: Vec<CallUse>,
+    /// The names in addresses and tests that belong to other modules, or are not references.
+    pub(crate) mentions: Vec<Mention>,
+    /// The spans of the addresses in `moved` blocks.
+    pub(crate) moved: Vec<Span>,
+    /// The spans of the addresses in `removed` blocks.
+    pub(crate) removed: Vec<Span>,
+    pub(crate) runs: Vec<TestRun>,
+    /// The spans of the values whose references are unknown, because hcl-edit rejects them.
+    pub(crate) unread: Vec<Span>,
+}
+
+impl Derived for FileReferences {
+    const IS_TEMPORARY: bool = true;
+
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        Self::new(files.get::<ParsedFile>(path).document(), path)
+    }
+}
+
+impl FileReferences {
+    /// Reads a document. The name of the file at `path` says what it is for.
+    pub(crate) fn new(document: Option<Document<'_>>, path: &Path) -> Self {
+        match (document, Role::of_file(path)) {
+            (None, _) | (_, Role::Values) => Self::default(),
+            (Some(document), role) => Collector::collect(document, role),
+        }
+    }
+}
+
+/// What the files of a module refer to.
+pub(crate) struct References {
+    /// In the order of [`Module::files`].
+    pub(crate) files: Vec<Arc<FileReferences>>,
+}
+
+/// A reference to an output of a called module.
+pub(crate) struct RequiredOutput<'a> {
+    pub(crate) file: usize,
+    /// The name of the call.
+    pub(crate) call: &'a str,
+    pub(crate) output: &'a Place,
+    /// Whether it is in `depends_on`, where Terraform accepts an output that does not exist.
+    pub(crate) is_dependency: bool,
+}
+
+impl References {
+    pub(crate) fn of(module: &Module, files: Files<'_>) -> Self {
+        Self { files: module.files.iter().map(|file| file.references(files)).collect() }
+    }
+
+    /// Returns all references, each after the index of its file.
+    pub(crate) fn all(&self) -> impl Iterator<Item = (usize, &Reference)> {
+        let files = self.files.iter().enumerate();
+        files.flat_map(|(index, file)| {
+            file.references.iter().map(move |reference| (index, reference))
+        })
+    }
+
+    /// Returns all uses of the values of module calls, each after the index of its file.
+    pub(crate) fn call_uses(&self) -> impl Iterator<Item = (usize, &CallUse)> {
+        let files = self.files.iter().enumerate();
+        files.flat_map(|(index, file)| file.call_uses.iter().map(move |used| (index, used)))
+    }
+
+    /// Returns the references to symbols that are not defined.
+    pub(crate) fn undefined<'a>(
+        &'a self,
+        module: &'a Module,
+    ) -> impl Iterator<Item = (usize, &'a Reference)> {
+        let of_tests = module.test_symbols();
+        self.all().filter(move |(file, Reference { symbol, usage, .. })| {
+            // A test defines variables by setting them.
+            let is_of_test = || {
+                module.files[*file].role == Role::Test
+                    && (symbol.kind == SymbolKind::Variable || of_tests.contains(symbol))
+            };
+            *usage != Usage::Address
+                && symbol.kind != SymbolKind::Provider
+                && module.symbol(&symbol.address).is_none()
+                && !is_of_test()
+        })
+    }
+
+    /// Returns the outputs that called modules must have.
+    pub(crate) fn required_outputs<'a>(
+        &'a self,
+        module: &'a Module,
+    ) -> impl Iterator<Item = RequiredOutput<'a>> {
+        let direct =
+            self.call_uses().filter(|(_, used)| used.is_direct && used.usage == Usage::Value);
+        direct.filter_map(|(file, used)| match used.output(module)? {
+            Selector::Name(output) => Some(RequiredOutput {
+                file,
+                call: &used.call.name,
+                output,
+                is_dependency: used.is_dependency,
+            }),
+            Selector::Element | Selector::Splat => None,
+        })
+    }
+
+    /// Returns the first use of a variable if there is neither a variable nor a `terraform` or
+    /// `provider` block. Such files may be parts of modules that other programs put together.
+    pub(crate) fn sign_of_fragment(&self, module: &Module) -> Option<(usize, &Reference)> {
+        let is_whole = module.files.iter().any(|file| !file.settings.is_empty())
+            || module.declarations.iter().any(|found| {
+                matches!(found.symbol.kind, SymbolKind::Variable | SymbolKind::Provider)
+            });
+        if is_whole {
+            return None;
+        }
+        self.all().find(|(file, found)| {
+            found.symbol.kind == SymbolKind::Variable && module.files[*file].role.is_configuration()
+        })
+    }
+}

@@ -1,0 +1,68 @@
+//! The names of other modules that a file uses.
+
+use crate::span::Span;
+use crate::terraform::model::{Module, Place, Repetition, Symbol, SymbolKind, Usage};
+
+/// A step after the address of a module call.
+#[derive(Clone, Debug)]
+pub(crate) enum Selector {
+    /// `.name` or `["name"]`
+    Name(Place),
+    /// An element that is not known by name.
+    Element,
+    /// `[*]` or `.*`
+    Splat,
+}
+
+/// A use of the value of a module call.
+#[derive(Clone, Debug)]
+pub(crate) struct CallUse {
+    /// The name of the call.
+    pub(crate) call: Place,
+    pub(crate) selectors: Vec<Selector>,
+    pub(crate) usage: Usage,
+    /// Whether the selected value is passed on, so that any of its attributes may be used.
+    pub(crate) escapes: bool,
+    /// Whether it is written as `module.NAME`, and not reached through an iterator or a function.
+    pub(crate) is_direct: bool,
+    /// Whether it is in `depends_on`.
+    pub(crate) is_dependency: bool,
+}
+
+impl CallUse {
+    /// Creates a use that is written as `module.NAME` with these selectors.
+    pub(crate) fn direct(call: Place, selectors: Vec<Selector>, usage: Usage) -> Self {
+        Self { call, selectors, usage, escapes: true, is_direct: true, is_dependency: false }
+    }
+
+    /// Returns the selector of the output. It follows the key of the instance, if the call in `module`
+    /// has several.
+    pub(crate) fn output(&self, module: &Module) -> Option<&Selector> {
+        let repetition =
+            module.named(SymbolKind::Module, &[&self.call.name]).and_then(|call| call.repetition);
+        let (rest, keys) = match (repetition, &self.selectors[..]) {
+            (Some(Repetition::Count), [_, rest @ ..]) => (rest, 0),
+            (repetition, all) => (all, usize::from(repetition.is_some())),
+        };
+        // On anything but a list, a splat selects the value itself.
+        rest.iter().filter(|selector| !matches!(selector, Selector::Splat)).nth(keys)
+    }
+}
+
+/// A name of a symbol that can belong to another module.
+#[derive(Debug)]
+pub(crate) struct Mention {
+    /// The source of the module of the `run` block around it.
+    pub(crate) source: Option<Box<str>>,
+    /// The module calls that lead to the symbol.
+    pub(crate) calls: Vec<Box<str>>,
+    pub(crate) symbol: Symbol,
+    pub(crate) name: Span,
+}
+
+/// A `run` block of a test that has a module of its own.
+#[derive(Debug)]
+pub(crate) struct TestRun {
+    pub(super) label: Box<str>,
+    pub(crate) source: Box<str>,
+}

@@ -1,0 +1,76 @@
+//! The part of a module that a file is, determined by its name.
+
+use std::path::Path;
+
+/// Part of a module.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum Role {
+    /// Configuration: `*.tf`.
+    #[default]
+    Terraform,
+    /// Configuration that only OpenTofu reads, instead of a `*.tf` file with the same name: `*.tofu`.
+    OpenTofu,
+    /// Configuration that is merged into that of the other files: `override.tf`, `*_override.tf`.
+    Override,
+    /// Values of variables: `*.tfvars`.
+    Values,
+    /// Tests and what belongs to them: `*.tftest.hcl`, `*.tfmock.hcl`.
+    Test,
+}
+
+impl Role {
+    /// Checks whether the file defines a part of the module.
+    pub(crate) fn is_configuration(self) -> bool {
+        !matches!(self, Self::Values | Self::Test)
+    }
+
+    /// Returns the role of the file at `path`.
+    pub(crate) fn of_file(path: &Path) -> Self {
+        let (role, _) = Self::of(path);
+        role
+    }
+
+    /// Returns the role of the file at `path`, and its name without extensions.
+    pub fn of(path: &Path) -> (Self, &str) {
+        let name = path.file_name().unwrap_or_default().to_str().unwrap_or_default();
+        let native = name.strip_suffix(".json").unwrap_or(name);
+        let with = |end: &str| native.strip_suffix(end);
+        let (role, stem) = if let Some(stem) = with(".tf") {
+            (Self::Terraform, stem)
+        } else if let Some(stem) = with(".tofu") {
+            (Self::OpenTofu, stem)
+        } else if let Some(stem) = with(".tfvars") {
+            (Self::Values, stem)
+        } else {
+            (Self::Test, native)
+        };
+        let is_configuration = matches!(role, Self::Terraform | Self::OpenTofu);
+        if is_configuration && (stem == "override" || stem.ends_with("_override")) {
+            (Self::Override, stem)
+        } else {
+            (role, stem)
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_name_determines_the_role() {
+        for (name, role) in [
+            ("a/main.tf", Role::Terraform),
+            ("main.tf.json", Role::Terraform),
+            ("main.tofu", Role::OpenTofu),
+            ("override.tf", Role::Override),
+            ("dev_override.tofu.json", Role::Override),
+            ("override.tfvars", Role::Values),
+            ("unit.tftest.hcl", Role::Test),
+            ("unit.tftest.json", Role::Test),
+        ] {
+            assert_eq!(Role::of_file(Path::new(name)), role, "{name}");
+        }
+        assert_eq!(Role::of(Path::new("a/main.tf.json")).1, "main");
+    }
+}

@@ -1,0 +1,77 @@
+//! The syntax of the files of a module, and the way from a declaration to its nodes.
+
+use super::file_definitions::label_count;
+use super::{Declaration, Module, ModuleFile};
+use crate::db::{Files, ParsedFile};
+use crate::syntax::document::{Document, Items, Node, NodeId};
+use std::sync::Arc;
+
+/// A module with its parsed files.
+pub(crate) struct Sources<'m> {
+    pub(crate) module: &'m Module,
+    parsed: Vec<Arc<ParsedFile>>,
+}
+
+impl<'m> Sources<'m> {
+    pub(crate) fn new(module: &'m Module, files: Files<'_>) -> Self {
+        Self { module, parsed: module.files.iter().map(|file| file.parsed(files)).collect() }
+    }
+
+    pub(crate) fn parsed(&self, file: usize) -> &Arc<ParsedFile> {
+        &self.parsed[file]
+    }
+
+    pub(crate) fn text(&self, file: usize) -> &str {
+        &self.parsed[file].text
+    }
+
+    /// Returns the document of a file that has no syntax errors.
+    pub(crate) fn valid_document(&self, file: usize) -> Option<Document<'_>> {
+        self.parsed[file].document().filter(|_| !self.module.files[file].is_broken())
+    }
+
+    /// Returns the items at the top level of a file, which can have syntax errors.
+    pub(crate) fn top_level(&self, file: usize) -> impl Iterator<Item = Node<'_>> {
+        let body = self.parsed[file].document().map(|document| document.top_level_of_file(file));
+        body.into_iter().flat_map(Items::iter)
+    }
+
+    /// Returns the top-level blocks of a type in the module's own valid files that `is_wanted` accepts.
+    pub(crate) fn blocks(
+        &self,
+        block_type: &str,
+        is_wanted: impl Fn(&ModuleFile) -> bool,
+    ) -> Vec<Node<'_>> {
+        let files = self
+            .module
+            .files
+            .iter()
+            .enumerate()
+            .filter(|(_, file)| file.is_own() && is_wanted(file));
+        let bodies = files
+            .filter_map(|(index, _)| Some(self.valid_document(index)?.top_level_of_file(index)));
+        bodies.flat_map(|body| body.blocks(block_type, label_count(block_type))).collect()
+    }
+
+    pub(crate) fn node(&self, file: usize, id: Option<NodeId>) -> Option<Node<'_>> {
+        self.parsed[file].document()?.node(file, id?)
+    }
+
+    /// Returns the block of a declaration followed by those that override it, or the same for the
+    /// attribute of a local value.
+    pub(crate) fn nodes(&self, declaration: &Declaration) -> impl Iterator<Item = Node<'_>> {
+        let overrides =
+            declaration.overrides.iter().filter_map(|other| self.node(other.file, other.node));
+        self.node(declaration.file, declaration.node).into_iter().chain(overrides)
+    }
+
+    /// Returns the items in the block of a declaration, after override files are applied.
+    pub(crate) fn items(&self, declaration: &Declaration) -> Vec<Node<'_>> {
+        let mut items: Vec<Node<'_>> = Vec::with_capacity(8);
+        for block in self.nodes(declaration) {
+            items.retain(|earlier| block.items().find(&earlier.name()).is_none());
+            items.extend(block.items().iter());
+        }
+        items
+    }
+}

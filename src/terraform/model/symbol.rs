@@ -1,0 +1,150 @@
+//! The symbols of a module, and the places that name them.
+
+use crate::span::Span;
+
+/// Kind of a symbol.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum SymbolKind {
+    /// An input variable.
+    Variable,
+    /// A local value.
+    Local,
+    /// An output value.
+    Output,
+    /// A managed resource.
+    Resource,
+    /// A data source.
+    Data,
+    /// An ephemeral resource.
+    Ephemeral,
+    /// A call of another module.
+    Module,
+    /// A configuration of a provider.
+    Provider,
+}
+
+impl SymbolKind {
+    /// Returns the name for messages.
+    pub const fn noun(self) -> &'static str {
+        match self {
+            Self::Variable => "variable",
+            Self::Local => "local value",
+            Self::Output => "output",
+            Self::Resource => "resource",
+            Self::Data => "data source",
+            Self::Ephemeral => "ephemeral resource",
+            Self::Module => "module",
+            Self::Provider => "provider configuration",
+        }
+    }
+
+    /// Whether the address contains a type, or for a provider with an alias its name.
+    const fn has_type(self) -> bool {
+        matches!(self, Self::Resource | Self::Data | Self::Ephemeral | Self::Provider)
+    }
+
+    /// Returns what precedes the names in an address.
+    pub(crate) const fn prefix(self) -> &'static str {
+        match self {
+            Self::Variable => "var.",
+            Self::Local => "local.",
+            Self::Output => "output.",
+            Self::Resource => "",
+            Self::Data => "data.",
+            Self::Ephemeral => "ephemeral.",
+            Self::Module => "module.",
+            Self::Provider => "provider.",
+        }
+    }
+}
+
+/// A symbol of a module.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Symbol {
+    /// The kind.
+    pub kind: SymbolKind,
+    /// The address, such as `var.region` or `data.aws_ami.linux`. Those of outputs and providers
+    /// begin with `output.` and `provider.`, which is not valid in an expression.
+    pub address: Box<str>,
+}
+
+impl Symbol {
+    /// Creates a symbol from its names: one, or the type and the name.
+    pub(crate) fn new(kind: SymbolKind, names: &[&str]) -> Self {
+        let address = match names {
+            [name] => [kind.prefix(), name].concat(),
+            [type_name, name] => [kind.prefix(), type_name, ".", name].concat(),
+            _ => [kind.prefix(), &names.join(".")].concat(),
+        };
+        Self { kind, address: address.into() }
+    }
+
+    /// Returns the address without the prefix of the kind, such as `aws_ami.linux`.
+    pub fn full_name(&self) -> &str {
+        &self.address[self.kind.prefix().len()..]
+    }
+
+    /// Returns the name.
+    pub fn name(&self) -> &str {
+        self.parts().1
+    }
+
+    /// Returns the type of a resource or data source, or the name of a provider with an alias.
+    pub fn type_name(&self) -> Option<&str> {
+        self.parts().0
+    }
+
+    fn parts(&self) -> (Option<&str>, &str) {
+        let name = self.full_name();
+        let parts = name.rsplit_once('.').filter(|_| self.kind.has_type());
+        parts.map_or((None, name), |(type_name, name)| (Some(type_name), name))
+    }
+}
+
+/// A name and its span, without quotes.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Place {
+    /// The name.
+    pub name: Box<str>,
+    /// The span in the file.
+    pub span: Span,
+}
+
+/// Properties of a variable.
+#[derive(Clone, Copy, Default, Debug)]
+pub struct Variable {
+    /// Whether there is a type.
+    pub has_type: bool,
+    /// The word for its type, if that is a list, set or map.
+    pub collection: Option<&'static str>,
+    /// Whether there is a default value. Otherwise the variable is required.
+    pub has_default: bool,
+    /// Whether there is a description.
+    pub has_description: bool,
+}
+
+/// A reference to a symbol.
+#[derive(Clone, Debug)]
+pub struct Reference {
+    /// The symbol.
+    pub symbol: Symbol,
+    /// The span of the address.
+    pub span: Span,
+    /// The span of the name, which is the last part of the address.
+    pub name: Span,
+    /// The output, if the reference is to one of a module.
+    pub output: Option<Place>,
+    /// How the reference is used.
+    pub usage: Usage,
+}
+
+/// Use of a reference.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Usage {
+    /// Its value is used.
+    Value,
+    /// Its value is used in `try` or `can`, where an output may be missing.
+    Fallback,
+    /// It is an address in a `moved`, `removed` or `import` block. The symbol may not exist.
+    Address,
+}

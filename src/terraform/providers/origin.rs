@@ -1,0 +1,80 @@
+//! The schema that a definition comes from, which decides how mistakes with it are reported.
+
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::messages::unknown_attribute;
+use crate::providers::{CORE, Fit, Kind, Provider, is_misspelled};
+use crate::version::Version;
+use std::sync::Arc;
+
+/// Paths of names that Terraform has added to its own provider after the built-in schema.
+const NEWER_IN_CORE: [&[&str]; 1] = [&["terraform_data", "store"]];
+
+/// The provider and the kind of a definition, which determine how mistakes with it are reported.
+#[derive(Clone)]
+pub(crate) struct Origin {
+    pub(super) provider: Arc<Provider>,
+    pub(super) kind: Kind,
+    /// The oldest version that the constraints of the module itself allow, if they have a lower bound.
+    pub(super) oldest: Option<Version>,
+}
+
+impl Origin {
+    /// Checks whether the version in use can accept what the schema rejects. Terraform promises to
+    /// only add names to its own provider.
+    pub(crate) fn is_uncertain(&self) -> bool {
+        self.provider.fit == Fit::Uncertain && self.provider.address() != CORE
+    }
+
+    /// Checks whether every version that the module allows has the member `name` below `parents`.
+    pub(super) fn is_in_all_versions(&self, parents: &[&str], name: &str) -> bool {
+        let path = [parents, &[name]].concat();
+        self.oldest
+            .as_ref()
+            .is_none_or(|oldest| self.provider.exists_since(oldest, self.kind, &path))
+    }
+
+    /// Returns why a name that the schema lacks is accepted.
+    pub(super) fn may_be_newer(&self) -> String {
+        let label = self.provider.label.replace(CORE, "Terraform");
+        format!("it is not in {label}, but a newer version may be in use")
+    }
+
+    /// Names the schema in a diagnostic that may not apply to older versions.
+    pub(super) fn named(&self, diagnostic: Diagnostic) -> Diagnostic {
+        with_schema(diagnostic, &self.provider.newest_label())
+    }
+
+    /// Completes the diagnostic of something that the schema rejects.
+    pub(crate) fn mistake(&self, diagnostic: Diagnostic) -> Diagnostic {
+        with_schema(diagnostic, &self.provider.label)
+            .at_most(Severity::warning_if(self.is_uncertain()))
+    }
+
+    /// Completes the diagnostic of the last name in `path`, which is not one of `known`. Returns
+    /// `None` if a newer version has probably added it.
+    pub(super) fn unknown(
+        &self,
+        mut diagnostic: Diagnostic,
+        path: &[&str],
+        known: &[&str],
+    ) -> Option<Diagnostic> {
+        let name = path.last()?;
+        if self.provider.address() == CORE && NEWER_IN_CORE.contains(&path) {
+            return None;
+        }
+        if let Some((major, former)) = self.provider.removed(self.kind, path) {
+            diagnostic =
+                unknown_attribute::removed(diagnostic, major, former.replacement.as_deref());
+        } else if self.provider.fit == Fit::Uncertain
+            && !known.iter().any(|known| is_misspelled(name, known))
+        {
+            return (!self.is_uncertain()).then(|| self.named(diagnostic).warning());
+        }
+        Some(self.mistake(diagnostic))
+    }
+}
+
+fn with_schema(diagnostic: Diagnostic, label: &str) -> Diagnostic {
+    let label = crate::text::on_one_line(label.replace(CORE, "Terraform"));
+    Diagnostic { message: format!("{} ({label})", diagnostic.message), code: None, ..diagnostic }
+}

@@ -1,0 +1,88 @@
+//! The place of a value in a module, which decides what it can refer to and when it is evaluated.
+
+use super::cycles::Carrier;
+use crate::span::Span;
+use crate::terraform::model::Declaration;
+use crate::types::Type;
+use std::borrow::Cow;
+
+#[derive(Clone, Default)]
+pub(super) struct Context<'m> {
+    /// The declaration that contains it.
+    pub(super) owner: Option<&'m Declaration>,
+    pub(super) carrier: Carrier,
+    pub(super) section: Section,
+    pub(super) evaluation: Evaluation,
+    /// The type of `each`, if there is a `for_each`.
+    pub(super) each: Option<Type>,
+    pub(super) has_count: bool,
+    /// Whether it is in an action, which can refer to its `caller`.
+    pub(super) is_in_action: bool,
+    /// Whether it is in a `provider` block that nothing uses.
+    pub(super) is_in_unused_provider: bool,
+    /// The iterators of the `dynamic` blocks around it.
+    pub(super) iterators: Vec<BlockIterator<'m>>,
+    /// The number of nested blocks around it.
+    pub(super) depth: usize,
+    /// The span of the whole value, if it is that of an output.
+    pub(super) exported: Option<Span>,
+    /// The sensitive variable that it is a value for, in a `*.tfvars` file.
+    pub(super) secret_of: Option<&'m Declaration>,
+}
+
+/// The name and the type of the element of a `dynamic` block.
+#[derive(Clone)]
+pub(super) struct BlockIterator<'m> {
+    pub(super) name: Cow<'m, str>,
+    pub(super) of: Type,
+}
+
+/// Part of a block with its own rules for references.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Section {
+    #[default]
+    Arguments,
+    /// A list of addresses, such as `depends_on`. They only add dependencies.
+    Addresses,
+    /// A precondition, a validation or an assertion.
+    Condition,
+    /// A postcondition, which can use `self`.
+    Postcondition,
+    /// A provisioner or a connection, which can use `self`.
+    AfterApply,
+    /// A provisioner with `when = destroy`.
+    BeforeDestroy,
+    /// A test file, whose names are not resolved.
+    Test,
+}
+
+/// When Terraform evaluates a value.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Evaluation {
+    /// In `validate` and in every plan.
+    #[default]
+    Always,
+    /// In `validate` and in some plans.
+    Validated,
+    /// In `validate`, and in plans if a test such as `fileexists` allows it.
+    Tested,
+    /// For some inputs.
+    Sometimes,
+    /// Never, or if a test allows it.
+    Guarded,
+}
+
+impl<'m> Context<'m> {
+    pub(super) fn of(owner: &'m Declaration) -> Self {
+        Self { owner: Some(owner), ..Self::default() }
+    }
+
+    /// Records that values are evaluated at most this often from here on.
+    pub(super) fn limit(&mut self, evaluation: Evaluation) {
+        self.evaluation = self.evaluation.max(evaluation);
+    }
+
+    pub(super) fn is_in(&self, declaration: &Declaration) -> bool {
+        self.owner.is_some_and(|owner| owner.id == declaration.id)
+    }
+}

@@ -1,0 +1,176 @@
+//! The values that callers and `*.tfvars` files give to variables.
+
+use super::checker::Checker;
+use super::context::Evaluation;
+use super::interface::{Forward, Input};
+use crate::messages::{failed_validation, unknown_attribute, wrong_type};
+use crate::schema::evaluate::place;
+use crate::schema::types::fit::Step;
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::terraform::model::{Module, Role, SymbolKind};
+use crate::types::{
+    Certainty, Inferred, Key, Marks, Problem, Type, convert, infer_constant, misspelled_attributes,
+};
+use foldhash::HashSet;
+
+/// Maximum number of variables of further modules against which a value is checked.
+const MAX_FORWARDS: usize = 32;
+
+/// The result of converting the value of an attribute.
+pub(super) struct Conversion {
+    /// The converted value, unless it does not fit.
+    value: Option<Type>,
+    pub(super) problems: Vec<Problem>,
+}
+
+/// Converts the `value` of an attribute to `target`.
+pub(super) fn conversion(attribute: Node<'_>, value: &Type, target: &Type) -> Conversion {
+    let text = attribute.document().text();
+    let is_secret = value.all_marks().has(Marks::SENSITIVE);
+    let span_of = |path: &[Key]| {
+        attribute
+            .value()
+            .map_or(attribute.name_span(), |whole| place(text, whole, &Step::path(path)))
+    };
+    let name_of = |path: &[Key]| {
+        format!("{}{}", attribute.name(), Key::written(if is_secret { &[] } else { path }))
+    };
+    let mut problems = Vec::new();
+    let misspelled = if is_secret { Vec::new() } else { misspelled_attributes(value, target) };
+    for (path, suggestion) in misspelled {
+        let span = span_of(&path);
+        let key = path.last().and_then(|key| key_before(text, span, key));
+        let diagnostic = unknown_attribute::dropped(
+            key.unwrap_or(span),
+            &name_of(&path),
+            &suggestion,
+            key.is_some(),
+        );
+        problems.push(Problem { diagnostic, certainty: Certainty::Always, is_static: true });
+    }
+    let converted = convert(value, target);
+    for mismatch in converted.as_ref().err().into_iter().flatten() {
+        let diagnostic = wrong_type::mismatch(
+            span_of(&mismatch.path),
+            &name_of(&mismatch.path),
+            &mismatch.reason,
+            None,
+        );
+        let certainty = if mismatch.is_certain { Certainty::Always } else { Certainty::Possible };
+        problems.push(Problem { diagnostic, certainty, is_static: false });
+    }
+    Conversion { value: converted.ok(), problems }
+}
+
+/// Returns the span of `key` if it is written right before the value at `span`.
+fn key_before(text: &str, span: Span, key: &Key) -> Option<Span> {
+    let Key::Name(name) = key else { return None };
+    let before = text[..span.start as usize].trim_end().strip_suffix(['=', ':'])?;
+    let start = before.trim_end().trim_end_matches('"').strip_suffix(&**name)?;
+    let is_whole = !start.ends_with(|c: char| c.is_alphanumeric() || c == '_' || c == '-');
+    is_whole.then(|| Span::new(start.len(), start.len() + name.len()))
+}
+
+/// The position of a file in the order in which Terraform loads values by itself.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct LoadOrder {
+    /// Whether it is `*.auto.tfvars`, which follows `terraform.tfvars`.
+    is_auto: bool,
+    file: usize,
+}
+
+impl LoadOrder {
+    fn of(module: &Module, file: usize) -> Option<Self> {
+        let source = Some(&module.files[file]).filter(|source| source.role == Role::Values)?;
+        let is_auto = source.stem.ends_with(".auto");
+        (is_auto || &*source.stem == "terraform").then_some(Self { is_auto, file })
+    }
+}
+
+impl<'m> Checker<'m> {
+    /// Converts the value of an attribute to `target`, and reports the parts that do not fit.
+    pub(super) fn assign(
+        &mut self,
+        attribute: Node<'_>,
+        value: &Type,
+        target: &Type,
+    ) -> Option<Type> {
+        let Conversion { value, problems } = conversion(attribute, value, target);
+        for problem in problems {
+            self.report_problem(problem);
+        }
+        value
+    }
+
+    /// Checks the value that an attribute gives a variable, and those that it is passed on to.
+    pub(super) fn pass(&mut self, attribute: Node<'_>, value: &Type, input: &Input) {
+        let Some(value) = self.pass_once(attribute, value, input) else { return };
+        let is_more_precise = value.is_present() || input.constraint.is_open();
+        if input.forwards.is_empty() || !is_more_precise {
+            return;
+        }
+        let evaluation = self.context.evaluation;
+        self.context.limit(Evaluation::Sometimes);
+        let mut left = vec![(input, value)];
+        let mut allowed = MAX_FORWARDS;
+        while let Some((input, value)) = left.pop() {
+            for next in input.forwards.iter().filter_map(Forward::input).take(allowed) {
+                allowed -= 1;
+                left.extend(self.pass_once(attribute, &value, next).map(|value| (next, value)));
+            }
+        }
+        self.context.evaluation = evaluation;
+    }
+
+    /// Returns the value that a variable gets from an attribute, unless it is invalid or ignored.
+    fn pass_once(&mut self, attribute: Node<'_>, value: &Type, input: &Input) -> Option<Type> {
+        if value.is_null() && !input.is_nullable {
+            if !input.has_default {
+                self.fail(
+                    Certainty::of(value),
+                    wrong_type::not_nullable(attribute.value_span(), &input.name),
+                );
+            }
+            return None;
+        }
+        let value = self
+            .assign(attribute, &value.clone().marked(input.marks), &input.constraint)?
+            .bounded();
+        let Some(message) = input.rejection(&value, &self.budget) else { return Some(value) };
+        let is_known = value.is_constant() && !value.all_marks().has(Marks::DEFERRED);
+        let certainty = if is_known { Certainty::Always } else { Certainty::Evaluated };
+        self.fail(
+            certainty,
+            failed_validation::failed(attribute.value_span(), &attribute.name(), &message),
+        );
+        None
+    }
+
+    /// Checks a `*.tfvars` file. Mistakes are errors if every plan uses the value.
+    pub(super) fn check_values_file(&mut self, file: usize) {
+        let module = self.module;
+        let order = LoadOrder::of(module, file);
+        let later = (0..module.files.len()).filter(|other| LoadOrder::of(module, *other) > order);
+        let replaced: HashSet<&str> = later
+            .flat_map(|other| &module.files[other].values)
+            .map(|value| &*value.name.name)
+            .collect();
+        for attribute in self.sources.top_level(file) {
+            self.file = file;
+            let name = attribute.name();
+            let Some(variable) = self.declaration(SymbolKind::Variable, &[&name]) else { continue };
+            let Some(input) = self.inputs[variable.id].clone() else { continue };
+            let is_used = order.is_some() && !replaced.contains(&*name);
+            let is_secret = input.marks.has(Marks::SENSITIVE);
+            self.context.evaluation =
+                if is_used { Evaluation::Always } else { Evaluation::Sometimes };
+            self.context.secret_of = is_secret.then_some(variable);
+            let inferred = infer_constant(attribute);
+            // The messages of these problems can quote the value.
+            let value = self
+                .accept(attribute, if is_secret { Inferred::from(inferred.of) } else { inferred });
+            self.pass(attribute, &value, &input);
+        }
+    }
+}

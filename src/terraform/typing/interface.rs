@@ -1,0 +1,178 @@
+//! What the callers of a module know of it. It is kept when the rest of its types is freed.
+
+use super::cycles::Graph;
+use super::resources::open_object;
+use super::{FUNCTIONS, Typing};
+use crate::db::{Derived, Files, ParsedFile};
+use crate::syntax::document::NodeId;
+use crate::terraform::model::{Declaration, Flavor, Module, SymbolKind};
+use crate::text::shorten;
+use crate::types::{
+    Certainty, Field, Marks, StepBudget, Type, ValidationScope, infer_attribute, infer_constant,
+};
+use std::path::Path;
+use std::rc::Rc;
+use std::sync::{Arc, OnceLock};
+
+pub(crate) struct Interface {
+    pub(super) module: Arc<Module>,
+    pub(super) graph: Graph,
+    /// By the id of the declaration of a variable.
+    inputs: Vec<Option<Box<Input>>>,
+    /// By the id of the declaration of an output.
+    outputs: Vec<Option<Type>>,
+    /// The value of an instance in a caller.
+    instance: OnceLock<Type>,
+}
+
+/// What a variable demands of its value.
+#[derive(Clone)]
+pub(super) struct Input {
+    pub(super) name: Box<str>,
+    pub(super) constraint: Type,
+    /// The marks that the variable gives its value.
+    pub(super) marks: Marks,
+    pub(super) is_nullable: bool,
+    pub(super) has_default: bool,
+    pub(super) may_be_ephemeral: bool,
+    pub(super) validations: Vec<Validation>,
+    /// The variables of called modules to which the value is passed on unchanged.
+    pub(super) forwards: Vec<Forward>,
+}
+
+/// A `validation` block. It keeps its file, since it is tried with the values of all callers.
+#[derive(Clone)]
+pub(super) struct Validation {
+    pub(super) file: Arc<ParsedFile>,
+    pub(super) block: NodeId,
+}
+
+/// A variable of a called module.
+#[derive(Clone)]
+pub(super) struct Forward {
+    pub(super) module: Arc<Interface>,
+    pub(super) variable: usize,
+}
+
+impl Forward {
+    pub(super) fn input(&self) -> Option<&Input> {
+        self.module.input(self.variable)
+    }
+}
+
+/// The interface of the module in a directory, apart from its [`Typing`].
+struct Kept(Arc<Interface>);
+
+impl Derived for Kept {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let interface = Arc::clone(&files.get::<Typing>(directory).interface);
+        // No check is going to free an installed module, or one that was not asked for.
+        if !interface.module.files.iter().any(|file| files.is_requested(&file.path)) {
+            interface.module.release(files);
+        }
+        Self(interface)
+    }
+}
+
+impl Interface {
+    /// Returns the interface of the module in `directory`, whose calls have to be finite.
+    pub(crate) fn of(directory: &Path, files: Files<'_>) -> Arc<Self> {
+        Arc::clone(&files.get::<Kept>(directory).0)
+    }
+
+    pub(super) fn new(
+        module: Arc<Module>,
+        inputs: Vec<Option<Box<Input>>>,
+        values: &[Option<Type>],
+        graph: Graph,
+    ) -> Self {
+        let output = |(declaration, value): (&Declaration, &Option<Type>)| {
+            value.clone().filter(|_| declaration.symbol.kind == SymbolKind::Output)
+        };
+        let outputs = module.declarations.iter().zip(values).map(output).collect();
+        Self { module, graph, inputs, outputs, instance: OnceLock::new() }
+    }
+
+    /// Returns the id of a variable or an output, if Terraform and OpenTofu agree on its type.
+    pub(super) fn find(&self, kind: SymbolKind, name: &str) -> Option<usize> {
+        let first = self.module.named(kind, &[name])?;
+        let chosen = self.module.resolve(first, Flavor::OpenTofu)?;
+        let of =
+            |id: usize| self.input(id).map(|input| &input.constraint).or(self.outputs[id].as_ref());
+        let agrees = |other: &Declaration| other.id == chosen.id || of(other.id) == of(chosen.id);
+        let is_certain = self.module.is_reliable(chosen)
+            && self.module.resolve(first, Flavor::Terraform).is_none_or(agrees);
+        is_certain.then_some(chosen.id)
+    }
+
+    pub(super) fn input(&self, id: usize) -> Option<&Input> {
+        self.inputs[id].as_deref()
+    }
+
+    /// Returns the type constraint of a variable.
+    pub(crate) fn variable_type(&self, name: &str) -> Option<&Type> {
+        Some(&self.input(self.find(SymbolKind::Variable, name)?)?.constraint)
+    }
+
+    /// Returns the type of one instance of the module: the object with its outputs.
+    pub(super) fn instance(&self) -> Type {
+        if !self.module.is_complete {
+            return open_object();
+        }
+        let field = |output: &Declaration| {
+            let name = output.symbol.name();
+            let value =
+                self.find(SymbolKind::Output, name).and_then(|id| self.outputs[id].as_ref());
+            let of = value.map_or(Type::UNKNOWN, |value| value.erased().marked(value.marks()));
+            Field::new(name, of.marked(Marks::DEFERRED))
+        };
+        // OpenTofu can disable a call, whose value is then `null`.
+        let object = || Type::object(self.module.symbols(SymbolKind::Output).map(field)).or_null();
+        self.instance.get_or_init(object).clone()
+    }
+}
+
+impl Input {
+    /// Returns the message of the first validation that rejects a value of the right type.
+    pub(super) fn rejection(&self, value: &Type, budget: &Rc<StepBudget>) -> Option<String> {
+        if !(value.is_present() || value.is_null()) || budget.is_exhausted() {
+            return None;
+        }
+        self.validations.iter().find_map(|validation| self.validate(validation, value, budget))
+    }
+
+    fn validate(
+        &self,
+        validation: &Validation,
+        value: &Type,
+        budget: &Rc<StepBudget>,
+    ) -> Option<String> {
+        let block = validation.file.document()?.node(0, validation.block)?;
+        let condition = block.attribute("condition")?;
+        let infer_with = |value: &Type| {
+            let mut scope = ValidationScope {
+                root: Some("var"),
+                name: &self.name,
+                value,
+                functions: &FUNCTIONS,
+                budget,
+            };
+            infer_attribute(&mut scope, condition)
+        };
+        let result = infer_with(value)?;
+        // A condition that fails for any value is reported where it is written.
+        if result.problems.iter().any(|problem| problem.certainty == Certainty::Always)
+            && infer_with(&self.constraint)?.problems.is_empty()
+        {
+            return Some(format!("`{}` fails for this value", shorten(condition.word())));
+        }
+        if result.of.as_bool() != Some(false) {
+            return None;
+        }
+        let message = block.attribute("error_message").map(|message| infer_constant(message).of);
+        Some(match message.as_ref().and_then(Type::as_str) {
+            Some(message) => message.trim().to_owned(),
+            None => format!("`{}` is false", shorten(condition.word())),
+        })
+    }
+}

@@ -1,0 +1,101 @@
+//! What editors know of configurations, besides what the tables say.
+
+use super::checks::{imported_locals, outputs};
+use super::symbols::module_names;
+use super::{TERRAGRUNT, Terragrunt, Unit, rename};
+use crate::analysis::editor::{Cursor, Editor};
+use crate::analysis::symbols::{Rename, Symbols};
+use crate::db::{Files, ParsedFile, parent};
+use crate::schema::{self, Item};
+use crate::span::Span;
+use crate::symbol::{Occurrence, Symbol};
+use crate::table_checker::{TableAnalyzer, object};
+use crate::terraform;
+use crate::types::{Functions, Type};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+impl Symbols for Terragrunt {
+    fn occurrences(
+        &self,
+        path: &Path,
+        file: &Arc<ParsedFile>,
+        files: Files<'_>,
+    ) -> Vec<Occurrence> {
+        let mut all = TableAnalyzer.occurrences(path, file, files);
+        let unit = files.get::<Unit>(parent(path));
+        if unit.is_configured_by(path) && Arc::ptr_eq(file, &files.get(path)) {
+            all.extend(module_names(&unit, path, files).found);
+            all.sort_by_key(|found| found.name);
+        }
+        all
+    }
+
+    fn home(&self, path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<PathBuf> {
+        TableAnalyzer.home(path, symbol, files)
+    }
+
+    fn references(
+        &self,
+        path: &Path,
+        block_type: &str,
+        attribute: &str,
+        files: Files<'_>,
+    ) -> Vec<String> {
+        TableAnalyzer.references(path, block_type, attribute, files)
+    }
+
+    fn complete_rename(&self, rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), String> {
+        rename.uses.homes.iter().try_for_each(|home| rename::check(rename, home, files))
+    }
+}
+
+/// Returns the attribute `inputs` with the variables of the module of the unit as its type.
+fn typed_inputs(cursor: &Cursor<'_>) -> Option<Item> {
+    let unit = cursor.files.get::<Unit>(parent(&cursor.path));
+    let module = unit
+        .module()
+        .filter(|_| cursor.blocks.is_empty() && unit.is_configured_by(&cursor.path))?;
+    let fields =
+        terraform::editor::inputs(module, cursor.files).into_iter().filter_map(|variable| {
+            Some(schema::types::Field {
+                name: variable.name.into_owned(),
+                of: variable.rules?.of,
+                optional: !variable.required,
+            })
+        });
+    let mut inputs = TERRAGRUNT.top_level().attribute("inputs")?.clone();
+    inputs.rules.as_mut()?.of = schema::types::Type::Object(fields.collect());
+    Some(Item::Attribute(inputs))
+}
+
+impl Editor for Terragrunt {
+    fn items(&self, cursor: &Cursor<'_>) -> Vec<Item> {
+        Vec::from_iter(typed_inputs(cursor))
+    }
+
+    fn functions(&self, cursor: &Cursor<'_>) -> Option<&'static Functions> {
+        TableAnalyzer.functions(cursor)
+    }
+
+    fn type_at(&self, cursor: &Cursor<'_>) -> Option<(Span, Type)> {
+        TableAnalyzer.type_at(cursor)
+    }
+
+    fn type_of(&self, cursor: &Cursor<'_>, source: &str) -> Option<Type> {
+        let with_attributes = |names| Some(object(names, &Type::UNKNOWN));
+        let locals =
+            |root, name| Some(imported_locals(&cursor.path, root, name, cursor.files)?.locals);
+        let special = match source.split('.').collect::<Vec<_>>()[..] {
+            ["dependency", _] => with_attributes(&["outputs"]),
+            ["feature", _] => with_attributes(&["value"]),
+            ["dependency", label, "outputs"] => outputs(&cursor.path, label, cursor.files),
+            [root @ ("include" | "local"), name] => {
+                locals(root, name).and(with_attributes(&["inputs", "locals"]))
+            }
+            [root @ ("include" | "local"), name, "locals"] => locals(root, name),
+            _ => None,
+        };
+        special.or_else(|| TableAnalyzer.type_of(cursor, source))
+    }
+}

@@ -1,0 +1,34 @@
+//! The scope in which the `validation` of a variable is tried with a value.
+
+use super::{Functions, Problem, Reference, Scope, StepBudget, Type};
+use std::rc::Rc;
+
+/// A scope in which only one variable is known.
+pub(crate) struct ValidationScope<'a> {
+    /// The word before the name in references, such as `var`, if there is one.
+    pub(crate) root: Option<&'a str>,
+    pub(crate) name: &'a str,
+    pub(crate) value: &'a Type,
+    pub(crate) functions: &'static Functions,
+    pub(crate) budget: &'a Rc<StepBudget>,
+}
+
+impl Scope for ValidationScope<'_> {
+    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+        match self.root {
+            Some(root) if reference.root == root && reference.name(0) == Some(self.name) => {
+                (self.value.clone(), 1)
+            }
+            None if reference.root == self.name => (self.value.clone(), 0),
+            _ => (Type::UNKNOWN, 0),
+        }
+    }
+
+    fn budget(&self) -> Option<Rc<StepBudget>> {
+        Some(Rc::clone(self.budget))
+    }
+
+    fn functions(&self) -> Option<&'static Functions> {
+        Some(self.functions)
+    }
+}

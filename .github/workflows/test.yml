@@ -34,6 +34,18 @@ jobs:
           apt-get update && apt-get install --yes python3-venv valgrind
       - run: .ci/run
 
+  api:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # The released commit is the baseline.
+          fetch-depth: 0
+      - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --no-self-update
+      - run: cargo install --locked cargo-semver-checks --version 0.51.0
+      - run: .ci/api
+
   others:
     strategy:
       fail-fast: false

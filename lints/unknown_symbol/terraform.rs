@@ -31,14 +31,14 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         });
         match *verdict {
             (Absence::Certain, _) | (Absence::Probable, Some(_)) => {
-                report(file, unknown(module, reference, &mut budget))
+                report(file, unknown(module, reference, &mut budget));
             }
             (Absence::Probable, None) => {
                 let label = "not defined, unless an ignored file is generated here";
                 report(file, undefined(reference).label(label).help(definition(symbol)).warning());
             }
             (_, Some(suggestion)) => {
-                report(file, probable_typo(undefined(reference), &suggestion.address))
+                report(file, probable_typo(undefined(reference), &suggestion.address));
             }
             _ => {}
         }

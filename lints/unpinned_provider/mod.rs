@@ -86,7 +86,7 @@ pub(super) struct ProviderUse {
 pub(super) fn uses(context: &ModuleContext<'_>) -> Vec<ProviderUse> {
     let mut found = Vec::new();
     let mut add = |provider: &str, file, span| {
-        found.push(ProviderUse { provider: provider.into(), file, span })
+        found.push(ProviderUse { provider: provider.into(), file, span });
     };
     for (file, definition) in context.module.definitions() {
         if let Some(name) = definition.provider_name() {

@@ -104,7 +104,7 @@ impl Rules for Bake {
             match block.name() {
                 _ if !block.is_block => {}
                 _ if block.body.is_none() => {
-                    checker.unknown_block(block, &names(BAKE.top_level(), true))
+                    checker.unknown_block(block, &names(BAKE.top_level(), true));
                 }
                 "target" | "group" => targets::check(checker, block),
                 "function" => user_functions::check_parameters(checker, block),

@@ -27,7 +27,7 @@ pub(super) fn check<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
             "targets" | "inherits" => check_names(checker, attribute, ""),
             "contexts" => check_names(checker, attribute, "target:"),
             name if LISTS.contains(&name) => {
-                checker.expect_kind(attribute, Type::is_sequence, "a list")
+                checker.expect_kind(attribute, Type::is_sequence, "a list");
             }
             _ => {}
         }

@@ -1,8 +1,6 @@
 //! The arguments of every command, with their help.
 
-use super::reports::{
-    Wanted, {self},
-};
+use super::reports::{self, Wanted};
 use super::{graph, migrate, providers};
 use crate::lint::Level;
 use crate::report::Format;

@@ -8,9 +8,7 @@ use crate::config::{ConfigChoice, ConfigError};
 use crate::lint::Level;
 use crate::project::{OpenError, Overrides, Problem, Project, SkippedFile, Stdin};
 use crate::report::unchecked::Unchecked;
-use crate::report::{
-    LabeledSpan, {self},
-};
+use crate::report::{self, LabeledSpan};
 use std::path::Path;
 
 /// Maximum number of errors in the configuration that are shown, each with its lines.

@@ -2,9 +2,7 @@
 
 use super::args::{Color, FmtArgs};
 use super::diff::{listed_name, unified};
-use super::files::{
-    Input, Paths, report_problems, report_skipped, with_progress, {self},
-};
+use super::files::{self, Input, Paths, report_problems, report_skipped, with_progress};
 use super::output::Output;
 use super::status::Status;
 use super::terraform_flags::TerraformFlags;

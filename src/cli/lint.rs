@@ -2,9 +2,7 @@
 
 use super::args::LintArgs;
 use super::diff::unified;
-use super::files::{
-    Input, Paths, report_problems, report_skipped, with_progress, {self},
-};
+use super::files::{self, Input, Paths, report_problems, report_skipped, with_progress};
 use super::output::Output;
 use super::reports::Reports;
 use super::statistics::Statistics;

@@ -7,13 +7,9 @@ use super::args::Color;
 use super::diff::DiffStyle;
 use super::status::Status;
 use crate::lint::Level;
-use crate::report::{
-    Style, logs, {self},
-};
+use crate::report::{self, Style, logs};
 use crate::source::sentence;
-use std::io::{
-    ErrorKind, IsTerminal, Write, {self},
-};
+use std::io::{self, ErrorKind, IsTerminal, Write};
 
 /// Standard output and standard error of one run.
 pub(super) struct Output {

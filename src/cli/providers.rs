@@ -1,9 +1,7 @@
 //! `rf providers`: lists the providers in use, and the options that select their schemas.
 
 use super::args::FileArgs;
-use super::files::{
-    Input, {self},
-};
+use super::files::{self, Input};
 use super::output::Output;
 use super::status::Status;
 use crate::project::Project;

@@ -10,12 +10,8 @@ use crate::report::{Counts, FileReport, Format, Reporter, Root, Style};
 use crate::source::sentence;
 use crate::source::temp_file::{directory_of, write_whole};
 use clap::ValueEnum;
-use std::fs::{
-    File, OpenOptions, {self},
-};
-use std::io::{
-    BufWriter, Seek, Write, {self},
-};
+use std::fs::{self, File, OpenOptions};
+use std::io::{self, BufWriter, Seek, Write};
 use std::path::{Path, PathBuf};
 
 /// A value of `--report`.

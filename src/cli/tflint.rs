@@ -1,8 +1,6 @@
 //! Conversion of `.tflint.hcl` to the table `[lints]`.
 
-use crate::config::{
-    EXAMPLE, {self},
-};
+use crate::config::{self, EXAMPLE};
 use crate::db::{ParsedFile, parent};
 use crate::languages::FileType;
 use crate::lint::{Group, Level};

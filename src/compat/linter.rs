@@ -6,9 +6,7 @@ use crate::analysis::{Analyzer, Options, UnitFile};
 use crate::db::ParsedFile;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::{Family, FileType, Semantics};
-use crate::lint::{
-    Directives, LintSet, {self},
-};
+use crate::lint::{self, Directives, LintSet};
 use crate::rootform::root::FileIndex;
 use crate::schema::find::Subject;
 use crate::span::Span;

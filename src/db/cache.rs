@@ -19,6 +19,9 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 pub(crate) trait Derived: Send + Sync + Sized + 'static {
     /// Comparison of an old and a new value. With it, a change that leaves the value as it was does
     /// not affect the values that have read it.
+    ///
+    /// It is then computed again while other values are still outdated. So it must not read its own kind
+    /// on the strength of one of them, which could lead back to itself.
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = None;
 
     /// Whether the value is large, and only needed while its unit is checked. [`Files::release`] frees

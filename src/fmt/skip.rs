@@ -1,9 +1,7 @@
 //! `# rf-fmt: skip` in the comment lines directly above an item: the lines of the item stay
 //! unchanged.
 
-use super::layout::{
-    layout, {self},
-};
+use super::layout::{self, layout};
 use crate::source::text::strip_bom;
 use crate::syntax::comments::above;
 use crate::syntax::native::Reader;

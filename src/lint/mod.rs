@@ -32,24 +32,12 @@ pub use suppression::{Directives, suppress};
 // The public paths of items that are defined elsewhere.
 pub use crate::analysis::Options;
 #[expect(deprecated)]
-pub use crate::compat::checks::Check;
-#[expect(deprecated)]
-pub use crate::compat::checks::check_document;
-#[expect(deprecated)]
-pub use crate::compat::checks::check_model;
-#[expect(deprecated)]
-pub use crate::compat::checks::check_module;
-#[expect(deprecated)]
-pub use crate::compat::checks::check_presentation;
-#[expect(deprecated)]
-pub use crate::compat::checks::check_root;
-#[expect(deprecated)]
-pub use crate::compat::checks::check_text;
+pub use crate::compat::checks::{
+    Check, check_document, check_model, check_module, check_presentation, check_root, check_text,
+};
 pub use crate::compat::lint::{Lint, Scope, find, find_code};
 #[expect(deprecated)]
-pub use crate::compat::linter::LintedFile;
-#[expect(deprecated)]
-pub use crate::compat::linter::Linter;
+pub use crate::compat::linter::{LintedFile, Linter};
 pub use crate::config::{OptionDefault, OptionEntry};
 pub use crate::diagnostic::Level;
 pub use crate::rootform::passes::{

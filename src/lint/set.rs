@@ -3,9 +3,7 @@
 use super::Declaration;
 use crate::analysis::{BuiltInLint, EnabledPass, Options, Passes};
 use crate::languages::Family;
-use crate::lints::{
-    CATALOGUE, {self},
-};
+use crate::lints::{self, CATALOGUE};
 
 /// A set of lints, with one bit for each, in the order of [`lints::ALL`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -4,9 +4,7 @@
 use crate::analysis::{Options, Passes};
 use crate::config::{Config, ConfigError, FILE_NAME};
 use crate::db::{Derived, Files};
-use crate::lint::{
-    Declaration, Level, LevelError, Levels, LintSet, Selection, known_names, {self},
-};
+use crate::lint::{self, Declaration, Level, LevelError, Levels, LintSet, Selection, known_names};
 use crate::lints;
 use std::path::Path;
 use std::sync::Arc;

@@ -113,10 +113,10 @@ impl Rules for Nomad {
         for block in checker.unit.all().filter(|item| item.body.is_some()) {
             match block.name() {
                 "env" | "meta" | "canary_meta" | "tagged_addresses" | "options" | "headers" => {
-                    check_map(checker, block, &Type::STRING)
+                    check_map(checker, block, &Type::STRING);
                 }
                 "header" => {
-                    check_map(checker, block, &Type::collection(Collection::List, Type::STRING))
+                    check_map(checker, block, &Type::collection(Collection::List, Type::STRING));
                 }
                 _ => {}
             }

@@ -1,11 +1,10 @@
 //! Checking the files of a project: each by itself, then with its unit.
 
-use super::analyzers::{self};
 use super::checked::CheckedFile;
 use super::discover::{FileEntry, LeavesOut, by_path, discover};
 use super::file::{File, FileDiagnostics, Purpose, State};
 use super::schedule::Outcome;
-use super::{Problem, Project};
+use super::{Problem, Project, analyzers};
 use crate::analysis::UnitReport;
 use crate::db::{Storage, Text, parent};
 use crate::rootform::root::Root;

@@ -7,6 +7,7 @@ use super::file::{FileDiagnostics, Purpose};
 use super::fix::{Selected, formatted};
 use super::open::directory_of;
 use super::{Overrides, Project, analyzers};
+use crate::analysis::Analyzer;
 use crate::analysis::editor::{Basic, Cursor, Editor, Header};
 use crate::config::{ConfigChoice, ConfigError, ConfigFinder, FILE_NAME, FmtSettings};
 use crate::db::{Stamps, Tree};
@@ -229,7 +230,7 @@ impl Project {
         blocks: Vec<Header>,
     ) -> (&'static dyn Editor, Cursor<'_>) {
         let (path, files) = (self.key(path), self.workspace.files());
-        let editor = analyzers::of(&path, files).map(|analyzer| analyzer.editor());
+        let editor = analyzers::of(&path, files).map(Analyzer::editor);
         (editor.unwrap_or(&Basic), Cursor { path, offset, blocks, files })
     }
 

@@ -1,13 +1,9 @@
 //! Opening a project: which files are requested.
 
-use super::discover::{
-    Discovered, FileEntry, LeavesOut, discover_with, {self},
-};
+use super::discover::{self, Discovered, FileEntry, LeavesOut, discover_with};
 use super::file::{File, Purpose, State};
 use super::{OpenError, Overrides, Problem, Project, Stdin};
-use crate::config::{
-    ConfigError, ConfigFinder, {self},
-};
+use crate::config::{self, ConfigError, ConfigFinder};
 use crate::db::{EntryKind, Request, Storage, Workspace, parent};
 use crate::languages::{FileType, UNNAMED, is_template, name_of_stdin};
 use crate::lint::settings::check_config;

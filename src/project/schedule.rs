@@ -132,7 +132,9 @@ impl Project {
         }
         let outcomes = members.iter().map(|file| self.check_file(*file)).collect();
         files.release(&unit.path);
-        members.iter().for_each(|file| files.release(path(file)));
+        for file in members {
+            files.release(path(file));
+        }
         outcomes
     }
 

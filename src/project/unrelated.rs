@@ -1,14 +1,11 @@
 //! Files that are given by name and have nothing to do with HCL, as in the output of `git diff`.
 
-use super::Project;
-use super::analyzers::{self};
 use super::discover::FileEntry;
 use super::file::{Purpose, State};
 use super::not_hcl::Cause;
+use super::{Project, analyzers};
 use crate::db::ParsedFile;
-use crate::languages::{
-    FileType, {self},
-};
+use crate::languages::{self, FileType};
 use crate::lint::Directives;
 use crate::schema::find::Subject;
 use crate::syntax::token::TokenKind;

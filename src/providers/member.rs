@@ -1,9 +1,7 @@
 //! Attributes and blocks of providers, as types and as schema bodies.
 
 use super::flag;
-use crate::schema::{
-    BodyId, Item, Labels, Schema, {self},
-};
+use crate::schema::{self, BodyId, Item, Labels, Schema};
 use crate::types::{Collection, Field, Type};
 use std::sync::{Arc, OnceLock};
 

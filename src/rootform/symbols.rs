@@ -1,9 +1,7 @@
 //! Symbols of a Rootform file for editors.
 
 use super::model::{File, Reference};
-use super::typing::{
-    SymbolKind, {self},
-};
+use super::typing::{self, SymbolKind};
 use crate::span::{Name, Span};
 use crate::symbol::{Occurrence, Role, Symbol};
 

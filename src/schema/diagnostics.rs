@@ -4,12 +4,8 @@ use super::match_body::{Fault, names};
 use super::{Block as BlockSchema, Body, Labels, Schema};
 use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
-use crate::messages::invalid_label::{
-    Correction, Expected, {self},
-};
-use crate::messages::unknown_attribute::{
-    Alternatives, Hint, {self},
-};
+use crate::messages::invalid_label::{self, Correction, Expected};
+use crate::messages::unknown_attribute::{self, Alternatives, Hint};
 use crate::messages::{
     duplicate_attribute, duplicate_block, missing_attribute, too_few_blocks, unknown_block,
 };

@@ -2,24 +2,18 @@
 //! parts, and the source code of expressions that are not evaluated, such as types.
 
 use super::types::fit::Step;
-use crate::eval::{
-    Constant, Number, Value, evaluate, {self},
-};
+use crate::eval::{self, Constant, Number, Value, evaluate};
 use crate::span::Span;
 use crate::syntax::document::{ValueRef, ValueTree};
 use crate::syntax::duplicates::ObjectKeys;
-use crate::syntax::json::{
-    Kind, {self},
-};
+use crate::syntax::json::{self, Kind};
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{quoted, span_of, trimmed};
 use crate::syntax::parse::{expression, unwrapped};
 use crate::syntax::template::JsonTemplate;
 use crate::syntax::token::TokenKind;
 use crate::syntax::validator::check_value;
-use crate::types::{
-    NoScope, infer_value, {self},
-};
+use crate::types::{self, NoScope, infer_value};
 use hcl_edit::expr::{Expression, ObjectKey};
 use std::borrow::Cow;
 use std::collections::BTreeMap;

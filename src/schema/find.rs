@@ -4,9 +4,7 @@
 
 mod own;
 
-use super::load::{
-    Loaded, beside, digest, {self},
-};
+use super::load::{self, Loaded, beside, digest};
 use super::meta_schema::LANGUAGE;
 use super::validate::{Checked, check_document};
 use super::{BodyId, Schema, recover};

@@ -7,9 +7,7 @@
 
 use super::{Block as BlockSchema, Body, Labels, Schema};
 use crate::span::{Name, Span};
-use crate::syntax::document::json::{
-    is_bodies, properties, {self},
-};
+use crate::syntax::document::json::{self, is_bodies, properties};
 use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item, ValueRef, native_item};
 use crate::syntax::json::{Kind, Property, Value};
 

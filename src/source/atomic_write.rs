@@ -5,17 +5,11 @@ use super::Source;
 use super::raw_bytes::Escapes;
 use super::read::{sentence, without_waiting};
 use super::signals::undivided;
-use super::temp_file::{
-    Readers, directory_of, {self},
-};
+use super::temp_file::{self, Readers, directory_of};
 use std::collections::HashSet;
 use std::fmt;
-use std::fs::{
-    File, Metadata, OpenOptions, {self},
-};
-use std::io::{
-    Read, Write, {self},
-};
+use std::fs::{self, File, Metadata, OpenOptions};
+use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 #[cfg(unix)]

@@ -1,17 +1,11 @@
 //! Reading a file or standard input into a [`Source`].
 
-use super::raw_bytes::{
-    Escapes, {self},
-};
+use super::raw_bytes::{self, Escapes};
 use super::text::{LineIndex, Position};
 use crate::languages::{FileType, Semantics};
 use std::fmt;
-use std::fs::{
-    OpenOptions, {self},
-};
-use std::io::{
-    Read, {self},
-};
+use std::fs::{self, OpenOptions};
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 /// Maximum size of a file in bytes: offsets are 32 bits.

@@ -2,9 +2,7 @@
 //! runs.
 
 use super::signals::undivided;
-use std::fs::{
-    File, {self},
-};
+use std::fs::{self, File};
 use std::io;
 use std::path::Path;
 use tempfile::{Builder, NamedTempFile};

@@ -52,8 +52,8 @@ impl<'a> Checker<'a> {
     }
 
     pub(super) fn check_unused(&mut self) {
-        let uses = self.names.uses.iter().chain(&self.intended);
-        let used: HashSet<_> = uses.map(|mention| (mention.kind.noun, &mention.name)).collect();
+        let mentions = self.names.uses.iter().chain(&self.intended);
+        let used: HashSet<_> = mentions.map(|mention| (mention.kind.noun, &mention.name)).collect();
         let computed: HashSet<_> = self.names.computed.iter().map(|place| place.noun).collect();
         for (id, Definition { mention, .. }) in self.names.definitions.iter().enumerate() {
             let noun = mention.kind.noun;

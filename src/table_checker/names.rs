@@ -96,7 +96,7 @@ impl Names {
     fn apply(&mut self, kind: &'static Kind, definer: &Definer, item: Item<'_>) {
         match *definer {
             Definer::Labels { block_type, .. } if block_type == item.name() => {
-                self.define(kind, item, item.labels())
+                self.define(kind, item, item.labels());
             }
             Definer::Attributes { block_type } if block_type == item.name() => {
                 for attribute in item.children() {
@@ -104,7 +104,7 @@ impl Names {
                 }
             }
             Definer::TopLevel if !item.is_block => {
-                self.define(kind, item, slice::from_ref(item.key()))
+                self.define(kind, item, slice::from_ref(item.key()));
             }
             _ => {}
         }

@@ -136,12 +136,11 @@ impl Reads {
     fn add(&mut self, path: &str, scope: Scope<'_>) -> Option<PathBuf> {
         let reader = scope.file.to_owned();
         let found = config_at(scope.unit, path, scope.files);
-        match &found {
-            Some(file) => self.known.push(Read { file: file.clone(), reader }),
-            None => {
-                let end_of_name = path.rsplit(['/', '\0']).next().unwrap_or_default().to_owned();
-                self.vague.push(VagueRead { end_of_name, reader });
-            }
+        if let Some(file) = &found {
+            self.known.push(Read { file: file.clone(), reader });
+        } else {
+            let end_of_name = path.rsplit(['/', '\0']).next().unwrap_or_default().to_owned();
+            self.vague.push(VagueRead { end_of_name, reader });
         }
         found
     }

@@ -138,7 +138,7 @@ pub(super) fn module_names(unit: &Unit, file: &Path, files: Files<'_>) -> Module
         }
         match (dependency_modules(unit, label.text(text), files), selected_output(text, rest)) {
             (Some(modules), Some(output)) => {
-                names.add(SymbolKind::Output, output.text(text), output.span, &modules)
+                names.add(SymbolKind::Output, output.text(text), output.span, &modules);
             }
             (Some(modules), None) => names
                 .whole_outputs

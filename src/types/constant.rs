@@ -2,9 +2,7 @@
 
 use super::unify::is_same;
 use super::value::{Collection, Field, Shape, Type};
-use crate::eval::{
-    Value, {self},
-};
+use crate::eval::{self, Value};
 use std::cmp::Ordering;
 
 /// Compares two constants of the same type in the order of sets, in which `null` is last.

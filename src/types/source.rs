@@ -7,9 +7,7 @@ use super::value::{Collection, Field, Type};
 use crate::eval::Number;
 
 use crate::syntax::document::{Node, ValueRef, ValueTree};
-use crate::syntax::json::{
-    JsonString, Kind, {self},
-};
+use crate::syntax::json::{self, JsonString, Kind};
 use crate::syntax::literal::{quoted, span_of, trimmed};
 use crate::syntax::template::is_template;
 use crate::syntax::token::{Token, TokenKind};

@@ -3,9 +3,7 @@
 use crate::program::{rerun_as_nobody, rerun_path};
 use rf_lint::source::Source;
 use rf_lint::source::atomic_write::{ReplaceErrorKind, Replacer};
-use std::fs::{
-    Permissions, {self},
-};
+use std::fs::{self, Permissions};
 use std::os::unix::fs::{MetadataExt, PermissionsExt, chown, symlink};
 use std::path::{Path, PathBuf};
 use tempfile::TempDir;

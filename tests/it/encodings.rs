@@ -3,9 +3,7 @@
 use crate::program::TestDir;
 use proptest::prelude::*;
 use serde_json::Value;
-use std::fs::{
-    File, {self},
-};
+use std::fs::{self, File};
 
 /// Returns a file with `comment` in all kinds of comments around an attribute.
 fn file(comment: &[u8], attribute: &str) -> Vec<u8> {

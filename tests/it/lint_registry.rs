@@ -3,9 +3,7 @@
 
 use crate::program::{command, finish};
 use rf_lint::languages::{FileType, Semantics};
-use rf_lint::lint::{
-    FixKind, Lint, {self},
-};
+use rf_lint::lint::{self, FixKind, Lint};
 use rf_lint::lints;
 use std::collections::BTreeSet;
 use std::fs;

@@ -6,9 +6,7 @@ use crate::snapshot::assert_snapshot;
 use rf_lint::diagnostic::{Diagnostic, Related, RelatedFile};
 use rf_lint::edit::{Edit, Fix, Safety};
 use rf_lint::lint::Level;
-use rf_lint::report::{
-    FileReport, Format, LabeledSpan, Reporter, Style, {self},
-};
+use rf_lint::report::{self, FileReport, Format, LabeledSpan, Reporter, Style};
 use rf_lint::span::Span;
 use std::sync::Arc;
 

@@ -86,7 +86,7 @@ visit("each tool has the lints that its test cases expect", LIST, async (page) =
     const listed = await shown(page);
     const cases = await readFile(new URL(`tests/it/tools/${tool}.txt`, ROOT), "utf8");
     for (const name of cases.match(/(?<=^\w+ )[a-z-]+/gm)) {
-      assert.ok(listed.includes(name), `add ${tool} to ${name} in lints/languages.txt`);
+      assert.ok(listed.includes(name), `add ${tool} to the languages of ${name}`);
     }
   }
 });

@@ -6,9 +6,7 @@ use crate::edit::Edit;
 use crate::languages::FileType;
 use crate::source::text::{BOM, has_bom};
 use crate::span::Span;
-use crate::syntax::json::{
-    Kind, Value, {self},
-};
+use crate::syntax::json::{self, Kind, Value};
 use crate::syntax::native::Reader;
 
 /// Returns the edit that suppresses `lint` for the item that contains `span`, or for the whole file

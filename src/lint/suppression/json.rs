@@ -1,9 +1,7 @@
 //! Suppressions in JSON: a `"//"` property covers its object and the property that contains the
 //! object.
 
-use super::format::{
-    Stands, {self},
-};
+use super::format::{self, Stands};
 use super::{Cover, Directives, parse, tflint};
 use crate::edit::Edit;
 use crate::span::Span;

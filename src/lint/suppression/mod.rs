@@ -23,9 +23,7 @@ use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
 use crate::fmt::skip::MARK;
 use crate::messages::unknown_directive;
-use crate::messages::unused_allow::{
-    Reason, {self},
-};
+use crate::messages::unused_allow::{self, Reason};
 use crate::span::Span;
 use crate::syntax::json::Document;
 use crate::syntax::outline::Outline;

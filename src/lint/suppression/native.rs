@@ -5,9 +5,7 @@
 //! code.
 
 use super::cursor::Way;
-use super::format::{
-    Stands, {self},
-};
+use super::format::{self, Stands};
 use super::{Cover, Directives, parse, tflint};
 use crate::edit::Edit;
 use crate::fmt::skip::speaks_of;

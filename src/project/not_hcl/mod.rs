@@ -12,9 +12,7 @@ use crate::messages::{invalid_label, invalid_source, invalid_version, syntax_err
 use crate::schema::find::Subject;
 use crate::span::Span;
 use crate::syntax::other_format::OtherFormat;
-use crate::syntax::tags::{
-    Syntax, {self},
-};
+use crate::syntax::tags::{self, Syntax};
 use crate::syntax::{conflict, hcl1, json};
 use crate::terraform::model::{FileDefinitions, VersionText, module_paths, pinned_version};
 use crate::terragrunt::Readers;

@@ -14,9 +14,7 @@ use crate::messages::{missing_manifest, nested_root};
 use crate::omission::OmissionKind;
 use crate::path::file_name;
 use crate::providers::{Catalog, Use};
-use crate::rootform::evidence::{
-    Providers, {self},
-};
+use crate::rootform::evidence::{self, Providers};
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::passes::{check_presentation, check_root, check_source};
 use crate::rootform::root::{Linked, Root, RootKind};

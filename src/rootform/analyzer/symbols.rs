@@ -8,9 +8,7 @@ use crate::analysis::symbols::{Symbols, occurrences};
 use crate::db::{Files, ParsedFile, parent};
 use crate::rootform::builtins;
 use crate::rootform::model::decode;
-use crate::rootform::symbols::{
-    DIALECT, expected_kinds, {self},
-};
+use crate::rootform::symbols::{self, DIALECT, expected_kinds};
 use crate::rootform::typing::SymbolKind;
 use crate::rootform::value::{MAX_NAME, identifier_fault};
 use crate::symbol::{Occurrence, Symbol};

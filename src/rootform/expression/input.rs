@@ -6,9 +6,7 @@ use super::{Binary, Expr, Form, Kind, Name, Operator, Step, StepKind, Traversal}
 use crate::diagnostic::Diagnostic;
 use crate::rootform::typing::MAX_BYTES;
 use crate::span::Span;
-use crate::syntax::json::{
-    JsonString, {self},
-};
+use crate::syntax::json::{self, JsonString};
 use crate::syntax::literal::{Layer, layers, span_of, trimmed};
 use crate::syntax::parse::{Refusal, parse};
 use crate::syntax::template::{JsonTemplate, WrapperFault};

@@ -6,9 +6,7 @@ use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{decimal, unescape};
 use crate::syntax::token::TokenKind;
-use hcl_edit::expr::{
-    BinaryOperator, Expression, TraversalOperator, UnaryOperator, {self},
-};
+use hcl_edit::expr::{self, BinaryOperator, Expression, TraversalOperator, UnaryOperator};
 use hcl_edit::template::Element;
 use std::borrow::Cow;
 

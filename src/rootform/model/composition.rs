@@ -4,9 +4,7 @@
 use super::decoder::{Decoder, is_count_of};
 use super::{Composition, Member};
 use crate::edit::Edit;
-use crate::messages::invalid_composition::{
-    Order as MemberOrder, {self},
-};
+use crate::messages::invalid_composition::{self, Order as MemberOrder};
 use crate::messages::{duplicate_definition, invalid_label};
 use crate::rootform::typing::PathPosition;
 use crate::schema;

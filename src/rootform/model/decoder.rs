@@ -7,9 +7,7 @@ use crate::messages::{missing_attribute, unknown_attribute};
 use crate::rootform::grammar::{STRUCTURE, Structure};
 use crate::rootform::typing::Report;
 use crate::schema::match_body::{BodyContents, Fault, FaultContext, check};
-use crate::schema::{
-    BodyId, {self},
-};
+use crate::schema::{self, BodyId};
 use crate::span::{Areas, Span};
 use crate::syntax::document::{Block, BodyRef, Document};
 

@@ -3,18 +3,14 @@
 use super::decoder::Decoder;
 use super::{Field, Predicate, Reference, Traversal};
 use crate::diagnostic::Diagnostic;
-use crate::messages::invalid_value::{
-    Accepted, {self},
-};
+use crate::messages::invalid_value::{self, Accepted};
 use crate::rootform::builtins;
 use crate::rootform::expression::{ParsedExpr, parse_json, parse_native};
 use crate::rootform::typing::{
     PathPosition, Position, Static, Written, path, predicate, reference, static_json, static_native,
 };
 use crate::schema::match_body::BodyContents;
-use crate::schema::{
-    Value, {self},
-};
+use crate::schema::{self, Value};
 use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, ValueRef};
 use crate::syntax::duplicates::for_each_twice;

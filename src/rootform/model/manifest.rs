@@ -2,9 +2,7 @@
 
 use super::decoder::{Decoder, as_is};
 use super::{Field, Manifest};
-use crate::messages::limit_exceeded::{
-    Limit, {self},
-};
+use crate::messages::limit_exceeded::{self, Limit};
 use crate::messages::{
     duplicate_definition, invalid_provider, invalid_value, legacy_syntax, reserved_owner,
 };

@@ -3,9 +3,7 @@
 use super::decoder::{Decoder, as_is, is_count_of};
 use super::fields::attribute_field;
 use super::{Field, Policy, Reference, Target};
-use crate::messages::limit_exceeded::{
-    Limit, {self},
-};
+use crate::messages::limit_exceeded::{self, Limit};
 use crate::messages::{invalid_policy, invalid_value};
 use crate::rootform::builtins;
 use crate::rootform::typing::{Position, Static, assertion};

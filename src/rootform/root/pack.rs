@@ -3,9 +3,7 @@
 use super::{Check, Root};
 use crate::diagnostic::FileDiagnostic;
 use crate::messages::invalid_policy;
-use crate::messages::limit_exceeded::{
-    Limit, {self},
-};
+use crate::messages::limit_exceeded::{self, Limit};
 use crate::span::Span;
 use std::collections::BTreeSet;
 

@@ -3,9 +3,7 @@
 use super::file_index::{Key, TargetNames};
 use super::{Link, Linked, Root, RuleIndex};
 use crate::diagnostic::Diagnostic;
-use crate::messages::undecidable_query::{
-    Remedy, {self},
-};
+use crate::messages::undecidable_query::{self, Remedy};
 use crate::rootform::builtins;
 use crate::rootform::model::EmissionKind;
 use crate::rootform::typing::SymbolKind;

@@ -2,9 +2,7 @@
 
 use super::file_index::{Key, SpannedName};
 use crate::rootform::builtins;
-use crate::rootform::condition::{
-    verdict, {self},
-};
+use crate::rootform::condition::{self, verdict};
 use crate::rootform::expression::{ParsedExpr, parse_native};
 use crate::rootform::model::{
     Emission, EmissionIdentity, EmissionKeywords, EmissionKind, Field, Match, Reference, Rule,

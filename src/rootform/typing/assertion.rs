@@ -9,9 +9,7 @@ use super::reference::{PATHS, Position, not_a_reference, symbol};
 use super::symbol::{Symbol, SymbolKind};
 use super::{Report, fits, form, limits};
 use crate::edit::Edit;
-use crate::messages::invalid_policy::{
-    CODE, {self},
-};
+use crate::messages::invalid_policy::{self, CODE};
 use crate::messages::unresolved_predicate;
 use crate::rootform::expression::{
     Binary, Call, Expr, Form, Kind, ParsedExpr, Size, StepKind, Traversal,

@@ -3,9 +3,7 @@
 use super::Report;
 use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_reference;
-use crate::messages::limit_exceeded::{
-    Limit, exceeded, {self},
-};
+use crate::messages::limit_exceeded::{self, Limit, exceeded};
 use crate::rootform::expression::{Form, Kind, Name, ParsedExpr, Size, size};
 use crate::rootform::value::MAX_NAME;
 

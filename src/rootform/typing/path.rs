@@ -5,9 +5,7 @@ use super::{Report, form, limits};
 use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
 use crate::messages::invalid_composition;
-use crate::messages::invalid_reference::{
-    CODE, mismatch, misspelled, short_path, {self},
-};
+use crate::messages::invalid_reference::{self, CODE, mismatch, misspelled, short_path};
 use crate::rootform::expression::{Expr, Form, Kind, Name, ParsedExpr, Step, StepKind, Traversal};
 use crate::rootform::value::attribute_fault;
 use crate::span::Span;

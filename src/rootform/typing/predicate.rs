@@ -7,9 +7,7 @@ use super::path::{PathPosition, path_of};
 use super::{Report, fits, form, limits};
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
-use crate::messages::invalid_expression::{
-    CODE, {self},
-};
+use crate::messages::invalid_expression::{self, CODE};
 use crate::messages::unresolved_predicate;
 use crate::rootform::expression::{Binary, Expr, Form, Kind, Operator, ParsedExpr, Size};
 use crate::span::Span;

@@ -2,12 +2,8 @@
 
 use super::Report;
 use crate::diagnostic::Diagnostic;
-use crate::eval::{
-    NotConstant, StaticFault, Value, {self},
-};
-use crate::messages::invalid_value::{
-    not_constant, {self},
-};
+use crate::eval::{self, NotConstant, StaticFault, Value};
+use crate::messages::invalid_value::{self, not_constant};
 use crate::span::Span;
 use crate::syntax::json;
 use crate::syntax::literal::{quoted, trimmed};

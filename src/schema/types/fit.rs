@@ -2,9 +2,7 @@
 
 use super::{Field, Type};
 use crate::eval::Value;
-use crate::types::{
-    Collection, Key, Mismatch, convert, {self},
-};
+use crate::types::{self, Collection, Key, Mismatch, convert};
 use std::sync::Arc;
 
 /// Mismatch between a part of a value and its type.

@@ -3,9 +3,7 @@
 use super::Walk;
 use crate::diagnostic::Diagnostic;
 use crate::eval::{Constant, Number, Value, evaluate_with};
-use crate::messages::value_not_permitted::{
-    Accepted, {self},
-};
+use crate::messages::value_not_permitted::{self, Accepted};
 use crate::messages::{
     failed_validation, invalid_schema, out_of_bounds, pattern_mismatch, wrong_type,
 };

@@ -4,9 +4,7 @@ use super::edits::removal;
 use super::{BodyPosition, Walk};
 use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
-use crate::messages::invalid_label::{
-    Accepted, {self},
-};
+use crate::messages::invalid_label::{self, Accepted};
 use crate::messages::{duplicate_labels, too_few_blocks, too_many_blocks};
 use crate::schema::Block as Declared;
 use crate::schema::match_body::BodyContents;

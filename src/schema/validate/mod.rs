@@ -13,9 +13,7 @@ mod siblings;
 mod variants;
 
 use super::built_in::{Rules, Visited, may_be_new};
-use super::match_body::{
-    BodyContents, Fault, FaultContext, {self},
-};
+use super::match_body::{self, BodyContents, Fault, FaultContext};
 use super::{BodyId, Schema};
 use crate::diagnostic::Diagnostic;
 use crate::messages::nesting_too_deep;

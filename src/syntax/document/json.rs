@@ -68,7 +68,7 @@ pub(crate) fn strings<'t>(text: &'t str, value: &'t Value) -> impl Iterator<Item
             match &value.kind {
                 Kind::String(string) => return Some(StringIn::Value(string)),
                 Kind::Array(elements) => {
-                    left.extend(elements.iter().rev().map(|element| (None, element)))
+                    left.extend(elements.iter().rev().map(|element| (None, element)));
                 }
                 Kind::Object(all) => {
                     let kept =

@@ -7,6 +7,7 @@ use crate::messages::{conflicting_attributes, invalid_source, unknown_symbol};
 use crate::source::absolute;
 use crate::span::Span;
 use crate::suggest::similar_name;
+use crate::syntax::document::Node;
 use crate::terraform::model::{
     Declaration, Module, ModuleSource, Place, Role, SourceKind, SymbolKind,
 };
@@ -30,8 +31,7 @@ impl Checker<'_> {
         }
         let runs = self.sources.blocks("run", |file| file.role == Role::Test);
         for module in runs.into_iter().flat_map(|run| run.items().blocks("module", 0)) {
-            let Some(literal) = module.attribute("source").and_then(|source| source.literal())
-            else {
+            let Some(literal) = module.attribute("source").and_then(Node::literal) else {
                 continue;
             };
             // A test can run the module that it belongs to.

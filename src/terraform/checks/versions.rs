@@ -19,12 +19,9 @@ use std::sync::Arc;
 const MAX_DEMANDS: usize = 256;
 
 /// The different constraints of a module and of all that it calls.
-#[derive(PartialEq, Eq)]
 struct AllDemands(Vec<Demand>);
 
 impl Derived for AllDemands {
-    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
-
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let module = files.get::<Module>(directory);
         let mut all: Vec<Demand> = own_demands(&module).cloned().collect();

@@ -164,7 +164,7 @@ fn input(variable: &Declaration, sources: &Sources<'_>) -> Attribute {
             "default" => rules.default = Some(shorten(written)),
             "sensitive" => rules.sensitive = written != "false",
             "description" => {
-                rules.description = infer_constant(item).of.as_str().map(str::to_owned)
+                rules.description = infer_constant(item).of.as_str().map(str::to_owned);
             }
             _ => {}
         }

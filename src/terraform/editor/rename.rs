@@ -11,7 +11,7 @@ use crate::terraform::model::{
     module_directory, module_paths,
 };
 use crate::text::find_word;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// The reason and the place, if a rename is refused.
 pub(crate) type Verdict = Result<(), String>;
@@ -62,7 +62,7 @@ impl UseSearch<'_> {
 
     /// Returns the searched files that may contain the old name.
     pub(crate) fn candidates(&self) -> impl Iterator<Item = &Path> {
-        let paths = self.rename.searched.iter().map(|path| path.as_path());
+        let paths = self.rename.searched.iter().map(PathBuf::as_path);
         paths.filter(|path| self.files.may_contain(path, self.name()))
     }
 

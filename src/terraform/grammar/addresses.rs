@@ -1,9 +1,7 @@
 //! Attributes whose values are addresses or keywords.
 
 use super::Rules;
-use crate::messages::value_not_permitted::{
-    Accepted, {self},
-};
+use crate::messages::value_not_permitted::{self, Accepted};
 use crate::messages::{invalid_address as message, quoted_reference, unknown_attribute};
 use crate::schema::match_body::BodyContents;
 use crate::span::Name;

@@ -4,9 +4,7 @@ use super::{Rules, is_provider_name, non_constant};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::edit::Edit;
 use crate::eval::Value;
-use crate::messages::unknown_attribute::{
-    Alternatives, Hint, {self},
-};
+use crate::messages::unknown_attribute::{self, Alternatives, Hint};
 use crate::messages::{invalid_source, invalid_version, wrong_type};
 use crate::schema::evaluate::value_of;
 use crate::schema::match_body::BodyContents;

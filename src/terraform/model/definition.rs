@@ -185,7 +185,7 @@ impl Definition {
         match (&mut self.details, &other.details) {
             (Details::Variable(own), Details::Variable(other)) => own.combine(*other),
             (Details::Output { has_description }, Details::Output { has_description: other }) => {
-                *has_description |= other
+                *has_description |= other;
             }
             (Details::Resource(own), Details::Resource(other)) => {
                 own.provider = other.provider.clone().or(own.provider.take());

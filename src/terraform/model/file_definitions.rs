@@ -114,7 +114,7 @@ impl FileDefinitions {
     fn add_block(&mut self, block_type: &str, block: Node<'_>) {
         match block_type {
             "variable" => {
-                self.define(SymbolKind::Variable, block, Details::Variable(variable(block)))
+                self.define(SymbolKind::Variable, block, Details::Variable(variable(block)));
             }
             "output" => {
                 let has_description = block.attribute("description").is_some_and(is_description);
@@ -122,7 +122,7 @@ impl FileDefinitions {
             }
             "locals" => self.definitions.extend(block.items().iter().map(local).map(Arc::new)),
             "module" => {
-                self.define(SymbolKind::Module, block, Details::Call(Box::new(call(block))))
+                self.define(SymbolKind::Module, block, Details::Call(Box::new(call(block))));
             }
             "resource" => self.add_resource(SymbolKind::Resource, block, None),
             "data" => self.add_resource(SymbolKind::Data, block, None),
@@ -179,7 +179,7 @@ impl FileDefinitions {
             match &*item.name() {
                 "required_version" => self.required_versions.push(version_text(item)),
                 "required_providers" => {
-                    item.items().iter().for_each(|entry| self.add_required_provider(entry))
+                    item.items().iter().for_each(|entry| self.add_required_provider(entry));
                 }
                 name @ ("backend" | "cloud") => {
                     let blocks = item.blocks(usize::from(name == "backend"));
@@ -304,7 +304,7 @@ fn call(block: Node<'_>) -> Call {
     for item in block.items().iter() {
         match &*item.name() {
             "source" => {
-                call.source = item.literal().map(|source| ModuleSource::new(place(item, &source)))
+                call.source = item.literal().map(|source| ModuleSource::new(place(item, &source)));
             }
             "version" => call.version = Some(version_text(item)),
             "providers" => call.providers = Some(passed_providers(item)),

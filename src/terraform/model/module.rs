@@ -16,6 +16,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 #[derive(Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(crate) struct Module {
     pub(crate) directory: PathBuf,
     /// The files in the order of their paths, then the tests in `tests`, then those that Terragrunt adds.

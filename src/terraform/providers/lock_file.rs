@@ -65,7 +65,7 @@ impl Locks {
         let text = attribute.literal().map(|literal| literal.text).unwrap_or_default();
         match Version::parse(&text).zip(Constraint::parse(&text).ok()) {
             Some((version, exact)) => {
-                self.providers.push(Lock { address: address(&source.text), version, exact })
+                self.providers.push(Lock { address: address(&source.text), version, exact });
             }
             None => self.errors.push(invalid_version::not_exact(attribute.value_span())),
         }

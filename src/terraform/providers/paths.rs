@@ -22,6 +22,7 @@ pub(crate) struct Followed {
 }
 
 /// What a step leads to.
+#[expect(clippy::large_enum_variant, reason = "it is returned, and never stored")]
 enum Outcome {
     Known,
     /// The schema says nothing about the rest of the path.

@@ -161,7 +161,7 @@ impl<'m> Checker<'m> {
                 ));
             }
             None if self.visited.all == before.all => {
-                self.report(invalid_reference::constant_condition(span))
+                self.report(invalid_reference::constant_condition(span));
             }
             _ => {}
         }

@@ -134,7 +134,7 @@ impl<'m> Checker<'m> {
                 SymbolKind::Output => self.check_output(declaration, &items()),
                 SymbolKind::Module => self.check_call(declaration, &items()),
                 SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
-                    self.check_resource(&items())
+                    self.check_resource(&items());
                 }
                 SymbolKind::Local | SymbolKind::Provider => {}
             }

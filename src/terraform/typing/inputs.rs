@@ -88,7 +88,7 @@ impl LoadOrder {
     }
 }
 
-impl<'m> Checker<'m> {
+impl Checker<'_> {
     /// Converts the value of an attribute to `target`, and reports the parts that do not fit.
     pub(super) fn assign(
         &mut self,

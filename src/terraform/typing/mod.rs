@@ -21,7 +21,7 @@ mod variables;
 pub(crate) use interface::Interface;
 pub(crate) use query::{Position, type_at, type_of};
 
-use super::model::{Module, Sources, callers};
+use super::model::{Module, ModuleFile, Sources, callers};
 use crate::db::{Derived, Files};
 use crate::diagnostic::{FileDiagnostic, Severity};
 use crate::omission::Omissions;
@@ -70,7 +70,7 @@ impl Typing {
 
     /// Returns the types of a module, which are shared unless Terragrunt adds files to it.
     pub(crate) fn of(module: &Arc<Module>, files: Files<'_>) -> Arc<Self> {
-        if module.files.iter().all(|file| file.is_own()) {
+        if module.files.iter().all(ModuleFile::is_own) {
             files.get(&module.directory)
         } else {
             Arc::new(Self::new(module, files))

@@ -6,7 +6,7 @@ use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::unknown_attribute;
 use crate::span::Span;
-use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::document::{Document, Node, ValueTree};
 use crate::table_checker::{Checker, Item, NamedStep, failure, named_step, unknown_name};
 use crate::terragrunt::Unit;
 use crate::terragrunt::readers::{config_at, own_unit, runs_in_place};
@@ -41,7 +41,7 @@ impl Derived for Dependencies {
         let mut labels = HashSet::default();
         for file in [own].into_iter().chain(merged) {
             let parsed = files.get::<ParsedFile>(file);
-            let Some(items) = parsed.document().map(|document| document.top_level()) else {
+            let Some(items) = parsed.document().map(Document::top_level) else {
                 continue;
             };
             let blocks: Vec<_> =

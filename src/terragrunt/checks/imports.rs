@@ -195,7 +195,7 @@ impl Derived for Selected {
                 [dot, name, ..]
                     if dot.kind == TokenKind::Dot && name.kind == TokenKind::Identifier =>
                 {
-                    names.push(name.text(text).to_owned())
+                    names.push(name.text(text).to_owned());
                 }
                 _ => return Self::Any,
             }

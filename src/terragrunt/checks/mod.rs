@@ -158,10 +158,10 @@ impl Rules for TerragruntRules {
         for item in checker.unit.top_level() {
             match item.name() {
                 "inputs" | "generate" | "remote_state" => {
-                    checker.expect_kind(item, Type::is_keyed, "an object")
+                    checker.expect_kind(item, Type::is_keyed, "an object");
                 }
                 "terraform_version_constraint" | "terragrunt_version_constraint" => {
-                    checker.expect_versions(item)
+                    checker.expect_versions(item);
                 }
                 "include" if own.is_none() && Readers::around(path, files).is_included(path) => {
                     checker

@@ -1,9 +1,7 @@
 //! Inference of calls: the name, the number and types of the arguments, and `try` and `can`.
 
 use super::patterns::Pattern;
-use super::rule::{
-    Failure, {self},
-};
+use super::rule::{self, Failure};
 use super::strings::pattern_to_match;
 use super::{Functions, Signature};
 use crate::messages::{invalid_call, unknown_function, wrong_type};

@@ -1,8 +1,6 @@
 //! Regular expressions in calls. Each is parsed and compiled once, and only if it is needed.
 
-use crate::syntax::pattern::{
-    Groups, {self},
-};
+use crate::syntax::pattern::{self, Groups};
 use foldhash::HashMap;
 use regex::Regex;
 use std::cell::{OnceCell, RefCell};

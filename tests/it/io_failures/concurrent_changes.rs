@@ -5,9 +5,7 @@
 
 use super::{TIDY, UNTIDY, left_behind};
 use crate::program::{Run, TestDir, make_pipe};
-use std::fs::{
-    File, {self},
-};
+use std::fs::{self, File};
 use std::io::Read;
 use std::path::Path;
 use std::time::{Duration, Instant};

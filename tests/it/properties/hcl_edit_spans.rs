@@ -4,9 +4,7 @@
 use super::rootform_documents::Maker;
 use crate::cases::config;
 use hcl_edit::expr::Expression;
-use hcl_edit::visit::{
-    Visit, {self},
-};
+use hcl_edit::visit::{self, Visit};
 use proptest::prelude::*;
 use rf_lint::syntax::literal::span_of;
 use rf_lint::syntax::native::Reader;

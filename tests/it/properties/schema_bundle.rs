@@ -2,9 +2,7 @@
 //! documents from which it was created.
 
 use super::schema_documents::{document, instance, loaded};
-use super::schema_instances::{
-    Random, {self},
-};
+use super::schema_instances::{self, Random};
 use crate::cases::config;
 use proptest::prelude::*;
 use rf_lint::schema::bundle::bundle;

@@ -3,9 +3,7 @@
 //! is tested with twelve JSON files.
 
 use super::schema_documents::{document, loaded};
-use super::schema_instances::{
-    Random, Written, {self},
-};
+use super::schema_instances::{self, Random, Written};
 use crate::cases::config;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;

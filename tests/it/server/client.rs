@@ -7,9 +7,7 @@ use rf_lint::server::serve;
 use rf_lint::span::Span;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use std::thread::{
-    JoinHandle, {self},
-};
+use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
 /// Time after which a missing message is an error.

@@ -232,10 +232,7 @@ fn unsafe_renames_are_refused_with_the_place() {
     let dependent =
         "dependency a { config_path = \"../a\" }\ninputs = { b = dependency.a.outputs.old }";
     let cases: [(Files<'_>, &str); 14] = [
-        (
-            &[VARIABLE, ("m/b.tf", "locals {\n  a = { b = var.old, b = 2 }\n}\n")],
-            "may use it at `m/b.tf:2`",
-        ),
+        (&[VARIABLE, ("m/b.tf", "locals {\n  a = var.old.00.c\n}\n")], "may use it at `m/b.tf:2`"),
         (
             &[VARIABLE, ("a.tfcomponent.hcl", "component \"a\" { inputs = { old = 1 } }")],
             "a stack may use it",

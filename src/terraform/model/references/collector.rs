@@ -52,14 +52,14 @@ impl<'t> Collector<'t> {
     fn top_level_block(&mut self, block_type: &str, block: Node<'t>) {
         match block_type {
             "variable" => {
-                self.items_except(block, &["type", "default", "description", "deprecated"])
+                self.items_except(block, &["type", "default", "description", "deprecated"]);
             }
             // In JSON, these are literal text and not templates.
             "output" if block.is_json() => self.items_except(block, &["description", "deprecated"]),
             "terraform" => self.items_except(block, &["required_version", "required_providers"]),
             "locals" => block.items().iter().for_each(|local| self.content(local)),
             "module" | "resource" | "data" | "ephemeral" => {
-                self.repeated(block, "each", Level::Resource)
+                self.repeated(block, "each", Level::Resource);
             }
             "check" => self.check(block),
             "moved" | "removed" | "import" => self.refactoring(block_type, block),
@@ -165,7 +165,7 @@ impl<'t> Collector<'t> {
             for block in item.blocks(1) {
                 match Dynamic::new(block) {
                     Some(dynamic) if block.is_block() => {
-                        self.repeated(block, &dynamic.iterator, Level::Nested)
+                        self.repeated(block, &dynamic.iterator, Level::Nested);
                     }
                     _ if block.is_block() => self.items(block, Level::Nested),
                     _ => self.attribute(block, Meaning::Expression),
@@ -187,7 +187,7 @@ impl<'t> Collector<'t> {
                 }
             }
             Some(value) if meaning == Meaning::Expression => {
-                self.native_value(value, meaning, || attribute.tree())
+                self.native_value(value, meaning, || attribute.tree());
             }
             Some(value) => {
                 for address in attribute.elements().unwrap_or_else(|| vec![value]) {

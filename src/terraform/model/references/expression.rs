@@ -234,7 +234,7 @@ impl Visit for ExpressionVisitor<'_> {
             Expression::Variable(root) => self.add(self.word(root, root), steps.into_iter()),
             // There is a provider with this name.
             Expression::Null(null) if self.to_providers => {
-                self.add(self.word("null", null), steps.into_iter())
+                self.add(self.word("null", null), steps.into_iter());
             }
             start => self.select_from(start, &steps),
         }

@@ -20,7 +20,7 @@ impl<'t> Collector<'t> {
                     source = Some(literal.map(|literal| literal.text.into()).unwrap_or_default());
                 }
                 "variables" | "override_module" if item.is_block() => {
-                    item.blocks(0).into_iter().for_each(|block| self.test_block(block))
+                    item.blocks(0).into_iter().for_each(|block| self.test_block(block));
                 }
                 _ => self.item(item, Level::Resource),
             }

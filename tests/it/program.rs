@@ -116,6 +116,7 @@ pub(crate) fn clean_command(program: impl AsRef<OsStr>) -> Command {
         "GITHUB_WORKSPACE",
         "NO_COLOR",
         "TERM",
+        "TF_DATA_DIR",
         "XDG_CONFIG_HOME",
     ] {
         command.env_remove(name);

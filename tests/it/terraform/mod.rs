@@ -1,11 +1,13 @@
 //! Terraform code that looks wrong and is right: no lint that checks modules may report it.
 
 mod files;
+mod installed;
 mod modules;
 mod providers;
 mod references;
 pub(crate) mod structure;
 pub(crate) mod types;
+mod versions;
 mod working_code;
 
 use crate::lint_sources::{Sources, lint};

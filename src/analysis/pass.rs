@@ -8,10 +8,11 @@ use crate::languages::{Family, Language};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use std::any::Any;
+use std::panic::RefUnwindSafe;
 use std::path::Path;
 
 /// A function of a lint. Its type says what it gets, and so which part of the engine runs it.
-pub(crate) trait Pass: Any + Sync {
+pub(crate) trait Pass: Any + Sync + RefUnwindSafe {
     /// Checks whether it gets all files of a unit, and not one at a time.
     fn reads_unit(&self) -> bool {
         false

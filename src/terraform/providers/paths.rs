@@ -25,7 +25,7 @@ pub(crate) struct Followed {
 #[expect(clippy::large_enum_variant, reason = "it is returned, and never stored")]
 enum Outcome {
     Known,
-    /// The schema says nothing about the rest of the path.
+    /// The schema does not describe the rest of the path.
     Open,
     /// The schema does not allow it. There is no diagnostic if a newer version probably does.
     Wrong(Option<Diagnostic>),

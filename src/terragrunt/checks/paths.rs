@@ -49,7 +49,7 @@ pub(super) fn check_call(call: Call<'_, '_>, files: Files<'_>) -> Option<Diagnos
     let path = call.attribute.path();
     let unit = &own_unit(path, files)?.directory;
     let arguments = &call.expression.args;
-    // A second argument is the result if there is no file.
+    // The second argument is the fallback for a missing file.
     let name = match arguments.len() {
         0 if is_search => "terragrunt.hcl".to_owned(),
         1 => certain_text(arguments.get(0)?, path, unit, files)?,

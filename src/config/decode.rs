@@ -4,7 +4,8 @@
 use super::globs::BadGlobs;
 use super::lints::{LintOption, LintSetting, OptionValue};
 use super::{
-    ConfigError, Globs, Located, Override, SchemaMapping, SchemaRule, Settings, TerraformSettings,
+    ConfigError, Globs, Located, Override, SchemaMapping, SchemaRule, Settings, Style,
+    TerraformSettings,
 };
 use crate::diagnostic::Level;
 use crate::languages;
@@ -19,6 +20,9 @@ use toml::de::{DeTable, DeValue};
 
 /// The name in `[files] languages` that selects all languages.
 pub(super) const ALL_LANGUAGES: &str = "all";
+
+/// The key of [`Style::terraform_order`].
+pub(super) const TERRAFORM_ORDER: &str = "terraform-order";
 
 type Key<'t> = Spanned<std::borrow::Cow<'t, str>>;
 type Value<'t> = Spanned<DeValue<'t>>;
@@ -50,9 +54,24 @@ pub(super) fn decode(
 
 /// Decodes the table `[terraform]` of a valid configuration.
 pub(super) fn terraform(directory: &Path, text: &Arc<str>) -> TerraformSettings {
+    table_again("terraform", directory, text, |decoder, table| decoder.terraform(table))
+}
+
+/// Decodes the table `[fmt]` of a valid configuration.
+pub(super) fn style(directory: &Path, text: &Arc<str>) -> Style {
+    table_again("fmt", directory, text, |decoder, table| decoder.fmt(table))
+}
+
+/// Decodes a table with keys that the public [`Settings`] do not have.
+fn table_again<T>(
+    name: &str,
+    directory: &Path,
+    text: &Arc<str>,
+    decode: fn(&mut Decoder<'_>, Option<&Value<'_>>) -> T,
+) -> T {
     let document = DeTable::parse(text).ok();
-    let table = document.as_ref().and_then(|document| document.get_ref().get("terraform"));
-    Decoder { path: directory, directory, text, errors: Vec::new() }.terraform(table)
+    let table = document.as_ref().and_then(|document| document.get_ref().get(name));
+    decode(&mut Decoder { path: directory, directory, text, errors: Vec::new() }, table)
 }
 
 struct Decoder<'a> {
@@ -70,7 +89,7 @@ impl Decoder<'_> {
         for (key, value) in in_order(document) {
             match key.get_ref().as_ref() {
                 "files" => self.files(value, &mut settings),
-                "fmt" => self.fmt(value, &mut settings),
+                "fmt" => settings.fmt = self.fmt(Some(value)).rootform,
                 "lints" => settings.lints = self.lints("lints", value),
                 "link" => self.link(value, &mut settings),
                 "schema" => self.schemas(value, &mut settings),
@@ -115,15 +134,20 @@ impl Decoder<'_> {
         Some(selected)
     }
 
-    fn fmt(&mut self, value: &Value<'_>, settings: &mut Settings) {
-        for (key, value) in self.table("fmt", value) {
-            match key.get_ref().as_ref() {
-                "order" => self.bool("order", value, &mut settings.fmt.order),
-                "literals" => self.bool("literals", value, &mut settings.fmt.literals),
-                "blank-lines" => self.bool("blank-lines", value, &mut settings.fmt.blank_lines),
-                _ => self.unknown(key, "in `[fmt]`", &["order", "literals", "blank-lines"]),
+    fn fmt(&mut self, table: Option<&Value<'_>>) -> Style {
+        const KEYS: [&str; 4] = ["order", "literals", "blank-lines", TERRAFORM_ORDER];
+        let mut style = Style::default();
+        for (key, value) in table.map(|value| self.table("fmt", value)).unwrap_or_default() {
+            let name = key.get_ref().as_ref();
+            match name {
+                "order" => self.bool(name, value, &mut style.rootform.order),
+                "literals" => self.bool(name, value, &mut style.rootform.literals),
+                "blank-lines" => self.bool(name, value, &mut style.rootform.blank_lines),
+                TERRAFORM_ORDER => self.bool(name, value, &mut style.terraform_order),
+                _ => self.unknown(key, "in `[fmt]`", &KEYS),
             }
         }
+        style
     }
 
     fn link(&mut self, value: &Value<'_>, settings: &mut Settings) {

@@ -46,6 +46,7 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
                 "order": switch("Put blocks and attributes in the language's order.", fmt.order),
                 "literals": switch("Write constant strings as direct literals.", fmt.literals),
                 "blank-lines": switch("Put blank lines around blocks.", fmt.blank_lines),
+                "terraform-order": switch("Sort the items in Terraform blocks.", false),
             })),
             "lints": described("The levels and options of lints and groups.", lints()),
             "link": table("Which dialects policies may refer to.", json!({

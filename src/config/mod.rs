@@ -97,6 +97,20 @@ impl Default for FmtSettings {
     }
 }
 
+/// The table `[fmt]`, of which the public [`FmtSettings`] only have a part.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Style {
+    pub(crate) rootform: FmtSettings,
+    /// Whether the items in the blocks of Terraform are sorted.
+    pub(crate) terraform_order: bool,
+}
+
+impl From<FmtSettings> for Style {
+    fn from(rootform: FmtSettings) -> Self {
+        Self { rootform, ..Self::default() }
+    }
+}
+
 /// The dialects that policies can refer to.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct LinkSettings {
@@ -157,6 +171,16 @@ impl Config {
         let text: Arc<str> = Arc::from(text);
         let settings = decode::decode(path, directory, &text)?;
         Ok(Self { path: Some(path.to_owned()), directory: directory.to_owned(), text, settings })
+    }
+
+    /// Returns all settings of the formatter.
+    pub(crate) fn style(&self) -> Style {
+        // This is called for each file, so the text is only decoded again if it has to be.
+        if self.text.contains(decode::TERRAFORM_ORDER) {
+            Style { rootform: self.settings.fmt, ..decode::style(&self.directory, &self.text) }
+        } else {
+            self.settings.fmt.into()
+        }
     }
 
     /// Decodes the table `[terraform]`, which is not a part of the public [`Settings`].

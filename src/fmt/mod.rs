@@ -5,6 +5,7 @@ pub mod json;
 pub mod layout;
 pub(crate) mod skip;
 
+use crate::config::Style;
 use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Form};
 use crate::syntax::lexer::lex;
@@ -35,6 +36,15 @@ pub enum Formatted {
 impl Formatter {
     /// Formats the `text` of a file of this type. The options apply to Rootform files.
     pub fn format(&mut self, text: &str, file_type: FileType, options: Options) -> Formatted {
+        self.format_in_style(text, file_type, options.into())
+    }
+
+    pub(crate) fn format_in_style(
+        &mut self,
+        text: &str,
+        file_type: FileType,
+        style: Style,
+    ) -> Formatted {
         let FileType { language, is_json } = file_type;
         if is_json && !language.formats_json {
             return Formatted::Unchanged;
@@ -53,18 +63,28 @@ impl Formatter {
             return Formatted::Invalid(errors);
         }
         let formatted = match language.form {
-            Form::Rootform => canonical::format(text, &mut self.reader, options, &mut self.scratch),
-            Form::Terraform | Form::Layout => self.lay_out(text, language.form),
+            Form::Rootform => {
+                canonical::format(text, &mut self.reader, style.rootform, &mut self.scratch)
+            }
+            Form::Terraform | Form::Layout => self.lay_out(text, language.form, style),
         };
         Formatted::of(formatted.map_err(|failure| self.cause(text, failure)))
     }
 
-    fn lay_out(&mut self, text: &str, form: Form) -> Result<Option<String>, Rejection> {
+    fn lay_out(
+        &mut self,
+        text: &str,
+        form: Form,
+        style: Style,
+    ) -> Result<Option<String>, Rejection> {
         let Self { reader, scratch } = self;
-        let edited = match form {
-            Form::Terraform => terraform::format(text, reader)?,
-            Form::Layout | Form::Rootform => None,
-        };
+        let mut edited = None;
+        if form == Form::Terraform {
+            edited = terraform::format(text, reader)?;
+            if style.terraform_order {
+                edited = terraform::sort(edited.as_deref().unwrap_or(text), reader)?.or(edited);
+            }
+        }
         let text = edited.as_deref().unwrap_or(text);
         let out = skip::laid_out(text, &reader.tokens, &reader.outline, scratch);
         if let Some(out) = &out {

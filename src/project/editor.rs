@@ -9,7 +9,7 @@ use super::open::directory_of;
 use super::{Overrides, Project, analyzers};
 use crate::analysis::Analyzer;
 use crate::analysis::editor::{Basic, Cursor, Editor, Header};
-use crate::config::{ConfigChoice, ConfigError, ConfigFinder, FILE_NAME, FmtSettings};
+use crate::config::{ConfigChoice, ConfigError, ConfigFinder, FILE_NAME, FmtSettings, Style};
 use crate::db::{Stamps, Tree};
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Safety};
@@ -155,8 +155,8 @@ impl Project {
         settings: Option<FmtSettings>,
     ) -> Option<String> {
         let file = &self.files[self.position(path)?];
-        let options = settings.unwrap_or(file.format_options());
-        let result = Formatter::default().format(text, file.entry.file_type, options);
+        let style = settings.map_or_else(|| file.style(), Style::from);
+        let result = Formatter::default().format_in_style(text, file.entry.file_type, style);
         let is_skipped = self.skip_cause(file, text, &result).is_some();
         match result {
             Formatted::Changed(text) if !is_skipped => Some(text),

@@ -3,8 +3,8 @@
 use super::checked::{CheckedFile, Linted};
 use super::discover::FileEntry;
 use super::skipped::Skip;
+use crate::config::Style;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::fmt::canonical;
 use crate::lint::{Filter, Level, add_from_unit, is_error};
 use crate::messages::{invalid_index, invalid_repetition, skipped_file, wrong_type};
 use crate::path::SharedPath;
@@ -70,8 +70,8 @@ impl File {
         Subject { schemas, path, file_type: *file_type, config }
     }
 
-    pub(super) fn format_options(&self) -> canonical::Options {
-        self.entry.config.settings.fmt
+    pub(super) fn style(&self) -> Style {
+        self.entry.config.style()
     }
 
     pub(super) fn checked(&self) -> Option<&CheckedFile> {

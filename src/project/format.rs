@@ -103,7 +103,7 @@ impl Project {
                     return Ok(Some(FormatOutcome::NotRead(error.into())));
                 }
             };
-        let result = formatter.format(&source.text, file.entry.file_type, file.format_options());
+        let result = formatter.format_in_style(&source.text, file.entry.file_type, file.style());
         skip_for(self.skip_cause(file, &source.text, &result))?;
         let outcome = self.outcome(file, &source, result, writing);
         *buffer = source.text;

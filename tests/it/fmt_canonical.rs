@@ -234,7 +234,7 @@ fn moved_item_keeps_the_blank_line_above_its_comment() {
     }
 
     # why
-    external = "allow"
+    on_null = "absent"
   }
 }
 "#;
@@ -243,7 +243,7 @@ fn moved_item_keeps_the_blank_line_above_its_comment() {
     to = concept.a
 
     # why
-    external = "allow"
+    on_null = "absent"
 
     match {
       by = target.id

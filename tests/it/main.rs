@@ -36,6 +36,7 @@ mod io_failures;
 mod fmt_canonical;
 mod fmt_command;
 mod fmt_layout;
+mod fmt_order;
 mod syntax_errors;
 mod syntax_valid;
 mod wrapped_values;

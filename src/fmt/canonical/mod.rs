@@ -36,6 +36,7 @@ use crate::syntax::literal::trimmed;
 use crate::syntax::native::Reader;
 use crate::syntax::outline::Outline;
 use crate::syntax::token::{Token, TokenKind};
+use order::RootformOrder;
 use rootform::Values;
 use std::fmt;
 use std::ops::Range;
@@ -208,10 +209,8 @@ fn step(doc: &Document, options: Options, scratch: &mut layout::Scratch) -> Opti
     if !edits.is_empty() {
         return apply(doc.text, &edits);
     }
-    if options.order
-        && let Some(text) = order::ordered(doc, schema, *file, options.blank_lines)
-    {
-        return Some(text);
+    if options.order && !order::is_sorted(doc, RootformOrder::of_file(), None) {
+        return Some(order::sorted(doc, RootformOrder::of_file(), options.blank_lines));
     }
     if options.blank_lines {
         blank::edits(doc, &mut edits);

@@ -1,9 +1,10 @@
 //! The canonical form of Terraform: what `terraform fmt` changes besides the layout.
 //!
 //! Labels are quoted, an interpolation that is the whole value of an attribute is unwrapped, and
-//! the types of variables are written as types.
+//! the types of variables are written as types. Sorting is a separate step, which is off by default.
 
 use super::meaning::Tree;
+use super::order::{self, TerraformOrder};
 use super::passes::unwrap;
 use super::value::{Field, spans_lines};
 use super::{Document, Rejection, label};
@@ -26,6 +27,30 @@ pub(crate) fn format(text: &str, reader: &mut Reader) -> Result<Option<String>, 
     }
     let again = self::edits(&Document::new(&out, &reader.tokens, &reader.outline));
     if again.is_empty() { Ok(Some(out)) } else { Err(Rejection::Unstable) }
+}
+
+/// Like [`format`], for the order of the items in blocks.
+pub(crate) fn sort(text: &str, reader: &mut Reader) -> Result<Option<String>, Rejection> {
+    let sorted = |text: &str, reader: &Reader| {
+        let doc = Document::new(text, &reader.tokens, &reader.outline);
+        Some(order::sorted(&doc, TerraformOrder::TopLevel, false)).filter(|out| out != text)
+    };
+    let Some(out) = sorted(text, reader) else { return Ok(None) };
+    let item_count = reader.outline.len();
+    if !reader.read(&out).is_empty() {
+        return Err(Rejection::Syntax);
+    }
+    if reader.outline.len() != item_count || sorted_lines(&out) != sorted_lines(text) {
+        return Err(Rejection::Meaning { item: String::new() });
+    }
+    if sorted(&out, reader).is_none() { Ok(Some(out)) } else { Err(Rejection::Unstable) }
+}
+
+/// Returns the lines that are not blank, which sorting only moves.
+fn sorted_lines(text: &str) -> Vec<&str> {
+    let mut lines: Vec<&str> = text.lines().filter(|line| !line.trim().is_empty()).collect();
+    lines.sort_unstable();
+    lines
 }
 
 fn edits(doc: &Document) -> Vec<Edit> {

@@ -20,3 +20,4 @@ mod report;
 mod repositories;
 mod schema_bundle;
 mod schema_json;
+mod terraform_order;

@@ -1,0 +1,46 @@
+//! The order of Rootform, which is that of its grammar. Unknown items and duplicate attributes come
+//! last.
+
+use super::{Document, Order, Position};
+use crate::rootform::grammar::{STRUCTURE, Structure};
+use crate::schema::Body;
+
+/// The attributes of an emission that may also follow its `match` block.
+const MAY_FOLLOW_MATCH: [&str; 3] = ["external", "disclose", "prefix"];
+
+#[derive(Clone, Copy)]
+pub(crate) struct RootformOrder(&'static Body);
+
+impl RootformOrder {
+    pub(crate) fn of_file() -> Self {
+        let Structure { schema, file } = &*STRUCTURE;
+        Self(schema.body(*file))
+    }
+}
+
+impl Order for RootformOrder {
+    fn inside(self, doc: &Document, block: usize) -> Option<Self> {
+        Some(Self(STRUCTURE.schema.body(self.0.block(doc.name(block))?.body)))
+    }
+
+    fn positions(self, doc: &Document) -> impl FnMut(usize) -> Position {
+        // The ranks of the attributes so far, as bits.
+        let mut seen = 0_u64;
+        let mut is_after_match = false;
+        move |index| {
+            let name = doc.name(index);
+            let is_block = doc.outline.item(index).is_block();
+            is_after_match |= is_block && name == "match";
+            let rank = match self.0.rank(name, is_block) {
+                Some(rank) if is_block => rank,
+                Some(rank) if seen & (1 << rank) == 0 => {
+                    seen |= 1 << rank;
+                    let follows_match = is_after_match && MAY_FOLLOW_MATCH.contains(&name);
+                    if follows_match { self.0.items.len() + rank } else { rank }
+                }
+                _ => usize::MAX,
+            };
+            Position { group: 0, rank }
+        }
+    }
+}

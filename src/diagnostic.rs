@@ -1,7 +1,7 @@
 //! Diagnostics: what is wrong, where, and how to fix it. Plain data: lints and syntax checks create
 //! diagnostics, [`crate::lint`] assigns their levels, and [`crate::report`] prints them.
 
-use crate::edit::Fix;
+use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::text::on_one_line;
 use std::path::PathBuf;
@@ -318,9 +318,30 @@ impl Diagnostic {
     /// Sets the fix, whose title replaces the help.
     #[must_use]
     pub fn fix(mut self, fix: Fix) -> Self {
+        self.set_fix(fix);
+        self
+    }
+
+    /// Like [`Self::fix`], for a diagnostic that was reported before.
+    pub(crate) fn set_fix(&mut self, fix: Fix) {
         self.help = None;
         self.fix = Some(Fix { message: on_one_line(fix.message), ..fix });
-        self
+    }
+
+    /// Like [`Self::fix`]. Without a fix, the help stays.
+    #[must_use]
+    pub(crate) fn fix_if_any(self, fix: Option<Fix>) -> Self {
+        match fix {
+            Some(fix) => self.fix(fix),
+            None => self,
+        }
+    }
+
+    /// Makes the help the title of an unsafe fix, if there are edits that do what it says.
+    #[must_use]
+    pub(crate) fn fix_from_help(self, edits: Option<impl Into<Vec<Edit>>>) -> Self {
+        let fix = self.help.as_ref().zip(edits).map(|(help, edits)| Fix::risky(help, edits));
+        self.fix_if_any(fix)
     }
 
     /// Removes the fix and keeps its title as the help, for edits that cannot be applied.

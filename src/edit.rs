@@ -24,6 +24,15 @@ impl Edit {
         Self::replace(Span::at(at), text)
     }
 
+    /// Creates the edits that insert texts before and after `span`.
+    pub(crate) fn around(
+        span: Span,
+        before: impl Into<String>,
+        after: impl Into<String>,
+    ) -> [Self; 2] {
+        [Self::insert(span.start as usize, before), Self::insert(span.end as usize, after)]
+    }
+
     /// Creates an edit that deletes `span`.
     pub fn delete(span: Span) -> Self {
         Self::replace(span, "")
@@ -63,11 +72,13 @@ impl Fix {
 
     /// Creates a fix that passes the expression at `span` to `function`.
     pub(crate) fn call(span: Span, function: &str) -> Self {
-        let open = Edit::insert(span.start as usize, format!("{function}("));
-        Self::risky(
-            format!("convert it with `{function}`"),
-            [open, Edit::insert(span.end as usize, ")")],
-        )
+        let edits = Edit::around(span, format!("{function}("), ")");
+        Self::risky(format!("convert it with `{function}`"), edits)
+    }
+
+    /// Creates a fix that replaces the string at `span` with its `content`.
+    pub(crate) fn unquote(span: Span, content: &str) -> Self {
+        Self::risky("remove the quotes", [Edit::replace(span, content)])
     }
 
     /// Creates a fix that replaces the misspelled name at `span` with `name`.

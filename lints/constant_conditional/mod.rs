@@ -8,9 +8,10 @@ use crate::edit::{Edit, Fix, Safety};
 use crate::eval::{StaticFault, source_string};
 use crate::languages::Language;
 use crate::lint::declare_lint;
+use crate::rootform::bodies::SourceBody;
 use crate::rootform::passes::{Source, SourcePass, quote, removal};
 use crate::span::Span;
-use crate::syntax::document::Document;
+use crate::syntax::document::{Document, ValueRef, ValueTree};
 use crate::syntax::escape::in_quotes;
 use crate::syntax::literal::{span_of, trimmed};
 use crate::syntax::token::{Token, TokenKind};
@@ -27,29 +28,49 @@ declare_lint! {
     passes: [SourcePass(check_model), FallbackPass(check)],
 }
 
-/// Attributes of a Rootform source that take an expression. Conditionals are not allowed there.
-const EXPRESSIONS: [&str; 8] = ["where", "assert", "as", "to", "via", "by", "concept", "rules"];
+/// Attributes of a Rootform source that take a condition.
+const CONDITIONS: [&str; 2] = ["where", "assert"];
+
+/// Attributes of a Rootform source that take references or paths.
+const REFERENCES: [&str; 6] = ["as", "to", "via", "by", "concept", "rules"];
 
 fn check_model(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
-    // Strings in a JSON source are never evaluated.
-    if !source.document.is_json() {
-        native(source.document, &|name| !EXPRESSIONS.contains(&name), true, out);
+    let document = source.document;
+    if !document.is_json() {
+        let is_static = |name: &str| !CONDITIONS.contains(&name);
+        return native(document, &|name| !REFERENCES.contains(&name), &is_static, out);
+    }
+    // Other strings in a JSON source are never evaluated.
+    for (attribute, _) in source.bodies().iter().flat_map(SourceBody::attributes) {
+        if CONDITIONS.contains(&&*attribute.name.text)
+            && let ValueRef::Json(value) = attribute.value
+            && let Some(string) = value.as_string()
+            && string.value(document.text()).contains('?')
+            && let Some(tree) = ValueTree::of_template(document.text(), string)
+        {
+            json(document, &tree, out);
+        }
     }
 }
 
 fn check(document: Document<'_>, _language: &Language, out: &mut Vec<Diagnostic>) {
     match document {
-        Document::Native { .. } => native(document, &|_| true, false, out),
-        Document::Json { .. } => json(document, out),
+        Document::Native { .. } => native(document, &|_| true, &|_| false, out),
+        Document::Json { .. } => {
+            document.visit_trees(
+                |source| source.contains(['?', '%']),
+                |tree| json(document, tree, out),
+            );
+        }
     }
 }
 
-/// Checks the attributes of a native document whose names are `wanted`. `fixed` means that their
-/// values are constant strings.
+/// Checks the attributes of a native document whose names are `wanted`. `is_static` accepts
+/// those whose values are constant strings.
 fn native(
     document: Document<'_>,
     wanted: &dyn Fn(&str) -> bool,
-    fixed: bool,
+    is_static: &dyn Fn(&str) -> bool,
     out: &mut Vec<Diagnostic>,
 ) {
     let Document::Native { text, tokens, outline } = document else { return };
@@ -67,7 +88,8 @@ fn native(
             next = question.next();
         }
         let Some((at, _)) = next else { return };
-        if item.is_block() || at >= item.end || !wanted(tokens[item.name].text(text)) {
+        let name = tokens[item.name].text(text);
+        if item.is_block() || at >= item.end || !wanted(name) {
             continue;
         }
         let value = trimmed(&tokens[item.inside(tokens)]);
@@ -77,7 +99,9 @@ fn native(
         for conditional in Conditionals::in_expression(expr, source) {
             let place = |part: Range<usize>| Span::from(part).shifted(span.start);
             let mut diagnostic = diagnostic(document, &conditional, &place, value);
-            if fixed && let Some(branch) = conditional.branch {
+            if is_static(name)
+                && let Some(branch) = conditional.branch
+            {
                 match literal(document, value, place(conditional.whole.clone())) {
                     Some(fix) => diagnostic.fix = Some(fix),
                     None if !stands_alone(text, place(branch)) => {
@@ -91,16 +115,11 @@ fn native(
     }
 }
 
-/// Checks the strings of a JSON document, which are templates.
-fn json(document: Document<'_>, out: &mut Vec<Diagnostic>) {
-    document.visit_trees(
-        |source| source.contains(['?', '%']),
-        |tree| {
-            for conditional in Conditionals::in_expression(tree.expression(), tree.source()) {
-                out.push(diagnostic(document, &conditional, &|part| tree.place(part.into()), &[]));
-            }
-        },
-    );
+/// Checks a template in a string of a JSON document.
+fn json(document: Document<'_>, tree: &ValueTree<'_>, out: &mut Vec<Diagnostic>) {
+    for conditional in Conditionals::in_expression(tree.expression(), tree.source()) {
+        out.push(diagnostic(document, &conditional, &|part| tree.place(part.into()), &[]));
+    }
 }
 
 fn diagnostic(

@@ -3,6 +3,7 @@
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
+use crate::text::listed;
 
 /// Reports a `rules` list in which no rule matches the other filters. `reasons` explain this for
 /// some of the rules.
@@ -13,6 +14,22 @@ pub(crate) fn contradictory(span: Span, filters: &str, reasons: Vec<(Span, Strin
     reasons
         .into_iter()
         .fold(diagnostic, |diagnostic, (rule, reason)| diagnostic.related(rule, reason))
+}
+
+/// Reports the concept of a target that no rule of these dialects has.
+pub(crate) fn unassigned(span: Span, concept: &str, dialects: &[&str]) -> Diagnostic {
+    let message = format!("no rule of {} has the concept `{concept}`", listed(dialects, "or"));
+    selects_nothing(span, message).help("use another concept, or assign it to a rule with `as`")
+}
+
+/// Reports the concept of a dialect that `dialects` does not list.
+pub(crate) fn excluded_owner(span: Span, concept: &str, owner: &str) -> Diagnostic {
+    selects_nothing(span, format!("only rules of `{owner}` can have the concept `{concept}`"))
+        .help(format!("add `\"{owner}\"` to `dialects`, or use another concept"))
+}
+
+fn selects_nothing(span: Span, message: String) -> Diagnostic {
+    Diagnostic::new(NAME, span, message).label("selects nothing").warning()
 }
 
 /// Returns the reason for a rule of another dialect.

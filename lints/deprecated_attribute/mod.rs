@@ -2,7 +2,9 @@
 
 pub(crate) mod messages;
 
+use super::deprecated_block::migration;
 use crate::lint::declare_lint;
+use crate::terraform::fix_pass::FixPass;
 
 declare_lint! {
     name: "deprecated-attribute",
@@ -11,4 +13,5 @@ declare_lint! {
     languages: [Terraform, Nomad, Packer, Terragrunt, WithSchema],
     fix: Unsafe,
     reported_for: File,
+    passes: [FixPass(migration::add_fixes)],
 }

@@ -1,8 +1,10 @@
 //! The declaration of `deprecated-block`. The engine reports it with the functions in `messages.rs`.
 
 pub(crate) mod messages;
+pub(super) mod migration;
 
 use crate::lint::declare_lint;
+use crate::terraform::fix_pass::FixPass;
 
 declare_lint! {
     name: "deprecated-block",
@@ -11,4 +13,5 @@ declare_lint! {
     languages: [Terraform, Nomad, WithSchema],
     fix: Unsafe,
     reported_for: File,
+    passes: [FixPass(migration::add_fixes)],
 }

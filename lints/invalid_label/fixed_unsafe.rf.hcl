@@ -57,17 +57,17 @@ concept "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa" {
 }
 
 rule "sqs-queue" {
-  match "aws_sqs_queue" {
+  match {
     type = "aws_sqs_queue"
   }
 
   as = concept.queue
 
-  identity "arn" {
+  identity {
     attributes = ["arn"]
   }
 
-  endpoint "url" {
+  endpoint {
     attributes = ["url"]
   }
 
@@ -77,7 +77,7 @@ rule "sqs-queue" {
     on_null  = "absent"
     on_empty = "absent"
 
-    match "arn" {
+    match {
       by       = target.arn
       strategy = "exact"
     }
@@ -90,14 +90,14 @@ rule "sqs-queue" {
     on_empty = "absent"
   }
 
-  contribution "reads-from" {
+  contribution {
     to       = concept.queue
     via      = source.owner_id
     on_null  = "absent"
     on_empty = "absent"
   }
 
-  composition "workers" {
+  composition {
     member {
       via = source.worker
 
@@ -117,7 +117,7 @@ rule "sqs-queue" {
 }
 
 policy "queues-are-read" {
-  target "queues" {
+  target {
     concept = aws.concept.queue
   }
 

@@ -6,7 +6,7 @@ policy "bare-query" {
     rules = [aws.rule.subnet]
   }
 
-  assert  = contexts(rf.context.network)
+  assert  = exists(contexts(rf.context.network))
   message = "Put it in a network."
 }
 
@@ -154,7 +154,7 @@ policy "symbol-as-query" {
     rules = [aws.rule.subnet]
   }
 
-  assert  = exists(rf.context.network)
+  assert  = exists(contexts(rf.context.network))
   message = "Put it in a network."
 }
 
@@ -163,7 +163,7 @@ policy "grouped-query" {
     rules = [aws.rule.subnet]
   }
 
-  assert  = exists((contexts(rf.context.network)))
+  assert  = exists(contexts(rf.context.network))
   message = "Put it in a network."
 }
 
@@ -227,7 +227,7 @@ policy "text-as-symbol" {
     rules = [aws.rule.subnet]
   }
 
-  assert  = exists(contexts("rf.context.network"))
+  assert  = exists(contexts(rf.context.network))
   message = "Put it in a network."
 }
 

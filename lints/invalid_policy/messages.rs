@@ -2,7 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::edit::Fix;
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::text::{self, counted, grouped, listed};
@@ -63,7 +63,7 @@ pub(crate) fn different_types(span: Span) -> Diagnostic {
 pub(crate) fn string(span: Span, text: &str) -> Diagnostic {
     let diagnostic = error(span, "expected a boolean or a number, found a string".to_owned());
     if matches!(text, "true" | "false") || text.parse::<u32>().is_ok() {
-        diagnostic.fix(Fix::risky("remove the quotes", [Edit::replace(span, text)]))
+        diagnostic.fix(Fix::unquote(span, text))
     } else {
         diagnostic.help(QUERY)
     }

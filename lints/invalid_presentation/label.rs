@@ -1,7 +1,6 @@
 //! Validation of the labels in `presentation.json`.
 
-/// Maximum length in bytes.
-const MAX_BYTES: usize = 256;
+use crate::rootform::value::MAX_LABEL;
 
 /// Returns why `text` is not a valid label.
 pub(super) fn fault(text: &str) -> Option<&'static str> {
@@ -14,7 +13,7 @@ pub(super) fn fault(text: &str) -> Option<&'static str> {
         Some("it must not be empty")
     } else if text.trim().len() < text.len() {
         Some("remove the spaces around it")
-    } else if text.len() > MAX_BYTES {
+    } else if text.len() > MAX_LABEL {
         Some("it must have at most 256 bytes")
     } else if text.chars().any(|c| c.is_control() || controls_direction(c)) {
         Some("control characters are not allowed")

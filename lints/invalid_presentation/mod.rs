@@ -5,10 +5,10 @@ mod label;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::lint::declare_lint;
-use crate::rootform::passes::PresentationPass;
+use crate::rootform::passes::{Presentation, PresentationPass};
 use crate::rootform::root::Root;
 use crate::rootform::typing::SymbolKind;
-use crate::rootform::value::identifier_fault;
+use crate::rootform::value::{MAX_PRESENTATION, identifier_fault};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::syntax::json::{JsonString, Property, Value, parse};
@@ -23,9 +23,6 @@ declare_lint! {
     fix: Unsafe,
     passes: [PresentationPass(check)],
 }
-
-/// Maximum size of the file in bytes.
-const MAX_BYTES: usize = 64 * 1024;
 
 /// Kinds of Terraform blocks that can have a presentation.
 const BLOCKS: [&str; 4] = ["resource", "data", "ephemeral", "action"];
@@ -49,26 +46,26 @@ enum Content {
     Label,
 }
 
-fn check(text: &str, root: &Root, out: &mut Vec<Diagnostic>) {
-    if text.len() > MAX_BYTES {
-        let max = grouped(MAX_BYTES);
+fn check(&Presentation { text, root, .. }: &Presentation<'_>, out: &mut Vec<Diagnostic>) {
+    if text.len() > MAX_PRESENTATION {
+        let max = grouped(MAX_PRESENTATION);
         let found = grouped(text.len());
         let message = format!("this file must have at most {max} bytes, found {found}");
         return out.push(Diagnostic::new(NAME, Span::at(0), message));
     }
     match parse(text) {
-        Ok(document) => Presentation { text, root, out }.check(&document.value),
+        Ok(document) => Checker { text, root, out }.check(&document.value),
         Err(errors) => out.extend(errors),
     }
 }
 
-struct Presentation<'a> {
+struct Checker<'a> {
     text: &'a str,
     root: &'a Root,
     out: &'a mut Vec<Diagnostic>,
 }
 
-impl Presentation<'_> {
+impl Checker<'_> {
     fn report(&mut self, span: Span, message: String) -> &mut Diagnostic {
         self.out.push(Diagnostic::new(NAME, span, message));
         let last = self.out.len() - 1;
@@ -94,10 +91,21 @@ impl Presentation<'_> {
             }
         }
         if !has_version {
-            let diagnostic =
-                self.report(Span::at(file.span.start as usize), "missing `format_version`".into());
-            diagnostic.help = Some("add `\"format_version\": \"1\"`".into());
+            self.missing_version(file, properties.first());
         }
+    }
+
+    /// Reports a file without a version, which has this `first` property.
+    fn missing_version(&mut self, file: &Value, first: Option<&Property>) {
+        const VERSION: &str = r#""format_version": "1""#;
+        let inside = file.span.start as usize + 1;
+        let addition = match first {
+            Some(first) => format!("{}{VERSION},", &self.text[inside..first.span().start as usize]),
+            None => VERSION.to_owned(),
+        };
+        let fix = Fix::risky(format!("add `{VERSION}`"), [Edit::insert(inside, addition)]);
+        self.report(Span::at(file.span.start as usize), "missing `format_version`".into()).fix =
+            Some(fix);
     }
 
     /// Returns the properties of an object, and reports other values and repeated names.

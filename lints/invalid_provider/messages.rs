@@ -24,6 +24,13 @@ pub(crate) fn constraint(span: Span, reason: String) -> Diagnostic {
     error(span, reason).help("write constraints such as `>= 1.4.0, < 2.0.0`")
 }
 
+/// Reports a valid constraint that allows no version.
+pub(crate) fn contradictory(span: Span, constraint: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("no version satisfies `{}`", text::shorten(constraint)))
+        .help("change or remove a clause, since all of them must hold")
+        .warning()
+}
+
 /// Reports a version without an operator. `inner` is the span of its text.
 pub(crate) fn version_only(span: Span, version: &str, inner: Span) -> Diagnostic {
     let exact = format!("= {version}");

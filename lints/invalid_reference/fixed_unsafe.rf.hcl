@@ -13,7 +13,7 @@ rule "as-is-no-string" {
     type = "aws_sqs_queue"
   }
 
-  as = "concept.queue"
+  as = concept.queue
 }
 
 rule "as-is-no-number" {
@@ -161,14 +161,14 @@ rule "emissions" {
     on_empty = "absent"
 
     match {
-      by       = "target.arn"
+      by       = target.arn
       strategy = "exact"
     }
   }
 
   contribution {
     to       = concept.queue
-    via      = source.queue-url
+    via      = source.queue_url
     on_null  = "absent"
     on_empty = "absent"
   }

@@ -68,10 +68,9 @@ pub(crate) fn symbol_name(name: &Name<'_>, reason: &str, valid: Option<&str>) ->
 pub(crate) fn attribute_name(name: &Name<'_>, reason: &str, valid: Option<&str>) -> Diagnostic {
     let diagnostic =
         Diagnostic::new(NAME, name.span, invalid("attribute name", &name.text, reason)).code(CODE);
-    diagnostic.help(match valid {
-        Some(valid) => did_you_mean(valid),
-        None => "use the name that the Terraform provider defines".to_owned(),
-    })
+    diagnostic
+        .help("use the name that the Terraform provider defines")
+        .fix_if_any(valid.map(|valid| Fix::rename(name.span, valid)))
 }
 
 /// Reports an incomplete path, such as `source`, `member` or the name of a member.

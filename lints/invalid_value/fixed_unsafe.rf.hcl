@@ -13,11 +13,11 @@ concept "stream" {
 }
 
 concept "table" {
-  description = 12
+  description = "12"
 }
 
 concept "bucket" {
-  description = true
+  description = "true"
 }
 
 concept "object" {
@@ -38,14 +38,14 @@ concept "disk" {
 
 rule "queue" {
   match {
-    kind = data
-    type = 7
+    kind = "data"
+    type = "7"
   }
 
   as = concept.queue
 
   identity {
-    attributes = "arn"
+    attributes = ["arn"]
     scope      = "global"
   }
 
@@ -79,7 +79,7 @@ rule "topic" {
   as = concept.topic
 
   identity {
-    attributes = ["arn", "id", "arn", "", "a..b", "tags[x]", "tags[0", "a-b", "0", source.id, 3]
+    attributes = ["arn", "id", "", "a..b", "tags[x]", "tags[0", "a-b", "0", source.id, "3"]
     scope      = "region"
   }
 

@@ -2,8 +2,9 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::Fix;
+use crate::edit::{Edit, Fix};
 use crate::span::Span;
+
 use crate::text::{self, listed, shorten};
 use std::fmt::Arguments;
 
@@ -58,11 +59,17 @@ pub(crate) fn not_a_list(span: Span, name: &str, example: &str) -> Diagnostic {
     error(span, format!("expected a list for `{name}`")).help(format!("write `{example}`"))
 }
 
-/// Reports a duplicate list item. The first one is at `first`.
-pub(crate) fn duplicate_item(span: Span, item: &str, first: Span) -> Diagnostic {
+/// Reports a duplicate list item, which `removal` removes. The first one is at `first`.
+pub(crate) fn duplicate_item(
+    span: Span,
+    item: &str,
+    first: Span,
+    removal: Option<Edit>,
+) -> Diagnostic {
     error(span, format!("`{}` is already in this list", shorten(item)))
         .related(first, "first occurrence")
-        .help("remove one of them")
+        .help("remove the duplicate")
+        .fix_from_help(removal.map(|edit| [edit]))
 }
 
 /// Reports a string that is not the path of an attribute.

@@ -10,5 +10,6 @@ declare_lint! {
     summary: "value that exceeds a limit of the Rootform language",
     languages: [Rootform],
     codes: ["INVALID_EXPRESSION", "INVALID_REFERENCE", "POLICY_INVALID"],
+    fix: Safe,
     reported_for: File,
 }

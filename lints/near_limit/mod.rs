@@ -5,14 +5,17 @@ use crate::config::{OptionDefault, OptionEntry};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::lint::declare_lint;
 use crate::messages::limit_exceeded::Measure;
-use crate::rootform::condition_syntax::{Parent, walk};
-use crate::rootform::expression::{Expr, Kind, ParsedExpr, Size};
+use crate::rootform::expression::{ParsedExpr, Size};
 use crate::rootform::model::{Policy, Rule};
-use crate::rootform::passes::{Context, RootPass, Source, SourcePass};
+use crate::rootform::passes::{
+    Context, Presentation, PresentationPass, RootPass, Source, SourcePass,
+};
+use crate::rootform::regroup::regrouping;
 use crate::rootform::root::{self, Root};
 use crate::rootform::typing::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
-use crate::rootform::value::{MAX_ITEMS, MAX_STRING, MAX_TEXT};
+use crate::rootform::value::{MAX_ITEMS, MAX_LABEL, MAX_PRESENTATION, MAX_STRING, MAX_TEXT};
 use crate::span::Span;
+use crate::syntax::json;
 use crate::text::grouped;
 
 declare_lint! {
@@ -20,16 +23,17 @@ declare_lint! {
     group: Limits,
     summary: "value that is close to a limit of the Rootform language",
     languages: [Rootform],
+    fix: Safe,
     options: [OptionEntry {
         name: "percent",
         default: OptionDefault::Integer { value: 80, within: 1..=100 },
         about: "percentage of a limit from which values are reported",
     }],
-    passes: [SourcePass(check), RootPass(check_root)],
+    passes: [SourcePass(check), RootPass(check_root), PresentationPass(check_presentation)],
 }
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
-    let mut limits = Limits { percent: percent(source.options), out };
+    let mut limits = Limits { text: source.document.text(), percent: percent(source.options), out };
     for definition in &source.file.definitions {
         if let Some(field) = &definition.description {
             let value = &field.value;
@@ -60,6 +64,7 @@ fn is_near(count: usize, limit: usize, percent: usize) -> bool {
 }
 
 struct Limits<'o> {
+    text: &'o str,
     percent: usize,
     out: &'o mut Vec<Diagnostic>,
 }
@@ -84,8 +89,9 @@ impl Limits<'_> {
         if let Some(Size { depth, nodes }) = size {
             if is_near(depth, MAX_DEPTH, self.percent) {
                 let message = message("this expression", depth, MAX_DEPTH, Measure::Depth.unit());
-                let help = regrouping(&parsed.expr);
-                self.out.push(Diagnostic { help, ..Diagnostic::new(NAME, span, message) });
+                let is_low = |depth| depth <= MAX_DEPTH && !is_near(depth, MAX_DEPTH, self.percent);
+                let fix = regrouping(self.text, parsed, is_low);
+                self.out.push(Diagnostic::new(NAME, span, message).fix_if_any(fix));
             }
             self.count(span, "this expression", nodes, MAX_NODES, Measure::Nodes.unit());
         }
@@ -127,27 +133,20 @@ impl Limits<'_> {
     }
 }
 
-/// Returns how to reduce the depth of the longest chain of `||` or `&&`, if it can be reduced.
-fn regrouping(expr: &Expr) -> Option<String> {
-    let mut longest = (0, "");
-    walk(expr, Parent::None, &mut |mut part, _| {
-        let Kind::Binary(first) = &part.kind else { return };
-        let mut length = 0;
-        while let Kind::Binary(next) = &part.bare().kind
-            && next.operator == first.operator
-            && next.operator.is_logical()
-        {
-            (part, length) = (&next.left, length + 1);
+fn check_presentation(file: &Presentation<'_>, out: &mut Vec<Diagnostic>) {
+    let text = file.text;
+    let mut limits = Limits { text, percent: percent(file.options), out };
+    limits.bytes(Span::at(0), "this file", text.len(), MAX_PRESENTATION);
+    let Some(document) = json::parse(text).ok().filter(|_| text.len() <= MAX_PRESENTATION) else {
+        return;
+    };
+    let sections = document.value.as_object().unwrap_or_default().iter();
+    for section in sections.filter(|section| section.name.value(text).ends_with("_labels")) {
+        let entries = section.value.as_object().unwrap_or_default().iter();
+        for label in entries.filter_map(|entry| entry.value.as_string()) {
+            limits.bytes(label.span, "this label", label.value(text).len(), MAX_LABEL);
         }
-        longest = longest.max((length, first.operator.as_str()));
-    });
-    let (length, op) = longest;
-    (length > 2).then(|| {
-        format!(
-            "each of the {length} `{op}` in a row adds a level, since `a {op} b {op} c` means \
-             `(a {op} b) {op} c`; group them with parentheses: `(a {op} b) {op} (c {op} d)`"
-        )
-    })
+    }
 }
 
 fn check_root(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {

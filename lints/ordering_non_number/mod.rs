@@ -1,6 +1,7 @@
 //! `ordering-non-number`: an ordering comparison with a string or boolean.
 
 use crate::diagnostic::Diagnostic;
+use crate::edit::Edit;
 use crate::lint::declare_lint;
 use crate::rootform::expression::Kind;
 use crate::rootform::passes::{ConditionKind, Source, SourcePass};
@@ -10,6 +11,7 @@ declare_lint! {
     group: Suspicious,
     summary: "`<`, `<=`, `>` or `>=` with a string or boolean",
     languages: [Rootform],
+    fix: Unsafe,
     passes: [SourcePass(check)],
 }
 
@@ -34,7 +36,17 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
             };
             let operator = binary.operator.as_str();
             let message = format!("expected a number for `{operator}`, found {noun}");
-            out.push(Diagnostic::new(NAME, side.span, message).about(expr.span).help(help));
+            let number = match &side.kind {
+                Kind::String(text) => text.parse::<u32>().ok(),
+                _ => None,
+            };
+            let edits = number.map(|number| [Edit::replace(side.span, number.to_string())]);
+            out.push(
+                Diagnostic::new(NAME, side.span, message)
+                    .about(expr.span)
+                    .help(help)
+                    .fix_from_help(edits),
+            );
         });
     }
 }

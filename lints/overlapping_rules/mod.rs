@@ -1,10 +1,12 @@
-//! `overlapping-rules`: rules of a source root that match the same resources.
+//! `overlapping-rules`: rules that match the same resources.
+
+mod peers;
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
 use crate::lint::declare_lint;
 use crate::messages::unknown_match_type::is_impossible;
 use crate::rootform::condition::{Cases, implies};
-use crate::rootform::passes::{Context, RootPass};
+use crate::rootform::passes::{Context, PeerPass, RootPass};
 use crate::rootform::root::{Root, RuleRef};
 use crate::text::counted;
 use foldhash::{HashSet, HashSetExt};
@@ -15,9 +17,12 @@ declare_lint! {
     group: Suspicious,
     summary: "rules that match the same resources",
     languages: [Rootform],
-    codes: ["RULE_MATCH_AMBIGUOUS"],
-    passes: [RootPass(check)],
+    codes: [CODE],
+    passes: [RootPass(check), PeerPass(peers::check)],
 }
+
+/// Rootform's code.
+const CODE: &str = "RULE_MATCH_AMBIGUOUS";
 
 /// Maximum number of other rules that a diagnostic refers to.
 const SHOWN: usize = 4;
@@ -117,7 +122,7 @@ fn diagnostic(
     texts: Texts,
 ) -> FileDiagnostic {
     let mut diagnostic = Diagnostic::new(NAME, rule.header, message)
-        .code("RULE_MATCH_AMBIGUOUS")
+        .code(CODE)
         .help("change `where` so that only one rule matches each resource");
     for other in others.iter().take(SHOWN) {
         let file = (other.file != rule.file).then(|| texts(other.file));

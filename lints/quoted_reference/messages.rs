@@ -2,12 +2,11 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::edit::Fix;
 use crate::span::Name;
 
 /// Reports quotes that are still accepted.
 pub(crate) fn quoted(name: &Name<'_>) -> Diagnostic {
     let message = format!("quotes around `{}` are deprecated", name.text);
-    Diagnostic::new(NAME, name.span, message)
-        .fix(Fix::risky("remove the quotes", [Edit::replace(name.span, name.text.trim())]))
+    Diagnostic::new(NAME, name.span, message).fix(Fix::unquote(name.span, name.text.trim()))
 }

@@ -2,7 +2,9 @@
 
 pub(crate) mod messages;
 
+use super::deprecated_block::migration;
 use crate::lint::declare_lint;
+use crate::terraform::fix_pass::FixPass;
 
 declare_lint! {
     name: "unknown-attribute",
@@ -12,4 +14,5 @@ declare_lint! {
     codes: ["UNKNOWN_ATTRIBUTE"],
     fix: Unsafe,
     reported_for: File,
+    passes: [FixPass(migration::add_fixes)],
 }

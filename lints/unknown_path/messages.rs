@@ -14,6 +14,12 @@ pub(crate) fn unknown(span: Span, parent: &str, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("unknown attribute `{name}` in `{parent}`"))
 }
 
+/// Reports an item of `attributes` that starts with `source` or `target`.
+pub(crate) fn needless_root(span: Span, root: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("paths in `attributes` do not start with `{root}`"))
+        .help(format!("remove `{root}.`"))
+}
+
 pub(crate) fn beyond(span: Span, parent: &str, max: usize, index: &str) -> Diagnostic {
     Diagnostic::new(
         NAME,

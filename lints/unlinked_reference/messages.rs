@@ -2,9 +2,9 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
-use crate::edit::Fix;
+use crate::edit::{Edit, Fix};
 use crate::span::{Name, Span};
-use crate::suggest::similar_name;
+use crate::suggest::{did_you_mean, similar_name};
 use crate::text::listed;
 
 /// Reports an unknown dialect. `known` are the available dialects.
@@ -18,6 +18,13 @@ pub(crate) fn unknown_dialect(name: &Name<'_>, known: &[&str]) -> Diagnostic {
         }
         None => diagnostic.help(format!("use {}", listed(known, "or"))),
     }
+}
+
+/// Reports a dialect that may exist elsewhere, but is probably the `similar` one. `written` replaces it.
+pub(crate) fn misspelled_dialect(name: &Name<'_>, similar: &str, written: &str) -> Diagnostic {
+    Diagnostic::new(NAME, name.span, format!("unknown dialect `{}`", name.text))
+        .fix(Fix::risky(did_you_mean(similar), [Edit::replace(name.span, written)]))
+        .warning()
 }
 
 /// Reports a symbol that its `dialect` does not define. `kind` is a noun such as "concept", and

@@ -10,5 +10,6 @@ declare_lint! {
     summary: "reference in a policy without the name of a dialect",
     languages: [Rootform],
     codes: ["POLICY_REFERENCE_UNQUALIFIED"],
+    fix: Unsafe,
     reported_for: File,
 }

@@ -171,7 +171,7 @@ rule "grouped-side" {
 rule "negated-side" {
   match {
     type  = "aws_subnet"
-    where = !source.mode == "ACTIVE"
+    where = !(source.mode == "ACTIVE")
   }
 
   as = rf.concept.subnet

@@ -1,6 +1,7 @@
 //! `unused-definition`: a definition that is not used in its source root or module.
 
 pub(crate) mod messages;
+mod removal;
 mod terraform;
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
@@ -9,6 +10,7 @@ use crate::rootform::passes::{Context, RootPass};
 use crate::rootform::root::Root;
 use crate::rootform::typing::SymbolKind;
 use crate::suggest::similar_name;
+use crate::terraform::fix_pass::FixPass;
 use crate::terraform::pass::ModulePass;
 use foldhash::HashSet;
 
@@ -17,8 +19,9 @@ declare_lint! {
     group: Suspicious,
     summary: "definition that is never used",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
+    fix: Unsafe,
     reported_for: Unit,
-    passes: [RootPass(check), ModulePass(terraform::check)],
+    passes: [RootPass(check), ModulePass(terraform::check), FixPass(removal::add_fixes)],
 }
 
 fn check(root: &Root, _context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {

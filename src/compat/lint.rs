@@ -38,7 +38,10 @@ macro_rules! public_check {
         $crate::lint::Check::Root($check)
     };
     (PresentationPass($check:path)) => {
-        $crate::lint::Check::Presentation($check)
+        $crate::lint::Check::Presentation(|text, root, out| {
+            let options = &$crate::analysis::Options::default();
+            $check(&$crate::rootform::passes::Presentation { text, root, options }, out);
+        })
     };
     (ModulePass($check:path)) => {
         $crate::lint::Check::Module(|module, local, context, out| {

@@ -54,24 +54,16 @@ pub(super) fn decode(
 
 /// Decodes the table `[terraform]` of a valid configuration.
 pub(super) fn terraform(directory: &Path, text: &Arc<str>) -> TerraformSettings {
-    table_again("terraform", directory, text, |decoder, table| decoder.terraform(table))
+    let document = DeTable::parse(text).ok();
+    let table = document.as_ref().and_then(|document| document.get_ref().get("terraform"));
+    Decoder { path: directory, directory, text, errors: Vec::new() }.terraform(table)
 }
 
 /// Decodes the table `[fmt]` of a valid configuration.
 pub(super) fn style(directory: &Path, text: &Arc<str>) -> Style {
-    table_again("fmt", directory, text, |decoder, table| decoder.fmt(table))
-}
-
-/// Decodes a table with keys that the public [`Settings`] do not have.
-fn table_again<T>(
-    name: &str,
-    directory: &Path,
-    text: &Arc<str>,
-    decode: fn(&mut Decoder<'_>, Option<&Value<'_>>) -> T,
-) -> T {
     let document = DeTable::parse(text).ok();
-    let table = document.as_ref().and_then(|document| document.get_ref().get(name));
-    decode(&mut Decoder { path: directory, directory, text, errors: Vec::new() }, table)
+    let table = document.as_ref().and_then(|document| document.get_ref().get("fmt"));
+    Decoder { path: directory, directory, text, errors: Vec::new() }.fmt(table)
 }
 
 struct Decoder<'a> {

@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
 /// Maximum number of rounds of applying fixes and checking the files again.
-const MAX_ROUNDS: usize = 10;
+const MAX_ROUNDS: usize = 100;
 
 /// Result of fixing a project.
 #[derive(Default, Debug)]

@@ -99,8 +99,10 @@ pub(super) fn choose(address: &str, constraints: &[Constraint]) -> Result<Arc<Pr
     let mut chosen = CHOSEN.lock().unwrap_or_else(PoisonError::into_inner);
     Ok(Arc::clone(chosen.entry((label, fit)).or_insert_with_key(|(label, _)| {
         let previous = majors[..first_used].last().map(|major| major.newest.clone());
+        let next = majors.get(first_used + used.len()).map(|major| major.newest.clone());
         Arc::new(Provider {
             previous,
+            next,
             ..Provider::new(releases.cloned().collect(), fit, label.clone())
         })
     })))

@@ -10,6 +10,8 @@ mod export;
 mod format;
 mod member;
 mod merge;
+pub(crate) mod migrations;
+mod replacements;
 mod store;
 
 pub(crate) use catalog::{Catalog, NoSchema, Options, Upgrade};
@@ -88,12 +90,14 @@ pub(crate) struct Provider {
     releases: Vec<Release>,
     /// The major version before them.
     previous: Option<Release>,
+    /// The major version after them.
+    next: Option<Release>,
     definitions: [RwLock<HashMap<Arc<str>, Arc<Member>>>; 5],
 }
 
 impl Provider {
     fn new(releases: Vec<Release>, fit: Fit, label: String) -> Self {
-        Self { fit, label, releases, previous: None, definitions: Default::default() }
+        Self { fit, label, releases, previous: None, next: None, definitions: Default::default() }
     }
 
     pub(crate) fn address(&self) -> &str {
@@ -114,7 +118,8 @@ impl Provider {
         if let Some(found) = known.read().unwrap_or_else(PoisonError::into_inner).get(name) {
             return Some(Arc::clone(found));
         }
-        let found = self.merged(kind, name)?;
+        let successor = || self.next.as_ref()?.get(kind, name);
+        let found = replacements::completed(self.merged(kind, name)?, kind, successor);
         let mut known = known.write().unwrap_or_else(PoisonError::into_inner);
         Some(Arc::clone(known.entry(Arc::clone(&found.name)).or_insert(found)))
     }

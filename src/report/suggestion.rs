@@ -1,7 +1,7 @@
 //! Fixes as patches below a message, with the lines before and after.
 //!
-//! A fix is only described in words if it has many edits, only changes invisible characters, or its
-//! lines are too long to be shown completely.
+//! A fix is only described in words if it has many edits, moves or only removes several lines, only
+//! changes invisible characters, or its lines are too long to be shown completely.
 
 use super::escape;
 use super::snippet::lines_of;
@@ -47,7 +47,15 @@ pub(super) fn picture(
     let nothing = edits.iter().all(|(range, new)| !seen(&text[range.clone()]) && !seen(new));
     let written: usize = edits.iter().map(|(_, new)| new.len()).sum();
     let lines = |text: &str| text.matches('\n').count();
+    let adds_lines = edits.iter().any(|(range, new)| range.is_empty() && new.contains('\n'));
+    // The renderer would not show the removed lines.
+    let moves_lines = adds_lines && edits.iter().any(|(_, new)| new.is_empty());
+    // The removed lines would add values to a log, and no information.
+    let is_whole_lines = first == 0 || text[..first].ends_with('\n');
+    let removes_lines = written == 0 && is_whole_lines && lines(text[first..last].trim()) > 0;
     if overlap
+        || moves_lines
+        || removes_lines
         || nothing
         || edits.len() > MOST_EDITS
         || written > MOST_BYTES

@@ -16,6 +16,12 @@ pub const MAX_STRING: usize = 4096;
 /// Maximum number of items in `rules` and `dialects`.
 pub const MAX_ITEMS: usize = 1024;
 
+/// Maximum size of a `presentation.json` in bytes.
+pub(crate) const MAX_PRESENTATION: usize = 64 * 1024;
+
+/// Maximum length of a label in a `presentation.json` in bytes.
+pub(crate) const MAX_LABEL: usize = 256;
+
 /// Operators of version constraints.
 const OPERATORS: [&str; 7] = ["=", "!=", ">", ">=", "<", "<=", "~>"];
 

@@ -6,8 +6,9 @@
 use crate::edit::Edit;
 use crate::source::text::strip_bom;
 use crate::span::Span;
-use crate::syntax::document::Document;
+use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::token::{Token, TokenKind as T};
+use std::ops::Range;
 
 /// Returns the edit that removes the item at `span` from its body. Returns `None` if the item has
 /// comments or shares its line with other items.
@@ -23,6 +24,37 @@ pub fn removal(document: Document<'_>, span: Span) -> Option<Edit> {
         }
         Document::Json { .. } => None,
     }
+}
+
+/// Returns the edit that removes the tokens of a native `item`, which include its comments. Its lines
+/// are removed too, with the blank lines that would be left over.
+pub(crate) fn removal_with_comments(text: &str, tokens: &[Token], item: Range<usize>) -> Edit {
+    let kind = |index: usize| tokens.get(index).map(|token| token.kind);
+    let begins_line = |index: usize| index == 0 || tokens[index - 1].kind.ends_line();
+    let is_blank = |index: &usize| kind(*index) == Some(T::Newline) && begins_line(*index);
+    let end = item.end + usize::from(!begins_line(item.end) && kind(item.end) == Some(T::Newline));
+    if !begins_line(item.start) || !(begins_line(end) || end == tokens.len()) {
+        return Edit::delete(tokens[item.start].span.to(tokens[item.end - 1].span));
+    }
+    let above = item.start - (0..item.start).rev().take_while(is_blank).count();
+    let below = end + (end..tokens.len()).take_while(is_blank).count();
+    let is_first = above.checked_sub(2).map_or(above == 0, |last| kind(last) == Some(T::OpenBrace));
+    let is_last = kind(below).is_none_or(|kind| kind == T::CloseBrace);
+    let start = if is_last { above } else { item.start };
+    let end = if is_first || above < item.start { below } else { end };
+    let line_start = |index: usize| match index.checked_sub(1) {
+        Some(before) => tokens[before].span.end as usize,
+        None => text.len() - strip_bom(text).len(),
+    };
+    Edit::delete(Span::new(line_start(start), line_start(end)))
+}
+
+/// Returns the edit that removes the one of the `elements` of a list that contains `span`, unless it is
+/// the first.
+pub(crate) fn element_removal(elements: &[ValueRef<'_>], span: Span) -> Option<Edit> {
+    let position = elements.partition_point(|element| element.span().end < span.end);
+    let start = elements.get(position.checked_sub(1)?)?.span().end;
+    Some(Edit::delete(Span { start, end: elements.get(position)?.span().end }))
 }
 
 /// Checks whether the attribute at `span` is set more than once in its body. Such attributes are

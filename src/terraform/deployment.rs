@@ -43,6 +43,10 @@ pub(crate) trait Orchestrator: Sync {
     /// Checks whether a deployment reads the text of a file. Searches the repository.
     fn is_template(&self, path: &Path, files: Files<'_>) -> bool;
 
+    /// Returns the texts in which deployments can set variables of a module, or `None` if the names
+    /// of some are computed. Searches the repository.
+    fn texts_with_inputs(&self, module: &Path, files: Files<'_>) -> Option<Vec<Arc<str>>>;
+
     /// Refuses a rename if a deployment may use the symbol in a way that cannot be changed.
     fn check_rename(&self, search: &UseSearch<'_>) -> Result<(), String>;
 }

@@ -9,11 +9,13 @@ pub(crate) mod analyzer;
 mod checks;
 pub(crate) mod deployment;
 pub(crate) mod editor;
+pub(crate) mod fix_pass;
 pub(crate) mod grammar;
 pub(crate) mod model;
 pub(crate) mod pass;
 pub(crate) mod providers;
 pub(crate) mod typing;
+pub(crate) mod variable_setters;
 
 pub use grammar::check_blocks;
 pub use model::{Place, Reference, Role, Symbol, SymbolKind, Usage, Variable};

@@ -1,8 +1,8 @@
 //! What Terraform is told about units, and their reasons to refuse the rename of a symbol of a module.
 
-use super::symbols::module_names;
+use super::symbols::{ModuleNames, module_names};
 use super::{Terragrunt, Unit, Units};
-use crate::db::{Files, parent};
+use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
 use crate::span::Span;
 use crate::symbol::Symbol;
@@ -10,7 +10,7 @@ use crate::terraform::deployment::{Deployment, Generated, Orchestrator};
 use crate::terraform::editor::{UseSearch, Verdict};
 use crate::terraform::model::{Role, SymbolKind, module_paths};
 use crate::text::find_word;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 impl Orchestrator for Terragrunt {
@@ -27,6 +27,21 @@ impl Orchestrator for Terragrunt {
 
     fn is_template(&self, path: &Path, files: Files<'_>) -> bool {
         Units::around(parent(path), files).templates.contains(path)
+    }
+
+    fn texts_with_inputs(&self, module: &Path, files: Files<'_>) -> Option<Vec<Arc<str>>> {
+        let units = Units::around(module, files);
+        let calls = units.generated_calls.iter().filter(|text| mentions(text, module));
+        let mut texts: Vec<_> = calls.cloned().collect();
+        for unit in units.running(module) {
+            let is_computed = |path: &PathBuf| files.get::<Inputs>(path).are_computed;
+            if unit.has_unknown_include || unit.configs.iter().any(is_computed) {
+                return None;
+            }
+            texts.extend(unit.configs.iter().filter_map(|path| files.text(path)));
+            texts.extend(unit.generated.iter().map(|file| Arc::clone(&file.text)));
+        }
+        Some(texts)
     }
 
     fn check_rename(&self, search: &UseSearch<'_>) -> Verdict {
@@ -53,6 +68,22 @@ impl Orchestrator for Terragrunt {
             units.all.iter().try_for_each(|unit| check_dependent(search, unit))
         } else {
             Ok(())
+        }
+    }
+}
+
+/// The `inputs` of a configuration.
+struct Inputs {
+    /// Whether there may be keys that are not written in the file.
+    are_computed: bool,
+}
+
+impl Derived for Inputs {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let is_computed =
+            |document| ModuleNames::of_inputs(document, &[]).computed_inputs.is_some();
+        Self {
+            are_computed: files.get::<ParsedFile>(path).valid_document().is_none_or(is_computed),
         }
     }
 }

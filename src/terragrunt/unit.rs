@@ -252,6 +252,8 @@ pub(super) struct Units {
     uncertain: Vec<Arc<Unit>>,
     /// The files whose text a unit reads.
     pub(super) templates: HashSet<PathBuf>,
+    /// The generated files that may call a module.
+    pub(super) generated_calls: HashSet<Arc<str>>,
 }
 
 impl Derived for Units {
@@ -274,6 +276,8 @@ impl Derived for Units {
                 units.uncertain.push(Arc::clone(unit));
             }
             units.templates.extend(unit.templates.iter().cloned());
+            let texts = unit.generated.iter().map(|file| &file.text);
+            units.generated_calls.extend(texts.filter(|text| text.contains("module ")).cloned());
         }
         units
     }

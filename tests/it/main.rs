@@ -58,9 +58,11 @@ mod terraform;
 mod graph;
 mod migrate;
 mod rootform_command;
+mod rootform_fixes;
 mod rootform_limits;
 mod rootform_links;
 mod rootform_providers;
+mod rootform_targets;
 mod source_roots;
 
 // Schemas.

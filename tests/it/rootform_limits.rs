@@ -312,3 +312,29 @@ fn strings_of_a_pack() {
         "pack pack: a policy pack must have at most 4,194,304 bytes of strings, found 4,194,305";
     assert_eq!(rest(left + 1), [over]);
 }
+
+#[test]
+fn chain_is_only_regrouped_if_it_stays_short_enough() {
+    let chain = |padding: usize| {
+        let operands: Vec<_> = (0..70).map(|index| format!("source.a{index} == 1")).collect();
+        let chain = operands.join(" || ");
+        format!("{chain} || source.b == \"{}\"", "x".repeat(padding - chain.len() - 17))
+    };
+    for (bytes, is_fixed) in [(4080, true), (4096, false)] {
+        let text = rule(&chain(bytes), "");
+        let dir = TestDir::new(&[("a.rf.hcl", &text)]);
+        dir.rf(&["lint", "--fix"]).status(i32::from(!is_fixed));
+        assert_eq!(dir.read("a.rf.hcl") != text, is_fixed);
+    }
+}
+
+#[test]
+fn presentation_near_its_size_is_reported() {
+    let presentation = format!("{{\"format_version\": \"1\"{}}}", " ".repeat(60_000));
+    let dir = TestDir::new(&[("a.rf.hcl", MANIFEST), ("presentation.json", &presentation)]);
+    let expected =
+        "presentation.json:1:1: warning[near-limit] this file has 60,023 of at most 65,536 bytes\n";
+    dir.rf(&["lint", "--format", "concise"]).out(expected);
+    dir.write("rf-lint.toml", "[lints]\nnear-limit = { percent = 95 }\n");
+    dir.rf(&["lint", "--format", "concise"]).out("");
+}

@@ -16,6 +16,7 @@ rule "role" {
 
 rule "caller" {
   match {
+    kind = "data"
     type = "aws_caller_identity"
   }
 
@@ -32,7 +33,8 @@ rule "all" {
 
 rule "user" {
   match {
-    type = "data.aws_iam_user"
+    kind = "data"
+    type = "aws_iam_user"
   }
 
   as = rf.concept.service-identity

@@ -4,11 +4,19 @@ use super::roots::{Manifest, RootOf, index};
 use crate::config::FILE_NAME;
 use crate::db::{Derived, Files, Tree, parent};
 use crate::languages::{FileType, Semantics};
+use crate::providers::is_misspelled;
 use crate::rootform::root::{Root, RootKind};
 use crate::source::absolute;
+use crate::suggest::Budget;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+
+/// The directory in which Rootform keeps the dialects that a project has vendored.
+const VENDORED: &str = ".rootform/dialects";
+
+/// Maximum number of other dialects that a dialect is compared with.
+const MAX_PEERS: usize = 50;
 
 /// A set of dialects. As a derived value, those of the run and of the configuration of a directory.
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -16,6 +24,8 @@ pub(super) struct Dialects {
     /// The names by the directories of the source roots.
     pub(super) roots: BTreeMap<PathBuf, Option<String>>,
     names: BTreeSet<String>,
+    /// The directories of the source roots by the addresses of their providers.
+    by_provider: BTreeMap<String, BTreeSet<PathBuf>>,
     /// Whether there are sources without a manifest that may be part of a dialect.
     is_partial: bool,
     /// Directories in the configuration that contain nothing.
@@ -23,26 +33,69 @@ pub(super) struct Dialects {
 }
 
 impl Dialects {
-    /// Returns the dialects of the run and of the configuration of the file at `path`. The repository
-    /// is only searched for those of `names` that are not among them.
+    /// Returns the dialects of the run, and those that are configured or vendored for the file at
+    /// `path`.
+    fn linked(path: &Path, files: Files<'_>) -> Arc<Self> {
+        let config = files.config(path);
+        let root = files.repository(parent(path));
+        let mut dialects =
+            files.get::<Self>(if config.path.is_some() { &config.directory } else { &root });
+        if let Some(vendored) = &files.get::<Vendored>(parent(path)).0 {
+            for root in vendored.roots.keys() {
+                Arc::make_mut(&mut dialects).insert(root, files);
+            }
+        }
+        dialects
+    }
+
+    /// Calls [`Self::linked`]. The repository is only searched for those of `names` that are not among
+    /// these dialects, and for names that they may be misspellings of.
     pub(super) fn find<'n>(
         path: &Path,
         names: impl Iterator<Item = &'n str>,
         files: Files<'_>,
     ) -> Arc<Self> {
-        let config = files.config(path);
-        let root = files.repository(parent(path));
-        let mut dialects =
-            files.get::<Self>(if config.path.is_some() { &config.directory } else { &root });
-        let missing: BTreeSet<_> = names.filter(|name| !dialects.names.contains(*name)).collect();
+        let mut dialects = Self::linked(path, files);
+        let missing: BTreeSet<_> = names.filter(|name| !dialects.contains(name)).collect();
         if !missing.is_empty() {
-            for (root, name) in &files.get::<InRepository>(&root).0.roots {
-                if name.as_deref().is_some_and(|name| missing.contains(name)) {
-                    Arc::make_mut(&mut dialects).insert(root, name.as_ref());
+            let all = &files.get::<InRepository>(&files.repository(parent(path))).0;
+            let mut wanted = all.similar_to_unknown(&missing);
+            wanted.retain(|name| !dialects.contains(name));
+            wanted.extend(missing);
+            for (root, name) in &all.roots {
+                if name.as_deref().is_some_and(|name| wanted.contains(name)) {
+                    Arc::make_mut(&mut dialects).insert(root, files);
                 }
             }
         }
         dialects
+    }
+
+    /// Returns the directories of the dialects that share a provider with the one in `directory`, which
+    /// has the file at `path`. Of two dialects in the repository, only the second has the other.
+    pub(super) fn peers(directory: &Path, path: &Path, files: Files<'_>) -> BTreeSet<PathBuf> {
+        let linked = Self::linked(path, files);
+        let in_repository = &files.get::<InRepository>(&files.repository(directory)).0;
+        let is_peer = |other: &&PathBuf| {
+            let is_later = other.as_path() > directory && in_repository.roots.contains_key(*other);
+            *other != directory && !is_later
+        };
+        let manifest = files.get::<Manifest>(directory);
+        let bound = manifest.providers.iter().flat_map(|address| {
+            [&*linked, in_repository].into_iter().filter_map(|all| all.by_provider.get(address))
+        });
+        bound.flatten().filter(is_peer).take(MAX_PEERS).cloned().collect()
+    }
+
+    /// Returns the names of the dialects that are similar to those of `names` that no dialect has.
+    fn similar_to_unknown(&self, names: &BTreeSet<&str>) -> BTreeSet<&str> {
+        let mut budget = Budget::default();
+        let unknown = names.iter().filter(|name| !self.contains(name));
+        let similar = unknown.take_while(|_| budget.spend()).flat_map(|name| {
+            let known = self.names.iter().map(String::as_str);
+            known.filter(|known| is_misspelled(name, known))
+        });
+        similar.collect()
     }
 
     /// Calls [`Self::find`] with the names of all dialects in the repository.
@@ -66,12 +119,15 @@ impl Dialects {
     }
 
     /// Returns the directories of the dialects that the check of a pack reads.
-    pub(super) fn needed_by(
-        &self,
-        pack: &Root,
+    pub(super) fn needed_by<'a>(
+        &'a self,
+        pack: &'a Root,
         is_complete: bool,
-    ) -> impl Iterator<Item = &PathBuf> {
-        let needed = pack.needed_dialects(is_complete);
+    ) -> impl Iterator<Item = &'a PathBuf> {
+        let needed = pack.needed_dialects(is_complete).map(|mut used| {
+            used.extend(self.similar_to_unknown(&used));
+            used
+        });
         let is_needed = move |name: Option<&str>| {
             needed.as_ref().zip(name).is_none_or(|(needed, name)| needed.contains(name))
         };
@@ -82,9 +138,16 @@ impl Dialects {
         self.names.contains(name)
     }
 
-    fn insert(&mut self, root: &Path, name: Option<&String>) {
-        self.roots.insert(root.to_owned(), name.cloned());
-        self.names.extend(name.cloned());
+    /// Adds the source root in a directory, if it is a dialect.
+    fn insert(&mut self, root: &Path, files: Files<'_>) {
+        let Manifest { kind: RootKind::Dialect, name, providers } = &*files.get(root) else {
+            return;
+        };
+        self.roots.insert(root.to_owned(), name.clone());
+        self.names.extend(name.clone());
+        for address in providers {
+            self.by_provider.entry(address.clone()).or_default().insert(root.to_owned());
+        }
     }
 
     /// Adds the dialects of these files, of which those in one directory are consecutive.
@@ -97,9 +160,7 @@ impl Dialects {
             }
             if let Some(root) = &files.get::<RootOf>(directory.as_ref()).0 {
                 last = Some(directory);
-                if let Manifest { kind: RootKind::Dialect, name } = &*files.get(root) {
-                    self.insert(root, name.as_ref());
-                }
+                self.insert(root, files);
             } else {
                 let index = index(path, files);
                 self.is_partial |= index.incomplete || index.is_of_dialect();
@@ -135,6 +196,27 @@ impl Derived for InRepository {
         let mut dialects = Dialects::default();
         dialects.add(files.tree(root).files().map(|entry| &*entry.path), files);
         dialects.roots.retain(|root, _| !files.is_skipped(root));
+        for roots in dialects.by_provider.values_mut() {
+            roots.retain(|root| dialects.roots.contains_key(root));
+        }
         Self(dialects)
+    }
+}
+
+/// The dialects in the nearest [`VENDORED`] directory at or above a directory.
+#[derive(PartialEq, Eq)]
+struct Vendored(Option<Arc<Dialects>>);
+
+impl Derived for Vendored {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let Some(vendored) = files.directory(directory, VENDORED) else {
+            let above = directory.parent().filter(|_| files.repository(directory) != directory);
+            return Self(above.and_then(|above| files.get::<Self>(above).0.clone()));
+        };
+        let mut dialects = Dialects::default();
+        dialects.add(files.get::<Tree>(&vendored).files().map(|entry| &*entry.path), files);
+        Self(Some(Arc::new(dialects)))
     }
 }

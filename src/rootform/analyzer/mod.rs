@@ -6,8 +6,8 @@ mod roots;
 mod symbols;
 
 use crate::analysis::editor::Editor;
-use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};
-use crate::db::{Files, ParsedFile, parent};
+use crate::analysis::{Analyzer, FileReport, Passes, SingleFile, UnitReport};
+use crate::db::{Files, parent};
 use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
 use crate::languages::{FileType, Semantics};
 use crate::messages::{missing_manifest, nested_root};
@@ -16,7 +16,7 @@ use crate::path::file_name;
 use crate::providers::{Catalog, Use};
 use crate::rootform::evidence::{self, Providers};
 use crate::rootform::grammar::STRUCTURE;
-use crate::rootform::passes::{check_presentation, check_root, check_source};
+use crate::rootform::passes::{Peer, PeerPass, check_presentation, check_root, check_source};
 use crate::rootform::root::{Linked, Root, RootKind};
 use crate::schema::{BodyId, Schema};
 use dialects::Dialects;
@@ -85,7 +85,10 @@ impl Analyzer for Rootform {
     }
 
     fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<Use> {
-        providers(&files.get(unit), files).unwrap_or_default()
+        let SourceRoot { root, paths, .. } = &*files.get(unit);
+        let Some((manifest, _)) = root.manifest() else { return Vec::new() };
+        let catalog = Catalog::of(&paths[manifest], files);
+        root.bindings().iter().map(|binding| binding.resolve(&catalog)).collect()
     }
 
     fn editor(&self) -> &'static dyn Editor {
@@ -107,7 +110,8 @@ impl Analyzer for Rootform {
             let manifest_path = &paths[root.manifest().map_or(0, |(file, _)| file)];
             let read = paths.iter().filter(|path| !source.unread.contains(path));
             let mut configured = [manifest_path].into_iter().chain(read).map(PathBuf::as_path);
-            found = check_root(root, &texts, &files.engine().passes(&mut configured, files));
+            let passes = files.engine().passes(&mut configured, files);
+            found = check_root(root, &texts, &passes);
             if let Some((file, header)) = root.manifest()
                 && FileType::of(manifest_path) == FileType::LEGACY_ROOTFORM
             {
@@ -121,6 +125,7 @@ impl Analyzer for Rootform {
                 let read = |unit: &PathBuf| Arc::clone(&files.get::<SourceRoot>(unit).root);
                 let others = || Dialects::all(&paths[0], files).roots.keys().map(read).collect();
                 root.check_built_in_identities(others, &mut found);
+                compare_with_peers(unit, &passes, files, &mut found);
                 evidence::check(
                     root,
                     &Providers::new(self.providers(unit, files)),
@@ -164,11 +169,23 @@ fn manifest(source: &SourceRoot, files: Files<'_>) -> Option<Location> {
     Some(Location { file: Some(files.get(&source.paths[file])), span })
 }
 
-/// Returns the providers of a dialect with exactly one valid manifest.
-fn providers(source: &SourceRoot, files: Files<'_>) -> Option<Vec<Use>> {
-    source.root.names.owner.as_ref()?;
-    let path = &source.paths[source.root.manifest()?.0];
-    Providers::declared(files.get::<ParsedFile>(path).document()?, &Catalog::of(path, files))
+/// Runs the passes that compare a dialect with those that share a provider.
+fn compare_with_peers(
+    unit: &Path,
+    passes: &Passes,
+    files: Files<'_>,
+    found: &mut Vec<FileDiagnostic>,
+) {
+    let own = files.get::<SourceRoot>(unit);
+    for (_, PeerPass(check)) in passes.of_type() {
+        for directory in Dialects::peers(unit, &own.paths[0], files) {
+            let SourceRoot { root, paths, .. } = &*files.get(&directory);
+            // A copy of the dialect is never used together with it.
+            if root.names.owner != own.root.names.owner {
+                check(&own.root, &Peer { root, texts: &|file| files.get(&paths[file]) }, found);
+            }
+        }
+    }
 }
 
 /// Reports a root that Rootform also reads as a part of another one.

@@ -34,11 +34,13 @@ fn manifest_paths<'a>(listing: &'a Listing, files: Files<'a>) -> impl Iterator<I
     })
 }
 
-/// The kind and the name of a source root. Unlike a [`SourceRoot`], it only needs the manifests.
+/// What the manifest of a source root declares. Unlike a [`SourceRoot`], it needs no other files.
 #[derive(PartialEq, Eq)]
 pub(super) struct Manifest {
     pub(super) kind: RootKind,
     pub(super) name: Option<String>,
+    /// The addresses of the providers.
+    pub(super) providers: Vec<String>,
 }
 
 impl Derived for Manifest {
@@ -51,7 +53,8 @@ impl Derived for Manifest {
             paths.retain(|path| is_current(path));
         }
         let root = Root::new(paths.iter().map(|path| index(path, files)));
-        Self { kind: root.kind, name: root.names.owner.as_deref().map(str::to_owned) }
+        let providers = root.bindings().iter().map(|binding| binding.address.clone()).collect();
+        Self { kind: root.kind, name: root.names.owner.as_deref().map(str::to_owned), providers }
     }
 }
 

@@ -1,9 +1,12 @@
 //! Checks of the types and paths in a dialect against the schemas of its providers.
 
 use super::steps::{Fault, Place, follow};
+use super::with_kind;
 use super::{Evidence, Providers, Read, Scalar, Subject, Usage, Written};
+use crate::db::ParsedFile;
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Texts};
 use crate::edit::Edit;
+use crate::languages::FileType;
 use crate::messages::{sensitive_path, unknown_match_type, unknown_path, wrong_path_type};
 use crate::omission::{OmissionKind, Omissions};
 use crate::providers::{Kind, Member, Provider, is_misspelled};
@@ -11,9 +14,12 @@ use crate::rootform::root::Root;
 use crate::rootform::value::attribute_path_fault;
 use crate::span::Span;
 use crate::suggest::{Budget, similar_name};
+use crate::syntax::document::Document;
 use crate::syntax::literal::number_as_text;
+use std::cell::OnceCell;
 use std::mem::discriminant;
 use std::ops::Range;
+use std::sync::Arc;
 
 /// Reports types and paths that the providers do not have, and values that a rule cannot use.
 pub(crate) fn check(
@@ -27,7 +33,7 @@ pub(crate) fn check(
 
     for (file, index) in root.files.iter().enumerate() {
         let evidence = &index.evidence;
-        let check = Check { evidence, providers, texts, file };
+        let check = Check { evidence, providers, texts, file, parsed: OnceCell::new() };
         let mut report = |found: Option<_>| {
             out.extend(found.map(|diagnostic| FileDiagnostic { file, diagnostic }));
         };
@@ -47,6 +53,10 @@ pub(crate) fn check(
             definitions.push(found);
         }
         for read in &evidence.reads {
+            if let Some(diagnostic) = check.needless_root(read, &definitions[read.subject]) {
+                report(Some(diagnostic));
+                continue;
+            }
             // It is enough if one provider has the path.
             let faults = definitions[read.subject]
                 .iter()
@@ -61,9 +71,19 @@ struct Check<'a> {
     providers: &'a Providers,
     texts: Texts<'a>,
     file: usize,
+    /// The file, if a fix has needed its syntax.
+    parsed: OnceCell<ParsedFile>,
 }
 
 impl Check<'_> {
+    fn document(&self) -> Option<Document<'_>> {
+        let parse = || {
+            let file = (self.texts)(self.file);
+            ParsedFile::new(file.text.as_str().into(), FileType::of(&file.path))
+        };
+        self.parsed.get_or_init(parse).valid_document()
+    }
+
     /// Returns the span of a `part` of a name or a path, unless it has escapes or spaces in the file.
     fn locate(&self, Written { text, span }: Written, part: Range<usize>) -> Option<Span> {
         let is_plain =
@@ -94,8 +114,12 @@ impl Check<'_> {
         if !providers.definitions(other, name).is_empty() {
             // New versions often add a data source for a resource type, but rarely the reverse.
             let is_data = other == Kind::Data;
-            return (is_certain || is_data)
-                .then(|| unknown_match_type::other_kind(unknown, is_data));
+            return (is_certain || is_data).then(|| {
+                let edit =
+                    self.document().and_then(|document| with_kind(document, written.span, other));
+                unknown_match_type::other_kind(unknown, is_data)
+                    .fix_from_help(edit.map(|edit| [edit]))
+            });
         }
         let searched = if budget.spend() { &providers.known[..] } else { &[] };
         let similar: Vec<_> =
@@ -127,14 +151,30 @@ impl Check<'_> {
         Some(unknown_path::with_schema(diagnostic, &provider.label))
     }
 
+    /// Reports an item of `attributes` that starts like a path in an expression, unless one of the
+    /// `definitions` of its type has an attribute with that name.
+    fn needless_root(
+        &self,
+        read: &Read,
+        definitions: &[(&Provider, Arc<Member>)],
+    ) -> Option<Diagnostic> {
+        let path = Some(self.evidence.get(read.path.text)).filter(|_| read.is_item())?;
+        let root = ["source", "target"]
+            .into_iter()
+            .find(|root| path.strip_prefix(root).is_some_and(|rest| rest.starts_with('.')))?;
+        if definitions.iter().any(|(_, start)| start.get(root).is_some())
+            || attribute_path_fault(path).is_some()
+        {
+            return None;
+        }
+        let removal = self.locate(read.path, 0..root.len() + 1).map(Edit::delete);
+        let edits = removal.filter(|edit| !self.repeats(read, edit)).map(|edit| [edit]);
+        Some(unknown_path::needless_root(read.path.span, root).fix_from_help(edits))
+    }
+
     /// Checks whether `edit` makes an item of `attributes` equal to another one, which is an error.
     fn repeats(&self, read: &Read, edit: &Edit) -> bool {
-        // The `via` of a member is longer than its steps, because it has a first name.
-        let is_item = |other: &Read| {
-            matches!(other.usage, Usage::Identity | Usage::Reference)
-                && other.path.span.len() == other.path.text.len()
-        };
-        if !is_item(read) {
+        if !read.is_item() {
             return false;
         }
         let mut fixed = self.evidence.get(read.path.text).to_owned();
@@ -143,7 +183,7 @@ impl Check<'_> {
         self.evidence
             .reads
             .iter()
-            .filter(|other| other.subject == read.subject && is_item(other))
+            .filter(|other| other.subject == read.subject && other.is_item())
             .any(|other| {
                 discriminant(&other.usage) == discriminant(&read.usage)
                     && self.evidence.get(other.path.text) == fixed

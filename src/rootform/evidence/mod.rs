@@ -1,11 +1,13 @@
 //! What the rules of a file read from a plan: types of resources, and paths in them.
 
 mod check;
+mod kind;
 mod providers;
 mod steps;
 
 pub(crate) use check::check;
-pub(crate) use providers::Providers;
+pub(crate) use kind::with_kind;
+pub(crate) use providers::{ProviderBinding, Providers};
 pub(crate) use steps::type_at;
 
 use super::condition_syntax::{Parent, walk};
@@ -49,6 +51,15 @@ struct Read {
     subject: usize,
     path: Written,
     usage: Usage,
+}
+
+impl Read {
+    /// Checks whether it is an item of `attributes`.
+    fn is_item(&self) -> bool {
+        // The `via` of a member is longer than its steps, because it has a first name.
+        matches!(self.usage, Usage::Identity | Usage::Reference)
+            && self.path.span.len() == self.path.text.len()
+    }
 }
 
 /// What the value at a path is needed for.

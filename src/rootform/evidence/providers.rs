@@ -2,14 +2,63 @@
 
 use crate::eval::Value;
 use crate::providers::{Catalog, Fit, Kind, Member, Provider, Use, address};
-use crate::rootform::bodies::bodies;
-use crate::rootform::grammar::STRUCTURE;
+use crate::rootform::grammar::{STRUCTURE, Structure};
 use crate::rootform::value::{constraint_fault, provider_fault};
 use crate::schema::evaluate::value_of;
 use crate::schema::match_body::check;
 use crate::syntax::document::{Document, Item};
 use crate::version::Constraint;
 use std::sync::Arc;
+
+/// A `provider` block of a dialect.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct ProviderBinding {
+    pub(crate) address: String,
+    versions: Constraint,
+}
+
+impl ProviderBinding {
+    /// Reads the `provider` blocks of a manifest. Returns `None` if one is invalid.
+    pub(crate) fn all(document: Document<'_>) -> Option<Box<[Self]>> {
+        let Structure { schema, file } = &*STRUCTURE;
+        let manifest = schema.body(*file).block("dialect")?.body;
+        let provider = schema.body(manifest).block("provider")?.body;
+        let mut bindings = Vec::new();
+        for dialect in document.top_level().blocks("dialect", 1) {
+            let body = dialect.to_block().body;
+            for item in document.items(body, schema, schema.body(manifest)) {
+                let Item::Block(block) = item else { continue };
+                let source =
+                    block.labels.first().filter(|label| provider_fault(&label.text).is_none())?;
+                let found = check(document, block.body, schema, provider);
+                let version = match value_of(document.text(), found.attribute("version")?.value)? {
+                    Value::String(text) if constraint_fault(&text).is_none() => text,
+                    _ => return None,
+                };
+                let versions = Constraint::parse(&version).ok()?;
+                bindings.push(Self { address: address(&source.text), versions });
+            }
+        }
+        Some(bindings.into())
+    }
+
+    /// Returns the provider with its schema.
+    pub(crate) fn resolve(&self, catalog: &Catalog) -> Use {
+        let versions = vec![self.versions.clone()];
+        let schema = catalog.choose(&self.address, || versions.clone());
+        Use { address: self.address.clone(), versions, schema }
+    }
+
+    pub(crate) fn owns(&self, of_type: &str) -> bool {
+        owns(&self.address, of_type)
+    }
+
+    /// Checks whether one version of one provider satisfies both.
+    pub(crate) fn overlaps(&self, other: &Self) -> bool {
+        let clauses = || [&self.versions.clauses[..], &other.versions.clauses].concat();
+        self.address == other.address && !Constraint { clauses: clauses() }.is_contradictory()
+    }
+}
 
 /// The providers of a dialect.
 pub(crate) struct Providers {
@@ -46,32 +95,6 @@ impl Providers {
             }
         }
         Self { known, unknown }
-    }
-
-    /// Reads the `provider` blocks of a manifest. Returns `None` if one is invalid.
-    pub(crate) fn declared(document: Document<'_>, catalog: &Catalog) -> Option<Vec<Use>> {
-        let mut providers = Vec::new();
-        for body in bodies(document, &[]) {
-            let Some(declared) = body.declared.block("provider") else { continue };
-            for item in &body.items {
-                let Item::Block(block) = item else { continue };
-                let source =
-                    block.labels.first().filter(|label| provider_fault(&label.text).is_none())?;
-                let found = check(document, block.body, &STRUCTURE.schema, declared.body);
-                let version = match value_of(document.text(), found.attribute("version")?.value)? {
-                    Value::String(text) if constraint_fault(&text).is_none() => text,
-                    _ => return None,
-                };
-                let address = address(&source.text);
-                let versions = vec![Constraint::parse(&version).ok()?];
-                providers.push(Use {
-                    schema: catalog.choose(&address, || versions.clone()),
-                    address,
-                    versions,
-                });
-            }
-        }
-        Some(providers)
     }
 
     /// Returns the providers that have a type, with its definition.

@@ -106,7 +106,7 @@ impl<'t> ExprSource<'t, '_> {
     }
 
     /// Parses an expression without surrounding parentheses. If it has more operators than hcl-edit
-    /// supports, the operands of `||` are parsed separately.
+    /// supports, the operands of `||` and `&&` are parsed separately.
     fn joined(&self, tokens: &[Token]) -> Expr<'t> {
         if let Some(expr) =
             plain_path(self.text, trimmed(tokens), |span| self.name(span), self.place)
@@ -124,21 +124,47 @@ impl<'t> ExprSource<'t, '_> {
             Err(Refusal::Keys) => Form::Object,
             Err(Refusal::Other) => Form::Malformed,
         };
-        let mut depth = 0;
-        let last = tokens.iter().rposition(|token| {
-            depth += token.kind.nesting();
-            depth == 0 && token.kind == TokenKind::OrOr
-        });
-        let Some(last) = last.filter(|_| form == Form::TooDeep) else {
+        let find_last = |(kind, operator)| {
+            let mut depth = 0;
+            let last = tokens.iter().rposition(|token| {
+                depth += token.kind.nesting();
+                depth == 0 && token.kind == kind
+            });
+            Some((last?, operator))
+        };
+        let by_precedence = [(TokenKind::OrOr, Operator::Or), (TokenKind::AndAnd, Operator::And)];
+        if form != Form::TooDeep {
             return self.rejected(span, form);
+        }
+        let Some((last, operator)) = by_precedence.into_iter().find_map(find_last) else {
+            return self
+                .enclosed_chain(trimmed(tokens))
+                .unwrap_or_else(|| self.rejected(span, form));
         };
         let binary = Binary {
-            operator: Operator::Or,
+            operator,
             operator_span: (self.place)(tokens[last].span),
             left: self.joined(&tokens[..last]),
             right: self.joined(&tokens[last + 1..]),
         };
         Expr { span: (self.place)(span), kind: Kind::Binary(Box::new(binary)) }
+    }
+
+    /// Parses a chain of `||` or `&&` in one pair of parentheses, which may be negated.
+    fn enclosed_chain(&self, tokens: &[Token]) -> Option<Expr<'t>> {
+        let is_negated = tokens.first()?.kind == TokenKind::Bang;
+        let enclosed = trimmed(&tokens[usize::from(is_negated)..]);
+        let [Layer { is_wrapper: false, inside, .. }] = &layers(enclosed)[..] else { return None };
+        let inner = Box::new(self.joined(&enclosed[inside.clone()]));
+        if !matches!(inner.kind, Kind::Binary(_)) {
+            return None;
+        }
+        let expr = Expr { span: (self.place)(span_of(enclosed)), kind: Kind::Paren(inner) };
+        Some(if is_negated {
+            Expr { span: (self.place)(span_of(tokens)), kind: Kind::Not(Box::new(expr)) }
+        } else {
+            expr
+        })
     }
 }
 

@@ -3,9 +3,11 @@
 use super::misplaced_items::Enclosing;
 use super::{Broken, EmissionKeywords};
 use crate::diagnostic::Diagnostic;
+use crate::edit::Edit;
 use crate::messages::{missing_attribute, unknown_attribute};
 use crate::rootform::grammar::{STRUCTURE, Structure};
 use crate::rootform::typing::Report;
+use crate::schema::Labels;
 use crate::schema::match_body::{BodyContents, Fault, FaultContext, check};
 use crate::schema::{self, BodyId};
 use crate::span::{Areas, Span};
@@ -99,6 +101,15 @@ impl<'a, 't> Decoder<'a, 't> {
             if let (Fault::MissingAttribute(declared), Some(block_type)) = (fault, block_type) {
                 let help = missing_attribute::rootform_help(block_type, &declared.name, quoted);
                 diagnostic.help = help.or(diagnostic.help);
+            }
+            if let Fault::WrongLabels(block, declared) = fault
+                && declared.labels == Labels::Exactly(0)
+                && !quoted
+            {
+                let labels = Span { start: block.block_type.span.end, end: block.header.end };
+                let has_comment = self.text()[labels.range()].contains("/*");
+                diagnostic =
+                    diagnostic.fix_from_help((!has_comment).then(|| [Edit::delete(labels)]));
             }
             let diagnostic = adapt(fault, diagnostic);
             if let Fault::TooManyBlocks { again, .. } = fault {

@@ -3,14 +3,16 @@
 use super::decoder::{Decoder, as_is, missing};
 use super::fields::attribute_field;
 use super::{Emission, EmissionIdentity, EmissionKind, FactMatch, Field, Traversal};
+use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
 use crate::messages::{
-    disclosure_without_external, invalid_fact, invalid_reference, missing_null_policy,
-    prefix_without_match,
+    disclosure_without_external, invalid_fact, invalid_reference, invalid_value,
+    missing_null_policy, prefix_without_match,
 };
 use crate::rootform::typing::{PathPosition, Position, Static};
 use crate::schema;
 use crate::schema::match_body::BodyContents;
+use crate::schema::removal::element_removal;
 use crate::syntax::comments::with_comments;
 use crate::syntax::document::{Block, Document};
 use crate::syntax::duplicates::for_each_twice;
@@ -180,10 +182,22 @@ impl<'t> Decoder<'_, 't> {
         if elements.is_empty() {
             self.push(invalid_reference::empty_by(attribute.value.span()));
         }
-        let mut paths = Vec::new();
-        for element in elements {
-            paths.push(self.traversal(element, PathPosition::By));
-        }
+        let paths: Vec<_> =
+            elements.iter().map(|element| self.traversal(*element, PathPosition::By)).collect();
+        let valid = paths.iter().filter_map(|traversal| traversal.path.as_ref());
+        let steps: Vec<_> = valid.map(|path| (&*path.steps, path.span)).collect();
+        for_each_twice(&steps, |steps, first, again| {
+            let path = format!("target.{steps}");
+            // Rootform only rejects it when it uses the dialect.
+            let diagnostic = invalid_value::duplicate_item(
+                again,
+                &path,
+                first,
+                element_removal(&elements, again),
+            )
+            .warning();
+            self.report().push(Diagnostic { code: None, ..diagnostic });
+        });
         Some(attribute_field(attribute, paths))
     }
 

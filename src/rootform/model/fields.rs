@@ -3,6 +3,7 @@
 use super::decoder::Decoder;
 use super::{Field, Predicate, Reference, Traversal};
 use crate::diagnostic::Diagnostic;
+use crate::edit::Edit;
 use crate::messages::invalid_value::{self, Accepted};
 use crate::rootform::builtins;
 use crate::rootform::expression::{ParsedExpr, parse_json, parse_native};
@@ -10,6 +11,7 @@ use crate::rootform::typing::{
     PathPosition, Position, Static, Written, path, predicate, reference, static_json, static_native,
 };
 use crate::schema::match_body::BodyContents;
+use crate::schema::removal::element_removal;
 use crate::schema::{self, Value};
 use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, ValueRef};
@@ -142,13 +144,21 @@ impl<'t> Decoder<'_, 't> {
         let attribute = found.attribute(name)?;
         let elements = self.list(attribute, (lint, code))?;
         let mut values = Vec::with_capacity(elements.len());
-        for element in elements {
-            values.extend(self.static_value(element, format_args!("an item of `{name}`")));
+        for element in &elements {
+            values.extend(self.static_value(*element, format_args!("an item of `{name}`")));
         }
         let mut repeated = Vec::new();
         let texts = values.iter().map(|value| (&*value.value, value.span));
         for_each_twice(&texts.collect::<SmallVec<[_; 4]>>(), |text, first, again| {
-            self.push(invalid_value::duplicate_item(again, text, first).under(lint, code));
+            self.report().push(
+                invalid_value::duplicate_item(
+                    again,
+                    text,
+                    first,
+                    element_removal(&elements, again),
+                )
+                .under(lint, code),
+            );
             repeated.push(again);
         });
         values.retain(|value| repeated.binary_search(&value.span).is_err());
@@ -179,9 +189,12 @@ impl<'t> Decoder<'_, 't> {
                     "dialects" => (Value::Static, "\"aws\""),
                     _ => (Value::Static, "\"id\""),
                 };
-                let example = if self.takes(&item, attribute.value) { &source } else { example };
+                let is_item = self.takes(&item, attribute.value);
+                let example = if is_item { &source } else { example };
+                let is_on_one_line = !self.text()[span.range()].contains('\n');
+                let brackets = (is_item && is_on_one_line).then(|| Edit::around(span, "[", "]"));
                 let diagnostic = invalid_value::not_a_list(span, name, &format!("[{example}]"));
-                self.push(diagnostic.under(lint, code));
+                self.push(diagnostic.fix_from_help(brackets).under(lint, code));
                 None
             }
         }

@@ -2,6 +2,7 @@
 
 use super::decoder::{Decoder, as_is};
 use super::{Field, Manifest};
+use crate::diagnostic::Diagnostic;
 use crate::messages::limit_exceeded::{self, Limit};
 use crate::messages::{
     duplicate_definition, invalid_provider, invalid_value, legacy_syntax, reserved_owner,
@@ -13,6 +14,7 @@ use crate::schema;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::span::{Name, Span};
 use crate::syntax::document::Block;
+use crate::version::Constraint;
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 
@@ -125,17 +127,8 @@ impl<'t> Decoder<'_, 't> {
             }
         }
         let found = self.block(declared, block, as_is);
-        if let Some(field) = self.static_field(&found, "version")
-            && let Some(reason) = constraint_fault(&field.value.value)
-        {
-            let value = &field.value;
-            let text = value.value.trim();
-            let is_version = version_fault(text).is_none() && value.written == Written::Quoted;
-            self.push(if is_version {
-                invalid_provider::version_only(value.span, text, value.inner())
-            } else {
-                invalid_provider::constraint(value.span, reason)
-            });
+        if let Some(field) = self.static_field(&found, "version") {
+            self.diagnostics.extend(check_constraint(&field.value));
         }
         source.map(|source| (source, block.header))
     }
@@ -156,6 +149,20 @@ impl<'t> Decoder<'_, 't> {
             }
         }
     }
+}
+
+/// Returns what is wrong with the `version` of a provider.
+fn check_constraint(value: &Static<'_>) -> Option<Diagnostic> {
+    let text = value.value.trim();
+    let Some(reason) = constraint_fault(&value.value) else {
+        let is_contradictory = Constraint::parse(text).is_ok_and(|all| all.is_contradictory());
+        return is_contradictory.then(|| invalid_provider::contradictory(value.span, text));
+    };
+    Some(if version_fault(text).is_none() && value.written == Written::Quoted {
+        invalid_provider::version_only(value.span, text, value.inner())
+    } else {
+        invalid_provider::constraint(value.span, reason)
+    })
 }
 
 /// Returns the normalized address of a provider. The default host is the public registry.

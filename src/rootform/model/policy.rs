@@ -3,13 +3,16 @@
 use super::decoder::{Decoder, as_is, is_count_of};
 use super::fields::attribute_field;
 use super::{Field, Policy, Reference, Target};
+use crate::edit::Edit;
 use crate::messages::limit_exceeded::{self, Limit};
 use crate::messages::{invalid_policy, invalid_value};
 use crate::rootform::builtins;
+use crate::rootform::typing::Written;
 use crate::rootform::typing::{Position, Static, assertion};
 use crate::rootform::value::{MAX_ITEMS, MAX_NAME, MAX_TEXT, identifier_fault};
 use crate::schema;
 use crate::schema::match_body::{BodyContents, Fault};
+use crate::schema::removal::element_removal;
 use crate::span::Span;
 use crate::syntax::document::Block;
 use crate::text::to_identifier;
@@ -89,16 +92,21 @@ impl<'t> Decoder<'_, 't> {
         self.few(elements.len(), "rules", attribute.value.span());
         let mut rules: Vec<Reference> = Vec::new();
         let mut seen = std::collections::HashMap::new();
-        for element in elements {
-            let rule = self.reference(element, Position::TargetRule);
+        for element in &elements {
+            let rule = self.reference(*element, Position::TargetRule);
             if let Some(symbol) = &rule.symbol {
                 let owner = symbol.owner.as_ref().map(|owner| owner.text.clone());
                 match seen.get(&(owner.clone(), symbol.name.text.clone())) {
                     Some(&first) => {
                         let span = symbol.span;
                         let name = symbol.written();
-                        let diagnostic = invalid_value::duplicate_item(span, &name, first);
-                        self.push(diagnostic.under(LINT.0, LINT.1));
+                        let diagnostic = invalid_value::duplicate_item(
+                            span,
+                            &name,
+                            first,
+                            element_removal(&elements, span),
+                        );
+                        self.report().push(diagnostic.under(LINT.0, LINT.1));
                     }
                     None => {
                         seen.insert((owner, symbol.name.text.clone()), symbol.span);
@@ -122,9 +130,13 @@ impl<'t> Decoder<'_, 't> {
             None => true,
             Some(reason) => {
                 let example = to_identifier(&item.value).filter(|name| name != builtins::OWNER);
+                let edits = example
+                    .as_ref()
+                    .filter(|_| item.written == Written::Quoted)
+                    .map(|name| [Edit::replace(item.inner(), name)]);
                 let example = example.as_deref().unwrap_or("aws");
                 let diagnostic = invalid_policy::dialect(item.span, &item.value, &reason, example);
-                self.diagnostics.push(diagnostic);
+                self.diagnostics.push(diagnostic.fix_from_help(edits));
                 false
             }
         });

@@ -10,6 +10,7 @@ pub use condition::{Condition, ConditionKind, Conditions, quote};
 pub use explanation::without_comment;
 
 use super::bodies::{SourceBody, bodies};
+use super::evidence::ProviderBinding;
 use super::model::{File, decode_with_keywords};
 use super::root::{FileIndex, Root};
 use crate::analysis::{Options, Pass, Passes, SingleFile};
@@ -24,12 +25,21 @@ pub(crate) struct SourcePass(pub(crate) fn(&Source<'_, '_>, &mut Vec<Diagnostic>
 /// Checks all files of a source root together.
 pub(crate) struct RootPass(pub(crate) fn(&Root, &Context<'_>, &mut Vec<FileDiagnostic>));
 
-/// Checks the text of the `presentation.json` of a dialect.
-pub(crate) struct PresentationPass(pub(crate) fn(&str, &Root, &mut Vec<Diagnostic>));
+/// Checks a dialect against another that binds one of its providers.
+pub(crate) struct PeerPass(pub(crate) fn(&Root, &Peer<'_>, &mut Vec<FileDiagnostic>));
+
+/// Checks the `presentation.json` of a dialect.
+pub(crate) struct PresentationPass(pub(crate) fn(&Presentation<'_>, &mut Vec<Diagnostic>));
 
 impl Pass for SourcePass {}
 
 impl Pass for RootPass {
+    fn reads_unit(&self) -> bool {
+        true
+    }
+}
+
+impl Pass for PeerPass {
     fn reads_unit(&self) -> bool {
         true
     }
@@ -48,6 +58,19 @@ pub struct Context<'a> {
     pub texts: Texts<'a>,
     /// The options of the file that contains the manifest, or of the first file.
     pub options: &'a Options,
+}
+
+/// Another dialect that binds a provider of the one that is checked.
+pub(crate) struct Peer<'a> {
+    pub(crate) root: &'a Root,
+    pub(crate) texts: Texts<'a>,
+}
+
+/// The `presentation.json` of a dialect, as it is passed to lints.
+pub(crate) struct Presentation<'a> {
+    pub(crate) text: &'a str,
+    pub(crate) root: &'a Root,
+    pub(crate) options: &'a Options,
 }
 
 /// A Rootform source, as it is passed to lints.
@@ -95,7 +118,11 @@ pub(crate) fn check_source(single: &SingleFile<'_>, out: &mut Vec<Diagnostic>) -
     if let Document::Native { text, tokens, outline } = document {
         one_line::choose(text, tokens, outline, out);
     }
-    FileIndex::with_keywords(&file, &keywords)
+    let mut index = FileIndex::with_keywords(&file, &keywords);
+    if !file.dialects.is_empty() {
+        index.bindings = ProviderBinding::all(document).unwrap_or_default();
+    }
+    index
 }
 
 /// Checks the files of a source root together, and runs the passes that do so.
@@ -112,7 +139,7 @@ pub(crate) fn check_root(root: &Root, texts: Texts<'_>, passes: &Passes) -> Vec<
 pub(crate) fn check_presentation(text: &str, root: &Root, passes: &Passes) -> Vec<Diagnostic> {
     let mut out = Vec::new();
     for (_, PresentationPass(check)) in passes.of_type() {
-        check(text, root, &mut out);
+        check(&Presentation { text, root, options: &passes.options }, &mut out);
     }
     out
 }

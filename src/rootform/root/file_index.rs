@@ -4,10 +4,10 @@ use super::super::model::{EmissionKind, Field, File, Manifest, Reference, Rule};
 use super::counts::Counts;
 use super::rule_index::{Link, RuleIndex};
 use crate::messages::legacy_syntax;
-use crate::rootform::evidence::Evidence;
+use crate::rootform::evidence::{Evidence, ProviderBinding};
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::model::EmissionKeywords;
-use crate::rootform::typing::{Symbol, SymbolKind};
+use crate::rootform::typing::{Static, Symbol, SymbolKind};
 use crate::span::{Name, Span};
 use std::borrow::Cow;
 use std::ops::Range;
@@ -61,6 +61,8 @@ pub struct FileIndex {
     pub(super) targets: Vec<TargetNames>,
     /// Types that the rules match, and paths that they read.
     pub(crate) evidence: Evidence,
+    /// The providers in the `dialect` block. Empty if one is invalid.
+    pub(crate) bindings: Box<[ProviderBinding]>,
     /// Counts for the size limits of a policy pack.
     pub(super) counts: Counts,
     /// Whether the file may contain blocks that were not found because of a syntax error.
@@ -83,10 +85,19 @@ pub(super) struct TargetNames {
     pub(super) rules: Vec<Key>,
     /// Span of the name `rules`, if all items of `rules` and `dialects` are valid.
     pub(super) rules_span: Option<Span>,
-    pub(super) dialects: Option<Vec<Box<str>>>,
+    pub(super) dialects: Option<Vec<SpannedName>>,
+    /// Whether all filters of the target were understood.
+    pub(super) is_valid: bool,
     pub(super) queries: Vec<Key>,
     /// Spans of the queries, with their arguments as ranges of `queries`. Empty if the policy has errors.
     pub(super) calls: Vec<(Span, Range<usize>)>,
+}
+
+impl TargetNames {
+    /// Checks whether `dialects` lets rules of the dialect `owner` through.
+    pub(super) fn allows(&self, owner: &str) -> bool {
+        self.dialects.as_ref().is_none_or(|listed| listed.iter().any(|item| *item.name == *owner))
+    }
 }
 
 impl SpannedName {
@@ -246,10 +257,10 @@ impl FileIndex {
                 rules: Vec::new(),
                 rules_span: None,
                 dialects: None,
+                is_valid: false,
                 queries: Vec::new(),
                 calls: Vec::new(),
             };
-            let mut is_valid = false;
             if let Some(target) = &policy.target {
                 names.concept = target.concept.as_ref().and_then(|field| key(&field.value));
                 if let Some(rules) = &target.rules {
@@ -257,11 +268,15 @@ impl FileIndex {
                     let understood = names.rules.len() == rules.value.len() && !target.unread;
                     names.rules_span = understood.then_some(rules.name);
                 }
-                is_valid = !target.unread
+                names.is_valid = !target.unread
                     && target.concept.is_some() == names.concept.is_some()
                     && target.rules.is_some() == names.rules_span.is_some();
                 names.dialects = target.dialects.as_ref().map(|field| {
-                    field.value.iter().map(|value| value.value.as_ref().into()).collect()
+                    let name = |item: &Static| SpannedName {
+                        name: item.value.as_ref().into(),
+                        span: item.span,
+                    };
+                    field.value.iter().map(name).collect()
                 });
             }
             if let Some(field) = &policy.assertion {
@@ -269,7 +284,7 @@ impl FileIndex {
                 for query in &assertion.queries {
                     let start = names.queries.len();
                     names.queries.extend(query.symbols.iter().map(Key::of));
-                    if is_valid && assertion.fits {
+                    if names.is_valid && assertion.fits {
                         names.calls.push((query.span, start..names.queries.len()));
                     }
                 }

@@ -3,9 +3,12 @@
 use super::file_index::{Key, SpannedName};
 use super::{Check, Emitted, Root, RuleIndex};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::edit::Edit;
 use crate::messages::{undeclared_identity, unmatched_identity};
 use crate::rootform::builtins;
 use crate::rootform::typing::SymbolKind;
+use crate::source::text::line_break;
+use crate::span::Span;
 use foldhash::{HashMap, HashMapExt, HashSet, HashSetExt};
 use std::cell::LazyCell;
 use std::sync::Arc;
@@ -77,6 +80,13 @@ impl<'a> Check<'a> {
         known.sort_unstable();
         let mut diagnostic =
             undeclared_identity::undeclared(path.span, &path.name, &target, &known);
+        if let [(target, rule)] = targets.rules[..]
+            && target == file
+            && rule.identity.is_none()
+        {
+            let edit = addition(&(self.texts)(file).text, rule.header, &path.name);
+            diagnostic = diagnostic.fix_from_help(edit.map(|edit| [edit]));
+        }
         for (target, rule) in targets.rules.iter().take(MAX_SHOWN) {
             let identity = rule.identity.as_ref().map(|(header, _)| *header);
             let place = self.location(file, (*target, identity.unwrap_or(rule.header)));
@@ -84,6 +94,17 @@ impl<'a> Check<'a> {
         }
         diagnostic
     }
+}
+
+/// Returns the edit that adds an `identity` with one `path` to the rule with this `header`, if that is
+/// in native syntax and its brace ends the line.
+fn addition(text: &str, header: Span, path: &str) -> Option<Edit> {
+    let rest_of_line = text[header.end as usize..].split_inclusive('\n').next()?;
+    let block = format!("  identity {{\n    attributes = [\"{path}\"]\n  }}\n\n");
+    (rest_of_line.trim() == "{").then(|| {
+        let next_line = header.end as usize + rest_of_line.len();
+        Edit::insert(next_line, block.replace('\n', line_break(text)))
+    })
 }
 
 impl Root {

@@ -74,11 +74,16 @@ impl<'a> Linked<'a> {
             for target in &index.targets {
                 let named = target.concept.iter().chain(&target.rules).chain(&target.queries);
                 let before = out.len();
-                let unlinked = named.filter_map(|key| self.unlinked(key));
+                let unlinked = named
+                    .filter_map(|key| self.unlinked(key))
+                    .chain(self.misspelled_filters(target));
                 out.extend(unlinked.map(|diagnostic| FileDiagnostic { file, diagnostic }));
                 if out.len() == before {
-                    let diagnostic =
-                        self.contradiction(target).into_iter().chain(self.undecidable(target));
+                    let diagnostic = self
+                        .contradiction(target)
+                        .or_else(|| self.empty_target(target))
+                        .into_iter()
+                        .chain(self.undecidable(target));
                     out.extend(diagnostic.map(|diagnostic| FileDiagnostic { file, diagnostic }));
                 }
             }
@@ -96,10 +101,12 @@ impl<'a> Linked<'a> {
                 let code = "POLICY_OWNER_UNKNOWN";
                 return Some(legacy_syntax::former_owner(owner.span, code));
             }
+            if !self.complete {
+                return self.misspelled_owner(key);
+            }
             let mut known: Vec<&str> = self.dialects.keys().copied().collect();
             known.sort_unstable();
-            let unknown = || unlinked_reference::unknown_dialect(&owner.as_name(), &known);
-            return self.complete.then(unknown);
+            return Some(unlinked_reference::unknown_dialect(&owner.as_name(), &known));
         };
         let may_define = |Dialect { root, .. }: &Dialect<'_>| {
             root.incomplete || root.names.may_define(key.kind, &key.name.name)
@@ -152,7 +159,7 @@ impl<'a> Linked<'a> {
     /// them.
     fn rejection(&self, rule: &Key, target: &TargetNames) -> Option<String> {
         let owner = rule.owner()?;
-        if target.dialects.as_ref().is_some_and(|list| !list.iter().any(|name| &**name == owner)) {
+        if !target.allows(owner) {
             return Some(contradictory_target::other_dialect());
         }
         let concept = target.concept.as_ref()?;
@@ -170,7 +177,7 @@ impl Root {
         let keys = targets
             .flat_map(|target| target.concept.iter().chain(&target.rules).chain(&target.queries));
         keys.filter_map(Key::owner)
-            .chain(listed.map(|name| &**name))
+            .chain(listed.map(|item| &*item.name))
             .filter(|owner| *owner != builtins::OWNER)
             .collect()
     }

@@ -2,6 +2,7 @@
 
 use super::{FileIndex, Key, Link, Matched, Root, RootKind, RuleIndex, SpannedName};
 use crate::rootform::builtins;
+use crate::rootform::evidence::ProviderBinding;
 use crate::rootform::typing::SymbolKind;
 use crate::span::Span;
 use std::collections::BTreeMap;
@@ -84,6 +85,12 @@ impl Root {
         self.kind == RootKind::Dialect
             && self.is_whole()
             && !self.files.iter().any(|file| file.unread_reference)
+    }
+
+    /// Returns the providers of a dialect with exactly one valid manifest.
+    pub(crate) fn bindings(&self) -> &[ProviderBinding] {
+        let manifest = self.manifest().filter(|_| self.names.owner.is_some());
+        manifest.map_or(&[], |(file, _)| &self.files[file].bindings)
     }
 
     /// Returns the concepts, contexts and relations that have a valid name.

@@ -17,6 +17,7 @@ mod pack;
 mod queries;
 mod rule_index;
 mod symbol_table;
+mod targets;
 #[cfg(test)]
 mod tests;
 

@@ -126,9 +126,7 @@ impl Linked<'_> {
         } else {
             target.selectors().iter().filter_map(Key::owner).collect()
         };
-        if let Some(listed) = &target.dialects {
-            owners.retain(|owner| listed.iter().any(|name| **name == **owner));
-        }
+        owners.retain(|owner| target.allows(owner));
         owners.sort_unstable();
         owners.dedup();
         let mut found = Vec::new();

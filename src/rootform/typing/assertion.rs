@@ -8,9 +8,11 @@ use super::operand::noun;
 use super::reference::{PATHS, Position, not_a_reference, symbol};
 use super::symbol::{Symbol, SymbolKind};
 use super::{Report, fits, form, limits};
+use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
 use crate::messages::invalid_policy::{self, CODE};
 use crate::messages::unresolved_predicate;
+use crate::rootform::condition_syntax::{parentheses, without_parentheses};
 use crate::rootform::expression::{
     Binary, Call, Expr, Form, Kind, ParsedExpr, Size, StepKind, Traversal,
 };
@@ -59,7 +61,7 @@ pub fn assertion<'t>(parsed: &ParsedExpr<'t>, report: &mut Report) -> Assertion<
         return found;
     }
     let expr = parsed.expr.unwrapped();
-    let mut typing = Typing { report, queries: Vec::new() };
+    let mut typing = Typing { report, queries: Vec::new(), is_in_comparison: false };
     if typing.value(expr) == Some(Type::Number) {
         typing.report.push(invalid_policy::number(expr.span, "assert"));
     }
@@ -71,6 +73,8 @@ pub fn assertion<'t>(parsed: &ParsedExpr<'t>, report: &mut Report) -> Assertion<
 struct Typing<'a, 'r, 't> {
     report: &'a mut Report<'r>,
     queries: Vec<Query<'t>>,
+    /// Whether the nearest binary operator around the current expression is a comparison.
+    is_in_comparison: bool,
 }
 
 impl<'t> Typing<'_, '_, 't> {
@@ -82,7 +86,13 @@ impl<'t> Typing<'_, '_, 't> {
             Kind::Integer(_) => Some(Type::Number),
             Kind::Paren(inner) => self.value(inner),
             Kind::Not(inner) => self.typed(inner, Type::Boolean, "!").then_some(Type::Boolean),
-            Kind::Binary(binary) => self.binary(expr, binary).then_some(Type::Boolean),
+            Kind::Binary(binary) => {
+                let outer =
+                    std::mem::replace(&mut self.is_in_comparison, !binary.operator.is_logical());
+                let is_valid = self.binary(expr, binary);
+                self.is_in_comparison = outer;
+                is_valid.then_some(Type::Boolean)
+            }
             Kind::Call(call) => self.call(expr, call),
             Kind::Rejected(form) => self.form(*form, expr),
             Kind::Wrapper(_) => self.form(Form::Template, expr),
@@ -159,7 +169,12 @@ impl<'t> Typing<'_, '_, 't> {
             "length" => Type::Number,
             _ if QUERIES.contains(&name) => {
                 let source = self.report.quote(expr.span);
-                self.report.push(invalid_policy::bare_query(expr.span, name, &source));
+                // A query that is compared with a number needs `length()`.
+                let edits =
+                    (!self.is_in_comparison).then(|| Edit::around(expr.span, "exists(", ")"));
+                self.report.push(
+                    invalid_policy::bare_query(expr.span, name, &source).fix_from_help(edits),
+                );
                 return None;
             }
             _ => {
@@ -241,12 +256,13 @@ impl<'t> Typing<'_, '_, 't> {
         let bare = expr.inside_parentheses();
         let source = self.report.quote(bare.span);
         self.report.push(match &bare.kind {
-            Kind::Call(call) if QUERIES.contains(&&*call.name.text) => {
-                invalid_policy::parentheses(expr.span)
-            }
+            Kind::Call(call) if QUERIES.contains(&&*call.name.text) => self.parentheses(expr),
             Kind::Traversal(traversal) => {
                 let query = query_for(traversal).map(|query| (query, &*source));
+                let edits =
+                    query.map(|(query, _)| Edit::around(bare.span, format!("{query}("), ")"));
                 invalid_policy::not_a_query(expr.span, function, &format!("`{source}`"), query)
+                    .fix_from_help(edits)
             }
             Kind::Call(call) => {
                 let found = format!("`{}(…)`", call.name.text);
@@ -254,6 +270,14 @@ impl<'t> Typing<'_, '_, 't> {
             }
             _ => invalid_policy::not_a_query(expr.span, function, &noun(expr), None),
         });
+    }
+
+    /// Returns the diagnostic for an argument in parentheses.
+    fn parentheses(&self, argument: &Expr) -> Diagnostic {
+        let (pairs, _) = parentheses(argument);
+        let removals =
+            pairs.into_iter().flat_map(|pair| without_parentheses(self.report.text, pair));
+        invalid_policy::parentheses(argument.span).fix_from_help(Some(removals.collect::<Vec<_>>()))
     }
 
     fn symbol(&mut self, argument: &Expr<'t>, position: Position) -> Option<Symbol<'t>> {
@@ -268,7 +292,7 @@ impl<'t> Typing<'_, '_, 't> {
                 None
             }
             Kind::Paren(_) => {
-                self.report.push(invalid_policy::parentheses(argument.span));
+                self.report.push(self.parentheses(argument));
                 None
             }
             _ => {

@@ -5,6 +5,7 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_reference;
 use crate::messages::limit_exceeded::{self, Limit, Measure, exceeded};
 use crate::rootform::expression::{Form, Kind, Name, ParsedExpr, Size, size};
+use crate::rootform::regroup::regrouping;
 use crate::rootform::value::MAX_NAME;
 
 /// Maximum number of bytes of the source of an expression.
@@ -27,7 +28,12 @@ pub fn within(parsed: &ParsedExpr, code: &'static str, report: &mut Report) -> O
         _ if size.depth > MAX_DEPTH => (Measure::Depth, MAX_DEPTH, Some(size.depth)),
         _ => return Some(size),
     };
-    report.push(limit_exceeded::expression(expr.span, measure, max, found, code));
+    let diagnostic = limit_exceeded::expression(expr.span, measure, max, found, code);
+    let is_deep_condition =
+        measure == Measure::Depth && found.is_some() && code != invalid_reference::CODE;
+    let fix =
+        is_deep_condition.then(|| regrouping(report.text, parsed, |depth| depth <= MAX_DEPTH));
+    report.push(diagnostic.fix_if_any(fix.flatten()));
     None
 }
 

@@ -3,11 +3,11 @@
 use super::operand::noun;
 use super::{Report, form, limits};
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::edit::{Edit, Fix};
 use crate::messages::invalid_composition;
 use crate::messages::invalid_reference::{self, CODE, mismatch, misspelled, short_path};
 use crate::rootform::expression::{Expr, Form, Kind, Name, ParsedExpr, Step, StepKind, Traversal};
-use crate::rootform::value::attribute_fault;
+use crate::rootform::value::{attribute_fault, attribute_path_fault};
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::text::listed;
@@ -113,6 +113,9 @@ pub fn path<'t>(
                 diagnostic = diagnostic.help(form::help(*form));
             }
         }
+        Kind::String(text) if is_path(text, position) => {
+            diagnostic = diagnostic.fix(Fix::unquote(expr.span, text));
+        }
         Kind::String(text) if text.starts_with(position.roots()[0]) => {
             diagnostic = diagnostic.help("remove the quotes");
         }
@@ -120,6 +123,14 @@ pub fn path<'t>(
     }
     report.push(diagnostic);
     None
+}
+
+/// Checks whether the content of a string is a valid path.
+fn is_path(text: &str, position: PathPosition) -> bool {
+    let is_path_from = |(root, steps): (&str, &str)| {
+        position.roots().contains(&root) && attribute_path_fault(steps).is_none()
+    };
+    text.split_once('.').is_some_and(is_path_from)
 }
 
 /// Like [`path`], for an expression that is a traversal. Returns its member and its other steps.

@@ -156,15 +156,22 @@ impl Predicate<'_, '_> {
     fn negated_operand(&self, expr: &Expr, binary: &Binary) -> Diagnostic {
         let (is_negated, inner) = without_negations(expr);
         let negated = self.report.quote(inner.span);
-        let [left, right] = [&binary.left, &binary.right].map(|side| {
-            let side = without_negations(side).1.inside_parentheses();
-            is_operand(side).then(|| self.report.quote(side.span))
-        });
-        let instead = left.zip(right).map(|(left, right)| {
-            let comparison = format!("{left} {} {right}", binary.operator.as_str());
-            if is_negated { format!("!({comparison})") } else { comparison }
-        });
-        unresolved_predicate::negated_operand(expr.span, &negated, instead.as_deref())
+        let sides = [&binary.left, &binary.right];
+        let instead = |show: &dyn Fn(Span) -> String| {
+            let [left, right] = sides.map(|side| {
+                let side = without_negations(side).1.inside_parentheses();
+                is_operand(side).then(|| show(side.span))
+            });
+            let comparison = format!("{} {} {}", left?, binary.operator.as_str(), right?);
+            Some(if is_negated { format!("!({comparison})") } else { comparison })
+        };
+        let are_both_negated = sides.iter().all(|side| matches!(side.kind, Kind::Not(_)));
+        let written = instead(&|span| self.report.source(span).to_owned());
+        let whole = binary.left.span.to(binary.right.span);
+        let edits = written.filter(|_| !are_both_negated).map(|text| [Edit::replace(whole, text)]);
+        let shown = instead(&|span| self.report.quote(span));
+        unresolved_predicate::negated_operand(expr.span, &negated, shown.as_deref())
+            .fix_from_help(edits)
     }
 
     /// Returns the diagnostic for comparisons such as `(a > b) == true`.

@@ -113,7 +113,7 @@ fn makes_reference(text: &str, fix: &Fix) -> bool {
 pub(super) fn not_a_reference(expr: &Expr, position: Position, report: &Report) -> Diagnostic {
     let diagnostic = mismatch(expr.span, &position.expected(None), &noun(expr));
     match &expr.kind {
-        Kind::String(text) if is_reference(text) => diagnostic.help("remove the quotes"),
+        Kind::String(text) if is_reference(text) => diagnostic.fix(Fix::unquote(expr.span, text)),
         Kind::Rejected(form) => match report.string_index(*form, expr.span) {
             Some(fix) if makes_reference(report.text, &fix) => {
                 report.replaced_index(expr.span, fix)

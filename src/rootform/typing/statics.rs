@@ -2,6 +2,7 @@
 
 use super::Report;
 use crate::diagnostic::Diagnostic;
+use crate::edit::Edit;
 use crate::eval::{self, NotConstant, StaticFault, Value};
 use crate::messages::invalid_value::{self, not_constant};
 use crate::span::Span;
@@ -65,13 +66,19 @@ pub fn static_native<'t>(
             Some(Static { span, value: value.into(), written })
         }
         Err(fault) => {
-            report.push(not_static(&fault, span, what));
+            report.push(not_static(&fault, source, span, what));
             None
         }
     }
 }
 
-fn not_static(fault: &StaticFault, whole: Span, what: Arguments<'_>) -> Diagnostic {
+fn not_static(fault: &StaticFault, source: &str, whole: Span, what: Arguments<'_>) -> Diagnostic {
+    let is_word = source.chars().all(|c| c.is_alphanumeric() || "._-".contains(c));
+    let add_quotes = |diagnostic: Diagnostic| {
+        diagnostic
+            .help("add quotes")
+            .fix_from_help(is_word.then(|| Edit::around(whole, "\"", "\"")))
+    };
     let span = fault.span().map_or(whole, |within| within.shifted(whole.start));
     let span = if span.is_empty() { whole } else { span };
     match fault {
@@ -79,14 +86,14 @@ fn not_static(fault: &StaticFault, whole: Span, what: Arguments<'_>) -> Diagnost
         StaticFault::NotString { value, .. } => {
             let diagnostic = not_constant(span, what, value.noun());
             let is_literal = matches!(value, Value::Bool(_) | Value::Number(_));
-            if is_literal { diagnostic.help("add quotes") } else { diagnostic }
+            if is_literal { add_quotes(diagnostic) } else { diagnostic }
         }
         StaticFault::NotConstant(NotConstant { is_function: true, .. }) => {
             not_constant(span, what, "a function call")
         }
         StaticFault::NotConstant(NotConstant { name, .. }) => {
             let diagnostic = not_constant(span, what, &format!("variable `{name}`"));
-            if span == whole { diagnostic.help("add quotes") } else { diagnostic }
+            if span == whole { add_quotes(diagnostic) } else { diagnostic }
         }
         StaticFault::Error(error) => invalid_value::cannot_evaluate(span, what, &error.reason),
     }

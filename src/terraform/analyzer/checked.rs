@@ -13,6 +13,7 @@ use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};
 use crate::omission::Omissions;
 use crate::span::Span;
 use crate::terraform::checks;
+use crate::terraform::fix_pass::{FixContext, FixPass};
 use crate::terraform::model::{Gap, Module, ModuleFile, References, Sources, SymbolKind, callers};
 use crate::terraform::pass::{ModulePass, ModuleQueries};
 use crate::terraform::typing::Interface;
@@ -84,6 +85,17 @@ impl CheckedModule {
         }
         found.retain(|found| module.files[found.file].is_own());
         found.sort_by_key(|found| found.diagnostic.span);
+        for (enabled, pass) in passes.of_type::<FixPass>() {
+            if found.iter().any(|found| found.diagnostic.lint == enabled.lint) {
+                let context = FixContext {
+                    module,
+                    sources: &sources,
+                    references: queries.references(),
+                    files,
+                };
+                pass.run(enabled.lint, &context, &mut found);
+            }
+        }
         for FileDiagnostic { file, diagnostic } in found {
             checked.members[file].diagnostics.push(diagnostic);
         }

@@ -26,7 +26,7 @@ use crate::text::shorten;
 use crate::types::{Field, Functions, Type, declared_type, infer_constant};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use symbols::owning_module;
+pub(super) use symbols::{follow, owning_module};
 
 const TYPES: [&str; 10] =
     ["string", "number", "bool", "any", "list", "set", "map", "object", "tuple", "optional"];

@@ -17,7 +17,7 @@ use std::sync::Arc;
 
 /// Returns the module whose names the file at `path` uses. For values and tests, this is the nearest
 /// one in their directory or above.
-pub(super) fn owning_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
+pub(crate) fn owning_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
     let is_configuration = |path: &Path| Role::of_file(path).is_configuration();
     let own = module_directory(path);
     if is_configuration(path) {
@@ -34,7 +34,7 @@ pub(super) fn owning_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
 }
 
 /// Returns the directory of the local module that a call or a source refers to in `directory`.
-pub(super) fn follow(directory: &Path, step: &str, files: Files<'_>) -> Option<PathBuf> {
+pub(crate) fn follow(directory: &Path, step: &str, files: Files<'_>) -> Option<PathBuf> {
     if step.starts_with('.') {
         return files.directory(directory, step);
     }

@@ -81,6 +81,13 @@ impl ModuleSource {
         }
     }
 
+    /// Returns the directory in a remote package, which follows `//`.
+    pub(crate) fn subdirectory(&self) -> Option<&str> {
+        let location = self.text.split('?').next().filter(|_| self.kind != SourceKind::Local)?;
+        let address = location.split_once("://").map_or(location, |(_, address)| address);
+        Some(address.split_once("//")?.1)
+    }
+
     /// Returns the value of a parameter after the `?`.
     pub(crate) fn parameter(&self, name: &str) -> Option<&str> {
         let (_, query) = self.text.split_once('?')?;

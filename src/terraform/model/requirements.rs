@@ -5,7 +5,7 @@ use super::{Audience, Module, ModuleFile, Role, VersionText};
 use crate::db::{Derived, Files};
 use crate::providers::{CORE, address};
 use crate::span::Span;
-use crate::version::Constraint;
+use crate::version::{Constraint, Operator, Version};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -116,6 +116,18 @@ impl Requirements {
     /// Returns the address of the provider with a local name.
     pub(crate) fn address(&self, name: &str) -> String {
         self.declared.get(name).cloned().unwrap_or_else(|| implied(name))
+    }
+
+    /// Returns the lower bound of the constraints for a provider, if they have one.
+    pub(crate) fn oldest(&self, address: &str) -> Option<Version> {
+        let mut all = Constraint::default();
+        self.constrain(address, &mut all);
+        let is_upper_bound = |operator| {
+            matches!(operator, Operator::Less | Operator::LessOrEqual | Operator::NotEqual)
+        };
+        let lower_bounds =
+            all.clauses.into_iter().filter(|clause| !is_upper_bound(clause.operator));
+        lower_bounds.map(|clause| clause.version).max()
     }
 
     /// Adds the clauses for a provider that `all` does not have yet.

@@ -131,14 +131,7 @@ impl<'m> Providers<'m> {
         if !self.chosen.contains_key(name) {
             let address = self.module.requirements.address(name);
             let schema = self.catalog.choose(&address, || self.versions(name));
-            let mut own = Constraint::default();
-            self.module.requirements.constrain(&address, &mut own);
-            let is_upper_bound = |operator| {
-                matches!(operator, Operator::Less | Operator::LessOrEqual | Operator::NotEqual)
-            };
-            let lower_bounds =
-                own.clauses.into_iter().filter(|clause| !is_upper_bound(clause.operator));
-            let oldest = lower_bounds.map(|clause| clause.version).max();
+            let oldest = self.module.requirements.oldest(&address);
             self.chosen.insert(name.to_owned(), Chosen { schema, oldest });
         }
         &self.chosen[name]

@@ -1,5 +1,6 @@
 //! What Terragrunt overlooks of the mistakes that its tables find, and what depends on its version.
 
+use super::fixes;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{
@@ -25,11 +26,14 @@ pub(super) fn judge(item: Item<'_>, found: Diagnostic, files: Files<'_>) -> Opti
                     block.parent().is_none() && matches!(block.name(), "unit" | "stack")
                 })
         }
-        invalid_label::NAME => {
-            is_top_level
-                && item.name() == "include"
-                && item.labels().is_empty()
-                && !requires_1_0(item.path(), files)
+        invalid_label::NAME
+            if is_top_level && item.name() == "include" && item.labels().is_empty() =>
+        {
+            let severity = Severity::error_if(requires_1_0(item.path(), files));
+            return Some(found.at_most(severity).fix_if_any(fixes::include_label(item)));
+        }
+        deprecated_attribute::NAME if item.name() == fixes::MERGE_SWITCH => {
+            return Some(found.fix_if_any(fixes::merge_strategy(item, files)));
         }
         deprecated_attribute::NAME
             if is_top_level && is_about_name && requires_1_0(item.path(), files) =>

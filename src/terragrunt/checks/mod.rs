@@ -2,6 +2,7 @@
 
 mod cycles;
 mod dependencies;
+mod fixes;
 mod imports;
 mod inputs;
 mod judge;

@@ -15,6 +15,7 @@ mod fmt_hcl;
 mod fmt_schema;
 mod hcl_edit_spans;
 mod json;
+mod regrouping;
 mod report;
 #[cfg(unix)]
 mod repositories;

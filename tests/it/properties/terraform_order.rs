@@ -107,7 +107,7 @@ fn formatted(text: &str, is_on: bool) -> String {
 fn messages(text: &str) -> Vec<String> {
     let mut project = project(text, false);
     project.check();
-    let found = project.diagnostics().into_iter().flat_map(|file| file.diagnostics);
+    let found = project.diagnostics().flat_map(|file| file.diagnostics);
     let mut messages: Vec<_> = found.map(|(_, diagnostic)| diagnostic.message).collect();
     messages.sort();
     messages

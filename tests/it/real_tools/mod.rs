@@ -2,6 +2,7 @@
 //! fail if a program is not on `PATH`. `.ci/run` installs the programs and runs them.
 
 mod installed;
+mod migrations;
 mod rename;
 mod safe_fixes;
 mod structure;

@@ -1,12 +1,15 @@
 //! Terraform code that looks wrong and is right: no lint that checks modules may report it.
 
 mod files;
+mod fixes;
 mod installed;
+mod migrations;
 mod modules;
 mod providers;
 mod references;
 pub(crate) mod structure;
 pub(crate) mod types;
+mod unused_removal;
 mod versions;
 mod working_code;
 

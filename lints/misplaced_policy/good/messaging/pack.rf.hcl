@@ -4,8 +4,7 @@ policy_pack "messaging" {
 
 policy "queues-are-read" {
   target {
-    concept  = rf.concept.service-identity
-    dialects = ["aws"]
+    concept = rf.concept.service-identity
   }
 
   assert  = exists(contexts(rf.context.network))

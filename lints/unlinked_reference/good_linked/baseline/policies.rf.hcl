@@ -27,8 +27,7 @@ policy "elsewhere" {
 
 policy "built-in" {
   target {
-    concept  = rf.concept.subnet
-    dialects = ["aws"]
+    concept = rf.concept.subnet
   }
 
   assert  = exists(contexts(rf.context.network))

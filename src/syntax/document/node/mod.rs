@@ -140,6 +140,12 @@ impl<'t> Items<'t> {
         self.iter().find(|item| item.is(name) && item.value().is_some())
     }
 
+    /// Returns the attribute at any depth that contains `span`, and the items of its body.
+    pub(crate) fn attribute_around(self, span: Span) -> Option<(Node<'t>, Self)> {
+        let item = self.iter().find(|item| item.extent().covers(span))?;
+        if item.is_block() { item.items().attribute_around(span) } else { Some((item, self)) }
+    }
+
     /// Returns the blocks of one type; see [`Node::blocks`].
     pub(crate) fn blocks(
         self,

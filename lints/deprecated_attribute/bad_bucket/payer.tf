@@ -1,0 +1,4 @@
+resource "aws_s3_bucket" "images" {
+  bucket        = "example-images"
+  request_payer = "Requester" # Downloads are large.
+}

@@ -1,0 +1,5 @@
+dependency "network" {
+  config_path                            = "../network"
+  mock_outputs                           = { id = "none" }
+  mock_outputs_merge_strategy_with_state = "shallow"
+}

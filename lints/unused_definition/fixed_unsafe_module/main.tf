@@ -1,0 +1,14 @@
+provider "example" {
+  alias = "backup"
+}
+
+terraform {
+  required_version = ">= 1.5"
+
+  required_providers {
+    example = {
+      source  = "example/example"
+      version = "~> 2.0"
+    }
+  }
+}

@@ -1,0 +1,76 @@
+//! Policies that Rootform may accept, but that can never pass: with a misspelled dialect, or with a
+//! target that selects nothing.
+
+use super::file_index::{Key, SpannedName, TargetNames};
+use super::{Linked, Root};
+use crate::diagnostic::Diagnostic;
+use crate::messages::{contradictory_target, unlinked_reference};
+use crate::rootform::builtins;
+use crate::suggest::similar_name;
+
+impl Linked<'_> {
+    /// Returns the dialect that `is_fitting` accepts, and whose name is similar to an unknown one.
+    fn similar_dialect(&self, name: &str, is_fitting: impl Fn(&Root) -> bool) -> Option<&str> {
+        let owners = self.dialects.keys().copied();
+        let fitting: Vec<&str> =
+            owners.filter(|owner| self.copies(owner).any(&is_fitting)).collect();
+        similar_name(name, &fitting)
+    }
+
+    /// Reports the unknown owner of a reference, if a dialect with a similar name defines the symbol.
+    pub(super) fn misspelled_owner(&self, key: &Key) -> Option<Diagnostic> {
+        let owner = key.owner.as_ref()?;
+        let defines = |root: &Root| root.names.may_define(key.kind, &key.name.name);
+        let is_built_in = key.kind.built_in().contains(&&*key.name.name);
+        let built_in = || similar_name(&owner.name, &[builtins::OWNER]).filter(|_| is_built_in);
+        let similar = self.similar_dialect(&owner.name, defines).or_else(built_in)?;
+        Some(unlinked_reference::misspelled_dialect(&owner.as_name(), similar, similar))
+    }
+
+    /// Reports the unknown names in `dialects`, if the target has rules in a dialect with a similar name.
+    pub(super) fn misspelled_filters(
+        &self,
+        target: &TargetNames,
+    ) -> impl Iterator<Item = Diagnostic> {
+        let is_unknown = |item: &&SpannedName| !self.dialects.contains_key(&*item.name);
+        let is_selected = |root: &Root| {
+            root.names.owner.as_ref().is_some_and(|owner| !target.allows(owner))
+                && target
+                    .concept
+                    .iter()
+                    .chain(&target.rules)
+                    .any(|key| !root.rules_of(key).is_empty())
+        };
+        target.dialects.iter().flatten().filter(is_unknown).filter_map(move |item| {
+            let similar = self.similar_dialect(&item.name, is_selected)?;
+            let written = format!("\"{similar}\"");
+            Some(unlinked_reference::misspelled_dialect(&item.as_name(), similar, &written))
+        })
+    }
+
+    /// Reports a target without `rules` if no rule that it can select has its concept.
+    pub(super) fn empty_target(&self, target: &TargetNames) -> Option<Diagnostic> {
+        let concept =
+            target.concept.as_ref().filter(|_| target.is_valid && target.rules.is_empty())?;
+        let span = concept.span;
+        let owner = concept.owner()?;
+        let name = format!("{owner}.concept.{}", concept.name.name);
+        let mut owners: Vec<&str> = match &target.dialects {
+            // Only the rules of a dialect can have its concepts.
+            _ if owner != builtins::OWNER && target.allows(owner) => vec![owner],
+            Some(_) if owner != builtins::OWNER => {
+                return Some(contradictory_target::excluded_owner(span, &name, owner));
+            }
+            Some(listed) => listed.iter().map(|item| &*item.name).collect(),
+            None if self.complete => self.dialects.keys().copied().collect(),
+            None => return None,
+        };
+        owners.sort_unstable();
+        let lacks_concept = |root: &Root| root.is_resolved() && root.rules_of(concept).is_empty();
+        let is_empty = |owner: &&str| {
+            self.dialects.contains_key(owner) && self.copies(owner).all(lacks_concept)
+        };
+        (!owners.is_empty() && owners.iter().all(is_empty))
+            .then(|| contradictory_target::unassigned(span, &name, &owners))
+    }
+}

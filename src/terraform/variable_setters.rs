@@ -1,0 +1,196 @@
+//! What can set the variables of a module in its repository: calls, Terragrunt units, stacks, tests and
+//! files of values. In doubt, a variable counts as set.
+
+use super::deployment::orchestrator;
+use super::editor::{follow, owning_module};
+use super::model::{Argument, FileDefinitions, FileReferences, Module, Role, SymbolKind, callers};
+use crate::db::{Derived, Files, Listing};
+use crate::languages::{FileType, Semantics};
+use crate::text::find_word;
+use foldhash::{HashMap, HashSet};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The places that set variables of one module.
+pub(crate) struct VariableSetters<'a> {
+    directory: &'a Path,
+    files: Files<'a>,
+    is_called: bool,
+    /// The arguments of its local calls.
+    arguments: HashSet<Box<str>>,
+    /// Texts in which any word may be the name of a variable. `None` if names are computed.
+    texts: Option<Vec<Arc<str>>>,
+    elsewhere: Arc<RepositoryAssignments>,
+}
+
+impl<'a> VariableSetters<'a> {
+    /// Searches the repository.
+    pub(crate) fn of(directory: &'a Path, files: Files<'a>) -> Self {
+        let callers = callers(directory, files);
+        let mut arguments = HashSet::default();
+        for caller in callers.iter().map(|caller| files.get::<Module>(caller)) {
+            let is_to_module =
+                |call| caller.target(call, files).is_ok_and(|target| target == directory);
+            let calls = caller.call_blocks().filter(|block| is_to_module(block.merged));
+            arguments.extend(calls.flat_map(|block| names(&block.call.arguments)));
+        }
+        let elsewhere = files.get::<RepositoryAssignments>(&files.repository(directory));
+        let mut texts = orchestrator(files).texts_with_inputs(directory, files);
+        // A listing does not have hidden files.
+        let hidden = files.file(directory, ".auto.tfvars");
+        let others = elsewhere.unread.iter().chain(&hidden).filter_map(|path| files.text(path));
+        if let Some(texts) = &mut texts {
+            texts.extend(others);
+        }
+        Self { directory, files, is_called: !callers.is_empty(), arguments, texts, elsewhere }
+    }
+
+    pub(crate) fn may_set(&self, name: &str) -> bool {
+        let is_mentioned = |text: &Arc<str>| {
+            find_word(text, name).is_some() || text.contains(&format!("TF_VAR_{name}"))
+        };
+        let mut receivers = self.elsewhere.by_name.get(name).into_iter().flatten();
+        self.arguments.contains(name)
+            || receivers.any(|receiver| self.may_receive(receiver, name))
+            || self.texts.as_ref().is_none_or(|texts| texts.iter().any(is_mentioned))
+    }
+
+    fn may_receive(&self, receiver: &Receiver, name: &str) -> bool {
+        let has_variable = |directory: &PathBuf| {
+            self.files.get::<Module>(directory).named(SymbolKind::Variable, &[name]).is_some()
+        };
+        match receiver {
+            Receiver::Any => true,
+            Receiver::Module(directory) | Receiver::Nearest(Some(directory))
+                if directory == self.directory =>
+            {
+                true
+            }
+            Receiver::Module(_) => false,
+            // A root module can be given any file of values.
+            Receiver::Nearest(nearest) => {
+                !self.is_called && !nearest.as_ref().is_some_and(has_variable)
+            }
+        }
+    }
+}
+
+fn names(arguments: &[Argument]) -> impl Iterator<Item = Box<str>> {
+    arguments.iter().map(|argument| argument.name.name.clone())
+}
+
+/// The module that gets a value.
+#[derive(Clone, PartialEq, Eq)]
+enum Receiver {
+    Module(PathBuf),
+    /// Probably the one at or above a file of values.
+    Nearest(Option<PathBuf>),
+    Any,
+}
+
+/// What the files in a directory set, besides the arguments of local calls.
+#[derive(Default, PartialEq, Eq)]
+struct Assignments {
+    named: Vec<(Box<str>, Receiver)>,
+    /// The files whose assignments are not read: stacks, and values or tests with syntax errors.
+    unread: Vec<PathBuf>,
+}
+
+impl Derived for Assignments {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let mut assignments = Self::default();
+        for entry in &files.get::<Listing>(directory).entries {
+            let path = &entry.path;
+            let is_terraform =
+                |of: &FileType| of.language.name == FileType::TERRAFORM.language.name;
+            let Some(file_type) = entry.file_type.filter(is_terraform) else { continue };
+            match Role::of_file(path) {
+                _ if file_type.semantics() != Semantics::Terraform => {
+                    assignments.unread.push(path.clone());
+                }
+                Role::Terraform | Role::OpenTofu | Role::Override => {
+                    assignments.add_other_calls(directory, path, files);
+                }
+                _ if files.get::<FileDefinitions>(path).is_broken() => {
+                    assignments.unread.push(path.clone());
+                }
+                Role::Values => {
+                    let receiver = Receiver::Nearest(owning_module(path, files));
+                    assignments.add(names(&files.get::<FileDefinitions>(path).values), &receiver);
+                }
+                Role::Test => assignments.add_test(path, files),
+            }
+        }
+        assignments
+    }
+}
+
+impl Assignments {
+    fn add(&mut self, names: impl Iterator<Item = Box<str>>, receiver: &Receiver) {
+        self.named.extend(names.map(|name| (name, receiver.clone())));
+    }
+
+    /// Adds the calls whose source is computed, or may be a remote copy of this repository.
+    fn add_other_calls(&mut self, directory: &Path, path: &Path, files: Files<'_>) {
+        if !files.text(path).is_some_and(|text| may_have_other_source(&text)) {
+            return;
+        }
+        let file = files.get::<FileDefinitions>(path);
+        for call in file.definitions.iter().filter_map(|definition| definition.call()) {
+            let in_repository = |below| Receiver::Module(files.repository(directory).join(below));
+            let receiver = match &call.source {
+                Some(source) => source.subdirectory().map(in_repository),
+                None => Some(Receiver::Any),
+            };
+            if let Some(receiver) = receiver {
+                self.add(names(&call.arguments), &receiver);
+            }
+        }
+    }
+
+    /// Adds the variables of a test, for each module that it runs.
+    fn add_test(&mut self, path: &Path, files: Files<'_>) {
+        let Some(owner) = owning_module(path, files) else { return };
+        let references = files.get::<FileReferences>(path);
+        let others = references.runs.iter().filter_map(|run| follow(&owner, &run.source, files));
+        for module in others.chain([owner.clone()]) {
+            let symbols = references.mentions.iter().map(|mention| &mention.symbol);
+            let variables = symbols.filter(|symbol| symbol.kind == SymbolKind::Variable);
+            self.add(variables.map(|symbol| symbol.name().into()), &Receiver::Module(module));
+        }
+    }
+}
+
+/// Checks, without parsing a file, whether a `source` in it may be computed or have a subdirectory.
+fn may_have_other_source(text: &str) -> bool {
+    memchr::memmem::find_iter(text.as_bytes(), "source").any(|start| {
+        let rest = text[start + "source".len()..].trim_start_matches([' ', '\t', '"']);
+        let value = rest.strip_prefix(['=', ':']).and_then(|value| value.lines().next());
+        value.is_some_and(|value| {
+            !value.trim_start().starts_with('"') || value.contains("//") || value.contains("${")
+        })
+    })
+}
+
+/// The [`Assignments`] of all directories of a repository.
+#[derive(Default)]
+struct RepositoryAssignments {
+    by_name: HashMap<Box<str>, Vec<Receiver>>,
+    unread: Vec<PathBuf>,
+}
+
+impl Derived for RepositoryAssignments {
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let mut all = Self::default();
+        for (directory, _) in &files.tree(root).directories {
+            let Assignments { named, unread } = &*files.get(directory);
+            for (name, receiver) in named {
+                all.by_name.entry(name.clone()).or_default().push(receiver.clone());
+            }
+            all.unread.extend_from_slice(unread);
+        }
+        all
+    }
+}

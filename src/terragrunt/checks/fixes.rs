@@ -1,0 +1,99 @@
+//! Fixes for what newer versions of Terragrunt have replaced.
+
+use crate::db::Files;
+use crate::edit::{Edit, Fix};
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::table_checker::Item;
+use crate::terragrunt::Readers;
+use hcl_edit::Span as _;
+use hcl_edit::expr::{Expression, ForIntro, TraversalOperator};
+use hcl_edit::visit::{Visit, visit_expr, visit_for_intro};
+
+/// The deprecated switch, which `MERGE_STRATEGY` replaces.
+pub(super) const MERGE_SWITCH: &str = "mock_outputs_merge_with_state";
+const MERGE_STRATEGY: &str = "mock_outputs_merge_strategy_with_state";
+
+/// The labels that are tried for an `include`.
+const LABELS: [&str; 4] = ["root", "parent", "base", "common"];
+
+/// Returns the fix that replaces the [`MERGE_SWITCH`] by a strategy.
+pub(super) fn merge_strategy(switch: Item<'_>, files: Files<'_>) -> Option<Fix> {
+    let strategy = match switch.node.word() {
+        "true" => "\"shallow\"",
+        "false" => "\"no_merge\"",
+        _ => return None,
+    };
+    // Any strategy takes precedence over the switch, also one on the other side of a deep merge.
+    let units = Readers::around(switch.path(), files).units(switch.path(), files);
+    let may_be_overruled = units.iter().any(|unit| {
+        let has = |word| unit.configs.iter().any(|path| files.may_contain(path, word));
+        has("\"deep") && has(MERGE_STRATEGY)
+    });
+    if may_be_overruled || switch.parent()?.attribute(MERGE_STRATEGY).is_some() {
+        return None;
+    }
+    let edits =
+        [Edit::replace(switch.key().span, MERGE_STRATEGY), Edit::replace(switch.span(), strategy)];
+    Some(Fix::risky(format!("write `{MERGE_STRATEGY} = {strategy}`"), edits))
+}
+
+/// Returns the fix that adds a label to an `include` and to the references to it.
+pub(super) fn include_label(include: Item<'_>) -> Option<Fix> {
+    let document = include.node.document();
+    let labels: Vec<_> = document.top_level().blocks("include", 1).map(Node::label).collect();
+    let is_free = |label: &&str| labels.iter().flatten().all(|taken| taken.text != *label);
+    let label = LABELS.into_iter().find(is_free)?;
+    // Functions such as `path_relative_to_include` select the block by its empty name.
+    let is_ambiguous = labels.iter().filter(|label| label.is_none()).count() > 1;
+    if is_ambiguous || document.text().contains("(\"\")") {
+        return None;
+    }
+    let mut edits = vec![Edit::insert(include.key().span.end as usize, format!(" \"{label}\""))];
+    let mut is_shadowed = false;
+    document.visit_trees(
+        |source| source.contains("include"),
+        |tree| {
+            let mut uses = IncludeUses { is_alone: labels.len() == 1, ..IncludeUses::default() };
+            uses.visit_expr(tree.expression());
+            is_shadowed |= uses.is_shadowed;
+            edits.extend(
+                uses.keys.iter().map(|key| Edit::replace(tree.place(*key), format!(".{label}"))),
+            );
+        },
+    );
+    (!is_shadowed).then(|| Fix::risky(format!("add the label `{label}`"), edits))
+}
+
+/// The references to the `include` without a label in an expression.
+#[derive(Default)]
+struct IncludeUses {
+    /// Whether the file has no other such block. Otherwise it is written `include[""]`.
+    is_alone: bool,
+    /// The spans that the label replaces, which are empty if there is no key.
+    keys: Vec<Span>,
+    /// Whether a loop gives the name another meaning.
+    is_shadowed: bool,
+}
+
+impl Visit for IncludeUses {
+    fn visit_expr(&mut self, expression: &Expression) {
+        let is_include =
+            |root: &Expression| root.as_variable().is_some_and(|name| name.as_str() == "include");
+        if self.is_alone && is_include(expression) {
+            self.keys.extend(expression.span().map(|range| Span::at(range.end)));
+        } else if let Expression::Traversal(traversal) = expression
+            && let Some(step) = traversal.operators.first().filter(|_| is_include(&traversal.expr))
+            && matches!(step.value(), TraversalOperator::Index(key) if key.as_str() == Some(""))
+        {
+            self.keys.extend(step.span().map(Span::from));
+        }
+        visit_expr(self, expression);
+    }
+
+    fn visit_for_intro(&mut self, intro: &ForIntro) {
+        let mut names = intro.key_var.iter().chain([&intro.value_var]);
+        self.is_shadowed |= names.any(|name| name.as_str() == "include");
+        visit_for_intro(self, intro);
+    }
+}

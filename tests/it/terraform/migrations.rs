@@ -1,0 +1,243 @@
+//! Fixes that move deprecated settings to their replacements. The fixtures of `deprecated-block` and
+//! `deprecated-attribute` have one example of each.
+
+use super::fixes::{assert_no_fix, fixed};
+use crate::program::TestDir;
+
+const LINTS: &str = "deprecated,unknown-attribute";
+const VERSIONING: &str = "versioning {\nenabled = true\n}";
+const WEBSITE: &str = "website {\nindex_document = \"index.html\"\n}";
+
+const VARIABLES: &str = r#"variable "any" {}
+variable "null" { default = null }
+variable "zero" { default = 0 }
+locals {
+  document = jsonencode({})
+  cycle    = local.cycle
+}
+"#;
+
+fn bucket(body: &str) -> String {
+    format!("resource \"aws_s3_bucket\" \"b\" {{\n{body}\n}}\n")
+}
+
+fn rule(body: &str) -> String {
+    format!("lifecycle_rule {{\nid = \"r\"\nenabled = true\n{body}\n}}")
+}
+
+fn versions(constraint: &str) -> String {
+    format!("terraform {{\nrequired_providers {{\naws = {{ version = \"{constraint}\" }}\n}}\n}}\n")
+}
+
+/// Returns a bucket with this body after the fixes, on one line.
+fn migrated(body: &str, others: &str) -> String {
+    let text =
+        fixed(LINTS, &[("main.tf", &bucket(body)), ("others.tf", &[VARIABLES, others].concat())]);
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn values_are_carried_over() {
+    for (body, expected) in [
+        ("policy = local.document", "policy = local.document"),
+        ("policy = <<-E\n  { ${var.any} }\n  E", "policy = <<-E { ${var.any} } E }"),
+        ("policy = data.aws_iam_policy_document.d[0].json", "aws_s3_bucket_policy"),
+        ("logging {\ntarget_bucket = \"l\"\n}", "target_prefix = \"\""),
+        ("logging {\ntarget_bucket = \"l\"\ntarget_prefix = var.any\n}", "id target_bucket"),
+        ("versioning {\nenabled = \"true\"\nmfa_delete = false\n}", "mfa_delete = \"Disabled\""),
+        (
+            "website {\nredirect_all_requests_to = \"example.com\"\n}",
+            "{ host_name = \"example.com\" }",
+        ),
+        (
+            "website {\nredirect_all_requests_to = \"http://www.${var.any}\"\n}",
+            "{ host_name = \"www.${var.any}\" protocol = \"http\" }",
+        ),
+        (
+            &rule("expiration {\ndays = 0 # Never.\nexpired_object_delete_marker = true\n}"),
+            "filter {} expiration { # Never. expired_object_delete_marker = true }",
+        ),
+        (
+            &rule("tags = { a = 1, b = 2 }\nexpiration { days = 1 }"),
+            "filter { and { tags = { a = 1, b = 2 } } }",
+        ),
+        (
+            &rule("expiration { days = 1 }").replace("true", "var.any ? var.null : false"),
+            "status = (var.any ? var.null : false) ? \"Enabled\" : \"Disabled\"",
+        ),
+    ] {
+        let found = migrated(body, "");
+        assert!(found.contains(expected) && found.contains("aws_s3_bucket.b.id"), "{found}");
+    }
+}
+
+#[test]
+fn meta_arguments_are_copied() {
+    let body = "provider = aws.west\ndepends_on = []\nlifecycle {\nenabled = var.any\nprevent_destroy = true\n}";
+    let found = migrated(
+        &format!("{body}\nrequest_payer = \"Requester\""),
+        "provider \"aws\" { alias = \"west\" }",
+    );
+    let expected = "\"b\" { provider = aws.west bucket = aws_s3_bucket.b.id payer = \"Requester\" \
+        lifecycle { enabled = var.any } }";
+    assert!(found.ends_with(expected), "{found}");
+}
+
+#[test]
+fn comments_and_line_endings_are_kept() {
+    let body = "# 1\nlogging { # 2\n/* 3 */ target_bucket /* 4 */ = \"l\" # 5\n\n// 6\n} # 7\n# 8\nacl = \"private\" # 9";
+    let text = bucket(body).replace("\n}\n", "\n} # 10\n").replace('\n', "\r\n");
+    let after = fixed(LINTS, &[("main.tf", &text)]);
+    let numbers: Vec<_> =
+        after.split_whitespace().filter(|word| word.parse::<u8>().is_ok()).collect();
+    assert_eq!(numbers, ["8", "9", "10", "1", "2", "3", "4", "5", "6", "7"], "{after}");
+    assert!(!after.replace("\r\n", "").contains('\n') && !after.contains("acl"), "{after}");
+}
+
+#[test]
+fn settings_whose_result_could_differ_have_no_fix() {
+    for body in [
+        "acl = \"public-read\"",
+        "policy = var.any",
+        "policy = \"\"",
+        "policy = local.cycle",
+        "policy = var.any ? local.document : null",
+        "request_payer = var.null",
+        "versioning {}",
+        "versioning { enabled = false }",
+        "versioning { enabled = var.any }",
+        "versioning {\nenabled = true\nmfa_delete = true\n}",
+        "logging {\ntarget_bucket = \"l\"\ntarget_prefix = var.null\n}",
+        "website { redirect_all_requests_to = var.any }",
+        "lifecycle_rule {\nenabled = true\nexpiration { days = 1 }\n}",
+        "dynamic \"logging\" {\nfor_each = var.any\ncontent { target_bucket = \"l\" }\n}",
+        &rule(""),
+        &rule("expiration { days = var.zero }"),
+        &rule("expiration { date = var.any }"),
+        &rule("expiration {\ndays = 1\nexpired_object_delete_marker = true\n}"),
+        &rule("tags = var.any\nexpiration { days = 1 }"),
+        &rule("dynamic \"transition\" {\nfor_each = var.any\ncontent { storage_class = \"\" }\n}"),
+        &(rule("expiration { days = 1 }")
+            + "\ndynamic \"lifecycle_rule\" {\nfor_each = []\ncontent { enabled = true }\n}"),
+        &format!("{VERSIONING}\nreplication_configuration {{}}"),
+        &format!("{VERSIONING}\nlifecycle {{ ignore_changes = [tags, versioning[0].enabled] }}"),
+        &format!("{VERSIONING}\nlifecycle {{ ignore_changes = all }}"),
+        &format!("{WEBSITE}\nprovisioner \"local-exec\" {{ command = self.website_endpoint }}"),
+    ] {
+        assert_no_fix(LINTS, &[("main.tf", &bucket(body)), ("others.tf", VARIABLES)]);
+    }
+}
+
+#[test]
+fn other_parts_of_the_module_can_prevent_the_fix() {
+    let companion = |name: &str, bucket: &str| {
+        format!(
+            "resource \"aws_s3_bucket_website_configuration\" \"{name}\" {{\nbucket = {bucket}\n}}\n"
+        )
+    };
+    let output = |value: &str| format!("output \"o\" {{\nvalue = {value}\n}}\n");
+    let other_bucket = "resource \"aws_s3_bucket\" \"other\" {}\n";
+    for (others, has_fix) in [
+        (output("aws_s3_bucket.b.website_endpoint"), false),
+        (output("aws_s3_bucket.b[*].website_domain"), false),
+        (output("aws_s3_bucket.b.*.website"), false),
+        (output("[for b in [aws_s3_bucket.b] : b.website_endpoint]"), false),
+        (output("aws_s3_bucket.b"), true),
+        (
+            output("[aws_s3_bucket.b.arn, aws_s3_bucket.other.website_endpoint]") + other_bucket,
+            true,
+        ),
+        (output("var.any.website\ndepends_on = [aws_s3_bucket.b]"), true),
+        (companion("b", "aws_s3_bucket.other.id") + other_bucket, false),
+        (companion("x", "aws_s3_bucket.b.bucket"), false),
+        (companion("x", "\"named\""), false),
+        (companion("x", "var.any"), false),
+        (companion("x", "\"unrelated\""), true),
+        (companion("x", "aws_s3_bucket.other.id") + other_bucket, true),
+        ("removed {\nfrom = aws_s3_bucket_website_configuration.b\n}\n".to_owned(), false),
+        (versions(">= 3.0"), false),
+        (versions(">= 4.0"), true),
+    ] {
+        let found = migrated(&format!("bucket = \"named\"\n{WEBSITE}"), &others);
+        assert_eq!(found.contains("suffix"), has_fix, "{others}");
+    }
+}
+
+#[test]
+fn overridden_generated_and_json_resources_have_no_fix() {
+    let text = bucket(VERSIONING);
+    assert_no_fix(LINTS, &[("main.tf", &text), ("override.tf", &bucket("force_destroy = true"))]);
+    assert_no_fix(LINTS, &[("main.tf", &text), ("more.tf.j2", "x = aws_s3_bucket.b.versioning")]);
+    assert_no_fix(LINTS, &[("main.tf", &format!("# Generated by a script.\n\n{text}"))]);
+    let json = r#"{"resource": {"aws_s3_bucket": {"b": {"acl": "private"}}}}"#;
+    assert_no_fix(LINTS, &[("main.tf.json", json)]);
+}
+
+#[test]
+fn address_gets_a_domain_in_all_versions_that_have_one() {
+    let address = |body: &str| format!("resource \"aws_eip\" \"a\" {{\n  {body}\n}}\n");
+    for constraint in ["~> 5.0", "~> 6.0"] {
+        let files = [("main.tf", &*address("vpc = true")), ("v.tf", &versions(constraint))];
+        assert_eq!(fixed(LINTS, &files), address("domain = \"vpc\""));
+    }
+    for (body, constraint) in [
+        ("vpc = true", ">= 4.0"),
+        ("vpc = false", "~> 5.0"),
+        ("vpc = true\ndomain = \"vpc\"", "~> 5.0"),
+    ] {
+        assert_no_fix(LINTS, &[("main.tf", &address(body)), ("v.tf", &versions(constraint))]);
+    }
+}
+
+#[test]
+fn messages_name_the_replacement_in_version_5() {
+    let others = "resource \"aws_eip\" \"a\" { vpc = false }\nresource \"aws_iam_role\" \"r\" {\ninline_policy {}\n}\n";
+    let main = bucket("versioning {}") + others;
+    let dir = TestDir::new(&[("main.tf", &main), ("v.tf", &versions("~> 5.0"))]);
+    let out = dir.rf(&["lint", "--select", "deprecated", "--format", "concise"]).out;
+    for replacement in ["aws_s3_bucket_versioning", "domain", "aws_iam_role_policy"] {
+        assert!(out.contains(&format!("use `{replacement}` instead (hashicorp/aws 5")), "{out}");
+    }
+}
+
+#[test]
+fn include_gets_a_free_label_that_its_references_use() {
+    let include =
+        |label: &str| format!("include {label}{{\npath = \"../root.hcl\"\nexpose = true\n}}\n");
+    let unit = |labels: &[&str], value: &str| {
+        let blocks: Vec<_> = labels.iter().map(|label| include(label)).collect();
+        format!("{}inputs = {{ include = {value} }}\n", blocks.concat())
+    };
+    let files = |text| [("app/terragrunt.hcl", text), ("root.hcl", "inputs = {}\n")];
+    let all = [
+        (unit(&[""], "[include, x.include]"), unit(&["\"root\" "], "[include.root, x.include]")),
+        (
+            unit(&["", "\"root\" "], "[include[\"\"].inputs, include.root.inputs]"),
+            unit(&["\"parent\" ", "\"root\" "], "[include.parent.inputs, include.root.inputs]"),
+        ),
+    ];
+    for (before, after) in &all {
+        assert_eq!(fixed("invalid-label", &files(before)), *after);
+    }
+    let unclear = ["[for include in [] : include]", "path_relative_to_include(\"\")"]
+        .map(|value| unit(&[""], value));
+    for text in &unclear {
+        assert_no_fix("invalid-label", &files(text));
+    }
+}
+
+#[test]
+fn merge_switch_becomes_a_strategy_unless_there_is_one() {
+    let dependency =
+        |body: &str| format!("dependency \"d\" {{\nconfig_path = \"../d\"\n{body}\n}}\n");
+    let switch = "mock_outputs_merge_with_state = false";
+    let strategy = "mock_outputs_merge_strategy_with_state = \"no_merge\"";
+    let path = "app/terragrunt.hcl";
+    assert_eq!(fixed(LINTS, &[(path, &dependency(switch))]), dependency(strategy));
+    assert_no_fix(LINTS, &[(path, &dependency(&format!("{switch}\n{strategy}")))]);
+    let include = "include \"r\" {\npath = \"../root.hcl\"\nmerge_strategy = \"deep\"\n}\n";
+    assert_no_fix(
+        LINTS,
+        &[(path, &(dependency(switch) + include)), ("root.hcl", &dependency(strategy))],
+    );
+}

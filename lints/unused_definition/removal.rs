@@ -115,11 +115,11 @@ fn with_own_comments(text: &str, tokens: &[Token], span: Span) -> Range<usize> {
         return name..all.end;
     }
     let is_ruler = |index: &usize| {
-        let comment = tokens[*index].text(text);
-        tokens[*index].kind == TokenKind::LineComment
-            && ["#####", "-----", "=====", "*****", "/////"]
-                .iter()
-                .any(|line| comment.contains(line))
+        let comment = tokens[*index].text(text).trim_end();
+        let is_only_signs = comment.len() > 2 && comment.chars().all(|c| " #*-/=".contains(c));
+        let has_line =
+            ["#####", "-----", "=====", "*****"].iter().any(|line| comment.contains(line));
+        tokens[*index].kind == TokenKind::LineComment && (is_only_signs || has_line)
     };
     (all.start..name).rfind(is_ruler).map_or(all.start, |ruler| ruler + 1)..all.end
 }

@@ -49,15 +49,16 @@ fn inline(groups: &[Span]) -> Vec<Edit> {
     groups.iter().flat_map(|group| Edit::around(*group, "(", ")")).collect()
 }
 
-/// Returns the edits that put each parenthesis in a line of its own, if all groups begin a line and
+/// Returns the edits that put each parenthesis in a line of its own, if all groups span lines and
 /// no comment would be separated from its operand.
 fn on_own_lines(text: &str, groups: &[Span]) -> Option<Vec<Edit>> {
     let line_break = line_break(text);
     let mut edits = Vec::new();
     for group in groups {
-        let (_, indent) = text[..group.start as usize].rsplit_once('\n')?;
+        let (_, line) = text[..group.start as usize].rsplit_once('\n')?;
+        let indent = &line[..line.len() - line.trim_start().len()];
         let rest_of_line = text[group.end as usize..].lines().next()?;
-        if !indent.trim().is_empty() || rest_of_line.contains(['#', '/']) {
+        if !text[group.range()].contains('\n') || rest_of_line.contains(['#', '/']) {
             return None;
         }
         let new_line = format!("{line_break}{indent}");

@@ -40,6 +40,8 @@ fn policies_are_checked_against_dialects_wherever_those_are() {
         ("rules = [orchrad.rule.row]", "warning[unlinked-reference] unknown dialect `orchrad`"),
         ("rules = [orchrad.rule.tree]", ""),
         ("rules = [meadow.rule.row]", ""),
+        ("rules = [orchardry.rule.row]", ""),
+        ("concept = tf.concept.subnet", ""),
         ("concept = fr.concept.subnet", "warning[unlinked-reference] unknown dialect `fr`"),
         ("concept = rf.concept.subnet\ndialects = [\"orchrad\"]", "warning[unlinked-reference]"),
         ("concept = rf.concept.subnet\ndialects = [\"orchard\", \"orchard2\"]", ""),

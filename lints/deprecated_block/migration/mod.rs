@@ -20,6 +20,7 @@ use crate::syntax::document::{Document, Node};
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::fix_pass::FixContext;
 use crate::terraform::model::{Declaration, Repetition, SymbolKind};
+use crate::text::find_word;
 use body::{Piece, Rewriter};
 use foldhash::HashMap;
 use obstacles::Obstacles;
@@ -80,7 +81,8 @@ impl<'a> Setting<'a> {
     fn fix(&self, context: &FixContext<'_>) -> Option<Fix> {
         let name = self.migration.setting.name;
         let written: Vec<_> = self.block.items().iter().filter(|item| item.is(name)).collect();
-        if written.len() > MAX_BLOCKS {
+        // The blocks can only move together.
+        if written.len() > MAX_BLOCKS || written.iter().any(|item| self.is_suppressed(*item)) {
             return None;
         }
         let rewriter = Rewriter { context, text: self.text, tokens: self.tokens };
@@ -107,6 +109,17 @@ impl<'a> Setting<'a> {
             _ => return None,
         };
         Some(Fix::risky(title, edits))
+    }
+
+    /// Checks whether a comment at an item of the resource allows its deprecation.
+    fn is_suppressed(&self, item: Node<'_>) -> bool {
+        let tokens = self.tokens[with_comments(self.tokens, item.extent())].iter();
+        let mut comments =
+            tokens.filter(|token| token.kind.is_comment()).map(|token| token.text(self.text));
+        comments.any(|comment| {
+            comment.contains("rf-lint:")
+                && (comment.contains("deprecated") || find_word(comment, "all").is_some())
+        })
     }
 
     /// Returns the edits that remove items of the resource. Neighbors are removed together.

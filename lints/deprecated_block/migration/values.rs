@@ -1,19 +1,20 @@
 //! The values that a migration can carry over.
 //!
-//! A variable counts as set unless its default says otherwise. If a caller passes `null` anyway,
-//! Terraform reports the missing argument in the next plan.
+//! A variable counts as set if its default and all values in local calls and files of values do. If
+//! another caller passes `null`, Terraform reports the missing argument in the next plan.
 
+use crate::db::Files;
 use crate::providers::migrations::Conversion;
 use crate::source::text::line_break;
 use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
 use crate::terraform::fix_pass::FixContext;
-use crate::terraform::model::SymbolKind;
+use crate::terraform::model::{Declaration, Module, Role, Sources, SymbolKind, callers};
 use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
 use hcl_edit::template::{Element, Template};
 
-/// Maximum number of references to local values that are followed for one value.
-const MAX_REFERENCES: usize = 16;
+/// Maximum number of attributes that are looked at for one value.
+const MAX_ATTRIBUTES: usize = 64;
 
 /// The functions that return a document.
 const DOCUMENT_FUNCTIONS: [&str; 3] = ["file", "jsonencode", "templatefile"];
@@ -38,7 +39,8 @@ pub(super) fn converted(
     let is_accepted = match conversion {
         Conversion::Any => true,
         Conversion::NotNull | Conversion::NotEmpty | Conversion::Document => {
-            Demand { conversion, context, references: 0 }.accepts(argument)
+            Demand { conversion, files: context.files, attributes: 0 }
+                .accepts(argument, context.sources)
         }
         Conversion::Keys(count) => argument.entries()?.len() >= count,
         Conversion::Literal { old, new } => {
@@ -90,20 +92,23 @@ fn url(argument: Node<'_>, name: &str) -> Option<String> {
 /// [`Conversion::Document`].
 struct Demand<'a> {
     conversion: Conversion,
-    context: &'a FixContext<'a>,
-    /// The number of references that were followed.
-    references: usize,
+    files: Files<'a>,
+    /// The number of attributes that were looked at.
+    attributes: usize,
 }
 
 impl Demand<'_> {
-    fn accepts(&mut self, attribute: Node<'_>) -> bool {
-        self.references += 1;
-        self.references <= MAX_REFERENCES
+    /// Checks an attribute in the module of `sources`.
+    fn accepts(&mut self, attribute: Node<'_>, sources: &Sources<'_>) -> bool {
+        self.attributes += 1;
+        self.attributes <= MAX_ATTRIBUTES
             && !attribute.is_json()
-            && attribute.tree().is_some_and(|tree| self.accepts_expression(tree.expression()))
+            && attribute
+                .tree()
+                .is_some_and(|tree| self.accepts_expression(tree.expression(), sources))
     }
 
-    fn accepts_expression(&mut self, expression: &Expression) -> bool {
+    fn accepts_expression(&mut self, expression: &Expression, sources: &Sources<'_>) -> bool {
         let may_be_empty = self.conversion == Conversion::NotNull;
         let is_document = self.conversion == Conversion::Document;
         match unwrapped(expression) {
@@ -114,41 +119,62 @@ impl Demand<'_> {
             Expression::HeredocTemplate(heredoc) => may_be_empty || has_text(&heredoc.template),
             Expression::BinaryOp(_) => true,
             Expression::Conditional(conditional) => {
-                self.accepts_expression(&conditional.true_expr)
-                    && self.accepts_expression(&conditional.false_expr)
+                [&conditional.true_expr, &conditional.false_expr]
+                    .into_iter()
+                    .all(|branch| self.accepts_expression(branch, sources))
             }
             Expression::FuncCall(call) => {
                 let name = call.name.name.as_str();
                 DOCUMENT_FUNCTIONS.contains(&name)
                     || (!is_document && TOTAL_FUNCTIONS.contains(&name))
             }
-            Expression::Traversal(traversal) => self.accepts_reference(traversal),
+            Expression::Traversal(traversal) => self.accepts_reference(traversal, sources),
             _ => false,
         }
     }
 
-    fn accepts_reference(&mut self, traversal: &Traversal) -> bool {
-        let FixContext { module, sources, .. } = *self.context;
+    fn accepts_reference(&mut self, traversal: &Traversal, sources: &Sources<'_>) -> bool {
         let Some(root) = traversal.expr.as_variable() else { return false };
         let steps = traversal.operators.iter().map(|step| match step.value() {
             TraversalOperator::GetAttr(name) => name.as_str(),
             _ => "",
         });
-        let definition = |kind, name| sources.nodes(module.named(kind, &[name])?).last();
+        let definition = |kind, name| sources.nodes(sources.module.named(kind, &[name])?).last();
         match (root.as_str(), &steps.collect::<Vec<_>>()[..]) {
-            ("local", [name]) => {
-                definition(SymbolKind::Local, name).is_some_and(|local| self.accepts(local))
-            }
+            ("local", [name]) => definition(SymbolKind::Local, name)
+                .is_some_and(|local| self.accepts(local, sources)),
             ("data", [type_name, _, .., _]) if DOCUMENT_SOURCES.contains(type_name) => true,
             _ if self.conversion == Conversion::Document => false,
             ("var", [name]) => definition(SymbolKind::Variable, name).is_some_and(|variable| {
-                variable.attribute("default").is_none_or(|default| self.accepts(default))
+                variable.attribute("default").is_none_or(|default| self.accepts(default, sources))
+                    && self.accepts_inputs(name, sources)
             }),
             ("each", ["key"]) => true,
             ("each" | "local" | "module" | "var", _) => false,
             (_, [_, .., attribute]) => IDENTIFIERS.contains(attribute),
             _ => false,
         }
+    }
+
+    /// Checks the values that files of values and local calls give to a variable.
+    fn accepts_inputs(&mut self, name: &str, sources: &Sources<'_>) -> bool {
+        let files = self.files;
+        let Module { directory, files: own, .. } = sources.module;
+        let value_files = (0..own.len()).filter(|file| own[*file].role == Role::Values);
+        let mut values =
+            value_files.flat_map(|file| sources.top_level(file)).filter(|value| value.is(name));
+        values.all(|value| self.accepts(value, sources))
+            && callers(directory, files).iter().all(|caller| {
+                let caller = files.get::<Module>(caller);
+                let sources = Sources::new(&caller, files);
+                let is_to_module = |call: &&Declaration| {
+                    caller.target(call, files).is_ok_and(|target| target == *directory)
+                };
+                let calls = caller.symbols(SymbolKind::Module).filter(is_to_module);
+                let mut arguments =
+                    calls.flat_map(|call| sources.items(call)).filter(|item| item.is(name));
+                arguments.all(|argument| self.accepts(argument, &sources))
+            })
     }
 }
 

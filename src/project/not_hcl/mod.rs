@@ -5,7 +5,7 @@
 mod generators;
 mod rendered;
 
-use crate::db::{Files, ParsedFile, parent};
+use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Semantics, is_template};
 use crate::messages::{invalid_label, invalid_source, invalid_version, syntax_error};
@@ -156,7 +156,7 @@ impl Candidate<'_> {
         let errors = self.syntax_errors();
         self.file_type.semantics() == Semantics::Terraform
             && (errors.is_empty() || hcl1::explains(self.text, &errors))
-            && is_for_terraform_0_11(parent(self.path), files)
+            && files.get::<IsForOldTerraform>(parent(self.path)).0
     }
 
     fn by_syntax(&self, files: Files<'_>) -> Option<Cause> {
@@ -204,6 +204,17 @@ impl Candidate<'_> {
             || parsed.document().is_some_and(|document| subject.schema_link(document).is_some())
             || self.text.lines().any(|line| line.trim_end() == "locals {")
             || Readers::around(self.path, files).is_used(self.path)
+    }
+}
+
+#[derive(PartialEq, Eq)]
+struct IsForOldTerraform(bool);
+
+impl Derived for IsForOldTerraform {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        Self(is_for_terraform_0_11(directory, files))
     }
 }
 

@@ -31,6 +31,9 @@ pub struct ParsedExpr<'t> {
 /// Maximum number of nested wrappers.
 const MAX_WRAPPERS: usize = 64;
 
+/// Maximum number of nested parentheses in which long chains are found.
+const MAX_ENCLOSURES: usize = 4;
+
 /// Parses the expression in `tokens`, which were created from `text`: the value of an attribute
 /// ([`crate::syntax::outline::Item::inside`]) or an element of a list.
 pub fn parse_native<'t>(text: &'t str, tokens: &[Token]) -> ParsedExpr<'t> {
@@ -95,7 +98,7 @@ impl<'t> ExprSource<'t, '_> {
         } else if wrappers.count() > MAX_WRAPPERS {
             self.rejected(source, Form::TooDeep)
         } else {
-            let expr = self.joined(layers.last().map_or(tokens, inside));
+            let expr = self.joined(layers.last().map_or(tokens, inside), 0);
             layers.iter().rev().fold(expr, |inner, layer| {
                 let span = (self.place)(span_of(&tokens[layer.tokens.clone()]));
                 let kind = if layer.is_wrapper { Kind::Wrapper } else { Kind::Paren };
@@ -106,8 +109,9 @@ impl<'t> ExprSource<'t, '_> {
     }
 
     /// Parses an expression without surrounding parentheses. If it has more operators than hcl-edit
-    /// supports, the operands of `||` and `&&` are parsed separately.
-    fn joined(&self, tokens: &[Token]) -> Expr<'t> {
+    /// supports, the operands of `||` and `&&` are parsed separately. `enclosures` is the
+    /// number of parentheses around it that were removed for that.
+    fn joined(&self, tokens: &[Token], enclosures: usize) -> Expr<'t> {
         if let Some(expr) =
             plain_path(self.text, trimmed(tokens), |span| self.name(span), self.place)
         {
@@ -138,24 +142,27 @@ impl<'t> ExprSource<'t, '_> {
         }
         let Some((last, operator)) = by_precedence.into_iter().find_map(find_last) else {
             return self
-                .enclosed_chain(trimmed(tokens))
+                .enclosed_chain(trimmed(tokens), enclosures)
                 .unwrap_or_else(|| self.rejected(span, form));
         };
         let binary = Binary {
             operator,
             operator_span: (self.place)(tokens[last].span),
-            left: self.joined(&tokens[..last]),
-            right: self.joined(&tokens[last + 1..]),
+            left: self.joined(&tokens[..last], enclosures),
+            right: self.joined(&tokens[last + 1..], enclosures),
         };
         Expr { span: (self.place)(span), kind: Kind::Binary(Box::new(binary)) }
     }
 
     /// Parses a chain of `||` or `&&` in one pair of parentheses, which may be negated.
-    fn enclosed_chain(&self, tokens: &[Token]) -> Option<Expr<'t>> {
+    fn enclosed_chain(&self, tokens: &[Token], enclosures: usize) -> Option<Expr<'t>> {
+        if enclosures == MAX_ENCLOSURES {
+            return None;
+        }
         let is_negated = tokens.first()?.kind == TokenKind::Bang;
         let enclosed = trimmed(&tokens[usize::from(is_negated)..]);
         let [Layer { is_wrapper: false, inside, .. }] = &layers(enclosed)[..] else { return None };
-        let inner = Box::new(self.joined(&enclosed[inside.clone()]));
+        let inner = Box::new(self.joined(&enclosed[inside.clone()], enclosures + 1));
         if !matches!(inner.kind, Kind::Binary(_)) {
             return None;
         }

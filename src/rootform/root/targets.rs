@@ -7,6 +7,16 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::{contradictory_target, unlinked_reference};
 use crate::rootform::builtins;
 use crate::suggest::similar_name;
+use std::collections::BTreeSet;
+
+/// Checks whether two similar names are too close for two dialects, unlike `aks` and `aws`, or `azure`
+/// and `azuread`.
+fn is_typo(name: &str, known: &str) -> bool {
+    let letters = |name: &str| name.bytes().collect::<BTreeSet<_>>();
+    let extends = |long: &str, short| long.strip_prefix(short).is_some_and(|rest| rest.len() > 1);
+    let is_long = name.len().max(known.len()) > 4;
+    (is_long || letters(name) == letters(known)) && !extends(name, known) && !extends(known, name)
+}
 
 impl Linked<'_> {
     /// Returns the dialect that `is_fitting` accepts, and whose name is similar to an unknown one.
@@ -14,7 +24,7 @@ impl Linked<'_> {
         let owners = self.dialects.keys().copied();
         let fitting: Vec<&str> =
             owners.filter(|owner| self.copies(owner).any(&is_fitting)).collect();
-        similar_name(name, &fitting)
+        similar_name(name, &fitting).filter(|similar| is_typo(name, similar))
     }
 
     /// Reports the unknown owner of a reference, if a dialect with a similar name defines the symbol.
@@ -22,7 +32,9 @@ impl Linked<'_> {
         let owner = key.owner.as_ref()?;
         let defines = |root: &Root| root.names.may_define(key.kind, &key.name.name);
         let is_built_in = key.kind.built_in().contains(&&*key.name.name);
-        let built_in = || similar_name(&owner.name, &[builtins::OWNER]).filter(|_| is_built_in);
+        let built_in = || {
+            Some(builtins::OWNER).filter(|built_in| is_built_in && is_typo(&owner.name, built_in))
+        };
         let similar = self.similar_dialect(&owner.name, defines).or_else(built_in)?;
         Some(unlinked_reference::misspelled_dialect(&owner.as_name(), similar, similar))
     }

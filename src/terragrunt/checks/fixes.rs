@@ -27,8 +27,9 @@ pub(super) fn merge_strategy(switch: Item<'_>, files: Files<'_>) -> Option<Fix> 
     // Any strategy takes precedence over the switch, also one on the other side of a deep merge.
     let units = Readers::around(switch.path(), files).units(switch.path(), files);
     let may_be_overruled = units.iter().any(|unit| {
-        let has = |word| unit.configs.iter().any(|path| files.may_contain(path, word));
-        has("\"deep") && has(MERGE_STRATEGY)
+        let mut others = unit.configs.iter().filter(|path| *path != switch.path());
+        unit.configs.first().is_some_and(|own| files.may_contain(own, "\"deep"))
+            && others.any(|path| files.may_contain(path, MERGE_STRATEGY))
     });
     if may_be_overruled || switch.parent()?.attribute(MERGE_STRATEGY).is_some() {
         return None;

@@ -112,6 +112,7 @@ fn settings_whose_result_could_differ_have_no_fix() {
         "lifecycle_rule {\nenabled = true\nexpiration { days = 1 }\n}",
         "dynamic \"logging\" {\nfor_each = var.any\ncontent { target_bucket = \"l\" }\n}",
         &rule(""),
+        &format!("{0}\n# rf-lint: allow(deprecated-block)\n{0}", rule("expiration { days = 1 }")),
         &rule("expiration { days = var.zero }"),
         &rule("expiration { date = var.any }"),
         &rule("expiration {\ndays = 1\nexpired_object_delete_marker = true\n}"),
@@ -160,6 +161,27 @@ fn other_parts_of_the_module_can_prevent_the_fix() {
     ] {
         let found = migrated(&format!("bucket = \"named\"\n{WEBSITE}"), &others);
         assert_eq!(found.contains("suffix"), has_fix, "{others}");
+    }
+}
+
+#[test]
+fn variable_is_only_carried_over_if_nothing_leaves_it_empty() {
+    let module = bucket("request_payer = var.payer") + "variable \"payer\" {}\n";
+    let call = |value: &str| {
+        format!("{VARIABLES}module \"m\" {{\nsource = \"./m\"\npayer = {value}\n}}\n")
+    };
+    for (path, text, has_fix) in [
+        ("main.tf", &*call("\"Requester\""), true),
+        ("main.tf", &call("var.any"), true),
+        ("main.tf", &call("null"), false),
+        ("main.tf", &call("var.null"), false),
+        ("m/test.tfvars", "payer = \"\"\n", false),
+    ] {
+        assert_eq!(
+            fixed(LINTS, &[("m/main.tf", &module), (path, text)]) != module,
+            has_fix,
+            "{text}"
+        );
     }
 }
 

@@ -128,30 +128,40 @@ impl<'t> ExprSource<'t, '_> {
             Err(Refusal::Keys) => Form::Object,
             Err(Refusal::Other) => Form::Malformed,
         };
-        let find_last = |(kind, operator)| {
-            let mut depth = 0;
-            let last = tokens.iter().rposition(|token| {
-                depth += token.kind.nesting();
-                depth == 0 && token.kind == kind
-            });
-            Some((last?, operator))
+        let in_parts = || {
+            self.chain(tokens, TokenKind::OrOr, Operator::Or, enclosures)
+                .or_else(|| self.chain(tokens, TokenKind::AndAnd, Operator::And, enclosures))
+                .or_else(|| self.enclosed_chain(trimmed(tokens), enclosures))
         };
-        let by_precedence = [(TokenKind::OrOr, Operator::Or), (TokenKind::AndAnd, Operator::And)];
-        if form != Form::TooDeep {
-            return self.rejected(span, form);
+        (form == Form::TooDeep)
+            .then(in_parts)
+            .flatten()
+            .unwrap_or_else(|| self.rejected(span, form))
+    }
+
+    /// Parses the operands between the tokens of one `kind` outside of brackets, if there are any.
+    fn chain(
+        &self,
+        tokens: &[Token],
+        kind: TokenKind,
+        operator: Operator,
+        enclosures: usize,
+    ) -> Option<Expr<'t>> {
+        let mut depth = 0;
+        let is_operator = |index: &usize| {
+            depth += tokens[*index].kind.nesting();
+            depth == 0 && tokens[*index].kind == kind
+        };
+        let operators: Vec<usize> = (0..tokens.len()).filter(is_operator).collect();
+        let mut left = self.joined(&tokens[..*operators.first()?], enclosures);
+        let ends = operators[1..].iter().copied().chain([tokens.len()]);
+        for (&position, end) in operators.iter().zip(ends) {
+            let right = self.joined(&tokens[position + 1..end], enclosures);
+            let operator_span = (self.place)(tokens[position].span);
+            let binary = Box::new(Binary { operator, operator_span, left, right });
+            left = Expr { span: (self.place)(span_of(&tokens[..end])), kind: Kind::Binary(binary) };
         }
-        let Some((last, operator)) = by_precedence.into_iter().find_map(find_last) else {
-            return self
-                .enclosed_chain(trimmed(tokens), enclosures)
-                .unwrap_or_else(|| self.rejected(span, form));
-        };
-        let binary = Binary {
-            operator,
-            operator_span: (self.place)(tokens[last].span),
-            left: self.joined(&tokens[..last], enclosures),
-            right: self.joined(&tokens[last + 1..], enclosures),
-        };
-        Expr { span: (self.place)(span), kind: Kind::Binary(Box::new(binary)) }
+        Some(left)
     }
 
     /// Parses a chain of `||` or `&&` in one pair of parentheses, which may be negated.

@@ -33,14 +33,14 @@ pub(super) struct Dialects {
 }
 
 impl Dialects {
-    /// Returns the dialects of the run, and those that are configured or vendored for the file at
-    /// `path`.
-    fn linked(path: &Path, files: Files<'_>) -> Arc<Self> {
+    /// Returns the dialects of the run, those that are configured for the file at `path`, and those that
+    /// are vendored at or above the directory `project`.
+    fn linked(path: &Path, project: &Path, files: Files<'_>) -> Arc<Self> {
         let config = files.config(path);
         let root = files.repository(parent(path));
         let mut dialects =
             files.get::<Self>(if config.path.is_some() { &config.directory } else { &root });
-        if let Some(vendored) = &files.get::<Vendored>(parent(path)).0 {
+        if let Some(vendored) = &files.get::<Vendored>(project).0 {
             for root in vendored.roots.keys() {
                 Arc::make_mut(&mut dialects).insert(root, files);
             }
@@ -55,7 +55,7 @@ impl Dialects {
         names: impl Iterator<Item = &'n str>,
         files: Files<'_>,
     ) -> Arc<Self> {
-        let mut dialects = Self::linked(path, files);
+        let mut dialects = Self::linked(path, parent(path), files);
         let missing: BTreeSet<_> = names.filter(|name| !dialects.contains(name)).collect();
         if !missing.is_empty() {
             let all = &files.get::<InRepository>(&files.repository(parent(path))).0;
@@ -74,8 +74,11 @@ impl Dialects {
     /// Returns the directories of the dialects that share a provider with the one in `directory`, which
     /// has the file at `path`. Of two dialects in the repository, only the second has the other.
     pub(super) fn peers(directory: &Path, path: &Path, files: Files<'_>) -> BTreeSet<PathBuf> {
-        let linked = Self::linked(path, files);
-        let in_repository = &files.get::<InRepository>(&files.repository(directory)).0;
+        let repository = files.repository(directory);
+        // A dialect is below the project that uses it, unless it is the whole repository.
+        let project = if directory == repository { directory } else { parent(directory) };
+        let linked = Self::linked(path, project, files);
+        let in_repository = &files.get::<InRepository>(&repository).0;
         let is_peer = |other: &&PathBuf| {
             let is_later = other.as_path() > directory && in_repository.roots.contains_key(*other);
             *other != directory && !is_later

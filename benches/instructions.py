@@ -44,6 +44,9 @@ def inputs(root):
             path = root / "j" / str(index) / os.path.basename(sample)
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text(pathlib.Path(sample).read_text())
+    # Outside of a repository, `rf` would also list the directories above, whatever they contain.
+    for directory in list(root.iterdir()):
+        (directory / ".git").mkdir()
     check = ["fmt", "--check", "-j1", "."]
     return {
         "start": (["--version"], plain, 0),

@@ -34,6 +34,13 @@ pub(crate) fn wildcard(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, message).help("write `ignore_changes = all`")
 }
 
+/// Reports a list in `ignore_changes` that contains `all`.
+pub(crate) fn all_in_list(list: Span, is_json: bool) -> Diagnostic {
+    let keyword = if is_json { "\"all\"" } else { "all" };
+    Diagnostic::new(NAME, list, "`all` in a list is the name of an attribute")
+        .fix(Fix::risky("write it without a list", [Edit::replace(list, keyword)]))
+}
+
 /// Reports an invalid element of `replace_triggered_by`.
 pub(crate) fn not_a_trigger(span: Span) -> Diagnostic {
     expected(span, "a reference to a resource, with only `count.index` or `each.key` in keys")

@@ -17,6 +17,16 @@ pub(crate) fn contradictory(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, message)
 }
 
+/// Reports a pre-release in `required_version`.
+pub(crate) fn prerelease(span: Span, clause: &str) -> Diagnostic {
+    Diagnostic::new(
+        NAME,
+        span,
+        text::invalid("version constraint", clause, "it names a pre-release"),
+    )
+    .help("name the release; its pre-releases are then accepted too")
+}
+
 /// Reports the `version` of a local or remote module.
 pub(crate) fn without_registry(span: Span, source: Span) -> Diagnostic {
     let message = "only modules from a registry can have a `version`";

@@ -6,16 +6,16 @@ mod names;
 mod requirements;
 
 use super::Role;
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::messages::{
-    conflicting_attributes, invalid_label, missing_attribute, syntax_error, unknown_attribute,
-    unknown_block,
+    conflicting_attributes, duplicate_labels, invalid_label, missing_attribute, syntax_error,
+    unknown_attribute, unknown_block,
 };
 use crate::schema::built_in::{BuiltIn, Visited};
 use crate::schema::match_body::Fault;
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item};
+use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item, Node};
 pub(super) use constants::non_constant;
 pub(crate) use names::RESERVED;
 pub(super) use names::is_provider_name;
@@ -78,6 +78,14 @@ pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
     if document.is_json() && document.text().starts_with('\u{feff}') {
         out.push(syntax_error::byte_order_mark(Span::new(0, 3)));
     }
+    if role == Role::Test {
+        // Only Terraform rejects two `run` blocks with one name.
+        let is_rejected = |found: &Diagnostic| found.lint != duplicate_labels::NAME;
+        out = out
+            .into_iter()
+            .map(|found| if is_rejected(&found) { found } else { found.warning() })
+            .collect();
+    }
     // The block that is overridden can set the attribute.
     out.retain(|found| role != Role::Override || found.lint != missing_attribute::NAME);
     out
@@ -123,6 +131,7 @@ impl<'t> Rules<'_, 't> {
             }
             [outer, "provisioner"] => {
                 self.selected_by_label(block);
+                self.one_source(block);
                 if *outer == "removed" && !body.contents.stands("when") {
                     self.out.push(missing_attribute::missing(
                         block.header,
@@ -158,6 +167,9 @@ impl<'t> Rules<'_, 't> {
             ("provider", "version") | (_, "required_version" | "opentofu") => {
                 self.constant(attribute);
                 self.version(attribute.value, block_type == "provider");
+                if attribute.name.text == "required_version" {
+                    self.only_releases(attribute.value);
+                }
             }
             (_, "provider") => self.provider(attribute.value),
             (_, "providers") => self.providers(attribute),
@@ -236,6 +248,25 @@ impl<'t> Rules<'_, 't> {
             if item.name().text == "enabled" {
                 self.out.push(conflicting_attributes::conflict(&repeated.name, item.name()));
             }
+        }
+    }
+
+    /// Reports a provisioner with two sources. Unlike in a schema, one that is `null` does not count.
+    fn one_source(&mut self, block: &Block<'t>) {
+        let names: &[&str] = match block.labels.first().map(|label| &*label.text) {
+            Some("file") => &["source", "content"],
+            Some("remote-exec") => &["inline", "script", "scripts"],
+            _ => return,
+        };
+        let is_null = |item: &Node<'_>| item.text(item.value_span()) == "null";
+
+        let items = self.document.items_of(0, block.body).iter();
+        let mut sources =
+            items.filter(|item| names.iter().any(|name| item.is(name)) && !is_null(item));
+        if let (Some(first), Some(second)) = (sources.next(), sources.next()) {
+            let is_set = |item: Node<'_>| item.literal().is_some() || item.elements().is_some();
+            let diagnostic = conflicting_attributes::conflict(&first.key(), &second.key());
+            self.out.push(diagnostic.at_most(Severity::error_if(is_set(first) && is_set(second))));
         }
     }
 

@@ -16,7 +16,7 @@ body {
 
   block_header "remote-exec" {
     body {
-      attribute "inline" {}
+      attribute "inline" { at_least_one_of = ["script", "scripts"] }
       attribute "script" {}
       attribute "scripts" {}
       attribute "when" {}
@@ -28,7 +28,7 @@ body {
   block_header "file" {
     body {
       attribute "destination" { required = true }
-      attribute "source" {}
+      attribute "source" { at_least_one_of = ["content"] }
       attribute "content" {}
       attribute "when" {}
       attribute "on_failure" {}

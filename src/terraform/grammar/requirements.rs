@@ -50,6 +50,20 @@ impl<'t> Rules<'_, 't> {
         }
     }
 
+    /// Reports a pre-release in `required_version`.
+    pub(super) fn only_releases(&mut self, value: ValueRef<'t>) {
+        let Some(Name { text, span }) = self.literal(value) else { return };
+        let clauses = Constraint::parse(&text).map(|all| all.clauses).unwrap_or_default();
+        let mut clauses = text.split(',').map(str::trim).zip(&clauses);
+        if let Some((written, clause)) =
+            clauses.find(|(_, clause)| !clause.version.prerelease.is_empty())
+        {
+            // Terraform 0.x accepts it.
+            let severity = Severity::warning_if(clause.version.major == 0);
+            self.out.push(invalid_version::prerelease(span, written).at_most(severity));
+        }
+    }
+
     /// Returns a string that is not a template.
     fn literal(&self, value: ValueRef<'t>) -> Option<Name<'t>> {
         value.string(self.document.text()).filter(|string| !is_template(&string.text))

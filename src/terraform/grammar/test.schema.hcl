@@ -11,8 +11,9 @@ body {
   }
 
   block_header "run" {
-    description = "Step of the test."
-    label_names = ["name"]
+    description   = "Step of the test."
+    label_names   = ["name"]
+    unique_labels = true
     body {
       attribute "command" { description = "`plan` or `apply`." }
       attribute "expect_failures" { description = "Objects whose conditions must fail." }

@@ -77,11 +77,12 @@ impl Checker<'_> {
         reference: &Reference<'_>,
         steps: usize,
     ) {
-        let Some(owner) =
-            self.context.owner.filter(|owner| owner.symbol.kind != SymbolKind::Variable)
-        else {
+        let Some(owner) = self.context.owner else { return };
+        // The validation of a variable has to refer to it.
+        if owner.id == target.id && owner.variable().is_some() {
             return;
-        };
+        }
+
         let span = reference.span_to(steps);
         if owner.id == target.id && target.resource().is_some() {
             if matches!(

@@ -1,8 +1,9 @@
 //! The values that callers and `*.tfvars` files give to variables.
 
+use super::FUNCTIONS;
 use super::checker::Checker;
 use super::context::Evaluation;
-use super::interface::{Forward, Input};
+use super::interface::{Forward, Input, Rejection};
 use crate::messages::{failed_validation, unknown_attribute, wrong_type};
 use crate::schema::evaluate::place;
 use crate::schema::types::fit::Step;
@@ -137,7 +138,10 @@ impl Checker<'_> {
         let value = self
             .assign(attribute, &value.clone().marked(input.marks), &input.constraint)?
             .bounded();
-        let Some(message) = input.rejection(&value, &self.budget) else { return Some(value) };
+        let Some(Rejection { message, .. }) = input.rejection(&value, &FUNCTIONS, &self.budget)
+        else {
+            return Some(value);
+        };
         let is_known = value.is_constant() && !value.all_marks().has(Marks::DEFERRED);
         let certainty = if is_known { Certainty::Always } else { Certainty::Evaluated };
         self.fail(

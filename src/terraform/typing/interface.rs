@@ -1,14 +1,15 @@
 //! What the callers of a module know of it. It is kept when the rest of its types is freed.
 
+use super::Typing;
 use super::cycles::Graph;
 use super::resources::open_object;
-use super::{FUNCTIONS, Typing};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::syntax::document::NodeId;
 use crate::terraform::model::{Declaration, Flavor, Module, SymbolKind};
 use crate::text::shorten;
 use crate::types::{
-    Certainty, Field, Marks, StepBudget, Type, ValidationScope, infer_attribute, infer_constant,
+    Certainty, Field, Functions, Marks, StepBudget, Type, ValidationScope, infer_attribute,
+    infer_constant,
 };
 use std::path::Path;
 use std::rc::Rc;
@@ -114,6 +115,11 @@ impl Interface {
         Some(&self.input(self.find(SymbolKind::Variable, name)?)?.constraint)
     }
 
+    /// Returns the interface of the module that a call runs, if it is local or installed.
+    pub(crate) fn called(&self, call: &Declaration) -> Option<&Self> {
+        self.graph.called(call.id).map(Arc::as_ref)
+    }
+
     /// Returns the type of one instance of the module: the object with its outputs.
     pub(super) fn instance(&self) -> Type {
         if !self.module.is_complete {
@@ -132,31 +138,41 @@ impl Interface {
     }
 }
 
+/// Why a validation does not accept a value.
+pub(super) struct Rejection {
+    pub(super) message: String,
+    /// Whether the condition cannot be evaluated. Otherwise it is false.
+    pub(super) is_failure: bool,
+}
+
 impl Input {
-    /// Returns the message of the first validation that rejects a value of the right type.
-    pub(super) fn rejection(&self, value: &Type, budget: &Rc<StepBudget>) -> Option<String> {
+    /// Returns the result of the first validation that rejects a value of the right type.
+    pub(super) fn rejection(
+        &self,
+        value: &Type,
+        functions: &'static Functions,
+        budget: &Rc<StepBudget>,
+    ) -> Option<Rejection> {
         if !(value.is_present() || value.is_null()) || budget.is_exhausted() {
             return None;
         }
-        self.validations.iter().find_map(|validation| self.validate(validation, value, budget))
+        self.validations
+            .iter()
+            .find_map(|validation| self.validate(validation, value, functions, budget))
     }
 
     fn validate(
         &self,
         validation: &Validation,
         value: &Type,
+        functions: &'static Functions,
         budget: &Rc<StepBudget>,
-    ) -> Option<String> {
+    ) -> Option<Rejection> {
         let block = validation.file.document()?.node(0, validation.block)?;
         let condition = block.attribute("condition")?;
         let infer_with = |value: &Type| {
-            let mut scope = ValidationScope {
-                root: Some("var"),
-                name: &self.name,
-                value,
-                functions: &FUNCTIONS,
-                budget,
-            };
+            let mut scope =
+                ValidationScope { root: Some("var"), name: &self.name, value, functions, budget };
             infer_attribute(&mut scope, condition)
         };
         let result = infer_with(value)?;
@@ -164,15 +180,17 @@ impl Input {
         if result.problems.iter().any(|problem| problem.certainty == Certainty::Always)
             && infer_with(&self.constraint)?.problems.is_empty()
         {
-            return Some(format!("`{}` fails for this value", shorten(condition.word())));
+            let message = format!("`{}` fails for this value", shorten(condition.word()));
+            return Some(Rejection { message, is_failure: true });
         }
         if result.of.as_bool() != Some(false) {
             return None;
         }
         let message = block.attribute("error_message").map(|message| infer_constant(message).of);
-        Some(match message.as_ref().and_then(Type::as_str) {
+        let message = match message.as_ref().and_then(Type::as_str) {
             Some(message) => message.trim().to_owned(),
             None => format!("`{}` is false", shorten(condition.word())),
-        })
+        };
+        Some(Rejection { message, is_failure: false })
     }
 }

@@ -37,9 +37,14 @@ use std::sync::{Arc, LazyLock};
 pub(crate) static FUNCTIONS: LazyLock<Functions> =
     LazyLock::new(|| Functions::new(&[include_str!("functions.txt")]));
 
+/// The same, with a `contains` that rejects `null`, as in OpenTofu and before Terraform 1.16.
+static OLDER_FUNCTIONS: LazyLock<Functions> = LazyLock::new(|| {
+    Functions::new(&[include_str!("functions.txt"), "contains(list: any, value: any) -> bool"])
+});
+
 /// The types of a module, and the mistakes in its values.
 pub(crate) struct Typing {
-    interface: Arc<Interface>,
+    pub(crate) interface: Arc<Interface>,
     pub(crate) types: TypeTable,
     /// The definition by its provider for each declaration that is a known resource.
     pub(crate) schemas: Vec<Option<Arc<Member>>>,

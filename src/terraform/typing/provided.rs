@@ -3,8 +3,8 @@
 use super::checker::Checker;
 use super::inputs::conversion;
 use super::resources::open_object;
-use crate::diagnostic::Diagnostic;
-use crate::messages::{exposed_value, missing_attribute, unknown_attribute};
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::messages::{exposed_value, invalid_address, missing_attribute, unknown_attribute};
 use crate::providers::{Leaf, Member, flag};
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Repetition, SymbolKind, callers};
@@ -171,12 +171,21 @@ impl<'m> Checker<'m> {
 
     /// Checks the paths in `ignore_changes`, which can be quoted.
     pub(super) fn check_ignored_changes(&mut self, list: Node<'m>) {
-        let Some(resource) = self.context.owner.and_then(|owner| self.bindings.of_resource(owner))
-        else {
-            return;
-        };
+        self.file = list.file;
+        let paths = list.elements().unwrap_or_default();
+        let resource = self.context.owner.and_then(|owner| self.bindings.of_resource(owner));
+        if paths.iter().any(|path| list.text(path.span()).trim_matches('"') == "all")
+            && resource.is_none_or(|resource| resource.member.get("all").is_none())
+        {
+            // A few resources have an attribute with this name.
+            let severity = Severity::error_if(resource.is_some());
+            let diagnostic = invalid_address::all_in_list(list.value_span(), list.is_json());
+            return self.report(diagnostic.at_most(severity));
+        }
+        let Some(resource) = resource else { return };
+
         let mut scope = ResourceScope { resource, found: Vec::new() };
-        for path in list.elements().unwrap_or_default() {
+        for path in paths {
             let is_attribute =
                 resource.member.get(list.text(path.span()).trim_matches('"')).is_some();
             if !is_attribute
@@ -186,7 +195,6 @@ impl<'m> Checker<'m> {
                 infer_tree(&mut scope, &tree);
             }
         }
-        self.file = list.file;
         for diagnostic in scope.found {
             self.report(diagnostic);
         }

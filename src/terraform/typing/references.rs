@@ -10,11 +10,11 @@ use crate::messages::unknown_attribute;
 use crate::omission::OmissionKind;
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::terraform::model::{SymbolKind, callers};
+use crate::terraform::model::{Module, SymbolKind, callers, reachable};
 use crate::terraform::providers;
 use crate::types::{File, Functions, Marks, Problem, Reference, Scope, StepBudget, Type};
 use hcl_edit::expr::FuncCall;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 /// Stand-ins for `path.module` and `path.root` in a [`Type::path`].
@@ -223,14 +223,27 @@ impl Checker<'_> {
         if relative.contains('\\') || self.context.section == Section::Test {
             return None;
         }
-        let starts_here = || start == MODULE || callers(directory, self.files).is_empty();
-        match self.files.locate(directory, Path::new(relative.trim_start_matches('/'))) {
-            None => starts_here().then_some(File::Missing),
-            Some((path, EntryKind::File)) if read && starts_here() => {
-                Some(File::Template(self.files.get(&path)))
-            }
+        let relative = Path::new(relative.trim_start_matches('/'));
+        if start == ROOT && !callers(directory, self.files).is_empty() {
+            return self.is_missing_in_all_roots(relative).then_some(File::Missing);
+        }
+        match self.files.locate(directory, relative) {
+            None => Some(File::Missing),
+            Some((path, EntryKind::File)) if read => Some(File::Template(self.files.get(&path))),
             Some(_) => None,
         }
+    }
+
+    /// Checks whether a path leads nowhere from any root module that runs this one.
+    fn is_missing_in_all_roots(&self, relative: &Path) -> bool {
+        let files = self.files;
+        let is_root = |directory: &&PathBuf| {
+            callers(directory, files).is_empty()
+                || files.get::<Module>(directory).has_backend()
+                || (self.module.is_deployed && **directory == self.module.directory)
+        };
+        let users = reachable(&self.module.directory, |directory| callers(directory, files));
+        users.iter().filter(is_root).all(|root| files.locate(root, relative).is_none())
     }
 }
 

@@ -7,7 +7,7 @@ use crate::diagnostic::Diagnostic;
 use crate::eval::Number;
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::{exposed_value, invalid_repetition};
-use crate::syntax::document::Node;
+use crate::syntax::document::{Node, ValueTree};
 use crate::terraform::model::{Declaration, Repetition};
 use crate::types::{
     Access, Certainty, Collection, Field, Marks, Problem, Reference, Shape, Type, convert,
@@ -25,6 +25,13 @@ fn is_guard(value: &Type) -> bool {
     value.marks().has(Marks::GUARD)
         || value.length() == Some(0)
         || value.as_number().is_some_and(Number::is_zero)
+}
+
+fn is_try(attribute: Node<'_>) -> bool {
+    let is_call = |tree: ValueTree<'_>| {
+        tree.expression().as_func_call().is_some_and(|call| call.name.name.as_str() == "try")
+    };
+    attribute.tree().is_some_and(is_call)
 }
 
 /// Checks whether native syntax can be added around a value.
@@ -117,7 +124,12 @@ impl<'m> Checker<'m> {
             );
         }
         self.context.limit(match Certainty::of(&value) {
+            // The content cannot rely on an argument of `try` that is known to fail, since it would not be used.
+            _ if is_guard(&value) && value.length() != Some(0) && is_try(for_each) => {
+                Evaluation::Sometimes
+            }
             _ if is_guard(&value) => Evaluation::Guarded,
+
             Certainty::Always if value.is_present() => Evaluation::Validated,
             _ => Evaluation::Sometimes,
         });

@@ -1,8 +1,9 @@
 //! The declarations of variables: their types, defaults and validations.
 
+use super::OLDER_FUNCTIONS;
 use super::checker::{Checker, find, flag};
 use super::context::Section;
-use super::interface::{Input, Validation};
+use super::interface::{Input, Rejection, Validation};
 use crate::messages::{failed_validation, invalid_type, wrong_type};
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
@@ -79,10 +80,15 @@ impl<'m> Checker<'m> {
         if given.is_null() && !input.is_nullable {
             self.report(wrong_type::not_nullable(default.value_span(), &input.name));
         }
-        // An empty default that fails a validation is a way to require a value.
+        // An empty default for which a condition is false is a way to require a value.
         let is_empty = given.is_null() || given.as_str() == Some("") || given.length() == Some(0);
-        let value = self.assign(default, &given, &input.constraint).filter(|_| !is_empty);
-        if let Some(message) = value.and_then(|value| input.rejection(&value, &self.budget)) {
+        let value = self
+            .assign(default, &given, &input.constraint)
+            .filter(|_| !input.validations.is_empty());
+        if let Some(Rejection { message, is_failure }) =
+            value.and_then(|value| input.rejection(&value, &OLDER_FUNCTIONS, &self.budget))
+            && (is_failure || !is_empty)
+        {
             self.report(
                 failed_validation::failed(default.value_span(), &input.name, &message).warning(),
             );

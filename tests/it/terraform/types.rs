@@ -102,6 +102,12 @@ fn iterators_of_dynamic_blocks_have_types() {
         ("for_each = var.users; iterator = path; content { a = path.value.name }", "nothing"),
         ("for_each = local.none; content { a = local.none[0] }", "nothing"),
         ("for_each = var.users; content { a = rule.value.id }", "warning unknown-attribute"),
+        (
+            "for_each = try(var.anything.a, []); content { a = rule.name }",
+            "warning unknown-attribute",
+        ),
+        ("for_each = try(local.none[0], []); content { a = local.none[0] }", "nothing"),
+        ("for_each = can(var.anything.a) ? [1] : []; content { a = local.none[0] }", "nothing"),
         ("for_each = [1]; content { a = rule.name }", "error unknown-attribute"),
         ("for_each = var.users; content { a = each.value }", "warning invalid-reference"),
         ("for_each = var.on; content {}", "error invalid-repetition"),

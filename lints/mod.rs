@@ -127,7 +127,14 @@ catalogue! {
     unpinned_module
     missing_file + messages
     empty_collection_comparison
+        mismatched_comparison
+    reference_in_string
+    ineffective_try
+    dropped_attribute
+    unstable_argument
+    redundant_ignore_changes
     invalid_task_size
+
     skipped_file + messages
     // deprecated
     deprecated_block + messages

@@ -14,6 +14,7 @@ pub(crate) mod grammar;
 pub(crate) mod model;
 pub(crate) mod pass;
 pub(crate) mod providers;
+pub(crate) mod typed_pass;
 pub(crate) mod typing;
 pub(crate) mod variable_setters;
 

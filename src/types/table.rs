@@ -3,7 +3,7 @@
 use super::Type;
 use super::unify::common;
 use crate::span::Span;
-use foldhash::HashMap;
+use foldhash::{HashMap, HashMapExt};
 use smallvec::SmallVec;
 use std::sync::OnceLock;
 
@@ -44,7 +44,7 @@ impl TypeTable {
     /// Returns the type of the expression at `span`. In a loop, it is what all rounds have in common.
     pub(crate) fn get(&self, file: usize, span: Span) -> Option<Type> {
         let index = self.index.get_or_init(|| {
-            let mut index: HashMap<_, SmallVec<_>> = HashMap::default();
+            let mut index: HashMap<_, SmallVec<_>> = HashMap::with_capacity(self.recorded.len());
             for (position, typed) in self.recorded.iter().enumerate() {
                 index.entry(typed.place).or_default().push(position);
             }

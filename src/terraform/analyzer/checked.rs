@@ -16,8 +16,10 @@ use crate::terraform::checks;
 use crate::terraform::fix_pass::{FixContext, FixPass};
 use crate::terraform::model::{Gap, Module, ModuleFile, References, Sources, SymbolKind, callers};
 use crate::terraform::pass::{ModulePass, ModuleQueries};
+use crate::terraform::typed_pass::{TypedContext, TypedPass};
 use crate::terraform::typing::Interface;
 use foldhash::HashSet;
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::Arc;
@@ -141,13 +143,26 @@ impl CheckedModule {
         });
         let mut found = passes.run_on_unit(Family::Terraform, &valid.collect::<Vec<_>>(), queries);
         let needs_checks = passes.need_analysis_of(Family::Terraform, files);
-        if !needs_checks && passes.of_type::<ModulePass>().next().is_none() {
+        let has_passes = passes.of_type::<ModulePass>().next().is_some()
+            || passes.of_type::<TypedPass>().next().is_some();
+        if !needs_checks && !has_passes {
             return found;
         }
         let fragment = as_fragment(queries, &mut found);
         let module = fragment.as_ref().unwrap_or(sources.module);
         for (lint, pass) in passes.of_type::<ModulePass>() {
             found.extend(pass.run(module, queries, passes.options_of(lint)));
+        }
+        for (_, TypedPass(check)) in passes.of_type() {
+            let context = TypedContext {
+                module,
+                sources,
+                references: queries.references(),
+                typing: queries.typing(),
+                found: RefCell::default(),
+            };
+            check(&context);
+            found.extend(context.found.into_inner());
         }
         if needs_checks {
             omissions::add_all(module, queries, &mut self.omissions);

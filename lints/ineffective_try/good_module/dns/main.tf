@@ -1,0 +1,4 @@
+output "zone" {
+  description = "Name of the zone."
+  value       = "example.com"
+}

@@ -1,0 +1,154 @@
+//! `ineffective-try`: an argument of `try` that fails for every input.
+
+use crate::diagnostic::Diagnostic;
+use crate::edit::Fix;
+use crate::lint::declare_lint;
+use crate::suggest::similar_name;
+use crate::syntax::document::ValueTree;
+use crate::terraform::model::SymbolKind;
+use crate::terraform::typed_pass::{TypedContext, TypedPass};
+use crate::types::Shape;
+use hcl_edit::expr::{Expression, FuncCall, TraversalOperator};
+use hcl_edit::visit::{Visit, visit_func_call};
+use hcl_edit::{Decorated, Ident};
+
+declare_lint! {
+    name: "ineffective-try",
+    group: Suspicious,
+    summary: "argument of `try` that always fails",
+    languages: [Terraform],
+    fix: Unsafe,
+    passes: [TypedPass(check)],
+}
+
+const LABEL: &str = "this always fails, so `try` never uses it";
+
+fn check(context: &TypedContext<'_>) {
+    // An override file that is not there yet can change any type.
+    if !context.module.is_complete {
+        return;
+    }
+    for (file, _) in context.module.configuration() {
+        let Some(document) = context.sources.valid_document(file) else { continue };
+        document.visit_trees(
+            |source| source.contains("try("),
+            |tree| Calls { context, file, tree }.visit_expr(tree.expression()),
+        );
+    }
+}
+
+/// A reference to a variable or a module call.
+struct Reference<'e> {
+    root: &'e str,
+    name: &'e str,
+    steps: &'e [Decorated<TraversalOperator>],
+}
+
+impl<'e> Reference<'e> {
+    fn of(expression: &'e Expression) -> Option<Self> {
+        let traversal = expression.as_traversal()?;
+        let (first, steps) = traversal.operators.split_first()?;
+        let TraversalOperator::GetAttr(name) = first.value() else { return None };
+        Some(Self { root: traversal.expr.as_variable()?.as_str(), name: name.as_str(), steps })
+    }
+
+    /// Checks whether both name the same value, and only one of them has indexes.
+    fn is_other_spelling_of(&self, other: &Self) -> bool {
+        self.root == other.root
+            && self.name == other.name
+            && self.steps.len() != other.steps.len()
+            && self.attributes().eq(other.attributes())
+    }
+
+    fn attributes(&self) -> impl Iterator<Item = &str> {
+        self.steps.iter().filter_map(|step| match step.value() {
+            TraversalOperator::GetAttr(name) => Some(name.as_str()),
+            _ => None,
+        })
+    }
+}
+
+struct Calls<'a> {
+    context: &'a TypedContext<'a>,
+    file: usize,
+    tree: &'a ValueTree<'a>,
+}
+
+impl Calls<'_> {
+    fn check_try(&self, call: &FuncCall) {
+        let references: Vec<_> = call.args.iter().filter_map(Reference::of).collect();
+        for reference in &references {
+            let diagnostic = match reference.root {
+                "var" => self.undeclared_attribute(reference),
+                "module" => self.index_of_single_instance(reference),
+                _ => None,
+            };
+            if let Some(diagnostic) = diagnostic
+                && !references.iter().any(|other| reference.is_other_spelling_of(other))
+            {
+                self.context.report(self.file, diagnostic.label(LABEL));
+            }
+        }
+    }
+
+    fn undeclared_attribute(&self, reference: &Reference<'_>) -> Option<Diagnostic> {
+        let mut of = self.context.interface().variable_type(reference.name)?;
+        for step in reference.steps {
+            of = match (of.shape(), step.value()) {
+                (Shape::Object(_), TraversalOperator::GetAttr(name)) => {
+                    let Some(field) = of.field(name) else {
+                        return Some(self.unknown_attribute(reference.name, name, &of.names()));
+                    };
+                    field
+                }
+                (Shape::Collection(_, elements), TraversalOperator::Index(_)) => &elements.of,
+                (Shape::Collection(kind, elements), TraversalOperator::GetAttr(_))
+                    if kind.is_keyed() =>
+                {
+                    &elements.of
+                }
+                _ => return None,
+            };
+        }
+        None
+    }
+
+    fn unknown_attribute(
+        &self,
+        variable: &str,
+        name: &Decorated<Ident>,
+        known: &[&str],
+    ) -> Diagnostic {
+        let span = self.tree.span_of(name);
+        let name = name.as_str();
+        let message = format!("the type of `var.{variable}` has no attribute `{name}` here");
+        let diagnostic = Diagnostic::new(NAME, span, message);
+        match similar_name(name, known) {
+            Some(suggestion) => diagnostic.fix(Fix::rename(span, suggestion)),
+            None => diagnostic.help("add it to the type with `optional`, or remove this argument"),
+        }
+    }
+
+    fn index_of_single_instance(&self, reference: &Reference<'_>) -> Option<Diagnostic> {
+        let module = self.context.module;
+        let call = module.named(SymbolKind::Module, &[reference.name])?;
+        let index = reference.steps.first()?;
+        let is_number = matches!(
+            index.value(),
+            TraversalOperator::Index(Expression::Number(_)) | TraversalOperator::LegacyIndex(_)
+        );
+        (is_number && call.repetition.is_none() && module.is_reliable(call)).then(|| {
+            let message = format!("`{}` has no `count`", call.symbol.address);
+            Diagnostic::new(NAME, self.tree.span_of(index), message).help("remove the index")
+        })
+    }
+}
+
+impl Visit for Calls<'_> {
+    fn visit_func_call(&mut self, node: &FuncCall) {
+        if node.name.namespace.is_empty() && node.name.name.as_str() == "try" {
+            self.check_try(node);
+        }
+        visit_func_call(self, node);
+    }
+}

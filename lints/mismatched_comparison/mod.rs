@@ -1,0 +1,74 @@
+//! `mismatched-comparison`: `==` or `!=` between a bool, a number and a string.
+
+use crate::analysis::{UnitContext, UnitPass};
+use crate::diagnostic::Diagnostic;
+use crate::lint::declare_lint;
+use crate::syntax::document::ValueTree;
+use crate::types::{Marks, Type};
+use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
+use hcl_edit::visit::{Visit, visit_binary_op};
+use memchr::memmem::Finder;
+use std::sync::LazyLock;
+
+declare_lint! {
+    name: "mismatched-comparison",
+    group: Suspicious,
+    summary: "comparison of a bool, a number or a string with another type",
+    languages: [Terraform],
+    passes: [UnitPass(check)],
+}
+
+fn check(context: &UnitContext<'_>) {
+    context.visit_values(may_compare, |file, tree| {
+        Comparisons { context, file, tree }.visit_expr(tree.expression());
+    });
+}
+
+/// Checks quickly whether a text has `==` or `!=`.
+fn may_compare(source: &str) -> bool {
+    static OPERATORS: LazyLock<[Finder<'_>; 2]> = LazyLock::new(|| ["==", "!="].map(Finder::new));
+    OPERATORS.iter().any(|operator| operator.find(source.as_bytes()).is_some())
+}
+
+struct Comparisons<'a> {
+    context: &'a UnitContext<'a>,
+    file: usize,
+    tree: &'a ValueTree<'a>,
+}
+
+impl Comparisons<'_> {
+    /// Returns the type of an operand, if it is certainly a bool, a number or a string.
+    fn primitive(&self, operand: &Expression) -> Option<Type> {
+        let of = self.context.type_at(self.file, self.tree.span_of(operand));
+        (of.is_primitive() && !of.is_null() && !of.marks().has(Marks::DEFERRED)).then_some(of)
+    }
+
+    fn check(&self, comparison: &BinaryOp) -> Option<Diagnostic> {
+        let result = match comparison.operator.value() {
+            BinaryOperator::Eq => "false",
+            BinaryOperator::NotEq => "true",
+            _ => return None,
+        };
+        let BinaryOp { lhs_expr, rhs_expr, .. } = comparison;
+        if lhs_expr.is_null() || rhs_expr.is_null() {
+            return None;
+        }
+        let left = self.primitive(lhs_expr)?.noun();
+        let right = self.primitive(rhs_expr)?.noun();
+        (left != right).then(|| {
+            let span = self.tree.span_of(lhs_expr).to(self.tree.span_of(rhs_expr));
+            Diagnostic::new(NAME, span, format!("{left} is never equal to {right}"))
+                .label(format!("this is always {result}"))
+                .help("give both sides the same type; to test whether a value is set, compare it with `null`")
+        })
+    }
+}
+
+impl Visit for Comparisons<'_> {
+    fn visit_binary_op(&mut self, node: &BinaryOp) {
+        if let Some(diagnostic) = self.check(node) {
+            self.context.report(self.file, diagnostic);
+        }
+        visit_binary_op(self, node);
+    }
+}

@@ -1,0 +1,18 @@
+variable "zone" {
+  description = "var.zone"
+  type        = string
+}
+
+resource "terraform_data" "network" {
+  input = { "var.zone" = var.zone, description = "var.zone" }
+}
+
+output "texts" {
+  description = "var.zone"
+  value = [
+    "terraform_data.network",
+    "var.region",
+    "var.zone is required",
+    terraform_data.network.output["var.zone"],
+  ]
+}

@@ -1,0 +1,137 @@
+//! `reference-in-string`: a string that spells a reference.
+
+use crate::diagnostic::Diagnostic;
+use crate::edit::Fix;
+use crate::lint::declare_lint;
+use crate::syntax::document::{Document, Node, ValueRef};
+use crate::syntax::token::{Token, TokenKind};
+use crate::terraform::model::{Declaration, Module, SymbolKind};
+use crate::terraform::typed_pass::{TypedContext, TypedPass};
+
+declare_lint! {
+    name: "reference-in-string",
+    group: Suspicious,
+    summary: "string that spells a reference",
+    languages: [Terraform],
+    fix: Unsafe,
+    passes: [TypedPass(check)],
+}
+
+/// Names of items that contain addresses. `quoted-reference` reports quotes in them.
+const ADDRESSES: [&str; 4] = ["depends_on", "lifecycle", "provider", "providers"];
+
+/// Ends of the names of arguments and keys whose values are text for people.
+const PROSE: [&str; 3] = ["comment", "description", "message"];
+
+fn check(context: &TypedContext<'_>) {
+    let files = 0..context.module.files.len();
+    if !files
+        .filter_map(|file| context.sources.valid_document(file))
+        .any(|document| spells_symbol(context.module, document))
+    {
+        return;
+    }
+    let declarations = context.module.declarations.iter();
+    // The default of a variable cannot refer to anything.
+    for owner in declarations.filter(|declaration| declaration.variable().is_none()) {
+        for node in context.sources.nodes(owner).filter(|node| !node.is_json()) {
+            check_item(context, owner, node);
+        }
+    }
+}
+
+/// Checks quickly whether any text in quotes spells a reference.
+fn spells_symbol(module: &Module, document: Document<'_>) -> bool {
+    let Document::Native { text, tokens, .. } = document else { return false };
+    let mut strings = tokens.iter().filter(|token| token.kind == TokenKind::QuotedText);
+    strings.any(|string| spelled_symbol(module, string.text(text)).is_some())
+}
+
+fn check_item(context: &TypedContext<'_>, owner: &Declaration, outermost: Node<'_>) {
+    let mut left = vec![outermost];
+    while let Some(item) = left.pop() {
+        let Some(ValueRef::Native(tokens)) = item.value() else {
+            left.extend(
+                item.items().iter().filter(|item| !ADDRESSES.iter().any(|name| item.is(name))),
+            );
+            continue;
+        };
+        for (at, string) in tokens.windows(3).enumerate() {
+            if let [open, content, close] = string
+                && open.kind == TokenKind::OpenQuote
+                && close.kind == TokenKind::CloseQuote
+                && let text = item.text(content.span)
+                && let Some(target) = spelled_symbol(context.module, text)
+                && target.id != owner.id
+                && !is_key(&tokens[..at], &tokens[at + 3..])
+                && !is_prose(item, &tokens[..at])
+            {
+                let span = open.span.to(close.span);
+                let diagnostic = Diagnostic::new(NAME, span, format!("`{text}` is in quotes"))
+                    .label(format!(
+                        "this is text, and not the value of the {}",
+                        target.symbol.kind.noun()
+                    ))
+                    .fix(Fix::unquote(span, text));
+                context.report(item.file, diagnostic);
+            }
+        }
+    }
+}
+
+/// Returns the declaration that a text would refer to. The address of a resource or a module call
+/// without an attribute is often meant as its name.
+fn spelled_symbol<'m>(module: &'m Module, text: &str) -> Option<&'m Declaration> {
+    let root_length =
+        text.bytes().position(|byte| !matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'))?;
+    let (root, rest) = text.split_at(root_length);
+    let rest = rest.strip_prefix('.')?;
+
+    let (kind, path) = match root {
+        "var" => (SymbolKind::Variable, rest),
+        "local" => (SymbolKind::Local, rest),
+        "module" => (SymbolKind::Module, rest),
+        "data" => (SymbolKind::Data, rest),
+        _ if root.contains('_') => (SymbolKind::Resource, text),
+        _ => return None,
+    };
+    let names = path.split('.').map(name_of_step).collect::<Option<Vec<&str>>>()?;
+    let (address, needs_attribute) = match kind {
+        SymbolKind::Variable | SymbolKind::Local => (names.get(..1)?, false),
+        SymbolKind::Module => (names.get(..1)?, true),
+        _ => (names.get(..2)?, true),
+    };
+    module.named(kind, address).filter(|_| !needs_attribute || names.len() > address.len())
+}
+
+/// Returns the name in `name`, `name[0]` or `name[*]`.
+fn name_of_step(step: &str) -> Option<&str> {
+    let name = match step.strip_suffix(']').and_then(|step| step.split_once('[')) {
+        Some((name, index)) if index == "*" || index.parse::<usize>().is_ok() => name,
+        _ => step,
+    };
+    hcl_edit::Ident::try_new(name).is_ok().then_some(name)
+}
+
+/// Checks whether the string between these tokens is the key of an object, or an index.
+fn is_key(before: &[Token], after: &[Token]) -> bool {
+    use TokenKind::{CloseBracket, CloseParen, Colon, Equal, Identifier, OpenBracket, Question};
+    match (before, after.first().map(|next| next.kind)) {
+        (_, Some(Equal)) => true,
+        ([.., last], Some(Colon)) => last.kind != Question,
+        ([.., indexed, last], Some(CloseBracket)) => {
+            last.kind == OpenBracket
+                && matches!(indexed.kind, Identifier | CloseBracket | CloseParen)
+        }
+        _ => false,
+    }
+}
+
+/// Checks whether the string after the tokens `before` in an attribute is a description or a message.
+fn is_prose(attribute: Node<'_>, before: &[Token]) -> bool {
+    let name = match before {
+        [.., key, last] if last.kind == TokenKind::Equal => attribute.text(key.span),
+        _ => attribute.text(attribute.name_span()),
+    };
+    PROSE.iter().any(|end| name.to_lowercase().ends_with(end))
+}

@@ -1,0 +1,14 @@
+resource "aws_sqs_queue" "jobs" {
+  name = "jobs-${uuid()}"
+  tags = { Created = formatdate("YYYY", timestamp()) }
+
+  lifecycle {
+    ignore_changes = [name_prefix]
+  }
+}
+
+resource "aws_instance" "web" {
+  root_block_device {
+    tags = { Created = timestamp() }
+  }
+}

@@ -1,0 +1,42 @@
+//! Passes that read the syntax of the declarations of a module, together with their types.
+
+use super::model::{Declaration, Module, References, Sources};
+use super::typing::{Interface, Typing};
+use crate::analysis::Pass;
+use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::providers::Member;
+use std::cell::RefCell;
+
+/// Checks a module after its types are inferred.
+pub(crate) struct TypedPass(pub(crate) fn(&TypedContext<'_>));
+
+impl Pass for TypedPass {
+    fn reads_unit(&self) -> bool {
+        true
+    }
+}
+
+/// What a [`TypedPass`] can ask, and where it reports.
+pub(crate) struct TypedContext<'a> {
+    pub(crate) module: &'a Module,
+    pub(crate) sources: &'a Sources<'a>,
+    pub(crate) references: &'a References,
+    pub(super) typing: &'a Typing,
+    pub(super) found: RefCell<Vec<FileDiagnostic>>,
+}
+
+impl TypedContext<'_> {
+    /// Returns the types of the variables, also of those in called modules.
+    pub(crate) fn interface(&self) -> &Interface {
+        &self.typing.interface
+    }
+
+    /// Returns the definition of a resource by its provider, if that is known.
+    pub(crate) fn schema(&self, resource: &Declaration) -> Option<&Member> {
+        self.typing.schemas[resource.id].as_deref()
+    }
+
+    pub(crate) fn report(&self, file: usize, diagnostic: Diagnostic) {
+        self.found.borrow_mut().push(FileDiagnostic { file, diagnostic });
+    }
+}

@@ -134,7 +134,6 @@ catalogue! {
     unstable_argument
     redundant_ignore_changes
     invalid_task_size
-
     skipped_file + messages
     // deprecated
     deprecated_block + messages

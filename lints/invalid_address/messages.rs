@@ -24,8 +24,7 @@ pub(crate) fn not_a_list(span: Span, name: &str, is_element: bool) -> Diagnostic
 /// Reports quotes around an address or a keyword.
 pub(crate) fn quoted(name: &Name<'_>) -> Diagnostic {
     let message = format!("`{}` must not be quoted here", name.text);
-    Diagnostic::new(NAME, name.span, message)
-        .fix(Fix::risky("remove the quotes", [Edit::replace(name.span, name.text.trim())]))
+    Diagnostic::new(NAME, name.span, message).fix(Fix::unquote(name.span, name.text.trim()))
 }
 
 /// Reports `"*"` in `ignore_changes`.

@@ -86,7 +86,6 @@ fn spelled_symbol<'m>(module: &'m Module, text: &str) -> Option<&'m Declaration>
         text.bytes().position(|byte| !matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'))?;
     let (root, rest) = text.split_at(root_length);
     let rest = rest.strip_prefix('.')?;
-
     let (kind, path) = match root {
         "var" => (SymbolKind::Variable, rest),
         "local" => (SymbolKind::Local, rest),

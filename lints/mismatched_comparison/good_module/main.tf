@@ -18,3 +18,9 @@ output "tests" {
     [for value in [1, "a"] : value == "a"],
   ]
 }
+
+# Terraform only learns the type of `each.value` in a plan.
+resource "terraform_data" "server" {
+  for_each = { web = var.port }
+  input    = each.value == "80"
+}

@@ -30,3 +30,10 @@ resource "aws_api_gateway_deployment" "api" {
 resource "terraform_data" "always" {
   input = uuid()
 }
+
+resource "aws_ssm_parameter" "token" {
+  name             = "token"
+  type             = "SecureString"
+  value_wo         = uuid()
+  value_wo_version = 1
+}

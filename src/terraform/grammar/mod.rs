@@ -259,7 +259,6 @@ impl<'t> Rules<'_, 't> {
             _ => return,
         };
         let is_null = |item: &Node<'_>| item.text(item.value_span()) == "null";
-
         let items = self.document.items_of(0, block.body).iter();
         let mut sources =
             items.filter(|item| names.iter().any(|name| item.is(name)) && !is_null(item));

@@ -82,7 +82,6 @@ impl Checker<'_> {
         if owner.id == target.id && owner.variable().is_some() {
             return;
         }
-
         let span = reference.span_to(steps);
         if owner.id == target.id && target.resource().is_some() {
             if matches!(

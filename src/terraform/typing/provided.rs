@@ -183,7 +183,6 @@ impl<'m> Checker<'m> {
             return self.report(diagnostic.at_most(severity));
         }
         let Some(resource) = resource else { return };
-
         let mut scope = ResourceScope { resource, found: Vec::new() };
         for path in paths {
             let is_attribute =

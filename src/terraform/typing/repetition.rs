@@ -124,12 +124,11 @@ impl<'m> Checker<'m> {
             );
         }
         self.context.limit(match Certainty::of(&value) {
-            // The content cannot rely on an argument of `try` that is known to fail, since it would not be used.
+            // `try` only hides failures in its arguments, not those in the content.
             _ if is_guard(&value) && value.length() != Some(0) && is_try(for_each) => {
                 Evaluation::Sometimes
             }
             _ if is_guard(&value) => Evaluation::Guarded,
-
             Certainty::Always if value.is_present() => Evaluation::Validated,
             _ => Evaluation::Sometimes,
         });

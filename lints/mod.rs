@@ -79,6 +79,7 @@ catalogue! {
     invalid_type + messages
     invalid_template + messages
     invalid_repetition + messages
+    missing_instance + messages
     reference_cycle + messages
     exposed_value + messages
     non_constant_value + messages
@@ -127,9 +128,10 @@ catalogue! {
     unpinned_module
     missing_file + messages
     empty_collection_comparison
-        mismatched_comparison
+    mismatched_comparison
     reference_in_string
     ineffective_try
+    late_repetition + messages
     dropped_attribute
     unstable_argument
     redundant_ignore_changes

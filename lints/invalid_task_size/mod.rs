@@ -94,6 +94,6 @@ fn whole_number<'a>(
 ) -> Option<(Node<'a>, usize)> {
     let attribute = task.attribute(name)?;
     let value = convert(&context.value_of(attribute), &Type::NUMBER).ok()?;
-    let number = value.as_number().filter(|_| !value.marks().has(Marks::SENSITIVE))?;
+    let number = value.as_number().filter(|_| !value.marks().has(Marks::SECRET))?;
     Some((attribute, number.as_index()?))
 }

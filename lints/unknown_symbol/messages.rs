@@ -117,3 +117,9 @@ pub(crate) fn unknown(
 pub(crate) fn unavailable(span: Span, name: &str, help: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{name}` is not available here")).help(help)
 }
+
+/// Reports the name of a `run` block that a test file does not have.
+pub(crate) fn run(span: Span, name: &str, suggestion: Option<&str>) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("unknown run `{name}`"))
+        .fix_if_any(suggestion.map(|suggestion| Fix::rename(span, suggestion)))
+}

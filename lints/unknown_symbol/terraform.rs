@@ -6,9 +6,10 @@ use crate::edit::Fix;
 use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::{Budget, did_you_mean, similar_name};
 use crate::terraform::model::{
-    Absence, Declaration, Module, Place, Reference, Symbol, SymbolKind as Kind, Usage,
+    Absence, Declaration, Module, Place, Reference, Role, Symbol, SymbolKind as Kind, Usage,
 };
 use crate::terraform::pass::ModuleContext;
+use crate::text::find_word;
 use foldhash::HashMap;
 
 pub(super) fn check(context: &ModuleContext<'_>) {
@@ -53,6 +54,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
             report(file, out_of_scope(reference));
         }
     }
+    check_test_targets(context, &mut budget);
     for required in references.required_outputs(module) {
         // Inference reports the outputs that an installed module does not have.
         let is_local =
@@ -63,6 +65,26 @@ pub(super) fn check(context: &ModuleContext<'_>) {
                 unknown_output(&called, required.call, required.output, &mut budget)
         {
             report(required.file, found.at_most(Severity::warning_if(required.is_dependency)));
+        }
+    }
+}
+
+/// Reports the targets of overrides and plans in tests that do not exist. Terraform only warns of them.
+fn check_test_targets(context: &ModuleContext<'_>, budget: &mut Budget) {
+    let module = context.module;
+    for (file, found) in context.references().files.iter().enumerate() {
+        // The targets in a file of mocks, or in a test that runs other modules, can be in those.
+        let has_run = || find_word(&context.text(file), "run").is_some();
+        if module.files[file].role != Role::Test || !found.runs.is_empty() || !has_run() {
+            continue;
+        }
+        for reference in found.references.iter().filter(|found| found.usage == Usage::Address) {
+            let symbol = &reference.symbol;
+            if module.symbol(&symbol.address).is_none()
+                && module.absence(symbol.name()) == Absence::Certain
+            {
+                context.report(file, unknown(module, reference, budget).warning());
+            }
         }
     }
 }

@@ -21,11 +21,11 @@ pub(crate) fn in_expression(span: Span, subject: &dyn Display, reason: &str) -> 
     Diagnostic::new(NAME, span, format!("wrong type for {subject}: {reason}"))
 }
 
-/// Reports the results of a conditional, whose types are `yes` and `no`.
-pub(crate) fn branches(span: Span, yes: &dyn Display, no: &dyn Display) -> Diagnostic {
-    let [yes, no] = [yes, no].map(|of| shorten(&of.to_string()));
+/// Reports the results of a conditional, with their types if they may be shown.
+pub(crate) fn branches(span: Span, types: Option<[&impl Display; 2]>) -> Diagnostic {
+    let types = types.map(|types| types.map(|of| shorten(&of.to_string())));
     Diagnostic::new(NAME, span, "the results of this conditional have incompatible types")
-        .label(format!("`{yes}` and `{no}`"))
+        .label(types.map(|[yes, no]| format!("`{yes}` and `{no}`")).unwrap_or_default())
 }
 
 /// Reports `null` as the value of a variable with `nullable = false`.

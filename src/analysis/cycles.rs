@@ -133,6 +133,43 @@ pub(crate) fn components<V: Clone + Eq + Hash>(
     numbers
 }
 
+/// The vertices of a graph, each after those that it has an edge to, except for edges that close a cycle.
+pub(crate) struct Order {
+    pub(crate) vertices: Vec<usize>,
+    pub(crate) has_cycle: bool,
+}
+
+/// Orders the vertices `0..count`, without recursion.
+pub(crate) fn dependencies_first<I: Iterator<Item = usize>>(
+    count: usize,
+    targets_of: impl Fn(usize) -> I,
+) -> Order {
+    let mut order = Order { vertices: Vec::with_capacity(count), has_cycle: false };
+    let mut is_started = vec![false; count];
+    let mut is_done = vec![false; count];
+    let mut path = Vec::new();
+    for start in 0..count {
+        if !std::mem::replace(&mut is_started[start], true) {
+            path.push((start, targets_of(start)));
+        }
+        while let Some((vertex, targets)) = path.last_mut() {
+            match targets.next() {
+                Some(target) if is_started[target] => order.has_cycle |= !is_done[target],
+                Some(target) => {
+                    is_started[target] = true;
+                    path.push((target, targets_of(target)));
+                }
+                None => {
+                    is_done[*vertex] = true;
+                    order.vertices.push(*vertex);
+                    path.pop();
+                }
+            }
+        }
+    }
+    order
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -20,7 +20,7 @@ pub(crate) struct Listing {
     /// Whether the directory exists and cannot be read.
     pub(crate) is_unreadable: bool,
     /// Whether it is another repository or belongs to a build tool or package manager.
-    pub(super) is_foreign: bool,
+    pub(crate) is_foreign: bool,
 }
 
 /// An entry of a directory.

@@ -5,6 +5,7 @@ use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{non_constant_value, unknown_symbol};
 use crate::span::Span;
+use crate::types::Reading;
 use crate::types::{
     Access, Certainty, Field, File, Functions, Problem, Reference, Scope, StepBudget, Type,
 };
@@ -119,7 +120,7 @@ impl Scope for AttributeScope<'_, '_> {
         self.checker.tool.rules.call(self.checker, call, problems)
     }
 
-    fn file(&mut self, path: &Type, read: bool) -> File {
+    fn file(&mut self, path: &Type, reading: Reading) -> File {
         let files = self.checker.files;
         let path = path.as_str().filter(|path| !path.starts_with('~'));
         let Some((path, base)) = path.zip(self.checker.tool.rules.base(self.attribute)) else {
@@ -127,7 +128,9 @@ impl Scope for AttributeScope<'_, '_> {
         };
         match files.locate(base, path.as_ref()) {
             None => File::Missing,
-            Some((path, EntryKind::File)) if read => File::Template(files.get(&path)),
+            Some((path, EntryKind::File)) if reading == Reading::Template => {
+                File::Template(files.get(&path))
+            }
             Some(_) => File::Unknown,
         }
     }

@@ -3,6 +3,8 @@
 
 use super::editor::UseSearch;
 use crate::db::Files;
+use crate::span::Span;
+use crate::types::Type;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -33,6 +35,23 @@ pub(crate) struct Generated {
     pub(crate) text: Arc<str>,
 }
 
+/// The `inputs` of one configuration of a deployment.
+#[derive(Default)]
+pub(crate) struct Inputs {
+    pub(crate) path: PathBuf,
+    pub(crate) values: Vec<Input>,
+    /// Whether it sets no other variables.
+    pub(crate) is_complete: bool,
+}
+
+/// A value for the variable with a name.
+pub(crate) struct Input {
+    pub(crate) name: Arc<str>,
+    pub(crate) value: Type,
+    pub(crate) name_span: Span,
+    pub(crate) value_span: Span,
+}
+
 pub(crate) trait Orchestrator: Sync {
     /// Returns the deployment in a directory, which is empty if there is none.
     fn deployment_in(&self, directory: &Path, files: Files<'_>) -> Arc<Deployment>;
@@ -46,6 +65,10 @@ pub(crate) trait Orchestrator: Sync {
     /// Returns the texts in which deployments can set variables of a module, or `None` if the names
     /// of some are computed. Searches the repository.
     fn texts_with_inputs(&self, module: &Path, files: Files<'_>) -> Option<Vec<Arc<str>>>;
+
+    /// Returns the inputs of a deployment, of which later ones replace earlier ones, or `None` if
+    /// something else may replace any of them.
+    fn inputs_of(&self, deployment: &Deployment, files: Files<'_>) -> Option<Vec<Arc<Inputs>>>;
 
     /// Refuses a rename if a deployment may use the symbol in a way that cannot be changed.
     fn check_rename(&self, search: &UseSearch<'_>) -> Result<(), String>;

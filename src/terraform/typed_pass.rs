@@ -1,11 +1,15 @@
 //! Passes that read the syntax of the declarations of a module, together with their types.
 
 use super::model::{Declaration, Module, References, Sources};
-use super::typing::{Interface, Typing};
+use super::typing::{Interface, Scenarios, Typing};
 use crate::analysis::Pass;
+use crate::db::Files;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::providers::Member;
+use crate::syntax::document::Node;
+use crate::types::Type;
 use std::cell::RefCell;
+use std::sync::Arc;
 
 /// Checks a module after its types are inferred.
 pub(crate) struct TypedPass(pub(crate) fn(&TypedContext<'_>));
@@ -22,6 +26,7 @@ pub(crate) struct TypedContext<'a> {
     pub(crate) sources: &'a Sources<'a>,
     pub(crate) references: &'a References,
     pub(super) typing: &'a Typing,
+    pub(super) files: Files<'a>,
     pub(super) found: RefCell<Vec<FileDiagnostic>>,
 }
 
@@ -34,6 +39,16 @@ impl TypedContext<'_> {
     /// Returns the definition of a resource by its provider, if that is known.
     pub(crate) fn schema(&self, resource: &Declaration) -> Option<&Member> {
         self.typing.schemas[resource.id].as_deref()
+    }
+
+    /// Returns the type of the value of an attribute, with the parts of the value that are known.
+    pub(crate) fn value_of(&self, attribute: Node<'_>) -> Type {
+        self.typing.types.get(attribute.file, attribute.value_span()).unwrap_or(Type::UNKNOWN)
+    }
+
+    /// Returns the result of evaluating the module with the inputs that the repository gives it.
+    pub(crate) fn scenarios(&self) -> Arc<Scenarios> {
+        self.files.get(&self.module.directory)
     }
 
     pub(crate) fn report(&self, file: usize, diagnostic: Diagnostic) {

@@ -4,6 +4,7 @@
 mod analyzer;
 mod checks;
 mod editor;
+mod known_inputs;
 mod orchestrator;
 mod readers;
 mod rename;

@@ -1,12 +1,12 @@
 //! What Terraform is told about units, and their reasons to refuse the rename of a symbol of a module.
 
 use super::symbols::{ModuleNames, module_names};
-use super::{Terragrunt, Unit, Units};
+use super::{Terragrunt, Unit, Units, known_inputs};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
 use crate::span::Span;
 use crate::symbol::Symbol;
-use crate::terraform::deployment::{Deployment, Generated, Orchestrator};
+use crate::terraform::deployment::{Deployment, Generated, Inputs, Orchestrator};
 use crate::terraform::editor::{UseSearch, Verdict};
 use crate::terraform::model::{Role, SymbolKind, module_paths};
 use crate::text::find_word;
@@ -34,7 +34,7 @@ impl Orchestrator for Terragrunt {
         let calls = units.generated_calls.iter().filter(|text| mentions(text, module));
         let mut texts: Vec<_> = calls.cloned().collect();
         for unit in units.running(module) {
-            let is_computed = |path: &PathBuf| files.get::<Inputs>(path).are_computed;
+            let is_computed = |path: &PathBuf| files.get::<InputKeys>(path).are_computed;
             if unit.has_unknown_include || unit.configs.iter().any(is_computed) {
                 return None;
             }
@@ -42,6 +42,10 @@ impl Orchestrator for Terragrunt {
             texts.extend(unit.generated.iter().map(|file| Arc::clone(&file.text)));
         }
         Some(texts)
+    }
+
+    fn inputs_of(&self, deployment: &Deployment, files: Files<'_>) -> Option<Vec<Arc<Inputs>>> {
+        known_inputs::of_unit(deployment, files)
     }
 
     fn check_rename(&self, search: &UseSearch<'_>) -> Verdict {
@@ -72,13 +76,13 @@ impl Orchestrator for Terragrunt {
     }
 }
 
-/// The `inputs` of a configuration.
-struct Inputs {
+/// The keys of the `inputs` of a configuration.
+struct InputKeys {
     /// Whether there may be keys that are not written in the file.
     are_computed: bool,
 }
 
-impl Derived for Inputs {
+impl Derived for InputKeys {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let is_computed =
             |document| ModuleNames::of_inputs(document, &[]).computed_inputs.is_some();

@@ -27,14 +27,23 @@ impl StepBudget {
 
     /// Returns the budget for a unit with this number of bytes.
     pub(crate) fn for_size(bytes: usize) -> Self {
-        Self { left: Cell::new(BASE + PER_BYTE * bytes), patterns: RefCell::default() }
+        Self::with_steps(BASE + PER_BYTE * bytes)
+    }
+
+    /// Returns a budget with the steps that were [left](Self::left) of another one.
+    pub(crate) fn with_steps(steps: usize) -> Self {
+        Self { left: Cell::new(steps), patterns: RefCell::default() }
+    }
+
+    pub(crate) fn left(&self) -> usize {
+        self.left.get()
     }
 
     pub(crate) fn is_exhausted(&self) -> bool {
         self.left.get() == 0
     }
 
-    fn spend(&self, steps: usize) {
+    pub(crate) fn spend(&self, steps: usize) {
         self.left.set(self.left.get().saturating_sub(steps));
     }
 

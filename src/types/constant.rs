@@ -1,5 +1,6 @@
 //! Constants: their order and equality, and their form in [`crate::eval`].
 
+use super::partial::may_equal;
 use super::unify::is_same;
 use super::value::{Collection, Field, Shape, Type};
 use crate::eval::{self, Value};
@@ -35,6 +36,15 @@ pub(super) fn equals(a: &Type, b: &Type) -> Option<bool> {
     if !is_same(a, b) {
         // Values of different types are only equal if both are `null`.
         return (a.is_present() || b.is_present()).then_some(false);
+    }
+    let differs = |partial: &Type, whole: &Type| {
+        partial
+            .as_partial()
+            .zip(whole.as_str())
+            .is_some_and(|(partial, text)| !may_equal(partial, text))
+    };
+    if differs(a, b) || differs(b, a) {
+        return Some(false);
     }
     (a.is_constant() && b.is_constant()).then(|| compare(a, b).is_eq())
 }

@@ -1,8 +1,10 @@
 //! Conversion of values to type constraints, by the rules of HCL.
 
 use super::constant::compare;
+use super::marks::Marks;
+use super::partial::{known_parts, may_equal};
 use super::unify::{is_same, unify};
-use super::value::{Collection, Field, Marks, Shape, Type};
+use super::value::{Collection, Field, Shape, Type};
 use crate::suggest::similar_name;
 use crate::text::counted;
 use std::fmt::Write as _;
@@ -113,6 +115,11 @@ impl Conversion {
         if !is_same(value, &Type::STRING) && !is_same(target, &Type::STRING) {
             return self.fail(general(), None);
         }
+        if value.as_partial().is_some_and(|text| !may_spell(text, target)) {
+            // The tool only finds out when it knows the whole string.
+            self.marks = self.marks | Marks::DEFERRED;
+            return self.fail(general(), None);
+        }
         let Some(known) = value.to_value().filter(|known| !known.is_null()) else {
             return target.erased();
         };
@@ -123,7 +130,7 @@ impl Conversion {
         };
         match converted {
             Ok(converted) => Type::from(&converted),
-            Err(_) if self.marks.has(Marks::SENSITIVE) => self.fail(general(), None),
+            Err(_) if self.marks.has(Marks::SECRET) => self.fail(general(), None),
             Err(reason) => self.fail(reason, None),
         }
     }
@@ -214,6 +221,14 @@ impl Conversion {
                 }
             })
         }))
+    }
+}
+
+/// Checks whether a string that is known in part can be converted to a number or a boolean.
+fn may_spell(partial: &str, target: &Type) -> bool {
+    match target.shape() {
+        Shape::Bool(_) => ["true", "false", "1", "0"].iter().any(|word| may_equal(partial, word)),
+        _ => known_parts(partial).flat_map(str::chars).all(|c| "0123456789+-.eEpPIinf".contains(c)),
     }
 }
 

@@ -1,6 +1,10 @@
 //! Types in messages.
 
-use super::value::{Collection, Shape, Type};
+use super::convert::convert;
+use super::marks::Marks;
+use super::partial::known_parts;
+use super::value::{Collection, Field, Shape, Type};
+use crate::diagnostic::HIDDEN;
 use std::fmt;
 
 impl Type {
@@ -16,6 +20,37 @@ impl Type {
             Shape::Collection(Collection::Map, _) => "a map",
             Shape::Object(_) | Shape::Collection(Collection::Mapping, _) => "an object",
             Shape::Tuple(_) | Shape::Collection(..) => "a list",
+        }
+    }
+
+    /// Returns the value as an expression on one line, with `…` for the parts that are not known.
+    pub(crate) fn written(&self) -> String {
+        let quoted = |text: &str| serde_json::Value::from(text).to_string();
+        let list = |parts: Vec<String>| parts.join(", ");
+        match (self.shape(), self.fields()) {
+            _ if self.marks().has(Marks::SENSITIVE) => HIDDEN.to_owned(),
+            _ if self.marks().has(Marks::FROM_FILE) => "(from a file)".to_owned(),
+            _ if self.is_null() => "null".to_owned(),
+            (Shape::Bool(Some(value)), _) => value.to_string(),
+            (Shape::Number(_), _) if self.is_constant() => convert(self, &Self::STRING)
+                .ok()
+                .and_then(|text| Some(text.as_str()?.to_owned()))
+                .unwrap_or_default(),
+            (Shape::String(Some(text)), _) if self.is_constant() => quoted(text),
+            (Shape::String(Some(text)), _) => {
+                quoted(&known_parts(text).collect::<Vec<_>>().join("…"))
+            }
+            _ if self.is_primitive() || !self.is_present() => "…".to_owned(),
+            (_, Some([])) => "{}".to_owned(),
+            (_, Some(fields)) => {
+                let entry = |field: &Field| {
+                    let is_plain = hcl_edit::Ident::try_new(&*field.name).is_ok();
+                    let key = if is_plain { field.name.to_string() } else { quoted(&field.name) };
+                    format!("{key} = {}", field.of.written())
+                };
+                format!("{{ {} }}", list(fields.iter().map(entry).collect()))
+            }
+            (_, None) => format!("[{}]", list(self.parts().map(Self::written).collect())),
         }
     }
 

@@ -2,9 +2,10 @@
 
 use super::StepBudget;
 use super::convert::{Key, convert};
+use super::marks::Marks;
 use super::scope::{Certainty, Problem, Scope};
 use super::unify::common;
-use super::value::{Collection, Field, Marks, Type};
+use super::value::{Collection, Field, Type};
 use crate::diagnostic::Diagnostic;
 use crate::eval::number_literal;
 use crate::messages::{invalid_index, wrong_type};
@@ -54,11 +55,14 @@ pub(super) struct Inference<'a> {
     pub(super) unknowns: usize,
     pub(super) fuel: usize,
     pub(super) budget: Option<Rc<StepBudget>>,
+    /// See [`Scope::is_planning`].
+    pub(super) is_planning: bool,
 }
 
 impl<'a> Inference<'a> {
     pub(super) fn new(scope: &'a mut dyn Scope, text: &'a str, place: Place<'a>) -> Self {
         let budget = scope.budget();
+        let is_planning = scope.is_planning();
         Self {
             scope,
             text,
@@ -68,7 +72,15 @@ impl<'a> Inference<'a> {
             unknowns: 0,
             fuel: FUEL,
             budget,
+            is_planning,
         }
+    }
+
+    /// Removes the marks that do not apply to what is known of a value.
+    pub(super) fn settle(&self, value: Type) -> Type {
+        let outdated = Marks::LATE.when(value.is_constant())
+            | Marks::DEFERRED.when(self.is_planning && (value.is_present() || value.is_null()));
+        value.unmarked(outdated)
     }
 
     /// Pays for a value. Returns it, or an unknown one if it exceeds a limit.
@@ -138,6 +150,7 @@ impl<'a> Inference<'a> {
                 };
                 match &mismatch.path[..] {
                     [] => (mismatch.reason, certainty),
+                    _ if value.all_marks().has(Marks::FROM_FILE) => (mismatch.reason, certainty),
                     path => (format!("{} at `{}`", mismatch.reason, Key::written(path)), certainty),
                 }
             }
@@ -180,7 +193,7 @@ impl<'a> Inference<'a> {
             Expression::BinaryOp(operation) => self.binary(operation),
             Expression::ForExpr(expr) => self.for_expression(expr),
         };
-        let of = self.pay(of);
+        let of = self.pay(self.settle(of));
         self.unknowns += usize::from(!of.is_constant());
         self.scope.observe(span, &of);
         of
@@ -208,6 +221,7 @@ impl<'a> Inference<'a> {
             return Type::object(fields).marked(marks);
         }
         Type::collection(Collection::Mapping, common(fields.iter().map(|field| &field.of)))
+            .marked(marks & Marks::LATE)
     }
 
     fn key(&mut self, expr: &'a Expression) -> Type {

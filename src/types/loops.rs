@@ -1,9 +1,10 @@
 //! Inference of `for` expressions and directives.
 
 use super::infer::{Inference, Reach};
+use super::marks::Marks;
 use super::scope::Certainty;
 use super::unify::common;
-use super::value::{Collection, Field, Marks, Type};
+use super::value::{Collection, Field, Type};
 use crate::messages::{invalid_index, wrong_type};
 use hcl_edit::expr::{Expression, ForExpr};
 use std::collections::BTreeMap;
@@ -40,7 +41,7 @@ impl<'a> Inference<'a> {
         let marks = value.marks();
         let mut run = |this: &mut Self, key: Type, item: Type| {
             let outer = this.bound.len();
-            let inherited = marks & Marks::DEFERRED;
+            let inherited = marks & Marks::INHERITED;
             this.bound.extend(names.0.map(|name| (name, key.marked(inherited))));
             this.bound.push((names.1, item.marked(inherited)));
             let result = body(this);
@@ -90,7 +91,8 @@ impl<'a> Inference<'a> {
             return Type::UNKNOWN;
         };
         for (filter, key, _) in &results {
-            marks = marks | ((filter.marks() | key.marks()) & (Marks::DEFERRED | Marks::GUARD));
+            let passed_on = Marks::DEFERRED | Marks::GUARD | Marks::LATE;
+            marks = marks | ((filter.marks() | key.marks()) & passed_on);
         }
         results.retain(|(filter, ..)| filter.as_bool() != Some(false));
         is_exact &=
@@ -114,7 +116,7 @@ impl<'a> Inference<'a> {
             let name = key.as_str().unwrap_or_default();
             let group = groups.entry(name).or_default();
             if !group.is_empty() && !expr.grouping {
-                let name = (!marks.has(Marks::SENSITIVE)).then_some(name);
+                let name = (!marks.has(Marks::SECRET)).then_some(name);
                 let diagnostic = invalid_index::duplicate_key(self.span(key_expr), name);
                 return self.fail(Certainty::of(&Type::UNKNOWN.marked(marks)), diagnostic);
             }

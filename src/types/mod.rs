@@ -6,6 +6,7 @@
 //!
 //! This module knows no language. Names, functions and files come from a [`Scope`].
 
+mod alternatives;
 mod budget;
 mod constant;
 mod constraint;
@@ -14,7 +15,9 @@ mod display;
 mod functions;
 mod infer;
 mod loops;
+mod marks;
 mod operators;
+mod partial;
 mod scope;
 mod source;
 mod table;
@@ -29,11 +32,14 @@ pub(crate) use budget::StepBudget;
 pub(crate) use constraint::declared_type;
 pub(crate) use convert::{Key, Mismatch, convert, misspelled_attributes};
 pub(crate) use functions::{Functions, Signature};
-pub(crate) use scope::{Access, Certainty, File, NoScope, Problem, Reference, Scope, Step};
+pub(crate) use marks::Marks;
+pub(crate) use scope::{
+    Access, Certainty, File, NoScope, Problem, Reading, Reference, Scope, Step,
+};
 pub(crate) use source::{
     Inferred, infer, infer_attribute, infer_constant, infer_tree, infer_value,
 };
 pub(crate) use table::TypeTable;
 pub(crate) use template_file::TemplateFile;
 pub(crate) use validation::ValidationScope;
-pub(crate) use value::{Collection, Field, Marks, Shape, Type};
+pub(crate) use value::{Collection, Field, Shape, Type};

@@ -3,9 +3,10 @@
 use super::constant::equals;
 use super::convert::convert;
 use super::infer::{Inference, Reach};
+use super::marks::Marks;
 use super::scope::Certainty;
 use super::unify::unify;
-use super::value::{Collection, Marks, Type};
+use super::value::{Collection, Type};
 use crate::messages::{invalid_call, wrong_type};
 use crate::syntax::parse::unwrapped;
 use hcl_edit::expr::{
@@ -16,6 +17,19 @@ use hcl_edit::expr::{
 pub(super) fn derived(result: Type, marks: Marks) -> Type {
     let dropped = Marks::DEFERRED.when(!result.is_present());
     result.marked(marks.without(dropped))
+}
+
+/// Returns the result of `a > b` or `a >= b` for numbers that are not both known.
+fn exceeds(a: &Type, b: &Type, or_equals: bool) -> Type {
+    let holds = |a, b| if or_equals { a >= b } else { a > b };
+    let is_true = a.least().zip(b.as_number()).is_some_and(|(a, b)| holds(a, b));
+    let is_false = a.as_number().zip(b.least()).is_some_and(|(a, b)| !holds(a, b));
+    if is_true || is_false { Type::bool(is_true).marked(Marks::DEFERRED) } else { Type::BOOL }
+}
+
+/// Checks for a `null` without a type.
+const fn is_bare_null(value: &Type) -> bool {
+    value.is_null() && value.is_unknown()
 }
 
 /// Checks whether a branch fails on purpose to show a sentence, as `tobool("no such zone")` does.
@@ -60,8 +74,13 @@ impl<'a> Inference<'a> {
     fn equality(&mut self, operation: &'a BinaryOp, is_equal: bool) -> Type {
         let a = self.expression(&operation.lhs_expr);
         let b = self.expression(&operation.rhs_expr);
-        let result = equals(&a, &b).map_or(Type::BOOL, |equal| Type::bool(equal == is_equal));
-        derived(result, a.all_marks() | b.all_marks())
+        let late = (a.marks() | b.marks()) & Marks::LATE;
+        // The tool does not use the known parts of a string that it only learns later.
+        let equal = equals(&a, &b).filter(|_| late == Marks::NONE || a.is_null() || b.is_null());
+        let is_early = a.as_partial().or(b.as_partial()).is_some();
+        let marks = (a.all_marks() | b.all_marks()).without(Marks::LATE | Marks::CREATED);
+        let result = equal.map_or(Type::BOOL, |equal| Type::bool(equal == is_equal));
+        derived(result, marks | late | Marks::DEFERRED.when(is_early))
     }
 
     /// Infers `&&` or `||`. An operand that decides the result hides failures inside of the other.
@@ -97,7 +116,10 @@ impl<'a> Inference<'a> {
         let left = self.operand(&operation.lhs_expr, &Type::NUMBER, operator.as_str());
         let right = self.operand(&operation.rhs_expr, &Type::NUMBER, operator.as_str());
         let result = match (left.as_number().zip(right.as_number()), operator) {
-            (None, Op::Less | Op::LessEq | Op::Greater | Op::GreaterEq) => Ok(Type::BOOL),
+            (None, Op::Greater) => Ok(exceeds(&left, &right, false)),
+            (None, Op::GreaterEq) => Ok(exceeds(&left, &right, true)),
+            (None, Op::Less) => Ok(exceeds(&right, &left, false)),
+            (None, Op::LessEq) => Ok(exceeds(&right, &left, true)),
             (None, _) if left.is_unknown() || right.is_unknown() => Ok(Type::UNKNOWN),
             (None, _) => Ok(Type::NUMBER),
             (Some((a, b)), Op::Less) => Ok(Type::bool(a < b)),
@@ -124,29 +146,60 @@ impl<'a> Inference<'a> {
         self.converted(expr, &Type::BOOL, &"the condition", Certainty::Evaluated)
     }
 
+    /// Infers the result of a conditional for when `condition` has the value `when`. Returns `None` if it
+    /// is not taken and fails, so that the tool does not convert the other result to its type.
+    fn branch(&mut self, expr: &'a Expression, condition: &Type, when: bool) -> Option<Type> {
+        let start = self.problems.len();
+        let value = self.expression(expr).without_alternatives();
+        let is_ignored = self.is_planning
+            && condition.as_bool() == Some(!when)
+            && value.is_unknown()
+            && self.problems[start..].iter().any(|problem| problem.certainty == Certainty::Always);
+        let reach = match Reach::under(condition, when) {
+            Reach::Sometimes if is_assertion(expr) => Reach::Guarded,
+            reach => reach,
+        };
+        self.limit(start, reach);
+        (!is_ignored).then_some(value)
+    }
+
     pub(super) fn conditional(&mut self, expr: &'a Conditional) -> Type {
         let condition = self.condition(&expr.cond_expr);
-        let [yes, no] = [(&expr.true_expr, true), (&expr.false_expr, false)].map(|(expr, when)| {
-            let reach = match Reach::under(&condition, when) {
-                Reach::Sometimes if is_assertion(expr) => Reach::Guarded,
-                reach => reach,
-            };
-            self.within(reach, |this| this.expression(expr))
-        });
+        let yes = self.branch(&expr.true_expr, &condition, true);
+        let no = self.branch(&expr.false_expr, &condition, false);
+        let (yes, no) = match (yes, no) {
+            (Some(yes), Some(no)) => (yes, no),
+            (yes, no) => return yes.or(no).unwrap_or(Type::UNKNOWN).marked(condition.marks()),
+        };
         let deferred = (yes.all_marks() | no.all_marks()) & Marks::DEFERRED;
         let unified = match (&yes, &no) {
-            (null, other) | (other, null) if null.is_null() && null.is_unknown() => {
-                Some(other.erased())
-            }
+            (null, other) | (other, null) if is_bare_null(null) => Some(other.erased()),
             _ => unify(&[&yes, &no]),
         };
         let Some(unified) = unified else {
             let span = self.span(&expr.true_expr).to(self.span(&expr.false_expr));
             let certainty = Certainty::of(&Type::UNKNOWN.marked(deferred));
-            return self.fail(certainty, wrong_type::branches(span, &yes, &no));
+            let is_shown = !(yes.all_marks() | no.all_marks()).has(Marks::FROM_FILE);
+            return self
+                .fail(certainty, wrong_type::branches(span, is_shown.then_some([&yes, &no])));
         };
-        let marks = condition.marks() | yes.marks() | no.marks() | unified.marks() | deferred;
-        match condition.as_bool().map(|value| if value { &yes } else { &no }) {
+        let taken = condition.as_bool().map(|value| if value { &yes } else { &no });
+        // A result that is late is only known to be taken if the other one is a mere fallback.
+        let is_late = |value: &Type, other: &Type| {
+            value.marks().has(Marks::LATE)
+                && (other.is_constant() || other.marks().has(Marks::LATE))
+        };
+        let is_late = taken.map_or(is_late(&yes, &no) || is_late(&no, &yes), |taken| {
+            taken.marks().has(Marks::LATE)
+        });
+        let of_results = (yes.marks() | no.marks() | unified.marks()).without(Marks::LATE);
+        let marks = condition.marks() | of_results | deferred | Marks::LATE.when(is_late);
+        let unified = unified.unmarked(Marks::LATE);
+        match taken {
+            // Nothing is converted to the type of a `null` that has none.
+            Some(taken) if !taken.is_null() && (is_bare_null(&yes) || is_bare_null(&no)) => {
+                taken.clone().marked(marks)
+            }
             Some(taken) if !unified.is_open() || taken.is_null() || taken.length() == Some(0) => {
                 // An empty value stays empty, but an unknown type can change its kind.
                 let is_exact = unified.kind().is_some_and(Collection::is_exact);

@@ -2,8 +2,9 @@
 
 use super::StepBudget;
 use super::functions::Functions;
+use super::marks::Marks;
 use super::template_file::TemplateFile;
-use super::value::{Marks, Type};
+use super::value::Type;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use hcl_edit::expr::{Expression, FuncCall};
@@ -44,10 +45,15 @@ pub(crate) trait Scope {
         false
     }
 
-    /// Looks for the file that `path` names, which is a constant or a [`Type::path`]. It is only
-    /// parsed as a template if `read` is set.
-    fn file(&mut self, _path: &Type, _read: bool) -> File {
+    /// Looks for the file that `path` [names](Type::as_path).
+    fn file(&mut self, _path: &Type, _reading: Reading) -> File {
         File::Unknown
+    }
+
+    /// Checks whether values are inferred as in a plan, which has all inputs. What is known of a value
+    /// is then not [deferred](Marks::DEFERRED).
+    fn is_planning(&self) -> bool {
+        false
     }
 
     /// Receives the type of each expression, and of each traversal up to one of its steps. In a
@@ -64,11 +70,20 @@ impl Scope for NoScope {
     }
 }
 
+/// What is needed of a file, besides that it exists.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Reading {
+    Nothing,
+    Text,
+    Template,
+}
+
 /// Result of [`Scope::file`].
 pub(crate) enum File {
     /// The file was not read, or cannot be located.
     Unknown,
     Missing,
+    Text(Arc<str>),
     Template(Arc<TemplateFile>),
 }
 

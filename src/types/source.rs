@@ -89,7 +89,7 @@ fn infer_tokens(scope: &mut dyn Scope, text: &str, tokens: &[Token]) -> Option<I
             let steps: Vec<Step<'_>> = rest.iter().skip(1).step_by(2).map(step).collect();
             let mut inference = Inference::new(scope, text, &|span| span);
             let of = inference.reference(root, first.span, &steps);
-            let of = inference.pay(of);
+            let of = inference.pay(inference.settle(of));
             return Some(Inferred { of, problems: inference.problems });
         }
         (TokenKind::Number, digits, []) => Type::number(Number::parse(digits)?),
@@ -155,12 +155,12 @@ impl JsonReader<'_, '_> {
         let Inferred { of, problems } = infer_tree(scope, &tree);
         self.problems.extend(problems);
         match of
-            .as_path()
+            .text()
             .and_then(|text| text.strip_suffix('\n'))
             .filter(|_| tree.has_added_line_break())
         {
             Some(text) if of.is_constant() => Type::string(text).marked(of.marks()),
-            Some(text) => Type::path(text).marked(of.marks()),
+            Some(text) => Type::partial(text).marked(of.marks()),
             None => of,
         }
     }

@@ -10,59 +10,60 @@ use std::sync::OnceLock;
 /// The types of expressions, and of each traversal up to one of its steps.
 #[derive(Default)]
 pub(crate) struct TypeTable {
-    recorded: Vec<Typed>,
-    /// The positions in `recorded`. It is built on first use, since most units never need it.
-    index: OnceLock<HashMap<Place, SmallVec<[usize; 1]>>>,
+    files: Vec<FileTypes>,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-struct Place {
-    file: u32,
-    span: Span,
-}
-
-struct Typed {
-    place: Place,
-    of: Type,
+#[derive(Default)]
+struct FileTypes {
+    recorded: Vec<(Span, Type)>,
+    /// The positions in `recorded`. It is built on first use, since most files never need it.
+    index: OnceLock<HashMap<Span, SmallVec<[u32; 2]>>>,
 }
 
 impl TypeTable {
     pub(crate) fn record(&mut self, file: usize, span: Span, of: &Type) {
-        self.recorded.push(Typed { place: Place { file: file as u32, span }, of: of.clone() });
+        if self.files.len() <= file {
+            self.files.resize_with(file + 1, FileTypes::default);
+        }
+        let recorded = &mut self.files[file].recorded;
+        // A traversal is also its last step.
+        if recorded.last().is_none_or(|(last, earlier)| *last != span || earlier != of) {
+            recorded.push((span, of.clone()));
+        }
     }
 
     /// Returns the position for [`Self::forget_since`].
-    pub(crate) fn position(&self) -> usize {
-        self.recorded.len()
+    pub(crate) fn position(&self, file: usize) -> usize {
+        self.files.get(file).map_or(0, |types| types.recorded.len())
     }
 
     /// Drops the types of a value that is going to be inferred again.
-    pub(crate) fn forget_since(&mut self, position: usize) {
-        self.recorded.truncate(position);
+    pub(crate) fn forget_since(&mut self, file: usize, position: usize) {
+        if let Some(types) = self.files.get_mut(file) {
+            types.recorded.truncate(position);
+        }
     }
 
     /// Returns the type of the expression at `span`. In a loop, it is what all rounds have in common.
     pub(crate) fn get(&self, file: usize, span: Span) -> Option<Type> {
-        let index = self.index.get_or_init(|| {
-            let mut index: HashMap<_, SmallVec<_>> = HashMap::with_capacity(self.recorded.len());
-            for (position, typed) in self.recorded.iter().enumerate() {
-                index.entry(typed.place).or_default().push(position);
+        let FileTypes { recorded, index } = self.files.get(file)?;
+        let index = index.get_or_init(|| {
+            let mut index: HashMap<_, SmallVec<_>> = HashMap::with_capacity(recorded.len());
+            for ((span, _), position) in recorded.iter().zip(0..) {
+                index.entry(*span).or_default().push(position);
             }
             index
         });
-        let positions = index.get(&Place { file: file as u32, span })?;
-        let types = || positions.iter().map(|position| &self.recorded[*position].of);
+        let positions = index.get(&span)?;
+        let types = || positions.iter().map(|position| &recorded[*position as usize].1);
         let first = types().next()?;
         Some(if types().all(|of| of == first) { first.clone() } else { common(types()) })
     }
 
     /// Returns the smallest expression around an offset, with the type that it had last.
     pub(crate) fn innermost(&self, file: usize, offset: usize) -> Option<(Span, &Type)> {
-        let is_around = |Typed { place, .. }: &&Typed| {
-            place.file as usize == file && place.span.contains(offset)
-        };
-        let around = self.recorded.iter().rev().filter(is_around);
-        let typed = around.min_by_key(|typed| typed.place.span.len())?;
-        Some((typed.place.span, &typed.of))
+        let around =
+            self.files.get(file)?.recorded.iter().rev().filter(|(span, _)| span.contains(offset));
+        around.min_by_key(|(span, _)| span.len()).map(|(span, of)| (*span, of))
     }
 }

@@ -1,14 +1,13 @@
-//! Inference of templates. Their text is only computed if they have no directives, strip markers
+//! Inference of templates. Nothing is known of their text if they have directives, strip markers
 //! or indentation.
 
 use super::infer::{Inference, Reach};
+use super::marks::Marks;
 use super::operators::derived;
+use super::partial::Concatenation;
 use super::scope::Certainty;
-use super::value::{Marks, Type};
+use super::value::Type;
 use hcl_edit::template::{Directive, Element, HeredocTemplate, Strip, Template};
-
-/// Maximum length in bytes of a computed string.
-pub(super) const MAX_LENGTH: usize = 4096;
 
 impl<'a> Inference<'a> {
     pub(super) fn quoted(&mut self, template: &'a Template) -> Type {
@@ -26,36 +25,31 @@ impl<'a> Inference<'a> {
     }
 
     fn template(&mut self, template: &'a Template, is_verbatim: bool) -> Type {
-        let mut text = is_verbatim.then(String::new);
+        let mut text = Concatenation::new();
         let mut marks = Marks::NONE;
-        let mut is_path = false;
-        for (at, element) in template.iter().enumerate() {
-            let value;
-            let part = match element {
-                Element::Literal(literal) => Some(literal.as_str()),
+        if !is_verbatim {
+            text.give_up();
+        }
+        for element in template {
+            match element {
+                Element::Literal(literal) => text.push_str(literal.as_str()),
                 Element::Interpolation(part) => {
                     let subject = &"an interpolation";
-                    value =
+                    let value =
                         self.converted(&part.expr, &Type::STRING, subject, Certainty::Evaluated);
                     marks = marks | value.marks();
-                    is_path |= !value.is_constant();
-                    let known = if at == 0 { value.as_path() } else { value.as_str() };
-                    known.filter(|_| part.strip == Strip::None)
+                    text.push(&value);
+                    if part.strip != Strip::None {
+                        text.give_up();
+                    }
                 }
                 Element::Directive(directive) => {
                     marks = marks | self.directive(directive);
-                    None
+                    text.give_up();
                 }
-            };
-            let parts = text.zip(part).filter(|(a, b)| a.len() + b.len() <= MAX_LENGTH);
-            text = parts.map(|(text, part)| text + part);
+            }
         }
-        let result = match text {
-            Some(text) if is_path => Type::path(&text),
-            Some(text) => Type::string(text),
-            None => Type::STRING,
-        };
-        derived(result, marks)
+        derived(text.finish(), marks)
     }
 
     /// Checks a directive, and returns the marks of its text.

@@ -1,11 +1,31 @@
 //! Inference of names, attributes, indexes and splats.
 
+use super::alternatives::any_of;
 use super::infer::{Inference, Reach};
+use super::marks::Marks;
+use super::partial::may_equal;
 use super::scope::{Access, Certainty, Reference, Step};
-use super::value::{Collection, Marks, Type};
+use super::value::{Collection, Field, Type};
 use crate::messages::{invalid_index, unknown_attribute};
 use crate::span::Span;
 use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
+
+/// Returns `value` with only the attribute of its elements that the `next` steps select, if an index
+/// with `key` gives any of them. That saves combining all the other attributes.
+fn narrowed(value: Type, key: &Type, next: &[Step<'_>]) -> Type {
+    let Some(Access::Attribute(name)) = next.first().map(|step| step.access) else { return value };
+    if key.is_present() || !value.has_alternatives() || !value.is_keyed() {
+        return value;
+    }
+    if !value.parts().all(|element| element.fields().is_some()) {
+        return value;
+    }
+    let selected = |field: &Field| {
+        let attribute = field.of.field(name).map(|of| Field::new(name, of.clone()));
+        field.with(Type::object(attribute))
+    };
+    Type::object(value.fields().unwrap_or_default().iter().map(selected)).marked(value.marks())
+}
 
 impl<'a> Inference<'a> {
     pub(super) fn traversal(&mut self, traversal: &'a Traversal) -> Type {
@@ -49,10 +69,14 @@ impl<'a> Inference<'a> {
         let mut rest = steps;
         while let Some((step, after)) = rest.split_first() {
             rest = after;
+            value = self.settle(value);
+            // The step can fail, whatever is known of its result.
+            self.unknowns += usize::from(!value.is_present());
             let part = match step.access {
                 Access::Attribute(name) => self.attribute(&value, name, step.span),
                 Access::Index(key) => {
                     let key = self.expression(key);
+                    value = narrowed(value, &key, rest);
                     self.index((&value, (splats == 0).then_some(span)), &key, step.span)
                 }
                 Access::LegacyIndex(at) => self.index(
@@ -71,7 +95,7 @@ impl<'a> Inference<'a> {
                     self.splat(&value, span.to(step.span), inside, splats + 1)
                 }
             };
-            value = part.marked(value.marks());
+            value = part.marked(value.marks().without(Marks::CREATED));
             span = span.to(steps[steps.len() - rest.len() - 1].span);
             self.scope.observe(span, &value);
         }
@@ -79,16 +103,19 @@ impl<'a> Inference<'a> {
     }
 
     fn attribute(&mut self, value: &Type, name: &str, span: Span) -> Type {
+        let late =
+            Marks::LATE.when(value.marks().has(Marks::CREATED) && matches!(name, "id" | "arn"));
         let diagnostic = match value.field(name) {
             _ if value.is_null() => unknown_attribute::of_other_value(span, name, "`null`", false),
-            Some(part) => return part.clone(),
+            Some(part) => return part.clone().marked(late),
             None if value.fields().is_some() => {
-                let is_secret = value.is_present() && value.marks().has(Marks::SENSITIVE);
+                let is_secret =
+                    value.marks().has(Marks::FROM_FILE | Marks::SENSITIVE.when(value.is_present()));
                 let names = if is_secret { Vec::new() } else { value.names() };
                 unknown_attribute::of_object(span, name, &names)
             }
             None if value.is_unknown() => return Type::UNKNOWN,
-            None if value.is_keyed() => return value.element(),
+            None if value.is_keyed() => return value.element().marked(late),
             None => {
                 let of_elements = value.is_sequence() && value.element().is_keyed();
                 unknown_attribute::of_other_value(span, name, value.noun(), of_elements)
@@ -118,11 +145,22 @@ impl<'a> Inference<'a> {
         let key = self.within(reach, |this| {
             this.require((key, span), &target, &"the index", Certainty::Always)
         });
-        let is_secret = (key.marks() | value.marks()).has(Marks::SENSITIVE);
+        let is_secret = key.marks().has(Marks::SECRET) || value.marks().has(Marks::SENSITIVE);
+        let is_from_file = value.marks().has(Marks::FROM_FILE);
+        let has_no_key_like = |partial| {
+            value
+                .fields()
+                .is_some_and(|all| all.iter().all(|field| !may_equal(partial, &field.name)))
+        };
         let part = match (value.length(), key.as_str(), key.as_number()) {
             _ if key.is_unknown() => return Type::UNKNOWN,
+            _ if key.as_partial().is_some_and(has_no_key_like) => {
+                certainty = Certainty::Possible;
+                Err(invalid_index::unknown_key(span, None, &[]))
+            }
             (Some(_), Some(name), _) => value.field(name).ok_or_else(|| {
-                invalid_index::unknown_key(span, (!is_secret).then_some(name), &value.names())
+                let known = if is_from_file { Vec::new() } else { value.names() };
+                invalid_index::unknown_key(span, (!is_secret).then_some(name), &known)
             }),
             (Some(length), _, Some(at)) => at
                 .as_index()
@@ -132,6 +170,7 @@ impl<'a> Inference<'a> {
                 certainty = certainty.min(Certainty::Evaluated);
                 Err(invalid_index::out_of_range(span, None))
             }
+            _ if value.has_alternatives() => return any_of(&value.parts().collect::<Vec<_>>()),
             _ => return value.element().marked(deferred),
         };
         match part {
@@ -142,7 +181,7 @@ impl<'a> Inference<'a> {
 
     fn splat(&mut self, value: &Type, span: Span, steps: &[Step<'a>], splats: u8) -> Type {
         let start = self.problems.len();
-        let deferred = value.marks() & Marks::DEFERRED;
+        let inherited = value.marks() & Marks::INHERITED;
         let items = match value.items() {
             _ if value.is_null() => None,
             None if !value.is_sequence() && value.is_present() => Some(std::slice::from_ref(value)),
@@ -151,7 +190,7 @@ impl<'a> Inference<'a> {
         if let Some(items) = items {
             let mut parts = Vec::with_capacity(items.len());
             for item in items {
-                parts.push(self.steps(item.clone().marked(deferred), span, steps, splats));
+                parts.push(self.steps(item.clone().marked(inherited), span, steps, splats));
                 self.fuel = self.fuel.saturating_sub(1 + steps.len());
                 if self.problems.len() > start || self.fuel == 0 {
                     return Type::UNKNOWN;
@@ -167,7 +206,7 @@ impl<'a> Inference<'a> {
         }
         let element = match value {
             _ if value.is_null() => Type::UNKNOWN,
-            _ if value.is_sequence() => value.element().marked(deferred),
+            _ if value.is_sequence() => value.element().marked(inherited),
             _ => value.clone(),
         };
         let part = self.steps(element, span, steps, splats).erased();

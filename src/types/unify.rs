@@ -1,7 +1,8 @@
 //! Types that several values have in common, with and without conversion.
 
 use super::convert::convert;
-use super::value::{Collection, Field, Marks, Shape, Type};
+use super::marks::Marks;
+use super::value::{Collection, Field, Shape, Type};
 use std::mem::discriminant;
 use std::sync::Arc;
 

@@ -1,59 +1,13 @@
 //! Representation of types and of the known parts of values.
 
+use super::Marks;
 use crate::eval::Number;
-use std::ops::{BitAnd, BitOr};
 use std::sync::Arc;
 
 /// Maximum number of parts of an inferred type. Every 16 bytes of a string count as one part.
 const MAX_WEIGHT: u32 = 5_000;
 /// Maximum nesting depth of an inferred type.
 const MAX_DEPTH: u8 = 32;
-
-/// Properties that a value passes on to the values that are computed from it.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub(crate) struct Marks(u8);
-
-impl Marks {
-    pub(crate) const NONE: Self = Self(0);
-    /// The value must not be shown.
-    pub(crate) const SENSITIVE: Self = Self(1);
-    /// The value must not be stored.
-    pub(crate) const EPHEMERAL: Self = Self(2);
-    /// The tool only learns the type when it has all inputs. Mistakes with it are warnings.
-    pub(crate) const DEFERRED: Self = Self(4);
-    /// The value depends on a test such as `can(…)`. As a condition, it makes failures intended.
-    pub(crate) const GUARD: Self = Self(8);
-
-    /// Checks whether any of `marks` is set.
-    pub(crate) const fn has(self, marks: Self) -> bool {
-        self.0 & marks.0 != 0
-    }
-
-    pub(crate) const fn without(self, marks: Self) -> Self {
-        Self(self.0 & !marks.0)
-    }
-
-    /// Returns these marks if `condition` holds, and none otherwise.
-    pub(crate) const fn when(self, condition: bool) -> Self {
-        if condition { self } else { Self::NONE }
-    }
-}
-
-impl BitOr for Marks {
-    type Output = Self;
-
-    fn bitor(self, other: Self) -> Self {
-        Self(self.0 | other.0)
-    }
-}
-
-impl BitAnd for Marks {
-    type Output = Self;
-
-    fn bitand(self, other: Self) -> Self {
-        Self(self.0 & other.0)
-    }
-}
 
 /// Kind of a value whose type does not say which elements it has.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -108,8 +62,9 @@ impl Field {
     }
 }
 
-/// Structure of a type. Primitive types contain their value if it is known.
-#[derive(Clone, PartialEq, Debug)]
+/// Structure of a type. Primitive types contain their value if it is known. Of a value that is known in
+/// part, a string has the text with its [gaps](super::partial), and a number the least value.
+#[derive(Clone, Debug)]
 pub(crate) enum Shape {
     /// Any type.
     Unknown,
@@ -120,6 +75,24 @@ pub(crate) enum Shape {
     /// Attributes, sorted by name.
     Object(Arc<[Field]>),
     Collection(Collection, Arc<Elements>),
+}
+
+impl PartialEq for Shape {
+    /// Does not look into the parts that both share.
+    fn eq(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Unknown, Self::Unknown) => true,
+            (Self::Bool(a), Self::Bool(b)) => a == b,
+            (Self::Number(a), Self::Number(b)) => a == b,
+            (Self::String(a), Self::String(b)) => a == b,
+            (Self::Tuple(a), Self::Tuple(b)) => Arc::ptr_eq(a, b) || a == b,
+            (Self::Object(a), Self::Object(b)) => Arc::ptr_eq(a, b) || a == b,
+            (Self::Collection(x, a), Self::Collection(y, b)) => {
+                x == y && (Arc::ptr_eq(a, b) || a == b)
+            }
+            _ => false,
+        }
+    }
 }
 
 /// How much of a value is known besides its type.
@@ -136,13 +109,14 @@ enum Knowledge {
 /// Type of a value, with the parts of the value that are known. Clones share their parts.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Type {
-    shape: Shape,
     weight: u32,
     depth: u8,
     knowledge: Knowledge,
     is_open: bool,
     marks: Marks,
     inner_marks: Marks,
+    /// It is compared last, since that takes longest.
+    shape: Shape,
 }
 
 impl Type {
@@ -194,9 +168,14 @@ impl Type {
         Self { weight, ..Self::leaf(Shape::String(Some(value)), Knowledge::Constant) }
     }
 
-    /// Returns a string that names the same file as `path`, but can be spelled differently.
-    pub(crate) fn path(path: &str) -> Self {
-        Self { knowledge: Knowledge::Partial, ..Self::string(path) }
+    /// Returns a string that is known in part: `text` has [gaps](super::partial).
+    pub(crate) fn partial(text: &str) -> Self {
+        Self { knowledge: Knowledge::Partial, ..Self::string(text) }
+    }
+
+    /// Returns a number that is not less than `least`.
+    pub(super) fn at_least(least: usize) -> Self {
+        Self { knowledge: Knowledge::Partial, ..Self::count(least) }
     }
 
     pub(crate) fn tuple(items: impl IntoIterator<Item = Self>) -> Self {
@@ -226,7 +205,7 @@ impl Type {
             is_open: whole.is_open || !kind.is_exact(),
             marks: Marks::DEFERRED.when(!kind.is_exact()),
             // It can be empty, and then contains nothing secret.
-            inner_marks: whole.inner_marks & Marks::DEFERRED,
+            inner_marks: whole.inner_marks & Marks::LASTING,
             ..whole
         }
     }
@@ -238,7 +217,23 @@ impl Type {
         let is_open = of.is_open;
         let depth = content.depth.max(of.depth.saturating_add(1));
         let shape = Shape::Collection(kind, Arc::new(Elements { of, content: Some(content) }));
-        Self { shape, weight, depth, knowledge, is_open, marks, inner_marks }
+        Self { weight, depth, knowledge, is_open, marks, inner_marks, shape }
+    }
+
+    /// Returns the value with each of its known elements or attributes changed, but not their types.
+    pub(super) fn map_parts(&self, change: impl Fn(&Self) -> Self) -> Self {
+        let shape = match &self.shape {
+            Shape::Tuple(items) => Shape::Tuple(items.iter().map(change).collect()),
+            Shape::Object(fields) => {
+                Shape::Object(fields.iter().map(|field| field.with(change(&field.of))).collect())
+            }
+            Shape::Collection(kind, elements) => {
+                let content = elements.content.as_ref().map(|content| content.map_parts(change));
+                Shape::Collection(*kind, Arc::new(Elements { of: elements.of.clone(), content }))
+            }
+            other => other.clone(),
+        };
+        Self { shape, ..*self }
     }
 
     /// Returns the type of an unknown value with the same parts, which can also be `null`.
@@ -268,7 +263,7 @@ impl Type {
             Shape::Object(fields) => Self::object(fields.iter().map(|f| f.with(f.of.erased()))),
             Shape::Collection(kind, elements) => Self::collection(*kind, elements.of.erased()),
         };
-        Self { knowledge: Knowledge::None, marks: self.marks & Marks::DEFERRED, ..bare }
+        Self { knowledge: Knowledge::None, marks: self.marks & Marks::LASTING, ..bare }
     }
 
     /// Returns the type of the values that a type constraint accepts, after their conversion.
@@ -369,15 +364,20 @@ impl Type {
     }
 
     pub(crate) fn as_number(&self) -> Option<&Number> {
+        self.least().filter(|_| self.is_constant())
+    }
+
+    /// Returns the least value that a number can have.
+    pub(super) fn least(&self) -> Option<&Number> {
         if let Shape::Number(value) = &self.shape { value.as_deref() } else { None }
     }
 
     pub(crate) fn as_str(&self) -> Option<&str> {
-        self.as_path().filter(|_| self.is_constant())
+        self.text().filter(|_| self.is_constant())
     }
 
-    /// Returns the text of a constant string or of a [`Self::path`].
-    pub(crate) fn as_path(&self) -> Option<&str> {
+    /// Returns the text of a constant string, or that of a [`Self::partial`] one with its gaps.
+    pub(crate) fn text(&self) -> Option<&str> {
         if let Shape::String(value) = &self.shape { value.as_deref() } else { None }
     }
 

@@ -17,7 +17,7 @@ use crate::terraform::fix_pass::{FixContext, FixPass};
 use crate::terraform::model::{Gap, Module, ModuleFile, References, Sources, SymbolKind, callers};
 use crate::terraform::pass::{ModulePass, ModuleQueries};
 use crate::terraform::typed_pass::{TypedContext, TypedPass};
-use crate::terraform::typing::Interface;
+use crate::terraform::typing::{Interface, Scenarios, evaluated_callers};
 use foldhash::HashSet;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -40,6 +40,11 @@ impl Derived for CheckedModule {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let own = files.get::<Module>(directory);
         let passes = files.engine().passes(&mut own.files.iter().map(|file| &*file.path), files);
+        if files.frees_units()
+            && passes.need_analysis_besides::<ModulePass>(Family::Terraform, files)
+        {
+            check_callers(&own, files);
+        }
         let check = |module: &Arc<Module>| Self::new(module, &passes, files);
         // An undefined name needs the search in any case.
         let has_undefined = passes.need_analysis_of(Family::Terraform, files)
@@ -83,7 +88,9 @@ impl CheckedModule {
         let mut found = checked.run_passes_and_checks(&queries, passes);
         if passes.need_analysis_besides::<ModulePass>(Family::Terraform, files) {
             checked.omissions.extend(&queries.typing().omissions);
-            add_type_errors(&queries, &mut found);
+            let scenarios = files.get::<Scenarios>(&module.directory);
+            checked.omissions.extend(&scenarios.omissions);
+            add_type_errors(&queries, &scenarios, &mut found);
         }
         found.retain(|found| module.files[found.file].is_own());
         found.sort_by_key(|found| found.diagnostic.span);
@@ -159,6 +166,7 @@ impl CheckedModule {
                 sources,
                 references: queries.references(),
                 typing: queries.typing(),
+                files,
                 found: RefCell::default(),
             };
             check(&context);
@@ -169,6 +177,16 @@ impl CheckedModule {
             found.extend(checks::check(module, sources, queries, files));
         }
         found
+    }
+}
+
+/// Checks the requested callers of a module. Its scenarios need their types, which are freed with
+/// their checks.
+fn check_callers(module: &Module, files: Files<'_>) {
+    for caller in evaluated_callers(module, files) {
+        if files.get::<Module>(&caller).files.iter().any(|file| files.is_requested(&file.path)) {
+            files.get::<CheckedModule>(&caller);
+        }
     }
 }
 
@@ -188,9 +206,9 @@ fn as_fragment(queries: &Queries<'_>, found: &mut Vec<FileDiagnostic>) -> Option
 }
 
 /// Adds the mistakes that inference has found, unless a pass has reported them.
-fn add_type_errors(queries: &Queries<'_>, found: &mut Vec<FileDiagnostic>) {
+fn add_type_errors(queries: &Queries<'_>, scenarios: &Scenarios, found: &mut Vec<FileDiagnostic>) {
     let module = queries.sources.module;
-    let errors = queries.typing().diagnostics(module, queries.files);
+    let errors = queries.typing().diagnostics(scenarios, module, queries.files);
     if errors.is_empty() {
         return;
     }

@@ -5,6 +5,7 @@ mod occurrences;
 mod providers;
 mod rename;
 mod symbols;
+mod values;
 
 pub(crate) use occurrences::occurrences;
 pub(crate) use rename::{UseSearch, Verdict};
@@ -113,7 +114,7 @@ impl Editor for Terraform {
     }
 
     fn hover(&self, cursor: &Cursor<'_>) -> Option<(String, Span)> {
-        providers::hover(cursor)
+        values::hover(cursor).or_else(|| providers::hover(cursor))
     }
 
     fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {

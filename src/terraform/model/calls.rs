@@ -154,6 +154,11 @@ impl Derived for Targets {
     }
 }
 
+/// Checks whether the module in `caller` runs that in `directory`, after overrides are applied.
+pub(crate) fn runs(caller: &Path, directory: &Path, files: Files<'_>) -> bool {
+    files.get::<Targets>(caller).0.iter().any(|target| target.as_os_str() == directory.as_os_str())
+}
+
 /// Checks whether the calls below the module in `directory` end. If not, something that is computed
 /// from the called modules could wait for itself.
 pub(crate) fn has_finite_calls(directory: &Path, files: Files<'_>) -> bool {

@@ -13,6 +13,7 @@ use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Definition, Module, Role, Sources};
 use crate::types::{Certainty, Collection, Type};
 use foldhash::HashMap;
+use std::borrow::Cow;
 use std::cell::LazyCell;
 use std::sync::Arc;
 
@@ -30,9 +31,10 @@ impl NamePosition {
 }
 
 /// What a resource or an argument is an instance of.
+#[derive(Clone)]
 pub(super) struct Binding {
     pub(super) member: Arc<Member>,
-    /// The index in [`Bindings::origins`].
+    /// The index in [`Matches::origins`].
     pub(super) origin: usize,
 }
 
@@ -51,6 +53,13 @@ pub(crate) struct Suggestion {
     pub(crate) diagnostic: usize,
 }
 
+/// What the resources and arguments of a module are instances of. It does not borrow the syntax.
+#[derive(Clone, Default)]
+pub(crate) struct Matches {
+    pub(super) names: HashMap<NamePosition, Binding>,
+    origins: Vec<Origin>,
+}
+
 /// The result of matching the blocks of a module with the schemas of its providers.
 pub(crate) struct Bindings<'m> {
     pub(crate) providers: Providers<'m>,
@@ -60,30 +69,33 @@ pub(crate) struct Bindings<'m> {
     /// Whether a reference was given a type that can differ in the version in use.
     pub(crate) has_guessed: bool,
     pub(crate) omissions: Omissions,
-    pub(super) names: HashMap<NamePosition, Binding>,
+    pub(crate) matches: Cow<'m, Matches>,
     pub(super) suggestions: HashMap<NamePosition, Suggestion>,
-    origins: Vec<Origin>,
     module: &'m Module,
     files: Files<'m>,
     searches: Budget,
 }
 
 impl<'m> Bindings<'m> {
-    pub(crate) fn new(sources: &'m Sources<'m>, files: Files<'m>) -> Self {
-        let module = sources.module;
-        let mut bindings = Self {
+    /// Returns bindings with the matches of an earlier check, without its diagnostics.
+    pub(crate) fn with(matches: Cow<'m, Matches>, module: &'m Module, files: Files<'m>) -> Self {
+        Self {
             providers: Providers::new(module, files),
             found: Vec::new(),
             sensitive: vec![Vec::new(); module.files.len()],
             has_guessed: false,
             omissions: Omissions::default(),
-            names: HashMap::default(),
+            matches,
             suggestions: HashMap::default(),
-            origins: Vec::new(),
             module,
             files,
             searches: Budget::default(),
-        };
+        }
+    }
+
+    pub(crate) fn new(sources: &'m Sources<'m>, files: Files<'m>) -> Self {
+        let module = sources.module;
+        let mut bindings = Self::with(Cow::default(), module, files);
         for (file, definition) in module.definitions() {
             if definition.provider_name().is_none() || !module.files[file].role.is_configuration() {
                 continue;
@@ -100,8 +112,8 @@ impl<'m> Bindings<'m> {
     }
 
     fn get(&self, file: usize, name: Span) -> Option<Bound<'_>> {
-        let binding = self.names.get(&NamePosition::new(file, name))?;
-        Some(Bound { origin: &self.origins[binding.origin], member: &binding.member })
+        let binding = self.matches.names.get(&NamePosition::new(file, name))?;
+        Some(Bound { origin: &self.matches.origins[binding.origin], member: &binding.member })
     }
 
     pub(crate) fn of_resource(&self, resource: &Declaration) -> Option<Bound<'_>> {
@@ -140,9 +152,10 @@ impl<'m> Bindings<'m> {
         };
         let Some(origin) = self.origin(block, definition, provider) else { return };
         let Some(member) = self.member(block, definition, &origin) else { return };
-        let index = self.origins.len();
-        self.origins.push(origin.clone());
-        self.names.insert(
+        let matches = self.matches.to_mut();
+        let index = matches.origins.len();
+        matches.origins.push(origin.clone());
+        matches.names.insert(
             NamePosition::new(block.file, definition.name),
             Binding { member: Arc::clone(&member), origin: index },
         );

@@ -362,9 +362,12 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         if member.new_name().is_some_and(|new_name| !self.can_rename_to(new_name, matched)) {
             Arc::make_mut(&mut member).clear(flag::RENAMED);
         }
+        let position = self.position(&attribute.name);
         self.bindings
+            .matches
+            .to_mut()
             .names
-            .insert(self.position(&attribute.name), Binding { member, origin: self.origin_index });
+            .insert(position, Binding { member, origin: self.origin_index });
     }
 
     /// Checks whether a deprecated argument of a body can be given its new name.

@@ -13,7 +13,7 @@ mod paths;
 mod usage;
 mod versions;
 
-pub(super) use bindings::{Bindings, Bound};
+pub(super) use bindings::{Bindings, Bound, Matches};
 pub(super) use functions::check_call;
 pub(crate) use lock_file::{LOCK_FILE, Locks};
 use origin::Origin;

@@ -9,7 +9,7 @@ use crate::syntax::document::{Dynamic, Node, ValueRef};
 use crate::syntax::token::TokenKind;
 use crate::terraform::model::Declaration;
 use crate::terraform::providers;
-use crate::types::{Certainty, Marks, Type, convert, infer};
+use crate::types::{Certainty, Marks, Scope, Type, convert, infer};
 
 /// Maximum depth of nested blocks that are checked.
 const MAX_DEPTH: usize = 32;
@@ -41,7 +41,9 @@ fn is_literal(value: ValueRef<'_>) -> bool {
 impl<'m> Checker<'m> {
     /// Checks an argument or a nested block that the language does not define.
     pub(super) fn check_item(&mut self, item: Node<'m>) {
-        if self.context.section == Section::Test && item.is("providers") {
+        if (self.context.section == Section::Test && item.is("providers"))
+            || !self.is_in_focus(item)
+        {
             return;
         }
         self.note_if_optional(item);
@@ -91,6 +93,9 @@ impl<'m> Checker<'m> {
     }
 
     fn check_dynamic(&mut self, dynamic: &Dynamic<'m>) {
+        if self.is_planning() {
+            return self.plan_dynamic(dynamic);
+        }
         self.in_section(self.context.section, |checker| {
             let of = dynamic.for_each().map_or(Type::UNKNOWN, |for_each| {
                 checker.note_if_optional(for_each);
@@ -106,6 +111,9 @@ impl<'m> Checker<'m> {
 
     /// Records the dependencies in a list of addresses, which can be quoted.
     pub(super) fn add_dependencies(&mut self, list: Node<'m>) {
+        if self.is_planning() {
+            return;
+        }
         self.file = list.file;
         self.in_section(Section::Addresses, |checker| {
             for address in list.elements().unwrap_or_default() {
@@ -134,6 +142,8 @@ impl<'m> Checker<'m> {
     pub(super) fn check_conditions(&mut self, blocks: Node<'m>, section: Section) {
         for item in blocks.items().iter() {
             self.in_section(section, |checker| match &*item.name() {
+                "condition" if checker.is_planning() => checker.plan_condition(item, blocks),
+                "error_message" if checker.is_planning() => {}
                 "condition" => checker.check_condition(item, blocks.is("validation")),
                 "error_message" => {
                     checker.context.limit(Evaluation::Validated);
@@ -201,6 +211,9 @@ impl<'m> Checker<'m> {
         }
         if let Some(target) = target {
             value = self.assign(attribute, &value, &target).unwrap_or(Type::UNKNOWN);
+        }
+        if value.marks().has(Marks::SENSITIVE) && is_sensitive == Some(false) {
+            self.unflagged.push(output.id);
         }
         let kept = Marks::SENSITIVE.when(is_sensitive == Some(true))
             | Marks::EPHEMERAL.when(is_ephemeral == Some(true) && marks.has(Marks::EPHEMERAL));
@@ -272,12 +285,5 @@ impl<'m> Checker<'m> {
             items.into_iter(),
             &["count", "for_each", "alias", "version", "provider"],
         );
-    }
-
-    /// Checks the calls and operators in a test. Only `terraform test` evaluates them.
-    pub(super) fn check_test_file(&mut self, file: usize) {
-        self.context.section = Section::Test;
-        self.context.limit(Evaluation::Sometimes);
-        self.check_items_except(self.sources.top_level(file), &["variable"]);
     }
 }

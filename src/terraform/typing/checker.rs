@@ -3,8 +3,11 @@
 use super::Typing;
 use super::context::{Context, Evaluation, Section};
 use super::cycles::Graph;
+use super::inputs::Given;
 use super::interface::{Input, Interface};
 use super::query::Query;
+use super::scenarios::Focus;
+use super::variables::DefaultValue;
 use crate::db::Files;
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Severity};
 use crate::omission::{OmissionKind, Omissions};
@@ -13,7 +16,11 @@ use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Flavor, Module, Role, Sources, SymbolKind};
 use crate::terraform::providers::Bindings;
 use crate::text::shorten;
-use crate::types::{Certainty, Inferred, Problem, StepBudget, Type, TypeTable, infer_attribute};
+use crate::types::{
+    Certainty, Inferred, Problem, Scope, StepBudget, Type, TypeTable, infer_attribute,
+};
+use foldhash::{HashMap, HashSet};
+use std::borrow::Cow;
 use std::mem;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -26,12 +33,19 @@ pub(super) struct Checker<'m> {
     pub(super) budget: Rc<StepBudget>,
     /// What an editor wants to know.
     pub(super) query: Option<Query<'m>>,
+    /// What is evaluated again, if the module is evaluated in a scenario.
+    pub(super) focus: Option<Focus>,
 
     /// For each declaration, the type of its value once that is inferred.
     pub(super) values: Vec<Option<Type>>,
     /// For each declaration of a variable, what it demands.
-    pub(super) inputs: Vec<Option<Box<Input>>>,
-    pub(super) graph: Graph,
+    pub(super) inputs: Cow<'m, [Option<Box<Input>>]>,
+    pub(super) given: GivenValues,
+    /// The outputs that have a sensitive value, but no `sensitive = true`.
+    pub(super) unflagged: Vec<usize>,
+    /// The declarations whose `count` or `for_each` is known.
+    pub(super) with_known_instances: HashSet<usize>,
+    pub(super) graph: Cow<'m, Graph>,
     pub(super) types: TypeTable,
     pub(super) findings: Vec<Finding>,
     pub(super) omissions: Omissions,
@@ -48,12 +62,29 @@ pub(super) struct Checker<'m> {
     pub(super) visited: ReferenceCounts,
 }
 
+/// The values that the module has for variables, after their conversion.
+#[derive(Default)]
+pub(super) struct GivenValues {
+    /// By the id of the variable.
+    pub(super) defaults: HashMap<usize, DefaultValue>,
+    /// By the id of the call.
+    pub(super) arguments: HashMap<usize, Vec<Given>>,
+    /// By the index of the `*.tfvars` file.
+    pub(super) files: HashMap<usize, Vec<Given>>,
+}
+
 /// A mistake in a value.
 pub(super) struct Finding {
     pub(super) file: usize,
     pub(super) diagnostic: Diagnostic,
     /// Whether a called module may have it.
     pub(super) only_in_root: bool,
+}
+
+impl Finding {
+    pub(super) fn overlaps(&self, file: usize, span: Span) -> bool {
+        self.file == file && self.diagnostic.span.overlaps(span)
+    }
 }
 
 /// The numbers of references that were visited.
@@ -87,15 +118,46 @@ impl<'m> Checker<'m> {
         let module = sources.module;
         let size = (0..module.files.len()).map(|file| sources.text(file).len()).sum();
         Self {
+            values: vec![None; module.declarations.len()],
+            inputs: module.declarations.iter().map(|_| None).collect(),
+            graph: Cow::Owned(Graph::new(module.declarations.len())),
+            ..Self::empty(sources, Bindings::new(sources, files), StepBudget::for_size(size), files)
+        }
+    }
+
+    /// Returns a checker that goes on from the types of a module, to evaluate it in scenarios.
+    pub(super) fn resume(typing: &'m Typing, sources: &'m Sources<'m>, files: Files<'m>) -> Self {
+        let bindings = Bindings::with(Cow::Borrowed(&typing.matches), sources.module, files);
+        Self {
+            focus: Some(Focus::default()),
+            values: typing.values.clone(),
+            inputs: Cow::Borrowed(&typing.interface.inputs),
+            graph: Cow::Borrowed(&typing.interface.graph),
+            ..Self::empty(sources, bindings, StepBudget::with_steps(typing.steps_left), files)
+        }
+    }
+
+    fn empty(
+        sources: &'m Sources<'m>,
+        bindings: Bindings<'m>,
+        budget: StepBudget,
+        files: Files<'m>,
+    ) -> Self {
+        let module = sources.module;
+        Self {
             module,
             sources,
             files,
-            bindings: Bindings::new(sources, files),
-            budget: Rc::new(StepBudget::for_size(size)),
+            bindings,
+            budget: Rc::new(budget),
             query: None,
-            values: vec![None; module.declarations.len()],
-            inputs: module.declarations.iter().map(|_| None).collect(),
-            graph: Graph::new(module.declarations.len()),
+            focus: None,
+            values: Vec::new(),
+            inputs: Cow::default(),
+            given: GivenValues::default(),
+            unflagged: Vec::new(),
+            with_known_instances: HashSet::default(),
+            graph: Cow::Owned(Graph::new(0)),
             types: TypeTable::default(),
             findings: Vec::new(),
             omissions: Omissions::default(),
@@ -156,8 +218,12 @@ impl<'m> Checker<'m> {
     pub(super) fn finish(self, module: &Arc<Module>) -> Typing {
         let Self {
             bindings,
+            budget,
             values,
             inputs,
+            given,
+            unflagged,
+            with_known_instances,
             graph,
             types,
             mut findings,
@@ -179,10 +245,21 @@ impl<'m> Checker<'m> {
         }));
         findings.extend(graph.cycles(module).into_iter().map(finding));
         Typing {
-            interface: Arc::new(Interface::new(Arc::clone(module), inputs, &values, graph)),
+            interface: Arc::new(Interface::new(
+                Arc::clone(module),
+                inputs.into_owned(),
+                &values,
+                unflagged,
+                graph.into_owned(),
+            )),
             types,
             schemas,
             sensitive: bindings.sensitive,
+            values,
+            given,
+            with_known_instances,
+            matches: bindings.matches.into_owned(),
+            steps_left: budget.left(),
             omissions,
             findings,
             optional: optional.into_iter().map(Areas::of).collect(),
@@ -216,7 +293,7 @@ impl<'m> Checker<'m> {
             self.context = Context::of(declaration);
             let Some(attribute) = self.sources.nodes(declaration).last() else { continue };
             let first_finding = self.findings.len();
-            let first_type = self.types.position();
+            let first_type = self.types.position(attribute.file);
             let value = self.infer(attribute);
             let pending = mem::take(&mut self.pending);
             if pending.is_empty() || is_resumed {
@@ -224,8 +301,8 @@ impl<'m> Checker<'m> {
                 continue;
             }
             self.findings.truncate(first_finding);
-            self.types.forget_since(first_type);
-            self.graph.forget_edges(id);
+            self.types.forget_since(attribute.file, first_type);
+            self.graph.to_mut().forget_edges(id);
             stack.push(Task { id, is_resumed: true });
             stack.extend(pending.into_iter().map(|id| Task { id, is_resumed: false }));
         }
@@ -278,6 +355,13 @@ impl<'m> Checker<'m> {
             _ => false,
         };
         if (is_intended && !problem.is_static) || self.context.section == Section::Addresses {
+            return;
+        }
+        // The rest was reported without the scenario, or may not happen in it.
+        let fails_in_plan = !problem.is_static
+            && problem.certainty >= Certainty::Evaluated
+            && evaluation <= Evaluation::Validated;
+        if self.is_planning() && !fails_in_plan {
             return;
         }
         // Terraform does not even resolve the names in a `dynamic` block without elements.

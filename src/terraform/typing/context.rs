@@ -15,9 +15,12 @@ pub(super) struct Context<'m> {
     pub(super) evaluation: Evaluation,
     /// The type of `each`, if there is a `for_each`.
     pub(super) each: Option<Type>,
-    pub(super) has_count: bool,
+    /// The value of `count.index`, if there is a `count`.
+    pub(super) index: Option<Type>,
     /// Whether it is in an action, which can refer to its `caller`.
     pub(super) is_in_action: bool,
+    /// Whether it is in a `run` block of a test that runs this module, and not another one.
+    pub(super) is_in_own_run: bool,
     /// Whether it is in a `provider` block that nothing uses.
     pub(super) is_in_unused_provider: bool,
     /// The iterators of the `dynamic` blocks around it.

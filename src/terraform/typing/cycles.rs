@@ -11,17 +11,18 @@ use crate::diagnostic::FileDiagnostic;
 use crate::messages::reference_cycle;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, Module, SymbolKind};
-use crate::types::{Certainty, Reference};
+use crate::types::{Certainty, Reference, Scope};
 use foldhash::HashSet;
 use std::sync::{Arc, OnceLock};
 
 /// The dependencies between the declarations of a module.
+#[derive(Clone)]
 pub(super) struct Graph {
     /// By the ids of the declarations.
     nodes: Vec<Dependent>,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Dependent {
     edges: Vec<Edge>,
     /// For a call, the module.
@@ -56,11 +57,19 @@ pub(super) enum Carrier {
 }
 
 /// A reference.
-struct Edge {
+#[derive(Clone)]
+pub(super) struct Edge {
     target: Vertex,
     carrier: Carrier,
-    file: usize,
-    span: Span,
+    pub(super) file: usize,
+    pub(super) span: Span,
+}
+
+impl Edge {
+    /// Returns the id of the declaration that it refers to.
+    pub(super) const fn target(&self) -> usize {
+        self.target.id
+    }
 }
 
 impl Vertex {
@@ -77,7 +86,7 @@ impl Checker<'_> {
         reference: &Reference<'_>,
         steps: usize,
     ) {
-        let Some(owner) = self.context.owner else { return };
+        let Some(owner) = self.context.owner.filter(|_| !self.is_planning()) else { return };
         // The validation of a variable has to refer to it.
         if owner.id == target.id && owner.variable().is_some() {
             return;
@@ -109,7 +118,7 @@ impl Checker<'_> {
             file: self.file,
             span,
         };
-        self.graph.nodes[owner.id].edges.push(edge);
+        self.graph.to_mut().nodes[owner.id].edges.push(edge);
     }
 }
 
@@ -124,6 +133,11 @@ impl Graph {
 
     pub(super) fn called(&self, call: usize) -> Option<&Arc<Interface>> {
         self.nodes[call].called.as_ref()
+    }
+
+    /// Returns the references in a declaration.
+    pub(super) fn references(&self, id: usize) -> &[Edge] {
+        &self.nodes[id].edges
     }
 
     /// Drops the references of a value that is going to be inferred again.
@@ -145,7 +159,7 @@ impl Graph {
     }
 
     /// Returns the variables that an output depends on, in order.
-    fn variables_of(&self, output: usize, module: &Module) -> &[usize] {
+    pub(super) fn variables_of(&self, output: usize, module: &Module) -> &[usize] {
         self.nodes[output].variables.get_or_init(|| {
             let mut seen = HashSet::default();
             let mut left = vec![Vertex::whole(output)];

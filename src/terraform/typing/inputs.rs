@@ -11,12 +11,35 @@ use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Module, Role, SymbolKind};
 use crate::types::{
-    Certainty, Inferred, Key, Marks, Problem, Type, convert, infer_constant, misspelled_attributes,
+    Certainty, Inferred, Key, Marks, Problem, Scope, Type, convert, infer_constant,
+    misspelled_attributes,
 };
 use foldhash::HashSet;
 
 /// Maximum number of variables of further modules against which a value is checked.
 const MAX_FORWARDS: usize = 32;
+
+/// A value for a variable, with the place in a file where it is written.
+#[derive(Clone)]
+pub(super) struct Given {
+    /// The id of the variable in its module.
+    pub(super) variable: usize,
+    /// It is unknown if a mistake in it was reported.
+    pub(super) value: Type,
+    pub(super) name_span: Span,
+    pub(super) value_span: Span,
+}
+
+impl Given {
+    pub(super) fn new(variable: usize, attribute: Node<'_>, value: Type) -> Self {
+        Self {
+            variable,
+            value,
+            name_span: attribute.name_span(),
+            value_span: attribute.value_span(),
+        }
+    }
+}
 
 /// The result of converting the value of an attribute.
 pub(super) struct Conversion {
@@ -28,7 +51,7 @@ pub(super) struct Conversion {
 /// Converts the `value` of an attribute to `target`.
 pub(super) fn conversion(attribute: Node<'_>, value: &Type, target: &Type) -> Conversion {
     let text = attribute.document().text();
-    let is_secret = value.all_marks().has(Marks::SENSITIVE);
+    let is_secret = value.all_marks().has(Marks::SECRET);
     let span_of = |path: &[Key]| {
         attribute
             .value()
@@ -75,14 +98,14 @@ fn key_before(text: &str, span: Span, key: &Key) -> Option<Span> {
 
 /// The position of a file in the order in which Terraform loads values by itself.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct LoadOrder {
+pub(super) struct LoadOrder {
     /// Whether it is `*.auto.tfvars`, which follows `terraform.tfvars`.
     is_auto: bool,
     file: usize,
 }
 
 impl LoadOrder {
-    fn of(module: &Module, file: usize) -> Option<Self> {
+    pub(super) fn of(module: &Module, file: usize) -> Option<Self> {
         let source = Some(&module.files[file]).filter(|source| source.role == Role::Values)?;
         let is_auto = source.stem.ends_with(".auto");
         (is_auto || &*source.stem == "terraform").then_some(Self { is_auto, file })
@@ -104,13 +127,23 @@ impl Checker<'_> {
         value
     }
 
-    /// Checks the value that an attribute gives a variable, and those that it is passed on to.
-    pub(super) fn pass(&mut self, attribute: Node<'_>, value: &Type, input: &Input) {
-        let Some(value) = self.pass_once(attribute, value, input) else { return };
-        let is_more_precise = value.is_present() || input.constraint.is_open();
-        if input.forwards.is_empty() || !is_more_precise {
-            return;
+    /// Checks the value that an attribute gives a variable, and returns it after its conversion. It is
+    /// unknown if it is invalid.
+    pub(super) fn pass(&mut self, attribute: Node<'_>, value: &Type, input: &Input) -> Type {
+        let first_finding = self.findings.len();
+        let Some(converted) = self.pass_once(attribute, value, input) else {
+            let is_ignored = value.is_null() && !input.is_nullable && input.has_default;
+            return if is_ignored { Type::NULL } else { Type::UNKNOWN };
+        };
+        let is_more_precise = converted.is_present() || input.constraint.is_open();
+        if is_more_precise && !input.forwards.is_empty() && !self.is_planning() {
+            self.pass_on(attribute, converted.clone(), input);
         }
+        if self.findings.len() == first_finding { converted } else { Type::UNKNOWN }
+    }
+
+    /// Checks the value of a variable against the variables that it is passed on to.
+    fn pass_on(&mut self, attribute: Node<'_>, value: Type, input: &Input) {
         let evaluation = self.context.evaluation;
         self.context.limit(Evaluation::Sometimes);
         let mut left = vec![(input, value)];
@@ -174,7 +207,12 @@ impl Checker<'_> {
             // The messages of these problems can quote the value.
             let value = self
                 .accept(attribute, if is_secret { Inferred::from(inferred.of) } else { inferred });
-            self.pass(attribute, &value, &input);
+            let value = self.pass(attribute, &value, &input);
+            self.given.files.entry(file).or_default().push(Given::new(
+                variable.id,
+                attribute,
+                value,
+            ));
         }
     }
 }

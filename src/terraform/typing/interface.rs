@@ -19,9 +19,11 @@ pub(crate) struct Interface {
     pub(super) module: Arc<Module>,
     pub(super) graph: Graph,
     /// By the id of the declaration of a variable.
-    inputs: Vec<Option<Box<Input>>>,
+    pub(super) inputs: Vec<Option<Box<Input>>>,
     /// By the id of the declaration of an output.
     outputs: Vec<Option<Type>>,
+    /// The outputs that are only sensitive in a plan, since they have no `sensitive = true`.
+    pub(super) unflagged: Vec<usize>,
     /// The value of an instance in a caller.
     instance: OnceLock<Type>,
 }
@@ -85,13 +87,14 @@ impl Interface {
         module: Arc<Module>,
         inputs: Vec<Option<Box<Input>>>,
         values: &[Option<Type>],
+        unflagged: Vec<usize>,
         graph: Graph,
     ) -> Self {
         let output = |(declaration, value): (&Declaration, &Option<Type>)| {
             value.clone().filter(|_| declaration.symbol.kind == SymbolKind::Output)
         };
         let outputs = module.declarations.iter().zip(values).map(output).collect();
-        Self { module, graph, inputs, outputs, instance: OnceLock::new() }
+        Self { module, graph, inputs, outputs, unflagged, instance: OnceLock::new() }
     }
 
     /// Returns the id of a variable or an output, if Terraform and OpenTofu agree on its type.
@@ -118,6 +121,11 @@ impl Interface {
     /// Returns the interface of the module that a call runs, if it is local or installed.
     pub(crate) fn called(&self, call: &Declaration) -> Option<&Self> {
         self.graph.called(call.id).map(Arc::as_ref)
+    }
+
+    /// Returns the declarations that one refers to.
+    pub(crate) fn referenced_by(&self, user: &Declaration) -> impl Iterator<Item = &Declaration> {
+        self.graph.references(user.id).iter().map(|edge| &self.module.declarations[edge.target()])
     }
 
     /// Returns the type of one instance of the module: the object with its outputs.

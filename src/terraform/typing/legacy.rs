@@ -5,7 +5,7 @@ use crate::db::Files;
 use crate::messages::unknown_function;
 use crate::providers::CORE;
 use crate::terraform::model::{Module, Requirements, callers, pinned_version, reachable};
-use crate::version::{Clause, Constraint, Operator};
+use crate::version::{Clause, Constraint, Operator, Version};
 use std::path::PathBuf;
 
 /// Checks whether a module with these mistakes is written for such a version. It is if it or a caller
@@ -37,4 +37,19 @@ pub(super) fn is_legacy(module: &Module, findings: &[Finding], files: Files<'_>)
     };
     requires_old(&module.requirements)
         || reachable(&module.directory, |called| callers(called, files)).iter().any(runs_old)
+}
+
+/// Checks whether a module asks for a version before 0.12, in which all primitive values are strings.
+pub(super) fn is_untyped(module: &Module, files: Files<'_>) -> bool {
+    let is_old = |version: &Version| version.major == 0 && version.minor < 12;
+    let is_limit = |clause: &Clause| {
+        !matches!(
+            clause.operator,
+            Operator::NotEqual | Operator::Greater | Operator::GreaterOrEqual
+        )
+    };
+    let mut versions = Constraint::default();
+    module.requirements.constrain(CORE, &mut versions);
+    versions.clauses.iter().any(|clause| is_limit(clause) && is_old(&clause.version))
+        || pinned_version(&module.directory, files).is_some_and(|pinned| is_old(&pinned))
 }

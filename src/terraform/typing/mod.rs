@@ -1,7 +1,8 @@
 //! Types of the values of a module, and the rules of the language that depend on values or scopes.
 //!
 //! As in `terraform validate`, a module is analyzed once, whoever calls it: its variables are
-//! unknown values of their types. Callers only read its [`Interface`].
+//! unknown values of their types. Callers only read its [`Interface`]. After that, it is evaluated
+//! in its [`Scenarios`].
 
 mod bodies;
 mod calls;
@@ -11,24 +12,31 @@ mod cycles;
 mod inputs;
 mod interface;
 mod legacy;
+mod named_attributes;
 mod provided;
 mod query;
 mod references;
 mod repetition;
 mod resources;
+mod scenarios;
+mod test_files;
 mod variables;
 
 pub(crate) use interface::Interface;
 pub(crate) use query::{Position, type_at, type_of};
+pub(crate) use scenarios::{Scenarios, evaluated_callers, values_in_scenarios};
 
 use super::model::{Module, ModuleFile, Sources, callers};
+use super::providers::Matches;
 use crate::db::{Derived, Files};
 use crate::diagnostic::{FileDiagnostic, Severity};
 use crate::omission::Omissions;
 use crate::providers::Member;
 use crate::span::{Areas, Span};
+use crate::types::Type;
 use crate::types::{Functions, TypeTable};
-use checker::{Checker, Finding};
+use checker::{Checker, Finding, GivenValues};
+use foldhash::HashSet;
 use std::cell::LazyCell;
 use std::path::Path;
 use std::sync::{Arc, LazyLock};
@@ -55,6 +63,13 @@ pub(crate) struct Typing {
     /// For each file, the values that Terraform may never look at: those in `dynamic` blocks that may
     /// have no elements, and in unused providers.
     optional: Vec<Areas>,
+
+    // What scenarios start from.
+    values: Vec<Option<Type>>,
+    given: GivenValues,
+    with_known_instances: HashSet<usize>,
+    matches: Matches,
+    steps_left: usize,
 }
 
 impl Derived for Typing {
@@ -89,8 +104,14 @@ impl Typing {
         Severity::warning_if(self.optional[file].around(span).is_some())
     }
 
-    /// Returns the diagnostics for the mistakes. Their severities depend on how `module` is run.
-    pub(crate) fn diagnostics(&self, module: &Module, files: Files<'_>) -> Vec<FileDiagnostic> {
+    /// Returns the diagnostics for the mistakes, also for those in scenarios. Their severities depend on
+    /// how `module` is run.
+    pub(crate) fn diagnostics(
+        &self,
+        scenarios: &Scenarios,
+        module: &Module,
+        files: Files<'_>,
+    ) -> Vec<FileDiagnostic> {
         let is_root = module.has_backend() || module.is_deployed;
         let is_called = LazyCell::new(|| !callers(&module.directory, files).is_empty());
         let is_legacy = LazyCell::new(|| legacy::is_legacy(module, &self.findings, files));
@@ -107,6 +128,6 @@ impl Typing {
                 diagnostic: diagnostic.clone().at_most(Severity::error_if(is_error)),
             })
         };
-        self.findings.iter().filter_map(report).collect()
+        self.findings.iter().chain(&scenarios.findings).filter_map(report).collect()
     }
 }

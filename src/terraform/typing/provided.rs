@@ -29,6 +29,14 @@ fn accepts_literal(member: &Member, argument: Node<'_>) -> bool {
         }
 }
 
+/// Returns the collection that holds the instances of a repeated resource.
+pub(super) const fn collection_of(repetition: Repetition) -> Collection {
+    match repetition {
+        Repetition::Count => Collection::List,
+        Repetition::ForEach => Collection::Map,
+    }
+}
+
 /// Checks quickly for the most common case: a primitive value of exactly the right type.
 fn is_plainly_valid(member: &Member, value: &Type) -> bool {
     matches!(&member.leaf, Leaf::Value(of) if member.layers.is_empty() && of.noun() == value.noun())
@@ -139,11 +147,7 @@ impl<'m> Checker<'m> {
         let Some(Bound { origin, member }) = self.bindings.of_resource(resource) else {
             return open_object().marked(marks);
         };
-        let instances =
-            resource.repetition.filter(|_| address_steps > 0).map(|repetition| match repetition {
-                Repetition::Count => Collection::List,
-                Repetition::ForEach => Collection::Map,
-            });
+        let instances = resource.repetition.filter(|_| address_steps > 0).map(collection_of);
         let steps = &reference.steps[address_steps..];
         let address = reference.span_to(address_steps);
         let mut followed = origin.follow(member, instances, Some(address), steps);

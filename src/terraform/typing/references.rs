@@ -12,14 +12,14 @@ use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::terraform::model::{Module, SymbolKind, callers, reachable};
 use crate::terraform::providers;
-use crate::types::{File, Functions, Marks, Problem, Reference, Scope, StepBudget, Type};
+use crate::types::{File, Functions, Marks, Problem, Reading, Reference, Scope, StepBudget, Type};
 use hcl_edit::expr::FuncCall;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-/// Stand-ins for `path.module` and `path.root` in a [`Type::path`].
-const MODULE: &str = "<module>";
-const ROOT: &str = "<root>";
+/// The gaps for `path.module` and `path.root` in a [`Type::partial`].
+pub(super) const MODULE: &str = "\u{1}";
+const ROOT: &str = "\u{2}";
 
 impl Scope for Checker<'_> {
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
@@ -31,7 +31,10 @@ impl Scope for Checker<'_> {
             return (iterator.of.clone(), 0);
         }
         let (kind, address_steps) = match root {
-            _ if self.context.section == Section::Test => return (Type::UNKNOWN, 0),
+            _ if self.context.section == Section::Test => {
+                problems.extend(self.problem_in_test(reference));
+                return (Type::UNKNOWN, 0);
+            }
             "var" => (SymbolKind::Variable, 1),
             "local" => (SymbolKind::Local, 1),
             "module" => (SymbolKind::Module, 1),
@@ -69,8 +72,8 @@ impl Scope for Checker<'_> {
         providers::check_call(&mut self.bindings.providers, call, name, arguments, problems)
     }
 
-    fn file(&mut self, path: &Type, read: bool) -> File {
-        let file = self.find_file(path, read).unwrap_or(File::Unknown);
+    fn file(&mut self, path: &Type, reading: Reading) -> File {
+        let file = self.find_file(path, reading).unwrap_or(File::Unknown);
         if matches!(&file, File::Template(template) if template.is_unread()) {
             self.omissions.add(
                 OmissionKind::Values,
@@ -81,8 +84,12 @@ impl Scope for Checker<'_> {
         file
     }
 
+    fn is_planning(&self) -> bool {
+        self.focus.is_some()
+    }
+
     fn observe(&mut self, span: Span, of: &Type) {
-        if self.context.section != Section::Addresses {
+        if self.context.section != Section::Addresses && !self.is_planning() {
             self.types.record(self.file, span, of);
         }
     }
@@ -166,11 +173,13 @@ impl Checker<'_> {
                     return value.clone();
                 }
                 let iterator = self.context.iterators.last().map(|iterator| &*iterator.name);
-                let available = iterator.or(self.context.has_count.then_some("count.index"));
+                let available = iterator.or(self.context.index.is_some().then_some("count.index"));
                 self.invalid(invalid_reference::not_repeated(span, "each", "for_each", available))
             }
-            ("count", "index") if self.context.has_count => Type::NUMBER,
             ("count", "index") => {
+                if let Some(index) = &self.context.index {
+                    return index.clone();
+                }
                 let available = self.context.each.is_some().then_some("each.key");
                 self.invalid(invalid_reference::not_repeated(
                     span,
@@ -179,8 +188,8 @@ impl Checker<'_> {
                     available,
                 ))
             }
-            ("path", "module") => Type::path(MODULE),
-            ("path", "root") => Type::path(ROOT),
+            ("path", "module") => Type::partial(MODULE),
+            ("path", "root") => Type::partial(ROOT),
             ("path", "cwd") | ("terraform" | "tofu", "workspace") => Type::STRING,
             ("terraform" | "tofu", "applying") => Type::BOOL.marked(Marks::EPHEMERAL),
             _ => self.invalid(unknown_built_in(root, name, reference.steps[0].span)),
@@ -210,7 +219,7 @@ impl Checker<'_> {
         )
     }
 
-    fn find_file(&self, path: &Type, read: bool) -> Option<File> {
+    fn find_file(&self, path: &Type, reading: Reading) -> Option<File> {
         let directory = &self.module.directory;
         let (start, relative) = match path.as_str() {
             Some(text) if text.starts_with(['/', '~']) || text.contains(':') => return None,
@@ -225,12 +234,25 @@ impl Checker<'_> {
         }
         let relative = Path::new(relative.trim_start_matches('/'));
         if start == ROOT && !callers(directory, self.files).is_empty() {
-            return self.is_missing_in_all_roots(relative).then_some(File::Missing);
+            return (!self.is_planning() && self.is_missing_in_all_roots(relative))
+                .then_some(File::Missing);
         }
-        match self.files.locate(directory, relative) {
-            None => Some(File::Missing),
-            Some((path, EntryKind::File)) if read => Some(File::Template(self.files.get(&path))),
-            Some(_) => None,
+        match (self.files.locate(directory, relative), reading) {
+            // A build creates the directory, or the module is run from another one.
+            (None, _)
+                if self.is_planning()
+                    && self.files.directory(directory, relative.parent()?).is_none() =>
+            {
+                None
+            }
+            (None, _) => Some(File::Missing),
+            (Some((path, EntryKind::File)), Reading::Text) => {
+                self.files.text(&path).map(File::Text)
+            }
+            (Some((path, EntryKind::File)), Reading::Template) => {
+                Some(File::Template(self.files.get(&path)))
+            }
+            _ => None,
         }
     }
 

@@ -2,15 +2,15 @@
 
 use super::checker::{Checker, find};
 use super::context::Evaluation;
-use super::resources::open_object;
+use super::resources::{as_created, open_object};
 use crate::diagnostic::Diagnostic;
 use crate::eval::Number;
 use crate::messages::invalid_reference::terraform as invalid_reference;
-use crate::messages::{exposed_value, invalid_repetition};
+use crate::messages::{exposed_value, invalid_repetition, late_repetition, missing_instance};
 use crate::syntax::document::{Node, ValueTree};
 use crate::terraform::model::{Declaration, Repetition};
 use crate::types::{
-    Access, Certainty, Collection, Field, Marks, Problem, Reference, Shape, Type, convert,
+    Access, Certainty, Collection, Field, Marks, Problem, Reference, Scope, Shape, Type, convert,
 };
 use hcl_edit::expr::Expression;
 
@@ -18,6 +18,7 @@ use hcl_edit::expr::Expression;
 fn iterator(key: Type, collection: &Type) -> Type {
     let value = collection.element().marked(Marks::DEFERRED);
     Type::object([Field::new("key", key), Field::new("value", value)])
+        .marked(collection.marks() & Marks::FROM_FILE)
 }
 
 /// Checks whether a block that is repeated for `value` is left out, or only used after a test.
@@ -46,17 +47,20 @@ impl<'m> Checker<'m> {
         let count = find(items, "count").map(|count| self.check_count(count));
         let collection = find(items, "for_each").map(|for_each| self.check_for_each(for_each));
         for value in count.iter().chain(&collection) {
+            if value.is_present() {
+                self.with_known_instances.extend(self.context.owner.map(|owner| owner.id));
+            }
             self.context.limit(if is_guard(value) {
                 Evaluation::Tested
             } else {
                 Evaluation::Validated
             });
         }
-        self.context.has_count = count.is_some();
+        self.context.index = count.map(|_| Type::NUMBER);
         self.context.each = collection.map(|collection| iterator(Type::STRING, &collection));
     }
 
-    fn check_count(&mut self, attribute: Node<'m>) -> Type {
+    pub(super) fn check_count(&mut self, attribute: Node<'m>) -> Type {
         let value = self.infer(attribute);
         let span = attribute.value_span();
         let is_invalid =
@@ -74,13 +78,14 @@ impl<'m> Checker<'m> {
             Ok(_) if value.marks().has(Marks::EPHEMERAL) => {
                 exposed_value::ephemeral(span, "`count`")
             }
+            Ok(_) if value.marks().has(Marks::LATE) => late_repetition::count(span),
             Ok(count) => return count,
         };
         self.fail(self.bindings.certainty(&value), diagnostic);
         Type::UNKNOWN
     }
 
-    fn check_for_each(&mut self, attribute: Node<'m>) -> Type {
+    pub(super) fn check_for_each(&mut self, attribute: Node<'m>) -> Type {
         let value = self.infer(attribute);
         let span = attribute.value_span();
         let is_set = value.kind() == Some(Collection::Set);
@@ -102,10 +107,14 @@ impl<'m> Checker<'m> {
         } else if is_set && value.parts().any(Type::is_null) {
             invalid_repetition::for_each(span, "a set with `null`", false)
         } else if value.marks().has(Marks::SENSITIVE) {
-            certainty = Certainty::of(&value);
+            if !self.is_planning() {
+                certainty = Certainty::of(&value);
+            }
             exposed_value::sensitive_keys(span)
         } else if value.marks().has(Marks::EPHEMERAL) {
             exposed_value::ephemeral(span, "`for_each`")
+        } else if (if is_set { value.all_marks() } else { value.marks() }).has(Marks::LATE) {
+            late_repetition::keys(span)
         } else {
             return value;
         };
@@ -113,8 +122,8 @@ impl<'m> Checker<'m> {
         Type::UNKNOWN
     }
 
-    /// Checks a `for_each` that accepts any collection, and returns the type of its iterator.
-    pub(super) fn check_iteration(&mut self, for_each: Node<'m>) -> Type {
+    /// Checks a `for_each` that accepts any collection, and returns its value.
+    pub(super) fn collection(&mut self, for_each: Node<'m>) -> Type {
         let value = self.infer(for_each);
         if value.is_null() || value.is_primitive() {
             let reason = value.instead_of("a collection");
@@ -123,6 +132,12 @@ impl<'m> Checker<'m> {
                 invalid_repetition::iteration(for_each.value_span(), &reason),
             );
         }
+        value
+    }
+
+    /// Like [`Self::collection`], but returns the type of the iterator.
+    pub(super) fn check_iteration(&mut self, for_each: Node<'m>) -> Type {
+        let value = self.collection(for_each);
         self.context.limit(match Certainty::of(&value) {
             // `try` only hides failures in its arguments, not those in the content.
             _ if is_guard(&value) && value.length() != Some(0) && is_try(for_each) => {
@@ -133,6 +148,11 @@ impl<'m> Checker<'m> {
             _ => Evaluation::Sometimes,
         });
         iterator(value.key().marked(Marks::DEFERRED), &value)
+    }
+
+    /// Returns the type of one instance of a call.
+    pub(super) fn call_instance(&self, call: &Declaration) -> Type {
+        self.graph.called(call.id).map_or_else(open_object, |called| called.instance())
     }
 
     /// Returns the value of a resource or a module call whose address ends after `address_steps` steps of
@@ -146,10 +166,18 @@ impl<'m> Checker<'m> {
     ) -> Type {
         let is_call = declaration.call().is_some();
         let instance = if is_call {
-            self.graph.called(declaration.id).map_or_else(open_object, |called| called.instance())
+            self.call_instance(declaration)
         } else {
-            self.resource_type(declaration, reference, address_steps, problems)
+            let instance = self.resource_type(declaration, reference, address_steps, problems);
+            as_created(instance, declaration, reference)
         };
+        let planned = self.values[declaration.id].as_ref();
+        if let Some(diagnostic) =
+            planned.and_then(|all| absent_instance(declaration, all, reference, address_steps))
+        {
+            problems.push(Problem { diagnostic, certainty: Certainty::Always, is_static: false });
+            return Type::UNKNOWN;
+        }
         match (wrong_key(declaration, reference, address_steps, &instance), declaration.repetition)
         {
             // References to resources are checked before anything is evaluated.
@@ -160,11 +188,49 @@ impl<'m> Checker<'m> {
                 problems.push(problem);
                 Type::UNKNOWN
             }
-            (None, None) => instance,
-            (None, Some(Repetition::Count)) => Type::collection(Collection::Sequence, instance),
-            (None, Some(Repetition::ForEach)) => Type::collection(Collection::Mapping, instance),
+            (None, repetition) => match (&self.values[declaration.id], repetition) {
+                (Some(planned), _) if is_call => planned.clone(),
+                (Some(keys), _) => with_instances(keys, &instance),
+                (None, None) => instance,
+                (None, Some(repetition)) => any_instances(repetition, instance),
+            },
         }
     }
+}
+
+/// Returns the value of a repeated block whose keys are not known.
+pub(super) fn any_instances(repetition: Repetition, instance: Type) -> Type {
+    match repetition {
+        Repetition::Count => Type::collection(Collection::Sequence, instance),
+        Repetition::ForEach => Type::collection(Collection::Mapping, instance),
+    }
+}
+
+/// Returns the tuple or the object `keys` with `instance` for each of its elements.
+pub(super) fn with_instances(keys: &Type, instance: &Type) -> Type {
+    match keys.fields() {
+        Some(fields) => Type::object(fields.iter().map(|field| field.with(instance.clone()))),
+        None => Type::tuple(keys.parts().map(|_| instance.clone())),
+    }
+    .marked(keys.marks())
+}
+
+/// Checks that a number after the address of a declaration is the index of one of `all` its instances.
+fn absent_instance(
+    declaration: &Declaration,
+    all: &Type,
+    reference: &Reference<'_>,
+    address_steps: usize,
+) -> Option<Diagnostic> {
+    let index = match reference.steps.get(address_steps)?.access {
+        Access::Index(Expression::Number(index)) => index.as_u64()?,
+        Access::LegacyIndex(index) => index,
+        _ => return None,
+    };
+    let count = all.items()?.len();
+    let span = reference.span_to(address_steps + 1);
+    (index >= count as u64)
+        .then(|| missing_instance::beyond_count(span, &declaration.symbol.address, index, count))
 }
 
 /// Checks that the step after the address of a declaration is the key of an instance if it has several,

@@ -4,8 +4,8 @@ use super::checker::{Checker, find};
 use super::context::{Evaluation, Section};
 use crate::messages::exposed_value;
 use crate::syntax::document::Node;
-use crate::terraform::model::SymbolKind;
-use crate::types::{Certainty, Collection, Marks, Type};
+use crate::terraform::model::{Declaration, SymbolKind};
+use crate::types::{Certainty, Collection, Field, Marks, Reference, Type};
 
 thread_local! {
     /// Object with unknown attributes. Threads do not share it, since each use counts a reference.
@@ -15,6 +15,37 @@ thread_local! {
 /// Returns the type of an object with unknown attributes.
 pub(super) fn open_object() -> Type {
     OBJECT.with(Type::clone)
+}
+
+/// The attributes of the `random` provider that are only known after the apply, besides `id`.
+const RANDOM_RESULTS: [&str; 5] = ["result", "hex", "dec", "b64_std", "b64_url"];
+
+/// Marks the parts of an instance that are only known after the apply, if the plan creates it.
+pub(super) fn as_created(
+    instance: Type,
+    resource: &Declaration,
+    reference: &Reference<'_>,
+) -> Type {
+    let address = &resource.symbol.address;
+    let selects_result = || {
+        let mut names = (1..reference.steps.len()).filter_map(|step| reference.name(step));
+        names.next_back().is_some_and(|name| RANDOM_RESULTS.contains(&name))
+    };
+    if resource.symbol.kind != SymbolKind::Resource {
+        instance
+    } else if address.starts_with("random_") && selects_result() {
+        instance.marked(Marks::LATE)
+    } else if address.starts_with("terraform_data.")
+        && let Some(fields) = instance.fields()
+    {
+        // Unlike providers, Terraform knows that the `id` will not be `null`.
+        let id = Field::new("id", Type::some_string());
+        Type::object(fields.iter().cloned().chain([id]))
+            .or_null()
+            .marked(instance.marks() | Marks::CREATED)
+    } else {
+        instance.marked(Marks::CREATED)
+    }
 }
 
 impl<'m> Checker<'m> {
@@ -77,7 +108,7 @@ impl<'m> Checker<'m> {
                 "precondition" => self.check_conditions(item, Section::Condition),
                 "postcondition" => self.check_conditions(item, Section::Postcondition),
                 "ignore_changes" => self.check_ignored_changes(item),
-                "replace_triggered_by" => self.add_dependencies(item),
+                "replace_triggered_by" => self.check_triggers(item),
                 "enabled" => {
                     let value = self.infer(item);
                     self.expect(item, &value, &Type::BOOL);

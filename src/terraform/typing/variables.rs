@@ -10,6 +10,13 @@ use crate::terraform::model::Declaration;
 use crate::types::{Collection, Marks, Type, declared_type, infer_constant};
 use std::sync::Arc;
 
+/// The default of a variable, if nothing is reported for it.
+pub(super) struct DefaultValue {
+    pub(super) value: Type,
+    /// Whether it is written as `null` or is empty. Validations may then reject it on purpose.
+    pub(super) is_empty: bool,
+}
+
 /// Returns the type that is written as one word. Most are, and need no tree.
 fn shorthand(word: &str) -> Option<Type> {
     match word {
@@ -69,30 +76,32 @@ impl<'m> Checker<'m> {
                 .map_or(Type::UNKNOWN, |declared| self.constraint(declared)),
         };
         if let Some(default) = default {
-            self.check_default(default, &input);
+            let valid = self.check_default(default, &input);
+            self.given.defaults.extend(valid.map(|valid| (variable.id, valid)));
         }
         self.values[variable.id] = Some(input.constraint.without_defaults().marked(input.marks));
-        self.inputs[variable.id] = Some(Box::new(input));
+        self.inputs.to_mut()[variable.id] = Some(Box::new(input));
     }
 
-    fn check_default(&mut self, default: Node<'m>, input: &Input) {
+    fn check_default(&mut self, default: Node<'m>, input: &Input) -> Option<DefaultValue> {
         let given = self.accept(default, infer_constant(default)).marked(input.marks);
         if given.is_null() && !input.is_nullable {
             self.report(wrong_type::not_nullable(default.value_span(), &input.name));
+            return None;
         }
         // An empty default for which a condition is false is a way to require a value.
         let is_empty = given.is_null() || given.as_str() == Some("") || given.length() == Some(0);
-        let value = self
-            .assign(default, &given, &input.constraint)
-            .filter(|_| !input.validations.is_empty());
+        let value = self.assign(default, &given, &input.constraint)?;
         if let Some(Rejection { message, is_failure }) =
-            value.and_then(|value| input.rejection(&value, &OLDER_FUNCTIONS, &self.budget))
+            input.rejection(&value, &OLDER_FUNCTIONS, &self.budget)
             && (is_failure || !is_empty)
         {
             self.report(
                 failed_validation::failed(default.value_span(), &input.name, &message).warning(),
             );
+            return None;
         }
+        Some(DefaultValue { value, is_empty })
     }
 
     pub(super) fn check_validations(&mut self, variable: &Declaration) {

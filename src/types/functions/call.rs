@@ -9,10 +9,11 @@ use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::types::constraint::constraint;
 use crate::types::infer::{Inference, Reach};
+use crate::types::marks::Marks;
 use crate::types::operators::derived;
 use crate::types::scope::Certainty;
 use crate::types::unify::common;
-use crate::types::value::{Collection, Marks, Type};
+use crate::types::value::{Collection, Type};
 use hcl_edit::expr::{Expression, FuncCall};
 
 impl<'a> Inference<'a> {
@@ -46,8 +47,11 @@ impl<'a> Inference<'a> {
             _ => {}
         }
         let start = self.problems.len();
-        let mut arguments: Vec<Type> =
-            call.args.iter().map(|argument| self.expression(argument)).collect();
+        let mut arguments: Vec<Type> = call
+            .args
+            .iter()
+            .map(|argument| self.expression(argument).without_alternatives())
+            .collect();
         if self.problems[start..].iter().any(|problem| problem.certainty > Certainty::Possible) {
             return Type::UNKNOWN;
         }
@@ -140,7 +144,7 @@ impl<'a> Inference<'a> {
         let marks = rule::marks(signature.rule, &arguments);
         let failure = match rule::apply(signature.rule, &arguments, &signature.result) {
             Ok(result) => {
-                let result = result.or_else(|| self.read_file(signature.rule, call, &arguments));
+                let result = result.or_else(|| self.read_file(signature, call, &arguments));
                 let result = result.unwrap_or_else(|| signature.result.clone());
                 // The tool can know the result where it is unknown here, and the other way round.
                 let guard = Marks::GUARD.when(are_constant && !result.is_constant());
@@ -199,7 +203,7 @@ impl<'a> Inference<'a> {
         for argument in &call.args {
             let (value, succeeds) = self.attempt(argument);
             if !is_decided && succeeds != Some(false) {
-                candidates.push(value);
+                candidates.push(value.without_alternatives());
                 is_decided = succeeds.is_some();
             }
         }

@@ -1,6 +1,7 @@
-//! Rules of the functions that decode JSON, Base64, timestamps and durations.
+//! Rules of the functions that decode JSON, YAML, Base64, timestamps and durations.
 
 use super::rule::{Outcome, invalid};
+use super::yaml;
 use crate::syntax::json;
 use crate::types::source::infer_json;
 use crate::types::value::Type;
@@ -18,6 +19,7 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
             Some((_, Err(_))) => invalid(0, "expected valid JSON"),
             None => Ok(None),
         },
+        "yamldecode" => Ok(text(0).and_then(yaml::decode)),
         "base64decode" | "textdecodebase64" | "base64gunzip" => {
             check(0, is_base64, "expected valid Base64")
         }

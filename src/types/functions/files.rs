@@ -1,19 +1,34 @@
-//! Functions that read files. Nothing from a file appears in a message or in a result.
+//! Functions that read files. Nothing from a file appears in a message.
 
-use super::Functions;
+use super::{Functions, Signature};
 use crate::messages::{invalid_template, missing_file};
 use crate::span::Span;
 use crate::types::StepBudget;
 use crate::types::infer::Inference;
-use crate::types::scope::{Certainty, File, Problem, Reference, Scope};
+use crate::types::marks::Marks;
+use crate::types::scope::{Certainty, File, Problem, Reading, Reference, Scope};
 use crate::types::source::infer;
 use crate::types::template_file::TemplateFile;
-use crate::types::value::{Marks, Type};
+use crate::types::value::Type;
 use hcl_edit::expr::FuncCall;
 use std::rc::Rc;
 
 /// Maximum number of problems of each kind that are reported for a template.
 const MAX_PROBLEMS: usize = 10;
+
+/// The ends of the names of the files whose text is a known value.
+const DATA_FILES: [&str; 3] = [".json", ".yaml", ".yml"];
+
+/// Maximum size in bytes of such a file.
+const MAX_DATA_SIZE: usize = 1 << 16;
+
+/// The extensions of files that each user has their own of. Like the archives whose hash is taken, they
+/// are not expected in the repository when an input names them.
+const KEY_FILES: [&str; 4] = ["pub", "pem", "key", "crt"];
+
+fn is_data_file(path: &str) -> bool {
+    DATA_FILES.iter().any(|end| path.ends_with(end))
+}
 
 /// Scope of a template: the attributes of an object.
 struct Variables<'a> {
@@ -50,29 +65,58 @@ impl Inference<'_> {
     /// Checks the file that a call reads. Returns the result if it is more than the signature says.
     pub(super) fn read_file(
         &mut self,
-        rule: &str,
+        signature: &Signature,
         call: &FuncCall,
         arguments: &[Type],
     ) -> Option<Type> {
-        let (path, values) = match (rule, arguments) {
-            ("fileexists", _) => return Some(Type::BOOL.marked(Marks::GUARD)),
+        let (path, values) = match (signature.rule, arguments) {
+            ("fileexists", [path]) => return Some(self.file_exists(path)),
             ("file", [path]) => (path, None),
             ("templatefile", [path, values]) => (path, Some(values)),
             _ => return None,
         };
         let name = path.as_path().filter(|_| !path.marks().has(Marks::SENSITIVE))?;
         let name = name.rsplit('/').next()?;
-        match self.scope.file(path, values.is_some() && self.fuel > 0) {
+        let shown = if path.marks().has(Marks::FROM_FILE) { "…" } else { name };
+        let reading = match signature.name {
+            "file" if is_data_file(name) => Reading::Text,
+            _ if values.is_some() && self.fuel > 0 => Reading::Template,
+            _ => Reading::Nothing,
+        };
+        match self.scope.file(path, reading) {
             File::Unknown => None,
             File::Missing => {
-                self.fail(Certainty::Possible, missing_file::missing(self.argument(call, 0), name));
+                let is_in_repository = matches!(signature.name, "file" | "templatefile")
+                    && name
+                        .rsplit_once('.')
+                        .is_some_and(|(_, extension)| !KEY_FILES.contains(&extension));
+                let certainty = if self.is_planning && is_in_repository {
+                    Certainty::Evaluated
+                } else {
+                    Certainty::Possible
+                };
+                self.fail(certainty, missing_file::missing(self.argument(call, 0), shown));
                 None
             }
+            // A build can replace the file.
+            File::Text(text) => (text.len() <= MAX_DATA_SIZE)
+                .then(|| Type::string(text).marked(Marks::FROM_FILE | Marks::DEFERRED)),
             File::Template(template) => {
                 self.fuel = self.fuel.saturating_sub(template.source().len());
                 let values = values?.clone().marked(path.marks());
-                self.check_template(call, name, &template, &values)
+                self.check_template(call, shown, &template, &values)
             }
+        }
+    }
+
+    /// Returns the result of `fileexists`. It is only known for a data file whose text is.
+    fn file_exists(&mut self, path: &Type) -> Type {
+        let is_read = path.as_path().is_some_and(is_data_file)
+            && matches!(self.scope.file(path, Reading::Text), File::Text(_));
+        if is_read {
+            Type::bool(true).marked(Marks::DEFERRED)
+        } else {
+            Type::BOOL.marked(Marks::GUARD)
         }
     }
 

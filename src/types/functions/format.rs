@@ -3,7 +3,7 @@
 use super::rule::{Failure, Outcome, invalid, whole};
 use crate::text::counted;
 use crate::types::convert::convert;
-use crate::types::template::MAX_LENGTH;
+use crate::types::partial::Concatenation;
 use crate::types::value::Type;
 
 pub(super) fn apply(format: &Type, values: &[Type], is_list: bool) -> Outcome {
@@ -19,14 +19,15 @@ pub(super) fn apply(format: &Type, values: &[Type], is_list: bool) -> Outcome {
             return Ok(None);
         }
     }
-    let mut text = (!is_list).then(String::new);
+    let mut text = Concatenation::new();
     let mut next = 1_usize;
     let mut used = 0;
-    let mut is_path = false;
+
     while let Some((literal, after)) = rest.split_once('%') {
-        text = text.map(|text| text + literal);
+        text.push_str(literal);
         if let Some(after) = after.strip_prefix('%') {
-            (text, rest) = (text.map(|text| text + "%"), after);
+            text.push_str("%");
+            rest = after;
             continue;
         }
         rest = after.trim_start_matches(|c: char| c.is_ascii_digit() || "#-+ .".contains(c));
@@ -49,10 +50,7 @@ pub(super) fn apply(format: &Type, values: &[Type], is_list: bool) -> Outcome {
             value.parts().try_for_each(|item| formatted(verb, next, item).map(drop))?;
         } else {
             let part = formatted(verb, next, value)?;
-            is_path |= !part.is_constant();
-            let known = if text.as_deref() == Some("") { part.as_path() } else { part.as_str() };
-            let parts = text.zip(known).filter(|(text, _)| !has_options && text.len() < MAX_LENGTH);
-            text = parts.map(|(text, part)| text + part);
+            text.push(&if has_options { Type::STRING } else { part });
         }
         used = used.max(next);
         next += 1;
@@ -60,8 +58,8 @@ pub(super) fn apply(format: &Type, values: &[Type], is_list: bool) -> Outcome {
     if used < values.len() {
         return invalid(used + 1, "the format does not use this value");
     }
-    Ok(text
-        .map(|text| if is_path { Type::path(&(text + rest)) } else { Type::string(text + rest) }))
+    text.push_str(rest);
+    Ok((!is_list).then(|| text.finish()))
 }
 
 /// Returns the text for the argument `at` and a verb without options.

@@ -3,8 +3,9 @@
 use super::rule::{Failure, Outcome, expect, invalid, list};
 use super::sequences::is_list;
 use crate::types::convert::convert;
+use crate::types::marks::Marks;
 use crate::types::unify::{common, is_same};
-use crate::types::value::{Collection, Field, Marks, Type};
+use crate::types::value::{Collection, Field, Type};
 use std::sync::Arc;
 
 const KEYED: &str = "a map or an object";

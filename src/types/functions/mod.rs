@@ -25,6 +25,7 @@ mod patterns;
 mod rule;
 mod sequences;
 mod strings;
+mod yaml;
 
 use super::constraint::constraint;
 use super::value::Type;

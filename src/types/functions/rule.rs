@@ -2,7 +2,8 @@
 
 use super::{encodings, format, maps, network, numbers, sequences, strings};
 use crate::types::convert::convert;
-use crate::types::value::{Collection, Marks, Type};
+use crate::types::marks::Marks;
+use crate::types::value::{Collection, Type};
 
 /// Reason why a call fails. It never contains the value of an argument, which can be secret.
 pub(super) enum Failure {
@@ -99,5 +100,21 @@ pub(super) fn marks(rule: &str, arguments: &[Type]) -> Marks {
         }
         _ => all,
     };
-    secret | (all & (Marks::DEFERRED | Marks::GUARD))
+    let late = match rule {
+        // The other arguments may not be used.
+        "coalesce" | "coalescelist" | "lookup" => {
+            arguments.first().map_or(Marks::NONE, Type::marks)
+        }
+        // The tool knows that a set with an unknown element is not empty.
+        "length" if arguments.iter().any(|value| value.kind() == Some(Collection::Set)) => {
+            Marks::NONE
+        }
+        // These look at the values of the elements.
+        "toset" | "distinct" | "compact" | "join" | "setunion" | "setintersection"
+        | "setsubtract" => all,
+        _ => outer,
+    };
+    (secret & (Marks::SENSITIVE | Marks::EPHEMERAL))
+        | (late & Marks::LATE)
+        | (all & (Marks::INHERITED | Marks::GUARD))
 }

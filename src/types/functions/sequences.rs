@@ -3,8 +3,10 @@
 use super::rule::{Failure, Outcome, expect, invalid, list, whole};
 use crate::types::constant::{compare, equals};
 use crate::types::convert::convert;
+use crate::types::marks::Marks;
+use crate::types::partial::known_parts;
 use crate::types::unify::{common, is_same, unify};
-use crate::types::value::{Collection, Marks, Type};
+use crate::types::value::{Collection, Type};
 
 const SEQUENCE: &str = "a list or a set";
 
@@ -19,8 +21,11 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
         ("length", [value]) => {
             let has_length = |of: &Type| !of.is_primitive() || is_same(of, &Type::STRING);
             expect((0, value), has_length, "a string or a collection")?;
-            let text = value.as_str().filter(|text| text.is_ascii() && !text.contains('\r'));
-            value.length().or(text.map(str::len)).map(Type::count)
+            match value.text().filter(|text| text.is_ascii() && !text.contains('\r')) {
+                Some(text) if value.is_constant() => Some(Type::count(text.len())),
+                Some(text) => Some(Type::at_least(known_parts(text).map(str::len).sum())),
+                None => value.length().map(Type::count),
+            }
         }
         ("element", [items, index]) => element(items, index)?,
         ("slice", [items, start, end]) => slice(items, whole(1, start)?, whole(2, end)?)?,

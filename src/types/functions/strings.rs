@@ -2,7 +2,7 @@
 
 use super::patterns::{GroupNames, Pattern};
 use super::rule::{Failure, Outcome, invalid, list, whole};
-use crate::types::template::MAX_LENGTH;
+use crate::types::partial::{MAX_LENGTH, known_parts};
 use crate::types::value::{Collection, Field, Type};
 use regex::Captures;
 
@@ -35,6 +35,9 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
                 _ => Ok(None),
             }
         }
+        (_, [text, rest @ ..]) if text.as_partial().is_some() => {
+            Ok(evaluate_partly(rule, text, rest))
+        }
         _ => {
             let texts: Option<Vec<&str>> = arguments.iter().map(Type::as_str).collect();
             Ok(texts.and_then(|texts| evaluate(rule, &texts)))
@@ -62,6 +65,27 @@ fn evaluate(rule: &str, texts: &[&str]) -> Option<Type> {
         }
         _ => return None,
     })
+}
+
+/// Evaluates a function whose first argument is known in part.
+fn evaluate_partly(rule: &str, text: &Type, others: &[Type]) -> Option<Type> {
+    let text = text.as_partial()?;
+    let mut parts = known_parts(text);
+    // A known end decides, unless what is searched for goes on in the gap.
+    let decided =
+        |is_found: bool, goes_on: bool| (is_found || !goes_on).then(|| Type::bool(is_found));
+    match (rule, others.first().and_then(Type::as_str)) {
+        ("lower", _) if text.is_ascii() => Some(Type::partial(&text.to_ascii_lowercase())),
+        ("upper", _) if text.is_ascii() => Some(Type::partial(&text.to_ascii_uppercase())),
+        ("startswith", Some(wanted)) => parts
+            .next()
+            .and_then(|start| decided(start.starts_with(wanted), wanted.starts_with(start))),
+        ("endswith", Some(wanted)) => {
+            parts.next_back().and_then(|end| decided(end.ends_with(wanted), wanted.ends_with(end)))
+        }
+        ("strcontains", Some(wanted)) => decided(parts.any(|part| part.contains(wanted)), true),
+        _ => None,
+    }
 }
 
 fn substring(text: &Type, offset: Option<i64>, length: Option<i64>) -> Option<&str> {

@@ -203,7 +203,10 @@ fn symbols_of_terraform_modules_are_found() {
     }
     let params = client.at("main.tf", "var.", "region");
     let text = client.request("textDocument/hover", params)["contents"]["value"].clone();
-    assert_eq!(text, "```hcl\nvariable \"region\"\ntype: string\n```\n\nWhere.");
+    assert_eq!(
+        text,
+        "```hcl\nvariable \"region\"\ntype: string\n```\n\nWhere.\n\n- `` \"eu\" `` for `dev.tfvars`"
+    );
 }
 
 #[test]

@@ -38,6 +38,28 @@ pub(super) fn ask(client: &mut Client, request: &str, name: &str, text: &str) ->
 }
 
 #[test]
+fn hover_shows_the_values_in_scenarios() {
+    let values =
+        [("env/live.tfvars", "zone = \"south\"\n"), ("env/test.tfvars", "zone = \"west\"\n")];
+    let mut client = Client::new(&[&[("variables.tf", VARIABLES)], &values[..]].concat());
+    for (text, expected) in [
+        ("locals {;a = var.z|one;}", "- `` \"west\" `` for `env/test.tfvars`"),
+        (
+            "locals {;|a = { b = [\"${var.zone}-${uuid()}\", 1] };}",
+            "`` { b = [\"south-…\", 1] } `` for",
+        ),
+        (
+            "locals {;a = var.t|oken;}",
+            "`` (sensitive value) `` for `env/live.tfvars` and 1 other scenario",
+        ),
+    ] {
+        let found = ask(&mut client, "hover", "a.tf", text);
+        let shown = found["contents"]["value"].as_str().unwrap_or_default();
+        assert!(shown.contains(expected) && !shown.contains("hunter2"), "{text}: {found}");
+    }
+}
+
+#[test]
 fn hover_shows_types_defaults_and_signatures() {
     let mut client = client();
     for (text, expected) in [

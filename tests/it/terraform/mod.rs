@@ -7,6 +7,7 @@ mod migrations;
 mod modules;
 mod providers;
 mod references;
+mod scenarios;
 pub(crate) mod structure;
 pub(crate) mod types;
 mod unused_removal;

@@ -12,10 +12,12 @@ const COMMON: &str = concat!(
 
 /// Returns the verdict and the text of each case.
 pub(crate) fn cases() -> Vec<(&'static str, String)> {
+    cases_in(include_str!("structure.txt"))
+}
+
+pub(super) fn cases_in(table: &str) -> Vec<(&str, String)> {
     let (mut cases, mut around) = (Vec::new(), "");
-    for (word, text) in
-        include_str!("structure.txt").lines().filter_map(|line| line.split_once(' '))
-    {
+    for (word, text) in table.lines().filter_map(|line| line.split_once(' ')) {
         match word {
             "#" => {}
             "in" => around = text,
@@ -27,7 +29,11 @@ pub(crate) fn cases() -> Vec<(&'static str, String)> {
 
 /// Writes the files of a case to `directory`.
 pub(crate) fn write(dir: &TestDir, directory: &str, case: &str) {
-    for file in format!("main.tf {case} {COMMON}").split('@') {
+    write_files(dir, directory, &format!("{case} {COMMON}"));
+}
+
+pub(super) fn write_files(dir: &TestDir, directory: &str, case: &str) {
+    for file in format!("main.tf {case}").split('@') {
         let (name, text) = file.split_once(' ').unwrap();
         let text = text.replace("; ", "\n").replace("{ ", "{\n").replace(" }", "\n}");
         dir.write(&format!("{directory}{name}"), text + "\n");

@@ -1,0 +1,23 @@
+//! Messages of `late-repetition`.
+
+pub(crate) use super::NAME;
+use crate::diagnostic::Diagnostic;
+use crate::span::Span;
+
+const LABEL: &str = "a plan fails until the resource that this needs exists";
+
+/// Reports a `count` that needs a resource of the same plan.
+pub(crate) fn count(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "`count` is only known after apply")
+        .label(LABEL)
+        .help("decide with a value that the configuration sets, such as a bool variable")
+        .warning()
+}
+
+/// Reports a `for_each` whose keys need a resource of the same plan.
+pub(crate) fn keys(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "the keys of `for_each` are only known after apply")
+        .label(LABEL)
+        .help("use a map with fixed keys, and put the computed parts into its values")
+        .warning()
+}

@@ -1,0 +1,13 @@
+//! The declaration of `late-repetition`. The engine reports it with the functions in `messages.rs`.
+
+pub(crate) mod messages;
+
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "late-repetition",
+    group: Suspicious,
+    summary: "`count` or keys of `for_each` that are only known after apply",
+    languages: [Terraform],
+    reported_for: Unit,
+}

@@ -1,0 +1,67 @@
+//! `missing-instance`: an instance such as `x[0]` that may not exist. The engine reports those that do
+//! not exist in a scenario, with the function in `messages.rs`.
+
+mod guard;
+pub(crate) mod messages;
+mod uses;
+
+use crate::diagnostic::Diagnostic;
+use crate::eval::Number;
+use crate::lint::declare_lint;
+use crate::terraform::model::{Declaration, Repetition};
+use crate::terraform::typed_pass::{TypedContext, TypedPass};
+use crate::text::shorten;
+use crate::types::Marks;
+use guard::Guard;
+use uses::{Use, uses_in};
+
+declare_lint! {
+    name: "missing-instance",
+    group: Correctness,
+    summary: "instance of a resource or module that may not exist",
+    languages: [Terraform],
+    reported_for: Unit,
+    passes: [TypedPass(check)],
+}
+
+fn check(context: &TypedContext<'_>) {
+    let module = context.module;
+    let has_count = |declaration: &Declaration| declaration.repetition == Some(Repetition::Count);
+    // An override file that is not there yet can change any `count`.
+    if !module.is_complete {
+        return;
+    }
+    let may_use_instance = |user: &&Declaration| {
+        module.is_reliable(user) && context.interface().referenced_by(user).any(has_count)
+    };
+    for user in module.declarations.iter().filter(may_use_instance) {
+        for found in uses_in(user, context) {
+            if let Some(diagnostic) = judge(&found, user, context) {
+                context.report(found.file, diagnostic);
+            }
+        }
+    }
+}
+
+fn judge(found: &Use<'_>, user: &Declaration, context: &TypedContext<'_>) -> Option<Diagnostic> {
+    let Use { used, index, file, span, .. } = *found;
+    let address = &used.symbol.address;
+    let count = context.sources.items(used).into_iter().find(|item| item.is("count"))?;
+    let value = context.value_of(count);
+    if let Some(count) = value.as_number().and_then(Number::as_index) {
+        let is_certain = found.guard.is_empty() && !value.marks().has(Marks::DEFERRED);
+        return (index >= count as u64 && is_certain)
+            .then(|| messages::beyond_count(span, address, index, count));
+    }
+    let missing = Guard::of_count(count, context)?.without(&found.guard)?;
+    let scenarios = context.scenarios();
+    if index > 0 || scenarios.fail_at(file, span) || scenarios.always_provide(used, user) {
+        return None;
+    }
+    let diagnostic = Diagnostic::new(NAME, span, format!("`{address}` may have no instance here"))
+        .label(format!("it only exists if `{}`", shorten(&missing.to_string())))
+        .help(format!(
+            "add this condition, or write `one({address}[*].…)` to get `null` without it"
+        ));
+    Some(diagnostic.warning())
+}

@@ -1,0 +1,50 @@
+//! The values that a variable or a local value has in the scenarios of its module.
+
+use crate::analysis::editor::Cursor;
+use crate::span::Span;
+use crate::terraform::model::{
+    FileDefinitions, FileReferences, Role, SymbolKind, module_directory,
+};
+use crate::terraform::typing::values_in_scenarios;
+use crate::text::counted;
+use indexmap::IndexMap;
+
+/// Maximum number of different values that are shown.
+const MAX_VALUES: usize = 8;
+
+/// Maximum number of characters of a value that are shown.
+const MAX_LENGTH: usize = 200;
+
+/// Returns a list of the values of the symbol at the cursor, if they depend on the scenario.
+pub(super) fn hover(cursor: &Cursor<'_>) -> Option<(String, Span)> {
+    let Cursor { path, files, offset, .. } = cursor;
+    let definitions = files.get::<FileDefinitions>(path);
+    let references = files.get::<FileReferences>(path);
+    let defined =
+        definitions.definitions.iter().map(|definition| (&definition.symbol, definition.name));
+    let used = references.references.iter().map(|reference| (&reference.symbol, reference.name));
+    let (symbol, span) = defined.chain(used).find(|(_, name)| name.contains(*offset))?;
+    if !matches!(symbol.kind, SymbolKind::Variable | SymbolKind::Local)
+        || !Role::of_file(path).is_configuration()
+    {
+        return None;
+    }
+    let mut scenarios: IndexMap<String, Vec<String>> = IndexMap::new();
+    for (scenario, value) in values_in_scenarios(module_directory(path), &symbol.address, *files) {
+        scenarios.entry(value.written()).or_default().push(scenario);
+    }
+    let line = |(value, names): (&String, &Vec<String>)| {
+        let shown: String = value.chars().take(MAX_LENGTH).collect();
+        let rest = if shown.len() < value.len() { "…" } else { "" };
+        let others = match names.len() - 1 {
+            0 => String::new(),
+            count => format!(" and {}", counted(count, "other scenario")),
+        };
+        format!("- `` {shown}{rest} `` for {}{others}", names[0])
+    };
+    let mut lines: Vec<String> = scenarios.iter().take(MAX_VALUES).map(line).collect();
+    if scenarios.len() > MAX_VALUES {
+        lines.push(format!("- and {}", counted(scenarios.len() - MAX_VALUES, "other value")));
+    }
+    (!lines.is_empty()).then(|| (lines.join("\n"), span))
+}

@@ -1,0 +1,26 @@
+//! The parts of a declaration that are evaluated again in a scenario.
+
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::terraform::typing::checker::Checker;
+
+/// The references in the current declaration to those of which a scenario knows more.
+#[derive(Default)]
+pub(in crate::terraform::typing) struct Focus {
+    /// Each after the index of its file.
+    pub(super) references: Vec<(usize, Span)>,
+}
+
+impl Checker<'_> {
+    /// Checks whether an item has to be evaluated. In a scenario, it has to if it can have another value.
+    pub(in crate::terraform::typing) fn is_in_focus(&self, item: Node<'_>) -> bool {
+        let Some(Focus { references }) = &self.focus else { return true };
+        let extent = item.extent();
+        let context = &self.context;
+        let mut iterators = (context.iterators.iter().map(|iterator| &*iterator.name))
+            .chain(context.each.as_ref().map(|_| "each."))
+            .chain(context.index.as_ref().map(|_| "count.index"));
+        references.iter().any(|(file, span)| *file == item.file && extent.covers(*span))
+            || iterators.any(|name| item.text(extent).contains(name))
+    }
+}

@@ -1,0 +1,354 @@
+//! The evaluation of a module in one scenario after the other.
+//!
+//! A declaration is only evaluated if something that it refers to has another value than in the scenario
+//! before, and then only in the parts of which the scenario knows more than the types do.
+
+use super::causes::Causes;
+use super::exposure::exposing_instance;
+use super::scenario::{Layer, Scenario, Unset};
+use super::{Call, Focus, MAX_EVALUATIONS};
+use crate::analysis::cycles::{Order, dependencies_first};
+use crate::db::Files;
+use crate::diagnostic::Diagnostic;
+use crate::messages::{exposed_value, wrong_type};
+use crate::terraform::model::{Declaration, Sources, SymbolKind};
+use crate::terraform::typing::Typing;
+use crate::terraform::typing::checker::{Checker, Finding};
+use crate::terraform::typing::context::Context;
+use crate::terraform::typing::cycles::Edge;
+use crate::terraform::typing::inputs::Given;
+use crate::terraform::typing::repetition::{any_instances, with_instances};
+use crate::types::{Certainty, Key, Marks, Type, convert};
+use std::mem;
+use std::path::Path;
+use std::rc::Rc;
+
+pub(super) struct Planner<'m> {
+    typing: &'m Typing,
+    checker: Checker<'m>,
+    order: Order,
+    /// By the ids of the declarations.
+    states: Vec<State>,
+    findings: Vec<Finding>,
+    calls: Vec<Call>,
+}
+
+/// What the latest scenario has made of a declaration.
+#[derive(Clone, Copy, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
+struct State {
+    is_evaluated: bool,
+    /// Whether more is known of its value than without a scenario.
+    is_refined: bool,
+    /// Whether its value differs from that in the scenario before.
+    has_changed: bool,
+    has_instances: Option<bool>,
+    /// Whether it is an output that is only sensitive because of its value.
+    is_unflagged: bool,
+}
+
+/// The value of a variable in a scenario.
+struct Input {
+    value: Type,
+    /// Whether its own validations are known to accept it.
+    is_validated: bool,
+}
+
+impl<'m> Planner<'m> {
+    pub(super) fn new(typing: &'m Typing, sources: &'m Sources<'m>, files: Files<'m>) -> Self {
+        let graph = &typing.interface.graph;
+        let count = sources.module.declarations.len();
+        Self {
+            typing,
+            checker: Checker::resume(typing, sources, files),
+            order: dependencies_first(count, |id| graph.references(id).iter().map(Edge::target)),
+            states: vec![State::default(); count],
+            findings: Vec::new(),
+            calls: Vec::new(),
+        }
+    }
+
+    /// Returns a planner that only evaluates what outputs can get their marks from, at the cost of a caller.
+    pub(super) fn for_outputs(
+        typing: &'m Typing,
+        sources: &'m Sources<'m>,
+        caller: &Checker<'m>,
+    ) -> Self {
+        let mut planner = Self::new(typing, sources, caller.files);
+        planner.checker.budget = Rc::clone(&caller.budget);
+        planner.order.vertices.retain(|id| sources.module.declarations[*id].resource().is_none());
+        planner
+    }
+
+    pub(super) fn run(&mut self, scenario: &Scenario) {
+        // In a cycle, a value is needed before its turn, and must not be that of another scenario.
+        if self.order.has_cycle {
+            self.checker.values.clone_from(&self.typing.values);
+            self.states.fill(State::default());
+        }
+        for position in 0..self.order.vertices.len() {
+            let declaration = &self.checker.module.declarations[self.order.vertices[position]];
+            if self.checker.module.is_reliable(declaration) {
+                self.visit(declaration, scenario);
+            }
+        }
+    }
+
+    /// Returns the value of a declaration, if more is known of it than without a scenario.
+    pub(super) fn refined_value(&self, id: usize) -> Option<&Type> {
+        self.checker.values[id].as_ref().filter(|_| self.states[id].is_refined)
+    }
+
+    /// Returns for each declaration whether it has instances, if that is known.
+    pub(super) fn presence(&self) -> Vec<Option<bool>> {
+        self.states.iter().map(|state| state.has_instances).collect()
+    }
+
+    /// Returns the outputs that are only sensitive because of their values.
+    pub(super) fn unflagged_outputs(&self) -> Vec<usize> {
+        (0..self.states.len()).filter(|id| self.states[*id].is_unflagged).collect()
+    }
+
+    pub(super) fn is_exhausted(&self) -> bool {
+        self.checker.budget.is_exhausted()
+    }
+
+    pub(super) fn finish(self) -> (Vec<Finding>, Vec<Call>) {
+        (self.findings, self.calls)
+    }
+
+    fn visit(&mut self, declaration: &'m Declaration, scenario: &Scenario) {
+        let id = declaration.id;
+        let references = self.typing.interface.graph.references(id);
+        self.checker.budget.spend(1 + references.len());
+        let is_due = !self.states[id].is_evaluated
+            || declaration.symbol.kind == SymbolKind::Variable
+            || references.iter().any(|edge| self.states[edge.target()].has_changed);
+        self.states[id].has_changed = false;
+        if !is_due {
+            return;
+        }
+        let refined = references.iter().filter(|edge| self.states[edge.target()].is_refined);
+        let focus = Focus { references: refined.map(|edge| (edge.file, edge.span)).collect() };
+        let is_affected = !focus.references.is_empty();
+        self.checker.focus = Some(focus);
+        self.checker.context = Context::of(declaration);
+        let before = self.checker.values[id].take();
+        self.checker.values[id].clone_from(&self.typing.values[id]);
+        match declaration.symbol.kind {
+            SymbolKind::Variable => self.plan_variable(declaration, scenario),
+            SymbolKind::Local if is_affected => {
+                let attribute = self.checker.sources.nodes(declaration).last();
+                self.checker.values[id] = attribute.map(|attribute| self.checker.infer(attribute));
+            }
+            SymbolKind::Output => self.plan_output(declaration, is_affected),
+            SymbolKind::Module => self.plan_call(declaration, scenario),
+            SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
+                self.plan_resource(declaration, is_affected);
+            }
+            SymbolKind::Local | SymbolKind::Provider => {}
+        }
+        let value = &self.checker.values[id];
+        let state = &mut self.states[id];
+        state.is_evaluated = true;
+        state.is_refined = *value != self.typing.values[id];
+        state.has_changed = *value != before;
+        self.keep_findings(declaration, scenario);
+    }
+
+    /// Keeps the mistakes in a declaration that were not reported before, with their causes.
+    fn keep_findings(&mut self, declaration: &Declaration, scenario: &Scenario) {
+        for mut finding in mem::take(&mut self.checker.findings) {
+            let mut earlier = self.typing.findings.iter().chain(&self.findings);
+            if earlier.any(|earlier| earlier.overlaps(finding.file, finding.diagnostic.span)) {
+                continue;
+            }
+            // Other scenarios may need the code as it is.
+            finding.diagnostic.fix_in_words();
+            // Whether a value is sensitive does not depend on what it is.
+            if finding.diagnostic.lint != exposed_value::NAME {
+                finding.diagnostic = finding.diagnostic.warning();
+            }
+            let is_refined = |id: usize| self.states[id].is_refined;
+            Causes { checker: &self.checker, scenario, is_refined: &is_refined }
+                .add_to(&mut finding, declaration);
+            self.findings.push(finding);
+        }
+    }
+
+    fn plan_variable(&mut self, variable: &Declaration, scenario: &Scenario) {
+        let input = self.input(variable, scenario);
+        let is_validated = input.as_ref().is_none_or(|input| input.is_validated);
+        if let Some(input) = input {
+            self.checker.values[variable.id] = Some(input.value);
+        }
+        if !is_validated || !self.checker.graph.references(variable.id).is_empty() {
+            self.checker.check_validations(variable);
+        }
+        if !self.checker.findings.is_empty() {
+            self.checker.values[variable.id].clone_from(&self.typing.values[variable.id]);
+        }
+    }
+
+    /// Returns the value of a variable, if anything is known of it and its type is right.
+    fn input(&mut self, variable: &Declaration, scenario: &Scenario) -> Option<Input> {
+        let interface = &self.typing.interface;
+        let id = interface
+            .find(SymbolKind::Variable, variable.symbol.name())
+            .filter(|id| *id == variable.id)?;
+        let declared = interface.input(id)?;
+        let given = scenario.given(id);
+        let Some((Given { value, .. }, layer)) =
+            given.filter(|(given, _)| declared.is_nullable || !given.value.is_null())
+        else {
+            if given.is_some() && !declared.has_default {
+                self.reject(variable, wrong_type::not_nullable(variable.name, &declared.name));
+            }
+            let default = self.typing.given.defaults.get(&id)?;
+            let applies = match scenario.unset {
+                Unset::Unknown => false,
+                Unset::RealDefault => !default.is_empty,
+                Unset::Default => true,
+            };
+            return applies
+                .then(|| Input { value: default.value.clone(), is_validated: !default.is_empty });
+        };
+        if value.is_unknown() && !value.is_null() && value.marks() == Marks::NONE {
+            return None;
+        }
+        if layer.is_checked {
+            return Some(Input { value: value.clone(), is_validated: true });
+        }
+        match convert(&value.clone().marked(declared.marks), &declared.constraint) {
+            Ok(value) => Some(Input { value, is_validated: false }),
+            Err(mismatches) => {
+                let path = if declared.marks.has(Marks::SENSITIVE) {
+                    &[]
+                } else {
+                    &mismatches[0].path[..]
+                };
+                let name = format!("{}{}", declared.name, Key::written(path));
+                self.reject(
+                    variable,
+                    wrong_type::mismatch(variable.name, &name, &mismatches[0].reason, None),
+                );
+                None
+            }
+        }
+    }
+
+    /// Reports that a variable does not accept its value.
+    fn reject(&mut self, variable: &Declaration, diagnostic: Diagnostic) {
+        self.checker.file = variable.file;
+        self.checker.fail(Certainty::Evaluated, diagnostic);
+    }
+
+    fn plan_output(&mut self, output: &Declaration, is_affected: bool) {
+        if is_affected {
+            self.checker.check_output(output, &self.checker.sources.items(output));
+        }
+        self.states[output.id].is_unflagged = self.checker.unflagged.pop().is_some();
+    }
+
+    fn plan_resource(&mut self, resource: &Declaration, is_affected: bool) {
+        if !is_affected && !self.typing.with_known_instances.contains(&resource.id) {
+            self.states[resource.id].has_instances = None;
+            return;
+        }
+        let items = self.checker.sources.items(resource);
+        let instances = self
+            .checker
+            .plan_instances(&items, self.typing.with_known_instances.contains(&resource.id));
+        let contexts =
+            instances.as_ref().map(|instances| instances.contexts(&self.checker.context));
+        self.states[resource.id].has_instances = contexts.as_ref().map(|all| !all.is_empty());
+        for context in contexts.into_iter().flatten() {
+            self.checker.context = context;
+            self.checker.plan_resource(&items);
+            // The other instances only differ in their keys.
+            self.checker.focus = Some(Focus::default());
+        }
+        self.checker.values[resource.id] = instances.and_then(|instances| instances.keys());
+    }
+
+    fn plan_call(&mut self, call: &Declaration, scenario: &Scenario) {
+        let items = self.checker.sources.items(call);
+        let instances = self
+            .checker
+            .plan_instances(&items, self.typing.with_known_instances.contains(&call.id));
+        let contexts =
+            instances.as_ref().map(|instances| instances.contexts(&self.checker.context));
+        self.states[call.id].has_instances = contexts.as_ref().map(|all| !all.is_empty());
+        let mut arguments = self.typing.given.arguments.get(&call.id).cloned().unwrap_or_default();
+        match contexts {
+            // What does not depend on the scenario holds whenever the module is called.
+            None => self.add_call(call, &arguments, None),
+            Some(contexts) => {
+                for context in contexts {
+                    self.checker.context = context;
+                    for given in self.checker.check_arguments(call, &items) {
+                        let earlier =
+                            arguments.iter_mut().find(|earlier| earlier.variable == given.variable);
+                        if let Some(earlier) = earlier {
+                            *earlier = given;
+                        }
+                    }
+                    self.add_call(call, &arguments, scenario.environment.as_deref());
+                    self.checker.focus = Some(Focus::default());
+                }
+            }
+        }
+        let keys = instances.and_then(|instances| instances.keys());
+        self.checker.values[call.id] = self.call_value(call, &arguments, keys.as_ref());
+    }
+
+    /// Returns the value of a call, if more is known of it than without a scenario.
+    fn call_value(
+        &self,
+        call: &Declaration,
+        arguments: &[Given],
+        keys: Option<&Type>,
+    ) -> Option<Type> {
+        let called = self.checker.graph.called(call.id);
+        let exposing =
+            called.and_then(|called| exposing_instance(&self.checker, called, arguments));
+        if let Some(keys) = keys {
+            let instance = exposing.unwrap_or_else(|| self.checker.call_instance(call));
+            return Some(with_instances(keys, &instance));
+        }
+        let instance = exposing?;
+        Some(match call.repetition {
+            Some(repetition) => any_instances(repetition, instance),
+            None => instance,
+        })
+    }
+
+    /// Records the scenario of one instance of a call of a local module.
+    fn add_call(&mut self, call: &Declaration, arguments: &[Given], environment: Option<&Path>) {
+        let is_local = call.source().is_some_and(|source| source.local_path().is_some());
+        let Some(called) = self.checker.graph.called(call.id).filter(|_| is_local) else { return };
+        // The arguments of a call with overrides are in several files.
+        let is_whole = call.overrides.is_empty();
+        let layer = Layer {
+            path: self.checker.module.files[call.file].path.clone(),
+            call: Some((call.symbol.address.as_ref().into(), call.header)),
+            given: if is_whole { arguments.to_vec() } else { Vec::new() },
+            is_checked: true,
+        };
+        let scenario = Scenario {
+            layers: vec![layer],
+            unset: if is_whole { Unset::Default } else { Unset::Unknown },
+            environment: environment.map(Path::to_owned),
+        };
+        let directory = &called.module.directory;
+        let others = || {
+            self.calls.iter().filter(|other| other.directory.as_os_str() == directory.as_os_str())
+        };
+        // One more than is evaluated shows the module that there are too many.
+        if others().count() <= MAX_EVALUATIONS
+            && !others().any(|other| other.scenario.has_same_inputs(&scenario))
+        {
+            self.calls.push(Call { directory: directory.clone(), scenario });
+        }
+    }
+}

@@ -1,0 +1,150 @@
+//! The value of a YAML text.
+//!
+//! Terraform reads a mix of YAML 1.1 and 1.2 with a parser of its own. What it might read differently is
+//! unknown, and so is a text that the parser here rejects.
+
+use crate::eval::Number;
+use crate::types::value::{Collection, Field, Type};
+use foldhash::HashMap;
+use saphyr_parser::{Event, Parser, ScalarStyle};
+use std::collections::BTreeMap;
+
+/// Maximum nesting depth of a text that is read.
+const MAX_DEPTH: usize = 32;
+
+/// The key whose value is merged into the mapping around it.
+const MERGE_KEY: &str = "<<";
+
+/// A sequence or a mapping whose end has not been read yet.
+struct Open {
+    anchor: usize,
+    /// For a mapping, keys and values in turn.
+    parts: Vec<Type>,
+}
+
+/// Returns the value of a text with one document and without tags. An alias shares the parts of its
+/// anchor, and a value that exceeds the limits of inference is unknown.
+pub(super) fn decode(text: &str) -> Option<Type> {
+    let mut anchors = HashMap::default();
+    let mut open: Vec<Open> = Vec::new();
+    let mut documents = Vec::new();
+    for event in Parser::new_from_str(text.trim_start_matches('\u{feff}')) {
+        let (event, _) = event.ok()?;
+        let (anchor, value) = match event {
+            Event::Scalar(.., Some(_))
+            | Event::SequenceStart(_, Some(_))
+            | Event::MappingStart(_, Some(_)) => return None,
+            Event::SequenceStart(..) | Event::MappingStart(..) if open.len() == MAX_DEPTH => {
+                return None;
+            }
+            Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
+                open.push(Open { anchor, parts: Vec::new() });
+                continue;
+            }
+            Event::SequenceEnd => open.pop().map(|list| (list.anchor, Type::tuple(list.parts)))?,
+            Event::MappingEnd => open.pop().map(|map| (map.anchor, mapping(&map.parts)))?,
+            Event::Scalar(text, ScalarStyle::Plain, anchor, _) => (anchor, plain_scalar(&text)),
+            Event::Scalar(text, _, anchor, _) => (anchor, Type::string(text)),
+            Event::Alias(anchor) => (0, anchors.get(&anchor).cloned()?),
+            _ => continue,
+        };
+        let value = value.bounded();
+        if anchor != 0 {
+            anchors.insert(anchor, value.clone());
+        }
+        open.last_mut().map_or(&mut documents, |around| &mut around.parts).push(value);
+    }
+    documents.pop().filter(|_| documents.is_empty())
+}
+
+fn mapping(parts: &[Type]) -> Type {
+    entries(parts).map_or_else(
+        || Type::collection(Collection::Mapping, Type::UNKNOWN),
+        |entries| Type::object(entries.into_iter().map(|(key, of)| Field::new(key, of.clone()))),
+    )
+}
+
+/// Returns the entries of a mapping, if all its keys are known. Parsers differ in which of two values
+/// for one key they take.
+fn entries(parts: &[Type]) -> Option<BTreeMap<&str, &Type>> {
+    static UNKNOWN: Type = Type::UNKNOWN;
+    let mut entries = BTreeMap::new();
+    let mut add = |key, value| {
+        entries.entry(key).and_modify(|earlier| *earlier = &UNKNOWN).or_insert(value);
+    };
+    for pair in parts.chunks(2) {
+        let [key, value] = pair else { return None };
+        match key.as_str()? {
+            MERGE_KEY => value.fields()?.iter().for_each(|field| add(&*field.name, &field.of)),
+            key => add(key, value),
+        }
+    }
+    Some(entries)
+}
+
+/// Returns the value of a scalar without quotes.
+fn plain_scalar(text: &str) -> Type {
+    let is_any_of = |words: &[&str]| words.iter().any(|word| word.eq_ignore_ascii_case(text));
+    // Octal numbers, times and dates start like numbers. Addresses and versions are strings.
+    let may_be_number = text
+        .starts_with(|first: char| first.is_ascii_digit() || "+-.".contains(first))
+        && !text.contains('/')
+        && text.matches('.').count() < 2;
+    match text {
+        "" | "~" | "null" => Type::NULL,
+        "true" | "yes" | "on" => Type::bool(true),
+        "false" | "no" | "off" => Type::bool(false),
+        _ if is_any_of(&["null", "true", "yes", "on", "y", "false", "no", "off", "n"]) => {
+            Type::UNKNOWN
+        }
+        _ if may_be_number => decimal(text).map_or(Type::UNKNOWN, Type::number),
+        _ => Type::string(text),
+    }
+}
+
+/// Parses a number that every version of YAML reads in the same way.
+fn decimal(text: &str) -> Option<Number> {
+    let digits = text.strip_prefix('-').unwrap_or(text);
+    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, "0"));
+    let are_digits =
+        |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+    let is_octal = whole.len() > 1 && whole.starts_with('0');
+    let is_plain = are_digits(whole) && are_digits(fraction) && !is_octal;
+    let size = Number::parse(digits).filter(|_| is_plain)?;
+    Some(if text.starts_with('-') { size.negated() } else { size })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn type_of(text: &str) -> String {
+        decode(text).unwrap_or(Type::UNKNOWN).to_string()
+    }
+
+    #[test]
+    fn scalars_that_parsers_read_differently_are_unknown() {
+        assert_eq!(
+            type_of("[on, 'on', -1.5, 10.0.0.0/8, 1.2.3, y, 010, 1e3, 2030-01-01]"),
+            "tuple([bool, string, number, string, string, any, any, any, any])"
+        );
+        assert_eq!(type_of("{1: a}"), "object");
+        for text in ["", "a: [", "a: !Ref b", "---\na: 1\n---\nb: 1", "&a [*a]"] {
+            assert_eq!(type_of(text), "any", "{text}");
+        }
+    }
+
+    #[test]
+    fn merged_keys_are_attributes() {
+        let value = decode("a: &a {x: 1, z: 1}\nb: {<<: *a, z: 2}").unwrap();
+        assert_eq!(value.field("b").unwrap().to_string(), "object({ x = number, z = any })");
+    }
+
+    #[test]
+    fn aliases_and_nesting_are_limited() {
+        let doubled = (1..100).map(|level| format!("- &a{level} [*a{0}, *a{0}]\n", level - 1));
+        let value = decode(&format!("- &a0 x\n{}", doubled.collect::<String>())).unwrap();
+        assert!(value.weight() <= 5_000);
+        assert_eq!(type_of(&"- ".repeat(100_000)), "any");
+    }
+}

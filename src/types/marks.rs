@@ -1,0 +1,62 @@
+//! Properties of values besides their types.
+
+use std::ops::{BitAnd, BitOr};
+
+/// Properties that a value passes on to the values that are computed from it.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub(crate) struct Marks(u8);
+
+impl Marks {
+    pub(crate) const NONE: Self = Self(0);
+    /// The value must not be shown.
+    pub(crate) const SENSITIVE: Self = Self(1);
+    /// The value must not be stored.
+    pub(crate) const EPHEMERAL: Self = Self(2);
+    /// The tool only learns the type when it has all inputs. Mistakes with it are warnings.
+    pub(crate) const DEFERRED: Self = Self(4);
+    /// The value depends on a test such as `can(…)`. As a condition, it makes failures intended.
+    pub(crate) const GUARD: Self = Self(8);
+    /// The value is read from a data file, whose content must not be shown.
+    pub(crate) const FROM_FILE: Self = Self(16);
+    /// The value is only known after the plan is applied.
+    pub(crate) const LATE: Self = Self(32);
+    /// The value is an object that the plan creates, so its `id` and `arn` are [`Self::LATE`].
+    pub(crate) const CREATED: Self = Self(64);
+
+    /// The marks of values that must not appear in a message.
+    pub(crate) const SECRET: Self = Self(Self::SENSITIVE.0 | Self::FROM_FILE.0);
+    /// The marks that the elements of a collection get from it, and a result from all its arguments.
+    pub(crate) const INHERITED: Self = Self(Self::DEFERRED.0 | Self::FROM_FILE.0);
+    /// The marks that stay with a type when the value is forgotten.
+    pub(super) const LASTING: Self = Self(Self::INHERITED.0 | Self::LATE.0 | Self::CREATED.0);
+
+    /// Checks whether any of `marks` is set.
+    pub(crate) const fn has(self, marks: Self) -> bool {
+        self.0 & marks.0 != 0
+    }
+
+    pub(crate) const fn without(self, marks: Self) -> Self {
+        Self(self.0 & !marks.0)
+    }
+
+    /// Returns these marks if `condition` holds, and none otherwise.
+    pub(crate) const fn when(self, condition: bool) -> Self {
+        if condition { self } else { Self::NONE }
+    }
+}
+
+impl BitOr for Marks {
+    type Output = Self;
+
+    fn bitor(self, other: Self) -> Self {
+        Self(self.0 | other.0)
+    }
+}
+
+impl BitAnd for Marks {
+    type Output = Self;
+
+    fn bitand(self, other: Self) -> Self {
+        Self(self.0 & other.0)
+    }
+}

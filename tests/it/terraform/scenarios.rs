@@ -1,0 +1,130 @@
+//! Mistakes that only show with the inputs that a repository gives a module. `tests/plans` compares
+//! generated cases with the real `terraform plan`.
+
+use super::structure::{cases_in, write_files};
+use crate::program::TestDir;
+use serde_json::Value;
+
+/// Returns the lints that claim a mistake in a run on `directory`, with `!` after errors.
+fn verdict(report: &Value, directory: &str) -> String {
+    let found = report["diagnostics"].as_array().unwrap().iter().filter(|found| {
+        let claims_mistake = matches!(found["group"].as_str(), Some("correctness" | "schema"))
+            || matches!(found["lint"].as_str(), Some("missing-file" | "late-repetition"));
+        claims_mistake && found["path"].as_str().unwrap().starts_with(directory)
+    });
+    let lints: Vec<String> = found
+        .map(|found| {
+            format!(
+                "{}{}",
+                found["lint"].as_str().unwrap(),
+                if found["level"] == "error" { "!" } else { "" }
+            )
+        })
+        .collect();
+    if lints.is_empty() { "valid".to_owned() } else { lints.join(" ") }
+}
+
+#[test]
+fn cases_have_their_verdicts() {
+    let dir = TestDir::new(&[]);
+    let cases = cases_in(include_str!("scenarios.txt"));
+    for (at, (_, case)) in cases.iter().enumerate() {
+        write_files(&dir, &format!("{at:04}/"), case);
+    }
+    let report = serde_json::from_str(&dir.rf(&["lint", "--format", "json"]).out).unwrap();
+    let wrong = cases.iter().enumerate().filter_map(|(at, (expected, case))| {
+        let found = verdict(&report, &format!("{at:04}"));
+        (found != *expected).then(|| format!("expected {expected}, found {found}: {case}"))
+    });
+    let wrong: Vec<String> = wrong.collect();
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+const ROOT: &str = r#"variable "stage" {}
+variable "token" {
+  sensitive = true
+}
+module "m" {
+  source = "./m"
+  tier   = var.stage
+}
+output "port" {
+  value     = tonumber(var.token)
+  sensitive = true
+}
+"#;
+
+const CALLED: &str = r#"variable "tier" {}
+output "size" {
+  value = { live = 3 }[var.tier]
+}
+"#;
+
+fn repository() -> TestDir {
+    TestDir::new(&[
+        (".git/HEAD", ""),
+        ("main.tf", ROOT),
+        ("m/main.tf", CALLED),
+        ("env/live.tfvars.json", r#"{"stage": "live", "token": "hunter2"}"#),
+        ("env/test.tfvars", "stage = \"test\"\n"),
+        ("env/try.tfvars", "stage = \"try\"\n"),
+    ])
+}
+
+#[test]
+fn a_mistake_is_reported_once_with_its_input_however_the_run_is_started() {
+    let dir = repository();
+    for path in [".", "m", "m/main.tf"] {
+        let out = dir.rf(&["lint", "--select", "invalid-index", path]).out;
+        assert_eq!(out.matches("unknown key").count(), 1, "{out}");
+        assert!(out.contains("warning[invalid-index]: unknown key `test`"), "{out}");
+        assert!(out.contains("`tier` is set here, with `env/test.tfvars`"), "{out}");
+    }
+}
+
+#[test]
+fn a_sensitive_input_is_not_shown() {
+    for format in ["text", "json", "sarif"] {
+        let out = repository().rf(&["lint", "--select", "wrong-type", "--format", format]).out;
+        assert!(out.contains("`token` is set here") && !out.contains("hunter2"), "{out}");
+    }
+}
+
+#[test]
+fn the_content_of_a_data_file_is_not_shown() {
+    let uses = [
+        "local.data.other",
+        "local.data[\"canaryy\"]",
+        "{ a = 1 }[local.data.name]",
+        "local.data.name + 1",
+        "tonumber(upper(local.data.name))",
+        "true ? local.data : [1]",
+        "join(\",\", values(local.data))",
+        "{ for name in local.data.twice : name => 1 }",
+        "[for entry in local.data.list : entry.other]",
+        "local.data.list[*].other",
+        "merge(local.data, {}).other",
+        "file(\"${local.data.name}.txt\")",
+        "convert(local.data, map(string))",
+    ];
+    let data = r#"{"name": "canary1", "canary2": {}, "twice": ["canary3", "canary3"], "list": [{"canary4": 1}]}"#;
+    for value in uses {
+        let main = format!(
+            "locals {{\n  data = jsondecode(file(\"a.json\"))\n}}\noutput \"o\" {{\n  value = {value}\n}}\n"
+        );
+        let out = TestDir::new(&[("main.tf", &main), ("a.json", data)]).rf(&["lint"]).status(0).out;
+        let shows_content =
+            (1..5).any(|number| out.to_lowercase().contains(&format!("canary{number}")));
+        assert!(out.contains("main.tf:5:") && !shows_content, "{value}: {out}");
+    }
+}
+
+#[test]
+fn a_run_says_when_there_are_too_many_scenarios() {
+    let dir = TestDir::new(&[("main.tf", CALLED)]);
+    for number in 0..65 {
+        dir.write(&format!("env/{number}.tfvars"), format!("tier = \"{number}\"\n"));
+    }
+    let out = dir.rf(&["lint", "--format", "json"]).out;
+    assert!(out.contains("more inputs for the module than are evaluated"), "{out}");
+}

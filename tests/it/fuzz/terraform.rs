@@ -34,9 +34,23 @@ pub fn holds(text: &str) {
     }
 }
 
-/// Checks the files as a project, which also infers their types. The second file is the module `./m`.
+/// The names of the files that are not configuration, by the text that they start with.
+const OTHER_FILES: [(&str, &str); 4] = [
+    ("#auto", "terraform.tfvars"),
+    ("#env", "env/live.tfvars"),
+    ("#unit", "live/terragrunt.hcl"),
+    ("---", "data.yaml"),
+];
+
+/// Checks the files as a project, which also infers their types and evaluates their scenarios. The
+/// second file is the module `./m`.
 fn check_project(files: &[&str]) {
     let path = |at: usize| {
+        let is_first =
+            |start: &str| files.iter().position(|text| text.starts_with(start)) == Some(at);
+        if let Some((_, name)) = OTHER_FILES.iter().find(|(start, _)| is_first(start)) {
+            return Path::new("/memory").join(name);
+        }
         let directory = if at == 1 { "/memory/m" } else { "/memory" };
         let end = if files[at].trim_start().starts_with('{') { ".json" } else { "" };
         Path::new(directory).join(format!("{at}.tf{end}"))

@@ -109,9 +109,45 @@ fn push_line(
             range.end = excerpt.source.len();
         }
     }
+    push_window(text, hidden, &window, marks, excerpt);
+    note(window.end, marks, excerpt);
+    let end = excerpt.source.len();
+    let cut = window.end < line.end;
+    if cut {
+        excerpt.source.push(ELLIPSIS);
+    }
+    for (mark, range) in marks.iter().zip(&mut excerpt.ranges) {
+        if holds(mark.range.start) && mark.range.start > window.end {
+            range.start = end;
+        }
+        if holds(mark.range.end) && mark.range.end > window.end {
+            range.end = excerpt.source.len();
+        }
+    }
+}
+
+/// Appends the part of a line that is shown, and records the positions of the marks in it.
+fn push_window(
+    text: &str,
+    hidden: &[Span],
+    window: &Range<usize>,
+    marks: &[Mark],
+    excerpt: &mut Excerpt,
+) {
+    let whole = &text[window.clone()];
+    let has_secret = hidden.iter().any(|span| span.overlaps(Span::from(window.clone())));
+    if is_plain(whole) && !has_secret {
+        let begin = excerpt.source.len();
+        let moved = |at: usize| window.contains(&at).then(|| begin + (at - window.start));
+        for (mark, range) in marks.iter().zip(&mut excerpt.ranges) {
+            *range = moved(mark.range.start).unwrap_or(range.start)
+                ..moved(mark.range.end).unwrap_or(range.end);
+        }
+        return excerpt.source.push_str(whole);
+    }
     let mut before = None;
     let mut secret: Option<Span> = None;
-    for (at, c) in text[window.clone()].char_indices() {
+    for (at, c) in whole.char_indices() {
         note(window.start + at, marks, excerpt);
         let holds_it = |span: &&Span| span.range().contains(&(window.start + at));
         if let Some(span) = hidden.iter().find(holds_it) {
@@ -132,20 +168,6 @@ fn push_line(
             Shown::As(shown) => excerpt.source.push_str(&shown),
         }
         before = Some(c);
-    }
-    note(window.end, marks, excerpt);
-    let end = excerpt.source.len();
-    let cut = window.end < line.end;
-    if cut {
-        excerpt.source.push(ELLIPSIS);
-    }
-    for (mark, range) in marks.iter().zip(&mut excerpt.ranges) {
-        if holds(mark.range.start) && mark.range.start > window.end {
-            range.start = end;
-        }
-        if holds(mark.range.end) && mark.range.end > window.end {
-            range.end = excerpt.source.len();
-        }
     }
 }
 

@@ -1,12 +1,23 @@
 //! The version of Terraform that a version manager selects for a directory.
 
-use crate::db::Files;
+use crate::db::{Derived, Files};
 use crate::version::Version;
 use std::path::Path;
 
 /// Returns the version in the nearest `.terraform-version` at or above `directory`.
 pub(crate) fn pinned_version(directory: &Path, files: Files<'_>) -> Option<Version> {
-    let path =
-        files.ancestors(directory).find_map(|above| files.file(above, ".terraform-version"))?;
-    Version::parse(files.text(&path)?.trim())
+    files.get::<Pinned>(directory).0.clone()
+}
+
+struct Pinned(Option<Version>);
+
+impl Derived for Pinned {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        Self(match files.file(directory, ".terraform-version") {
+            Some(path) => files.text(&path).and_then(|text| Version::parse(text.trim())),
+            None => {
+                files.ancestors(directory).nth(1).and_then(|above| pinned_version(above, files))
+            }
+        })
+    }
 }

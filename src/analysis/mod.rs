@@ -47,6 +47,12 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
         true
     }
 
+    /// Returns the units that are evaluated with values of a unit, so that a change of it can cause
+    /// diagnostics in them.
+    fn recipients(&self, _unit: &Path, _files: Files<'_>) -> Vec<PathBuf> {
+        Vec::new()
+    }
+
     /// Returns the units that the check of a unit reads. They are checked right before it, and
     /// freed after the last unit that reads them.
     fn prerequisites(&self, _unit: &Path, _files: Files<'_>) -> Vec<PathBuf> {

@@ -12,8 +12,8 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::ptr;
 
-/// Returns the files of the units of the `changed` files, of the units that read them, and of all
-/// units that depend on these.
+/// Returns the files of the units of the `changed` files, of the units that read them, of all units
+/// that depend on these, and of those that get values from them.
 pub(crate) fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
     let graph = Graph::new(changed, files);
     let mut left: Vec<PathBuf> = changed.iter().flat_map(|path| files.aliases(path)).collect();
@@ -35,6 +35,16 @@ pub(crate) fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf>
                 affected.extend(graph.units[at].members.iter().cloned());
             }
         }
+    }
+    for path in changed {
+        let Some(analyzer) = analyzers::of(path, files) else { continue };
+        let recipients =
+            analyzer.unit_of(path, files).map(|unit| analyzer.recipients(&unit, files));
+        let units = graph
+            .units
+            .iter()
+            .filter(|unit| recipients.iter().flatten().any(|path| *path == unit.path));
+        affected.extend(units.flat_map(|unit| unit.members.iter().cloned()));
     }
     affected
 }

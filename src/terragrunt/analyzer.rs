@@ -12,6 +12,7 @@ use crate::omission::OmissionKind;
 use crate::schema::{BodyId, Schema};
 use crate::table_checker::TableAnalyzer;
 use crate::terraform::analyzer::attach_broken_lock_file;
+use crate::terraform::model::modules_with_inputs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -56,6 +57,11 @@ impl Analyzer for Terragrunt {
             all.extend(unit.configs.iter().chain(&unit.modules).chain(&unit.templates).cloned());
         }
         all
+    }
+
+    fn recipients(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        let modules = &files.get::<Unit>(parent(unit)).modules;
+        modules.iter().flat_map(|module| modules_with_inputs(module, files)).collect()
     }
 
     fn grammar(&self, path: &Path, files: Files<'_>) -> Option<(&'static Schema, BodyId)> {

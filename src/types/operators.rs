@@ -27,6 +27,19 @@ fn exceeds(a: &Type, b: &Type, or_equals: bool) -> Type {
     if is_true || is_false { Type::bool(is_true).marked(Marks::DEFERRED) } else { Type::BOOL }
 }
 
+/// Checks whether the result of a conditional is [late](Marks::LATE) by its `marks`. If it is not known
+/// which is `taken`, one that is late only counts if the other is too, or is a mere fallback.
+fn is_late_result(results: [&Type; 2], taken: Option<&Type>, marks: fn(&Type) -> Marks) -> bool {
+    let is_late = |result: &Type| marks(result).has(Marks::LATE);
+    match taken {
+        Some(taken) => is_late(taken),
+        None => {
+            results.into_iter().any(is_late)
+                && results.into_iter().all(|result| is_late(result) || result.is_constant())
+        }
+    }
+}
+
 /// Checks for a `null` without a type.
 const fn is_bare_null(value: &Type) -> bool {
     value.is_null() && value.is_unknown()
@@ -184,17 +197,20 @@ impl<'a> Inference<'a> {
                 .fail(certainty, wrong_type::branches(span, is_shown.then_some([&yes, &no])));
         };
         let taken = condition.as_bool().map(|value| if value { &yes } else { &no });
-        // A result that is late is only known to be taken if the other one is a mere fallback.
-        let is_late = |value: &Type, other: &Type| {
-            value.marks().has(Marks::LATE)
-                && (other.is_constant() || other.marks().has(Marks::LATE))
-        };
-        let is_late = taken.map_or(is_late(&yes, &no) || is_late(&no, &yes), |taken| {
-            taken.marks().has(Marks::LATE)
-        });
+        let is_late = is_late_result([&yes, &no], taken, Type::marks);
         let of_results = (yes.marks() | no.marks() | unified.marks()).without(Marks::LATE);
         let marks = condition.marks() | of_results | deferred | Marks::LATE.when(is_late);
-        let unified = unified.unmarked(Marks::LATE);
+        let has_late_element = is_late_result([&yes, &no], taken, Type::all_marks);
+        let unified = match unified.kind() {
+            Some(kind) if !kind.is_keyed() => {
+                let element = unified
+                    .element()
+                    .unmarked(Marks::LATE)
+                    .marked(Marks::LATE.when(has_late_element));
+                Type::collection(kind, element)
+            }
+            _ => unified.unmarked(Marks::LATE),
+        };
         match taken {
             // Nothing is converted to the type of a `null` that has none.
             Some(taken) if !taken.is_null() && (is_bare_null(&yes) || is_bare_null(&no)) => {

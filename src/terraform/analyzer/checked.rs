@@ -173,7 +173,7 @@ impl CheckedModule {
             found.extend(context.found.into_inner());
         }
         if needs_checks {
-            omissions::add_all(module, queries, &mut self.omissions);
+            omissions::add_all(module, queries, &mut self.omissions, files);
             found.extend(checks::check(module, sources, queries, files));
         }
         found

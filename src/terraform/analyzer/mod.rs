@@ -8,9 +8,11 @@ mod queries;
 mod shared;
 
 use super::deployment::orchestrator;
+use super::editor::owning_module;
 use super::grammar;
 use super::model::{
     FileDefinitions, FileReferences, Module, local_calls, module_directory, module_paths,
+    modules_with_inputs,
 };
 use super::providers::{self, LOCK_FILE, Locks};
 use crate::analysis::editor::Editor;
@@ -53,6 +55,11 @@ impl Analyzer for Terraform {
 
     fn prerequisites(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
         local_calls(unit, files).to_vec()
+    }
+
+    fn recipients(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        let owner = module_paths(unit, files).first().and_then(|path| owning_module(path, files));
+        owner.map(|owner| modules_with_inputs(&owner, files)).unwrap_or_default()
     }
 
     fn unit_of(&self, path: &Path, _: Files<'_>) -> Option<PathBuf> {

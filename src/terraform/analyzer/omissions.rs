@@ -1,13 +1,22 @@
 //! The names, values and calls of a module that could not be checked.
 
+use crate::db::Files;
 use crate::omission::{OmissionKind, Omissions};
+use crate::terraform::editor::owning_module;
 use crate::terraform::model::{Absence, Module, References, SymbolKind};
 use crate::terraform::pass::ModuleQueries;
+use crate::terraform::typing::Scenarios;
 use std::collections::BTreeSet;
+use std::path::Path;
 
-pub(super) fn add_all(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omissions) {
+pub(super) fn add_all(
+    module: &Module,
+    queries: &dyn ModuleQueries,
+    omissions: &mut Omissions,
+    files: Files<'_>,
+) {
     add_names(module, queries.references(), omissions);
-    add_values(module, queries.references(), omissions);
+    add_values(module, queries.references(), omissions, files);
     add_calls(module, queries, omissions);
 }
 
@@ -29,14 +38,23 @@ fn add_names(module: &Module, references: &References, omissions: &mut Omissions
 }
 
 /// Adds the files with values that the parser rejects, or that set the variables of an unknown module.
-fn add_values(module: &Module, references: &References, omissions: &mut Omissions) {
+fn add_values(
+    module: &Module,
+    references: &References,
+    omissions: &mut Omissions,
+    files: Files<'_>,
+) {
     let is_module = module.configuration().next().is_some();
+    let is_in_scenario = |path: &Path| {
+        owning_module(path, files)
+            .is_some_and(|owner| files.get::<Scenarios>(&owner).have_values_of(path))
+    };
     for (file, references) in module.files.iter().zip(&references.files) {
         let reason = if !file.is_own() || file.is_broken() {
             continue;
         } else if !references.unread.is_empty() {
             "the parser rejects a value, such as one that is nested very deeply"
-        } else if !is_module && !file.values.is_empty() {
+        } else if !is_module && !file.values.is_empty() && !is_in_scenario(&file.path) {
             "there is no module in this directory whose variables they could be compared with"
         } else {
             continue;

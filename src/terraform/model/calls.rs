@@ -137,6 +137,13 @@ pub(crate) fn reachable(start: &Path, next: impl Fn(&Path) -> Directories) -> Ve
     all
 }
 
+/// Returns those of the module in `directory` and of the local modules below it that have variables.
+pub(crate) fn modules_with_inputs(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    let mut all = reachable(directory, |caller| local_calls(caller, files));
+    all.retain(|module| files.get::<Module>(module).has_variables());
+    all
+}
+
 /// The local and installed modules that a module calls.
 #[derive(PartialEq, Eq)]
 struct Targets(Directories);

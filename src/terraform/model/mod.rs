@@ -21,7 +21,9 @@ mod sources;
 mod symbol;
 
 pub(crate) use absence::Absence;
-pub(crate) use calls::{callers, has_finite_calls, local_calls, reachable, runs};
+pub(crate) use calls::{
+    callers, has_finite_calls, local_calls, modules_with_inputs, reachable, runs,
+};
 pub(crate) use definition::{
     Argument, Call, Definition, Details, PassedProviders, ProviderBlock, Repetition, Resource,
     VersionText,

@@ -330,6 +330,10 @@ impl Module {
         self.files.iter().any(|file| file.backend.is_some())
     }
 
+    pub(crate) fn has_variables(&self) -> bool {
+        self.symbols(SymbolKind::Variable).next().is_some()
+    }
+
     pub(crate) fn has_tofu_files(&self) -> bool {
         self.files.iter().any(|file| file.role == Role::OpenTofu)
     }

@@ -83,6 +83,18 @@ fn a_mistake_is_reported_once_with_its_input_however_the_run_is_started() {
 }
 
 #[test]
+fn a_change_of_an_input_affects_the_modules_that_get_it() {
+    for path in ["env/test.tfvars", "main.tf"] {
+        let run = repository().rf(&["lint", "--affected", "--deny", "invalid-index", path]);
+        assert!(
+            run.out.contains("unknown key `test`") && !run.err.contains("not checked"),
+            "{}",
+            run.err
+        );
+    }
+}
+
+#[test]
 fn a_sensitive_input_is_not_shown() {
     for format in ["text", "json", "sarif"] {
         let out = repository().rf(&["lint", "--select", "wrong-type", "--format", format]).out;

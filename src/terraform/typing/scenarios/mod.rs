@@ -37,6 +37,8 @@ pub(crate) struct Scenarios {
     /// The mistakes that do not show without a scenario.
     pub(super) findings: Vec<Finding>,
     pub(crate) omissions: Omissions,
+    /// The files of values and the Terragrunt units that were evaluated.
+    environments: Vec<PathBuf>,
     /// The different scenarios that it gives to local modules.
     calls: Vec<Call>,
     /// For each scenario that is more than the defaults of a root module, and each declaration: whether
@@ -64,6 +66,7 @@ impl Derived for Scenarios {
         let mut planner = Planner::new(&typing, &sources, files);
         for scenario in &scenarios {
             planner.run(scenario);
+            result.environments.extend(scenario.environment.clone());
             if !scenario.layers.is_empty() {
                 result.presence.push(planner.presence().into());
             }
@@ -92,6 +95,11 @@ impl Scenarios {
             && all.all(|presence| {
                 has(presence, needed) == Some(true) || has(presence, user) == Some(false)
             })
+    }
+
+    /// Checks whether the module is evaluated with a file of values.
+    pub(crate) fn have_values_of(&self, path: &Path) -> bool {
+        self.environments.iter().any(|environment| environment == path)
     }
 
     /// Checks whether a mistake is reported at a place.

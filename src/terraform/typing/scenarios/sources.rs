@@ -12,13 +12,9 @@ use crate::terraform::typing::inputs::Given;
 use crate::types::{Shape, Type, convert};
 use std::path::PathBuf;
 
-fn has_variables(module: &Module) -> bool {
-    module.symbols(SymbolKind::Variable).next().is_some()
-}
-
 /// Returns the modules whose calls give scenarios to `module`. Searches the repository.
 pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
-    if !has_variables(module) {
+    if !module.has_variables() {
         return Vec::new();
     }
     // Without a cycle of calls, no scenario waits for itself. An override can replace a source.
@@ -33,7 +29,7 @@ pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBu
 /// all. Searches the repository.
 pub(super) fn scenarios_of(typing: &Typing, files: Files<'_>) -> (Vec<Scenario>, bool) {
     let module = &*typing.interface.module;
-    if !has_variables(module) {
+    if !module.has_variables() {
         return (vec![Scenario::default()], true);
     }
     let directory = &module.directory;

@@ -10,7 +10,7 @@ use crate::eval::Number;
 use crate::lint::declare_lint;
 use crate::terraform::model::{Declaration, Repetition};
 use crate::terraform::typed_pass::{TypedContext, TypedPass};
-use crate::text::shorten;
+
 use crate::types::Marks;
 use guard::Guard;
 use uses::{Use, uses_in};
@@ -58,10 +58,12 @@ fn judge(found: &Use<'_>, user: &Declaration, context: &TypedContext<'_>) -> Opt
     if index > 0 || scenarios.fail_at(file, span) || scenarios.always_provide(used, user) {
         return None;
     }
+    let help = format!("only use it if `{missing}`, or write `one({address}[*].…)`");
     let diagnostic = Diagnostic::new(NAME, span, format!("`{address}` may have no instance here"))
-        .label(format!("it only exists if `{}`", shorten(&missing.to_string())))
-        .help(format!(
-            "add this condition, or write `one({address}[*].…)` to get `null` without it"
-        ));
+        .related_at(
+            context.location(count.file, count.value_span(), file),
+            "its number of instances",
+        )
+        .help(help);
     Some(diagnostic.warning())
 }

@@ -19,8 +19,13 @@ declare_lint! {
 const FUNCTIONS: [(&str, &str); 2] = [("timestamp", "time_static"), ("uuid", "random_uuid")];
 
 /// Types of resources that exist to cause changes, or are cheap to create in each run.
-const EXEMPT_TYPES: [&str; 4] =
-    ["local_file", "local_sensitive_file", "null_resource", "terraform_data"];
+const EXEMPT_TYPES: [&str; 5] = [
+    "aws_api_gateway_deployment",
+    "local_file",
+    "local_sensitive_file",
+    "null_resource",
+    "terraform_data",
+];
 
 /// Words in the name of an argument or key which say that the change is intended.
 const INTENT: [&str; 3] = ["force", "redeploy", "trigger"];

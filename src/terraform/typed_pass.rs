@@ -1,11 +1,13 @@
 //! Passes that read the syntax of the declarations of a module, together with their types.
 
 use super::model::{Declaration, Module, References, Sources};
+use super::pass::ModuleQueries;
 use super::typing::{Interface, Scenarios, Typing};
 use crate::analysis::Pass;
 use crate::db::Files;
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::{Diagnostic, FileDiagnostic, Location};
 use crate::providers::Member;
+use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::types::Type;
 use std::cell::RefCell;
@@ -26,6 +28,7 @@ pub(crate) struct TypedContext<'a> {
     pub(crate) sources: &'a Sources<'a>,
     pub(crate) references: &'a References,
     pub(super) typing: &'a Typing,
+    pub(super) queries: &'a dyn ModuleQueries,
     pub(super) files: Files<'a>,
     pub(super) found: RefCell<Vec<FileDiagnostic>>,
 }
@@ -49,6 +52,11 @@ impl TypedContext<'_> {
     /// Returns the result of evaluating the module with the inputs that the repository gives it.
     pub(crate) fn scenarios(&self) -> Arc<Scenarios> {
         self.files.get(&self.module.directory)
+    }
+
+    /// Returns a place for a diagnostic in the file `reported_in` to refer to.
+    pub(crate) fn location(&self, file: usize, span: Span, reported_in: usize) -> Location {
+        Location { file: (file != reported_in).then(|| self.queries.related(file)), span }
     }
 
     pub(crate) fn report(&self, file: usize, diagnostic: Diagnostic) {

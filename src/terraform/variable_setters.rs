@@ -16,8 +16,7 @@ pub(crate) struct VariableSetters<'a> {
     directory: &'a Path,
     files: Files<'a>,
     is_called: bool,
-    /// The arguments of its local calls.
-    arguments: HashSet<Box<str>>,
+    arguments: Arc<ReceivedArguments>,
     /// Texts in which any word may be the name of a variable. `None` if names are computed.
     texts: Option<Vec<Arc<str>>>,
     elsewhere: Arc<RepositoryAssignments>,
@@ -26,14 +25,8 @@ pub(crate) struct VariableSetters<'a> {
 impl<'a> VariableSetters<'a> {
     /// Searches the repository.
     pub(crate) fn of(directory: &'a Path, files: Files<'a>) -> Self {
-        let callers = callers(directory, files);
-        let mut arguments = HashSet::default();
-        for caller in callers.iter().map(|caller| files.get::<Module>(caller)) {
-            let is_to_module =
-                |call| caller.target(call, files).is_ok_and(|target| target == directory);
-            let calls = caller.call_blocks().filter(|block| is_to_module(block.merged));
-            arguments.extend(calls.flat_map(|block| names(&block.call.arguments)));
-        }
+        let is_called = !callers(directory, files).is_empty();
+        let arguments = files.get(directory);
         let elsewhere = files.get::<RepositoryAssignments>(&files.repository(directory));
         let mut texts = orchestrator(files).texts_with_inputs(directory, files);
         // A listing does not have hidden files.
@@ -42,7 +35,7 @@ impl<'a> VariableSetters<'a> {
         if let Some(texts) = &mut texts {
             texts.extend(others);
         }
-        Self { directory, files, is_called: !callers.is_empty(), arguments, texts, elsewhere }
+        Self { directory, files, is_called, arguments, texts, elsewhere }
     }
 
     pub(crate) fn may_set(&self, name: &str) -> bool {
@@ -50,7 +43,7 @@ impl<'a> VariableSetters<'a> {
             find_word(text, name).is_some() || text.contains(&format!("TF_VAR_{name}"))
         };
         let mut receivers = self.elsewhere.by_name.get(name).into_iter().flatten();
-        self.arguments.contains(name)
+        self.arguments.0.contains(name)
             || receivers.any(|receiver| self.may_receive(receiver, name))
             || self.texts.as_ref().is_none_or(|texts| texts.iter().any(is_mentioned))
     }
@@ -77,6 +70,47 @@ impl<'a> VariableSetters<'a> {
 
 fn names(arguments: &[Argument]) -> impl Iterator<Item = Box<str>> {
     arguments.iter().map(|argument| argument.name.name.clone())
+}
+
+/// The names of the arguments in the local calls of a module.
+struct ReceivedArguments(HashSet<Box<str>>);
+
+impl Derived for ReceivedArguments {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let mut names = HashSet::default();
+        for caller in callers(directory, files).iter() {
+            names.extend(
+                files
+                    .get::<PassedArguments>(caller)
+                    .0
+                    .get(directory)
+                    .into_iter()
+                    .flatten()
+                    .cloned(),
+            );
+        }
+        Self(names)
+    }
+}
+
+/// The names of the arguments that a module passes, by the directory of the called module. Most changes
+/// of the module leave them as they are.
+#[derive(PartialEq, Eq)]
+struct PassedArguments(HashMap<PathBuf, HashSet<Box<str>>>);
+
+impl Derived for PassedArguments {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let module = files.get::<Module>(directory);
+        let mut passed: HashMap<PathBuf, HashSet<_>> = HashMap::default();
+        for block in module.call_blocks() {
+            if let Ok(target) = module.target(block.merged, files) {
+                passed.entry(target).or_default().extend(names(&block.call.arguments));
+            }
+        }
+        Self(passed)
+    }
 }
 
 /// The module that gets a value.

@@ -28,7 +28,7 @@ impl Type {
         let quoted = |text: &str| serde_json::Value::from(text).to_string();
         let list = |parts: Vec<String>| parts.join(", ");
         match (self.shape(), self.fields()) {
-            _ if self.marks().has(Marks::SENSITIVE) => HIDDEN.to_owned(),
+            _ if self.marks().has(Marks::CONFIDENTIAL) => HIDDEN.to_owned(),
             _ if self.marks().has(Marks::FROM_FILE) => "(from a file)".to_owned(),
             _ if self.is_null() => "null".to_owned(),
             (Shape::Bool(Some(value)), _) => value.to_string(),

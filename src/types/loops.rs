@@ -49,7 +49,8 @@ impl<'a> Inference<'a> {
             result
         };
         // The elements of a secret must not appear in messages.
-        let length = value.length().filter(|_| value.is_present() && !marks.has(Marks::SENSITIVE));
+        let length =
+            value.length().filter(|_| value.is_present() && !marks.has(Marks::CONFIDENTIAL));
         if self.fuel == 0 || !length.is_some_and(|length| (1..=MAX_ITERATIONS).contains(&length)) {
             let is_exact = length == Some(0);
             let is_guarded = is_exact || marks.has(Marks::GUARD);

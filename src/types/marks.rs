@@ -23,8 +23,10 @@ impl Marks {
     /// The value is an object that the plan creates, so its `id` and `arn` are [`Self::LATE`].
     pub(crate) const CREATED: Self = Self(64);
 
+    /// The marks of values whose source must not be shown either.
+    pub(crate) const CONFIDENTIAL: Self = Self(Self::SENSITIVE.0 | Self::EPHEMERAL.0);
     /// The marks of values that must not appear in a message.
-    pub(crate) const SECRET: Self = Self(Self::SENSITIVE.0 | Self::FROM_FILE.0);
+    pub(crate) const SECRET: Self = Self(Self::CONFIDENTIAL.0 | Self::FROM_FILE.0);
     /// The marks that the elements of a collection get from it, and a result from all its arguments.
     pub(crate) const INHERITED: Self = Self(Self::DEFERRED.0 | Self::FROM_FILE.0);
     /// The marks that stay with a type when the value is forgotten.

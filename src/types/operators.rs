@@ -1,12 +1,13 @@
 //! Inference of operators and conditionals.
 
+use super::alternatives::any_of;
 use super::constant::equals;
 use super::convert::convert;
 use super::infer::{Inference, Reach};
 use super::marks::Marks;
 use super::scope::Certainty;
-use super::unify::unify;
-use super::value::{Collection, Type};
+use super::unify::{is_same, unify};
+use super::value::{Collection, Shape, Type};
 use crate::messages::{invalid_call, wrong_type};
 use crate::syntax::parse::unwrapped;
 use hcl_edit::expr::{
@@ -88,11 +89,10 @@ impl<'a> Inference<'a> {
         let a = self.expression(&operation.lhs_expr);
         let b = self.expression(&operation.rhs_expr);
         let late = (a.marks() | b.marks()) & Marks::LATE;
-        // The tool does not use the known parts of a string that it only learns later.
-        let equal = equals(&a, &b).filter(|_| late == Marks::NONE || a.is_null() || b.is_null());
+
         let is_early = a.as_partial().or(b.as_partial()).is_some();
         let marks = (a.all_marks() | b.all_marks()).without(Marks::LATE | Marks::CREATED);
-        let result = equal.map_or(Type::BOOL, |equal| Type::bool(equal == is_equal));
+        let result = equals(&a, &b).map_or(Type::BOOL, |equal| Type::bool(equal == is_equal));
         derived(result, marks | late | Marks::DEFERRED.when(is_early))
     }
 
@@ -224,6 +224,12 @@ impl<'a> Inference<'a> {
                 known.unwrap_or_else(|| unified.marked(Marks::GUARD)).marked(marks)
             }
             Some(_) => unified.marked(marks | Marks::GUARD),
+            None if self.is_planning
+                && matches!(yes.shape(), Shape::Object(_))
+                && is_same(&yes, &no) =>
+            {
+                any_of(&[&yes, &no], false).marked(marks)
+            }
             None => unified.marked(marks.without(Marks::DEFERRED) | deferred),
         }
     }

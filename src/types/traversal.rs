@@ -1,6 +1,5 @@
 //! Inference of names, attributes, indexes and splats.
 
-use super::alternatives::any_of;
 use super::infer::{Inference, Reach};
 use super::marks::Marks;
 use super::partial::may_equal;
@@ -11,10 +10,10 @@ use crate::span::Span;
 use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
 
 /// Returns `value` with only the attribute of its elements that the `next` steps select, if an index
-/// with `key` gives any of them. That saves combining all the other attributes.
+/// with `key` gives any element of a data file. That saves combining all the other attributes.
 fn narrowed(value: Type, key: &Type, next: &[Step<'_>]) -> Type {
     let Some(Access::Attribute(name)) = next.first().map(|step| step.access) else { return value };
-    if key.is_present() || !value.has_alternatives() || !value.is_keyed() {
+    if key.is_present() || !value.marks().has(Marks::FROM_FILE) || value.fields().is_none() {
         return value;
     }
     if !value.parts().all(|element| element.fields().is_some()) {
@@ -109,8 +108,9 @@ impl<'a> Inference<'a> {
             _ if value.is_null() => unknown_attribute::of_other_value(span, name, "`null`", false),
             Some(part) => return part.clone().marked(late),
             None if value.fields().is_some() => {
-                let is_secret =
-                    value.marks().has(Marks::FROM_FILE | Marks::SENSITIVE.when(value.is_present()));
+                let is_secret = value
+                    .marks()
+                    .has(Marks::FROM_FILE | Marks::CONFIDENTIAL.when(value.is_present()));
                 let names = if is_secret { Vec::new() } else { value.names() };
                 unknown_attribute::of_object(span, name, &names)
             }
@@ -145,7 +145,7 @@ impl<'a> Inference<'a> {
         let key = self.within(reach, |this| {
             this.require((key, span), &target, &"the index", Certainty::Always)
         });
-        let is_secret = key.marks().has(Marks::SECRET) || value.marks().has(Marks::SENSITIVE);
+        let is_secret = key.marks().has(Marks::SECRET) || value.marks().has(Marks::CONFIDENTIAL);
         let is_from_file = value.marks().has(Marks::FROM_FILE);
         let has_no_key_like = |partial| {
             value
@@ -170,7 +170,8 @@ impl<'a> Inference<'a> {
                 certainty = certainty.min(Certainty::Evaluated);
                 Err(invalid_index::out_of_range(span, None))
             }
-            _ if value.has_alternatives() => return any_of(&value.parts().collect::<Vec<_>>()),
+            // The tool knows the type of the elements of a list or a map without any input.
+_ if value.has_alternatives() && (self.is_planning || value.kind().is_none()) => return value.any_element(),
             _ => return value.element().marked(deferred),
         };
         match part {

@@ -7,7 +7,7 @@ use std::mem::discriminant;
 use std::sync::Arc;
 
 /// Checks whether two types have the same outermost level: kind, length and attribute names.
-fn is_alike(a: &Type, b: &Type) -> bool {
+pub(super) fn is_alike(a: &Type, b: &Type) -> bool {
     match (a.shape(), b.shape()) {
         (Shape::Tuple(a), Shape::Tuple(b)) => a.len() == b.len(),
         (Shape::Object(a), Shape::Object(b)) => {

@@ -166,6 +166,7 @@ impl CheckedModule {
                 sources,
                 references: queries.references(),
                 typing: queries.typing(),
+                queries,
                 files,
                 found: RefCell::default(),
             };

@@ -75,6 +75,9 @@ impl<'m> Checker<'m> {
     ) -> Type {
         let value = self.infer(argument);
         let Some(input) = called.input(variable) else { return Type::UNKNOWN };
+        if let Some(focus) = &mut self.focus {
+            focus.has_secret |= input.is_secret;
+        }
         let first_finding = self.findings.len();
         if value.all_marks().has(Marks::EPHEMERAL) && !input.may_be_ephemeral {
             let place = "a variable without `ephemeral = true`";
@@ -94,6 +97,7 @@ impl<'m> Checker<'m> {
             && let Some(own) = self.declaration(SymbolKind::Variable, &[name])
             && let Some(own) = &mut self.inputs.to_mut()[own.id]
         {
+            own.is_secret |= input.is_secret;
             own.forwards.push(Forward { module: Arc::clone(called), variable });
         }
         passed

@@ -199,7 +199,7 @@ impl Checker<'_> {
             let Some(variable) = self.declaration(SymbolKind::Variable, &[&name]) else { continue };
             let Some(input) = self.inputs[variable.id].clone() else { continue };
             let is_used = order.is_some() && !replaced.contains(&*name);
-            let is_secret = input.marks.has(Marks::SENSITIVE);
+            let is_secret = input.is_secret;
             self.context.evaluation =
                 if is_used { Evaluation::Always } else { Evaluation::Sometimes };
             self.context.secret_of = is_secret.then_some(variable);

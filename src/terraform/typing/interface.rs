@@ -30,11 +30,14 @@ pub(crate) struct Interface {
 
 /// What a variable demands of its value.
 #[derive(Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(super) struct Input {
     pub(super) name: Box<str>,
     pub(super) constraint: Type,
     /// The marks that the variable gives its value.
     pub(super) marks: Marks,
+    /// Whether it, or a variable that it is passed on to, is sensitive or ephemeral.
+    pub(super) is_secret: bool,
     pub(super) is_nullable: bool,
     pub(super) has_default: bool,
     pub(super) may_be_ephemeral: bool,

@@ -14,6 +14,7 @@ use crate::terraform::model::{Module, SymbolKind, callers, reachable};
 use crate::terraform::providers;
 use crate::types::{File, Functions, Marks, Problem, Reading, Reference, Scope, StepBudget, Type};
 use hcl_edit::expr::FuncCall;
+use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
@@ -89,7 +90,9 @@ impl Scope for Checker<'_> {
     }
 
     fn observe(&mut self, span: Span, of: &Type) {
-        if self.context.section != Section::Addresses && !self.is_planning() {
+        if let Some(focus) = &mut self.focus {
+            focus.has_secret |= of.all_marks().has(Marks::CONFIDENTIAL);
+        } else if self.context.section != Section::Addresses {
             self.types.record(self.file, span, of);
         }
     }
@@ -169,8 +172,10 @@ impl Checker<'_> {
                 self.invalid(invalid_reference::in_destroy_provisioner(span))
             }
             ("each", "key" | "value") => {
-                if let Some(value) = self.context.each.as_ref().and_then(|each| each.field(name)) {
-                    return value.clone();
+                if let Some(each) = &self.context.each
+                    && let Some(value) = each.field(name)
+                {
+                    return value.clone().marked(each.marks());
                 }
                 let iterator = self.context.iterators.last().map(|iterator| &*iterator.name);
                 let available = iterator.or(self.context.index.is_some().then_some("count.index"));
@@ -265,7 +270,19 @@ impl Checker<'_> {
                 || (self.module.is_deployed && **directory == self.module.directory)
         };
         let users = reachable(&self.module.directory, |directory| callers(directory, files));
-        users.iter().filter(is_root).all(|root| files.locate(root, relative).is_none())
+        // A submodule is empty until it is checked out.
+        let submodules = files
+            .file(&files.repository(&self.module.directory), ".gitmodules")
+            .and_then(|path| files.text(&path));
+        let is_submodule = |name: &OsStr| {
+            let paths = submodules
+                .iter()
+                .flat_map(|text| text.lines())
+                .filter_map(|line| line.trim().strip_prefix("path = "));
+            paths.map(Path::new).any(|path| path.file_name() == Some(name))
+        };
+        !relative.iter().any(is_submodule)
+            && users.iter().filter(is_root).all(|root| files.locate(root, relative).is_none())
     }
 }
 

@@ -67,6 +67,7 @@ impl<'m> Checker<'m> {
             name: variable.symbol.name().into(),
             marks: Marks::SENSITIVE.when(is_set("sensitive"))
                 | Marks::EPHEMERAL.when(is_set("ephemeral")),
+            is_secret: is_set("sensitive") || is_set("ephemeral"),
             is_nullable: flag(&items, "nullable", true) != Some(false),
             has_default: default.is_some(),
             may_be_ephemeral: flag(&items, "ephemeral", false) != Some(false),

@@ -15,6 +15,9 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
     let timestamp = |at| check(at, is_timestamp, "expected a time such as `2030-01-31T12:00:00Z`");
     match rule {
         "jsondecode" => match text(0).map(|text| (text, json::parse(text))) {
+            Some((text, _)) if text.starts_with('\u{feff}') => {
+                invalid(0, "expected JSON without a byte order mark")
+            }
             Some((text, Ok(document))) => Ok(Some(infer_json(None, text, &document.value).of)),
             Some((_, Err(_))) => invalid(0, "expected valid JSON"),
             None => Ok(None),

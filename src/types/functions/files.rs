@@ -75,7 +75,7 @@ impl Inference<'_> {
             ("templatefile", [path, values]) => (path, Some(values)),
             _ => return None,
         };
-        let name = path.as_path().filter(|_| !path.marks().has(Marks::SENSITIVE))?;
+        let name = path.as_path().filter(|_| !path.marks().has(Marks::CONFIDENTIAL))?;
         let name = name.rsplit('/').next()?;
         let shown = if path.marks().has(Marks::FROM_FILE) { "…" } else { name };
         let reading = match signature.name {

@@ -44,6 +44,12 @@ pub(super) fn decode(text: &str) -> Option<Type> {
             Event::SequenceEnd => open.pop().map(|list| (list.anchor, Type::tuple(list.parts)))?,
             Event::MappingEnd => open.pop().map(|map| (map.anchor, mapping(&map.parts)))?,
             Event::Scalar(text, ScalarStyle::Plain, anchor, _) => (anchor, plain_scalar(&text)),
+            // Parsers differ in whether they add the line break that the end of a text lacks.
+            Event::Scalar(_, ScalarStyle::Literal | ScalarStyle::Folded, anchor, _)
+                if !text.ends_with('\n') =>
+            {
+                (anchor, Type::STRING)
+            }
             Event::Scalar(text, _, anchor, _) => (anchor, Type::string(text)),
             Event::Alias(anchor) => (0, anchors.get(&anchor).cloned()?),
             _ => continue,
@@ -129,6 +135,7 @@ mod tests {
             "tuple([bool, string, number, string, string, any, any, any, any])"
         );
         assert_eq!(type_of("{1: a}"), "object");
+        assert_eq!(decode("|\n  a"), Some(Type::STRING));
         for text in ["", "a: [", "a: !Ref b", "---\na: 1\n---\nb: 1", "&a [*a]"] {
             assert_eq!(type_of(text), "any", "{text}");
         }

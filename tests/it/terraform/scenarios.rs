@@ -103,6 +103,22 @@ fn a_sensitive_input_is_not_shown() {
 }
 
 #[test]
+fn an_input_that_becomes_a_secret_is_not_shown() {
+    let called = "variable \"p\" {\n  type      = number\n  sensitive = true\n}\n";
+    for main in [
+        "variable \"p\" {}\nmodule \"m\" {\n  source = \"./m\"\n  p      = var.p\n}\n",
+        "variable \"p\" {}\nmodule \"m\" {\n  source = \"./m\"\n  p      = lower(var.p)\n}\n",
+        "variable \"p\" {}\nlocals {\n  a = tonumber(sensitive(var.p))\n}\n",
+        "variable \"p\" {\n  ephemeral = true\n}\nlocals {\n  a = var.p + 1\n}\n",
+    ] {
+        let files =
+            [("main.tf", main), ("m/main.tf", called), ("terraform.tfvars", "p = \"hunter2\"\n")];
+        let out = TestDir::new(&files).rf(&["lint", "--select", "wrong-type"]).out;
+        assert!(out.contains("wrong type") && !out.contains("hunter2"), "{main}{out}");
+    }
+}
+
+#[test]
 fn the_content_of_a_data_file_is_not_shown() {
     let uses = [
         "local.data.other",
@@ -118,11 +134,14 @@ fn the_content_of_a_data_file_is_not_shown() {
         "merge(local.data, {}).other",
         "file(\"${local.data.name}.txt\")",
         "convert(local.data, map(string))",
+        "{ a = 1 }[each.key]",
+        "each.value.other",
     ];
     let data = r#"{"name": "canary1", "canary2": {}, "twice": ["canary3", "canary3"], "list": [{"canary4": 1}]}"#;
     for value in uses {
+        let each = "  for_each = { for name in keys(local.data.list[0]) : name => local.data }";
         let main = format!(
-            "locals {{\n  data = jsondecode(file(\"a.json\"))\n}}\noutput \"o\" {{\n  value = {value}\n}}\n"
+            "locals {{\n  data = jsondecode(file(\"a.json\"))\n}}\nresource \"terraform_data\" \"a\" {{\n  input = {value}\n{each}\n}}\n"
         );
         let out = TestDir::new(&[("main.tf", &main), ("a.json", data)]).rf(&["lint"]).status(0).out;
         let shows_content =

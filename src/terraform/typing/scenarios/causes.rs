@@ -120,15 +120,15 @@ impl<'m> Causes<'_, 'm> {
             .is_some_and(|attribute| attribute.is("count") || attribute.is("for_each"))
     }
 
-    /// Returns a file in which the values for sensitive variables are hidden too.
+    /// Returns a file in which the values that may be secrets are hidden too.
     fn related_file(&self, path: &Path) -> Arc<RelatedFile> {
         let file = self.checker.files.get::<RelatedFile>(path);
         let layers = self.scenario.layers.iter().filter(|layer| layer.path == path);
+        let has_secret = self.checker.focus.as_ref().is_some_and(|focus| focus.has_secret);
         let secrets = layers.flat_map(|layer| &layer.given).filter(|given| {
-            let declared = self.checker.inputs[given.variable]
-                .as_ref()
-                .map_or(Marks::NONE, |input| input.marks);
-            (declared | given.value.all_marks()).has(Marks::SENSITIVE)
+            has_secret
+                || given.value.all_marks().has(Marks::CONFIDENTIAL)
+                || self.checker.inputs[given.variable].as_ref().is_some_and(|input| input.is_secret)
         });
         let secrets: Vec<Span> = secrets.map(|given| given.value_span).collect();
         if secrets.is_empty() {

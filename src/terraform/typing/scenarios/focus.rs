@@ -9,12 +9,21 @@ use crate::terraform::typing::checker::Checker;
 pub(in crate::terraform::typing) struct Focus {
     /// Each after the index of its file.
     pub(super) references: Vec<(usize, Span)>,
+    /// Whether a secret was evaluated in the declaration. An input may be one without being marked.
+    pub(in crate::terraform::typing) has_secret: bool,
 }
 
 impl Checker<'_> {
+    /// Limits the focus to what differs between the instances of a block.
+    pub(super) fn focus_on_keys(&mut self) {
+        if let Some(focus) = &mut self.focus {
+            focus.references.clear();
+        }
+    }
+
     /// Checks whether an item has to be evaluated. In a scenario, it has to if it can have another value.
     pub(in crate::terraform::typing) fn is_in_focus(&self, item: Node<'_>) -> bool {
-        let Some(Focus { references }) = &self.focus else { return true };
+        let Some(Focus { references, .. }) = &self.focus else { return true };
         let extent = item.extent();
         let context = &self.context;
         let mut iterators = (context.iterators.iter().map(|iterator| &*iterator.name))

@@ -11,9 +11,10 @@ use crate::analysis::cycles::{Order, dependencies_first};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{exposed_value, wrong_type};
+use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Sources, SymbolKind};
 use crate::terraform::typing::Typing;
-use crate::terraform::typing::checker::{Checker, Finding};
+use crate::terraform::typing::checker::{Checker, Finding, find};
 use crate::terraform::typing::context::Context;
 use crate::terraform::typing::cycles::Edge;
 use crate::terraform::typing::inputs::Given;
@@ -129,7 +130,10 @@ impl<'m> Planner<'m> {
             return;
         }
         let refined = references.iter().filter(|edge| self.states[edge.target()].is_refined);
-        let focus = Focus { references: refined.map(|edge| (edge.file, edge.span)).collect() };
+        let focus = Focus {
+            references: refined.map(|edge| (edge.file, edge.span)).collect(),
+            has_secret: false,
+        };
         let is_affected = !focus.references.is_empty();
         self.checker.focus = Some(focus);
         self.checker.context = Context::of(declaration);
@@ -222,7 +226,7 @@ impl<'m> Planner<'m> {
         match convert(&value.clone().marked(declared.marks), &declared.constraint) {
             Ok(value) => Some(Input { value, is_validated: false }),
             Err(mismatches) => {
-                let path = if declared.marks.has(Marks::SENSITIVE) {
+                let path = if declared.marks.has(Marks::CONFIDENTIAL) {
                     &[]
                 } else {
                     &mismatches[0].path[..]
@@ -265,8 +269,7 @@ impl<'m> Planner<'m> {
         for context in contexts.into_iter().flatten() {
             self.checker.context = context;
             self.checker.plan_resource(&items);
-            // The other instances only differ in their keys.
-            self.checker.focus = Some(Focus::default());
+            self.checker.focus_on_keys();
         }
         self.checker.values[resource.id] = instances.and_then(|instances| instances.keys());
     }
@@ -282,7 +285,10 @@ impl<'m> Planner<'m> {
         let mut arguments = self.typing.given.arguments.get(&call.id).cloned().unwrap_or_default();
         match contexts {
             // What does not depend on the scenario holds whenever the module is called.
-            None => self.add_call(call, &arguments, None),
+            None => {
+                assume_enabled(&items, &mut arguments);
+                self.add_call(call, &arguments, None);
+            }
             Some(contexts) => {
                 for context in contexts {
                     self.checker.context = context;
@@ -294,7 +300,7 @@ impl<'m> Planner<'m> {
                         }
                     }
                     self.add_call(call, &arguments, scenario.environment.as_deref());
-                    self.checker.focus = Some(Focus::default());
+                    self.checker.focus_on_keys();
                 }
             }
         }
@@ -351,4 +357,15 @@ impl<'m> Planner<'m> {
             self.calls.push(Call { directory: directory.clone(), scenario });
         }
     }
+}
+
+/// Makes the arguments of a call true that are written like the condition in `count = C ? 1 : 0`.
+fn assume_enabled(items: &[Node<'_>], arguments: &mut [Given]) {
+    let Some(count) = find(items, "count") else { return };
+    let Some(condition) = count.word().strip_suffix(" ? 1 : 0") else { return };
+    let is_condition = |given: &&mut Given| {
+        count.document().text().get(given.value_span.range()) == Some(condition)
+            && given.value == Type::BOOL
+    };
+    arguments.iter_mut().filter(is_condition).for_each(|given| given.value = Type::bool(true));
 }

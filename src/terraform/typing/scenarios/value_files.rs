@@ -16,6 +16,9 @@ const MAX_DEPTH: usize = 3;
 /// The directories whose files can be invalid on purpose.
 const TEST_DIRECTORIES: [&str; 3] = ["tests", "testdata", "fixtures"];
 
+/// The starts of the names of files that are used together with others, which can override them.
+const SHARED_FILES: [&str; 5] = ["common", "base", "default", "global", "shared"];
+
 pub(super) struct ValueFiles {
     /// Those that Terraform loads by itself, in that order.
     pub(super) automatic: Vec<Layer>,
@@ -65,7 +68,10 @@ impl ValueFiles {
             environment: None,
         };
         let alone = self.selected.is_empty().then(|| plain.clone());
-        alone.into_iter().chain(self.selected.iter().map(move |file| {
+        let are_all_shared = self.selected.iter().all(is_shared);
+        let environments =
+            self.selected.iter().filter(move |file| are_all_shared || !is_shared(file));
+        alone.into_iter().chain(environments.map(move |file| {
             let layers =
                 plain.layers.iter().cloned().chain(self.companions(file)).chain([file.clone()]);
             Scenario { layers: layers.collect(), environment: Some(file.path.clone()), ..plain }
@@ -73,16 +79,23 @@ impl ValueFiles {
     }
 
     /// Returns the files that may be selected together with `file`, as `common.tfvars` is with
-    /// `live.tfvars`: they set none of its variables. Their values are unknown.
+    /// `live.tfvars`: their names say so, or they set none of its variables. Their values are unknown.
     fn companions<'a>(&'a self, file: &'a Layer) -> impl Iterator<Item = Layer> {
         let is_in_file =
             |given: &Given| file.given.iter().any(|own| own.variable == given.variable);
-        let others = self.selected.iter().filter(move |other| !other.given.iter().any(is_in_file));
+        let others = self.selected.iter().filter(move |other| {
+            other.path != file.path && (is_shared(other) || !other.given.iter().any(is_in_file))
+        });
         others.cloned().map(|mut other| {
             other.given.iter_mut().for_each(|given| given.value = Type::UNKNOWN);
             other
         })
     }
+}
+
+fn is_shared(file: &Layer) -> bool {
+    let (_, stem) = Role::of(&file.path);
+    SHARED_FILES.iter().any(|start| stem.starts_with(start))
 }
 
 /// Checks whether a file is meant for a module that has `known` of its `all` names as variables.

@@ -1,5 +1,6 @@
 //! Writes the data of the built-in provider schemas to standard output. The arguments are exports
-//! with names such as `aws-6.46.0.json`. `.ci/providers` runs it.
+//! with names such as `aws-6.46.0.json`, whose rules are in `aws-6.46.0.rules` if any were learned.
+//! `.ci/providers` runs it.
 
 #[path = "../src/providers/export/mod.rs"]
 mod export;
@@ -16,7 +17,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     let mut writer = export::Writer::new();
     for path in &paths {
         let version = path.trim_end_matches(".json").rsplit('-').next().unwrap_or_default();
-        writer.add(&std::fs::read_to_string(path)?, version)?;
+        let rules = std::fs::read_to_string(path.replace(".json", ".rules")).ok();
+        writer.add(&std::fs::read_to_string(path)?, version, rules.as_deref())?;
     }
     Ok(std::io::stdout().write_all(&writer.finish()?)?)
 }

@@ -136,6 +136,10 @@ catalogue! {
     unstable_argument
     redundant_ignore_changes
     invalid_task_size
+    invalid_iam_policy
+    ineffective_iam_action
+    wrong_identifier
+    duplicate_resource
     skipped_file + messages
     // deprecated
     deprecated_block + messages

@@ -8,7 +8,7 @@ declare_lint! {
     name: "invalid-value",
     group: Correctness,
     summary: "constant value that its attribute does not accept",
-    languages: [Rootform, Nomad, Packer, Bake, Terragrunt],
+    languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
     codes: ["INVALID_VALUE"],
     fix: Unsafe,
     reported_for: File,

@@ -1,15 +1,38 @@
-//! The declaration of `limit-exceeded`. The engine reports it with the functions in `messages.rs`.
+//! `limit-exceeded`: a value that is too large. For Rootform, the engine reports it with the functions
+//! in `messages.rs`.
 
 pub(crate) mod messages;
 
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::lint::declare_lint;
+use crate::terraform::policies::Size;
+use crate::terraform::typed_pass::{TypedContext, TypedPass};
+use crate::text::grouped;
 
 declare_lint! {
     name: "limit-exceeded",
     group: Correctness,
-    summary: "value that exceeds a limit of the Rootform language",
-    languages: [Rootform],
+    summary: "value that exceeds a limit of Rootform or AWS",
+    languages: [Rootform, Terraform],
     codes: ["INVALID_EXPRESSION", "INVALID_REFERENCE", "POLICY_INVALID"],
     fix: Safe,
     reported_for: File,
+    passes: [TypedPass(check_sizes)],
+}
+
+/// Checks the policies and the user data in a Terraform module.
+fn check_sizes(context: &TypedContext<'_>) {
+    for Size { place, least, limit } in
+        context.policies().sizes.iter().filter(|size| size.least > size.limit.max)
+    {
+        let message = format!(
+            "{} must have at most {} {}, found {}",
+            limit.what,
+            grouped(limit.max),
+            limit.unit,
+            grouped(*least)
+        );
+        let diagnostic = Diagnostic::new(NAME, place.span, message);
+        context.report(place.file, diagnostic.at_most(Severity::error_if(limit.is_fixed)));
+    }
 }

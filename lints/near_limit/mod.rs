@@ -1,4 +1,4 @@
-//! `near-limit`: a value that is close to a limit of the Rootform language.
+//! `near-limit`: a value that is close to a limit of Rootform or AWS.
 
 use crate::analysis::Options;
 use crate::config::{OptionDefault, OptionEntry};
@@ -16,20 +16,22 @@ use crate::rootform::typing::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
 use crate::rootform::value::{MAX_ITEMS, MAX_LABEL, MAX_PRESENTATION, MAX_STRING, MAX_TEXT};
 use crate::span::Span;
 use crate::syntax::json;
+use crate::terraform::policies;
+use crate::terraform::typed_pass::{TypedContext, TypedPass};
 use crate::text::grouped;
 
 declare_lint! {
     name: "near-limit",
     group: Limits,
-    summary: "value that is close to a limit of the Rootform language",
-    languages: [Rootform],
+    summary: "value that is close to a limit of Rootform or AWS",
+    languages: [Rootform, Terraform],
     fix: Safe,
     options: [OptionEntry {
         name: "percent",
         default: OptionDefault::Integer { value: 80, within: 1..=100 },
         about: "percentage of a limit from which values are reported",
     }],
-    passes: [SourcePass(check), RootPass(check_root), PresentationPass(check_presentation)],
+    passes: [SourcePass(check), RootPass(check_root), PresentationPass(check_presentation), TypedPass(check_sizes)],
 }
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
@@ -51,6 +53,17 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
     for policy in &source.file.policies {
         limits.policy(policy);
+    }
+}
+
+/// Checks the policies and the user data in a Terraform module.
+fn check_sizes(context: &TypedContext<'_>) {
+    let percent = usize::try_from(context.options.integer("percent")).unwrap_or(100);
+    for policies::Size { place, least, limit } in &context.policies().sizes {
+        if is_near(*least, limit.max, percent) {
+            let message = message("this value", *least, limit.max, limit.unit);
+            context.report(place.file, Diagnostic::new(NAME, place.span, message));
+        }
     }
 }
 

@@ -8,6 +8,6 @@ declare_lint! {
     name: "out-of-bounds",
     group: Schema,
     summary: "value outside the `min` and `max` in the schema",
-    languages: [Nomad, WithSchema],
+    languages: [Terraform, Nomad, WithSchema],
     reported_for: File,
 }

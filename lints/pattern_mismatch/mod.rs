@@ -8,6 +8,6 @@ declare_lint! {
     name: "pattern-mismatch",
     group: Schema,
     summary: "string that does not match the `pattern` in the schema",
-    languages: [WithSchema],
+    languages: [Terraform, WithSchema],
     reported_for: File,
 }

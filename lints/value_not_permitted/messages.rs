@@ -13,6 +13,8 @@ pub(crate) enum Accepted<'a> {
     Similar(&'a str, Option<Span>),
     /// One of these values.
     Values(Vec<String>),
+    /// Too many to list.
+    Many,
 }
 
 /// Reports a value of the attribute `name` that is not in the `enum` list of the schema.
@@ -21,6 +23,7 @@ pub(crate) fn invalid(span: Span, name: &str, value: &str, accepted: Accepted<'_
     match accepted {
         Accepted::Similar(suggestion, Some(span)) => diagnostic.fix(Fix::rename(span, suggestion)),
         Accepted::Similar(suggestion, None) => diagnostic.help(did_you_mean(suggestion)),
+        Accepted::Many => diagnostic.help("see the documentation for the allowed values"),
         Accepted::Values(values) if values.is_empty() => {
             diagnostic.help("remove the attribute; its schema allows no value")
         }

@@ -93,13 +93,15 @@ fn list(project: &Project, format: Format, output: &mut Output) {
         versions.dedup();
         let note = match &schema {
             Ok(schema) if schema.fit == Fit::Uncertain && address != CORE => {
-                Some("warnings only, since the version in use can differ".to_owned())
+                Some("mostly warnings, since the version in use can differ".to_owned())
             }
             Ok(_) => None,
             Err(reason) => Some(reason.to_string()),
         };
-        let schema =
-            schema.ok().map(|schema| schema.label[address.len()..].trim_start().to_owned());
+        let schema = schema.ok().map(|schema| {
+            // A variant has the schema of another provider, whose name remains.
+            schema.label.strip_prefix(&address).unwrap_or(&schema.label).trim_start().to_owned()
+        });
         let unit =
             if unit.as_os_str().is_empty() { ".".into() } else { unit.display().to_string() };
         groups.entry((address, versions, schema, note)).or_default().push(unit);

@@ -12,6 +12,21 @@ use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
 static DATA: &[u8] = include_bytes!("builtin.bin");
 
+/// The releases after which their major version got no further one.
+const LAST_RELEASES: [(&str, &str); 5] = [
+    ("hashicorp/aws", "4.67.0"),
+    ("hashicorp/aws", "5.100.0"),
+    ("hashicorp/azuread", "2.53.1"),
+    ("hashicorp/helm", "2.17.0"),
+    ("hashicorp/kubernetes", "2.38.0"),
+];
+
+/// How many of the major versions that a constraint allows, from the newest on, are likely in use.
+const LIKELY_MAJORS: usize = 2;
+
+/// Providers that have all the definitions of another one and more, each with that one.
+const VARIANTS: [(&str, &str); 1] = [("hashicorp/google-beta", "hashicorp/google")];
+
 /// All releases, sorted by address and version.
 pub(super) static RELEASES: LazyLock<Vec<Release>> = LazyLock::new(|| {
     let mut all = Release::all(Cow::Borrowed(DATA));
@@ -19,8 +34,8 @@ pub(super) static RELEASES: LazyLock<Vec<Release>> = LazyLock::new(|| {
     all
 });
 
-/// The providers that were chosen so far, by their labels.
-type Chosen = HashMap<(String, Fit), Arc<Provider>>;
+/// The providers that were chosen so far, by their labels, fits, and whether they are for variants.
+type Chosen = HashMap<(String, Fit, bool), Arc<Provider>>;
 static CHOSEN: LazyLock<Mutex<Chosen>> = LazyLock::new(Mutex::default);
 
 /// The built-in releases of one major version of a provider.
@@ -40,7 +55,9 @@ impl Major {
     /// Returns how well it fits a constraint that allows it and no other major version.
     fn fit(self, constraint: &Constraint) -> Fit {
         let newest = &self.newest.version;
-        if lowest(constraint, &next(newest)).is_some() {
+        let is_finished = LAST_RELEASES.contains(&(self.newest.address(), &newest.to_string()));
+        let next_major = Version { major: newest.major + 1, ..Version::default() };
+        if lowest(constraint, &if is_finished { next_major } else { next(newest) }).is_some() {
             Fit::Uncertain
         } else if constraint.allows(newest) {
             Fit::Exact
@@ -50,8 +67,17 @@ impl Major {
     }
 }
 
+/// Returns the provider whose schemas are used for one.
+fn original(address: &str) -> &str {
+    VARIANTS
+        .iter()
+        .find(|(variant, _)| *variant == address)
+        .map_or(address, |(_, original)| original)
+}
+
 /// Returns the major versions of a provider, starting with the oldest.
 pub(super) fn majors(address: &str) -> Vec<Major> {
+    let address = original(address);
     let start = RELEASES.partition_point(|release| release.address() < address);
     let end = RELEASES.partition_point(|release| release.address() <= address);
     let majors = RELEASES[start..end].chunk_by(|a, b| a.version.major == b.version.major);
@@ -77,14 +103,21 @@ pub(super) fn choose(address: &str, constraints: &[Constraint]) -> Result<Arc<Pr
     if majors.is_empty() {
         return Err(NoSchema::Provider);
     }
-    let is_used =
-        |major: &Major| constraints.iter().any(|constraint| major.is_allowed_by(constraint));
+    let is_used = |major: &Major| {
+        constraints.iter().any(|constraint| {
+            let allowed = majors.iter().rev().filter(|other| other.is_allowed_by(constraint));
+            allowed.take(LIKELY_MAJORS).any(|other| other.newest.version == major.newest.version)
+        })
+    };
+
     let Some(first_used) = majors.iter().position(is_used) else {
         let known = majors.iter().map(|major| major.newest.version.to_string());
         return Err(NoSchema::Version(known.collect()));
     };
     let used: Vec<Major> = majors.iter().copied().filter(is_used).collect();
+    let is_of_variant = original(address) != address;
     let fit = match used[..] {
+        _ if is_of_variant => Fit::Uncertain,
         [only] if constraints.iter().all(|constraint| only.is_allowed_by(constraint)) => {
             constraints.iter().map(|constraint| only.fit(constraint)).fold(Fit::Exact, Fit::max)
         }
@@ -95,12 +128,13 @@ pub(super) fn choose(address: &str, constraints: &[Constraint]) -> Result<Arc<Pr
     let mut versions: Vec<String> =
         releases.clone().map(|release| release.version.to_string()).collect();
     versions.dedup();
-    let label = format!("{address} {}", versions.join(" and "));
+    let label = format!("{} {}", original(address), versions.join(" and "));
     let mut chosen = CHOSEN.lock().unwrap_or_else(PoisonError::into_inner);
-    Ok(Arc::clone(chosen.entry((label, fit)).or_insert_with_key(|(label, _)| {
+    Ok(Arc::clone(chosen.entry((label, fit, is_of_variant)).or_insert_with_key(|(label, ..)| {
         let previous = majors[..first_used].last().map(|major| major.newest.clone());
         let next = majors.get(first_used + used.len()).map(|major| major.newest.clone());
         Arc::new(Provider {
+            is_of_variant,
             previous,
             next,
             ..Provider::new(releases.cloned().collect(), fit, label.clone())

@@ -61,7 +61,8 @@ impl fmt::Display for NoSchema {
         match self {
             Self::Provider => f.write_str("no built-in schema for this provider"),
             Self::Version(known) => {
-                write!(f, "no built-in schema for this version, only for {}", known.join(" and "))
+                let all = known.join(" and ").replacen(" and", ",", known.len().saturating_sub(2));
+                write!(f, "no built-in schema for this version, only for {all}")
             }
             Self::Disabled => f.write_str("the built-in schemas are turned off"),
             Self::BrokenExport => f.write_str("an export cannot be read"),
@@ -81,7 +82,7 @@ impl Derived for Export {
             return Self(Err(reason.unwrap_or_else(|| format!("cannot read `{shown}`"))));
         };
         let mut writer = Writer::new();
-        let bytes = writer.add(text, "").and_then(|()| writer.finish()).map_err(|reason| {
+        let bytes = writer.add(text, "", None).and_then(|()| writer.finish()).map_err(|reason| {
             format!("`{shown}` is not the output of `terraform providers schema -json`: {reason}")
         });
         let provider = |release: Release| {

@@ -1,10 +1,12 @@
 //! Members as they are shown to users.
 
 use super::{Member, flag};
+use crate::eval::{Number, Value};
 use crate::schema::Item;
-use crate::schema::rules::{AttributeRules, BlockRules};
+use crate::schema::rules::{AttributeRules, BlockRules, Located};
 use crate::schema::types::Type;
 use crate::syntax::parse::expression;
+use crate::text::listed;
 
 impl Member {
     /// Returns its flags as sentences.
@@ -24,8 +26,41 @@ impl Member {
         notes
             .iter()
             .filter_map(|(applies, note)| applies.then_some(*note))
+            .map(str::to_owned)
+            .chain(self.limits())
             .collect::<Vec<_>>()
             .join(" ")
+    }
+
+    /// Returns what the provider demands of its value as sentences.
+    fn limits(&self) -> Vec<String> {
+        let Some(rules) = self.rules() else { return Vec::new() };
+        let unit = if rules.in_bytes { "bytes" } else { "characters" };
+        let limits = [
+            rules.length.in_words().map(|limits| format!("Length: {limits} {unit}.")),
+            rules.range.in_words().map(|limits| format!("Value: {limits}.")),
+            rules.count.in_words().map(|limits| format!("Number: {limits}.")),
+            rules.pattern.as_ref().map(|pattern| format!("Matches `{pattern}`.")),
+            rules.format.map(|format| format!("Expects {}.", format.noun())),
+            (!rules.conflicts.is_empty())
+                .then(|| format!("Conflicts with {}.", listed(&rules.conflicts, "and"))),
+            (!rules.requires.is_empty())
+                .then(|| format!("Requires {}.", listed(&rules.requires, "and"))),
+        ];
+        limits.into_iter().flatten().collect()
+    }
+
+    /// Returns the allowed values of an attribute with a primitive type.
+    fn permitted(&self) -> Option<Located<Vec<Value>>> {
+        let value = |value: &serde_json::Value| match value.as_str() {
+            Some(text) => Some(Value::String(text.to_owned())),
+            None => Number::parse(&value.to_string()).map(Value::Number),
+        };
+        let values = &self
+            .rules()
+            .filter(|rules| !rules.values.is_empty() && self.layers.is_empty())?
+            .values;
+        Some(Located { value: values.iter().filter_map(value).collect(), origin: None })
     }
 
     /// Returns the members that can be set in its body, with their types and notes.
@@ -44,6 +79,7 @@ impl Member {
                     attribute.rules = Some(Box::new(AttributeRules {
                         of,
                         description,
+                        permitted: member.permitted(),
                         ..AttributeRules::default()
                     }));
                 }

@@ -8,7 +8,7 @@
 //! | --- | --- |
 //! | provider | address, version, and a body for each kind of definition |
 //! | body | members, sorted by name; the parameters of a function keep their order |
-//! | member | name, flags, leaf, layers, maximum and minimum number of blocks, replacement |
+//! | member | name, flags, leaf, layers, maximum and minimum number of blocks, replacement, rules in JSON |
 
 /// Size of a number in bytes.
 pub(super) const WORD: usize = 3;
@@ -70,18 +70,19 @@ pub(super) struct MemberRecord {
     pub(super) max_blocks: usize,
     pub(super) min_blocks: usize,
     pub(super) replacement: usize,
+    pub(super) rules: usize,
 }
 
 impl MemberRecord {
-    pub(super) fn from_numbers(numbers: [usize; 7]) -> Self {
-        let [name, flags, leaf, layers, max_blocks, min_blocks, replacement] = numbers;
+    pub(super) fn from_numbers(numbers: [usize; 8]) -> Self {
+        let [name, flags, leaf, layers, max_blocks, min_blocks, replacement, rules] = numbers;
         let shape = Shape { leaf, layers };
-        Self { name, flags: flags as u32, shape, max_blocks, min_blocks, replacement }
+        Self { name, flags: flags as u32, shape, max_blocks, min_blocks, replacement, rules }
     }
 
-    pub(super) fn to_numbers(self) -> [usize; 7] {
-        let Self { name, flags, shape, max_blocks, min_blocks, replacement } = self;
-        [name, flags as usize, shape.leaf, shape.layers, max_blocks, min_blocks, replacement]
+    pub(super) fn to_numbers(self) -> [usize; 8] {
+        let Self { name, flags, shape, max_blocks, min_blocks, replacement, rules } = self;
+        [name, flags as usize, shape.leaf, shape.layers, max_blocks, min_blocks, replacement, rules]
     }
 }
 
@@ -105,6 +106,12 @@ pub(crate) mod flag {
     pub(crate) const FIELD: u32 = 1 << 9;
     /// It is a parameter that can be repeated or left out.
     pub(crate) const VARIADIC: u32 = 1 << 10;
+    /// It has rules for its value.
+    pub(crate) const VALUE_RULES: u32 = 1 << 11;
+    /// It has rules for which members are set, or for the number of its blocks.
+    pub(crate) const BODY_RULES: u32 = 1 << 12;
+    /// It is one of the arguments that together identify the object of a resource in the cloud.
+    pub(crate) const IDENTITY: u32 = 1 << 13;
 }
 
 /// Returns the form of the source of a provider that identifies it, such as `hashicorp/aws`. The two

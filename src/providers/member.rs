@@ -1,6 +1,7 @@
 //! Attributes and blocks of providers, as types and as schema bodies.
 
 use super::flag;
+use super::rules::{LazyRules, Rules};
 use crate::schema::{self, BodyId, Item, Labels, Schema};
 use crate::types::{Collection, Field, Type};
 use std::sync::{Arc, OnceLock};
@@ -19,6 +20,7 @@ pub(crate) struct Member {
     pub(crate) max: Option<usize>,
     /// What to use if it is deprecated: a sibling or a resource type.
     pub(crate) replacement: Option<Arc<str>>,
+    pub(super) rules: Option<Arc<LazyRules>>,
 }
 
 /// The type of a member without the collections around it.
@@ -50,6 +52,15 @@ impl Member {
     /// Checks whether it or one of its parts has any of these flags.
     pub(crate) fn contains(&self, flags: u32) -> bool {
         self.is(flags) || self.body().is_some_and(|body| body.flags & flags != 0)
+    }
+
+    /// Checks whether it or its elements are numbers.
+    pub(crate) fn is_number(&self) -> bool {
+        matches!(&self.leaf, Leaf::Value(of) if *of == Type::NUMBER)
+    }
+
+    pub(crate) fn rules(&self) -> Option<&Rules> {
+        self.rules.as_deref().map(LazyRules::get)
     }
 
     pub(crate) fn clear(&mut self, flags: u32) {

@@ -9,6 +9,9 @@ use std::sync::Arc;
 /// Flags that hold if they hold in one version.
 const PERMISSIONS: u32 = flag::ATTRIBUTE | flag::BLOCK | flag::WRITE_ONLY | flag::COMPUTED;
 
+/// Flags that are not known of every version.
+const LEARNED: u32 = flag::VALUE_RULES | flag::BODY_RULES | flag::IDENTITY;
+
 /// Returns the union. Within a major version, the deprecations of `new` apply.
 pub(super) fn merge(old: &Arc<Member>, new: &Arc<Member>, is_same_major: bool) -> Arc<Member> {
     Merge { is_same_major, bodies: HashMap::default() }.member(old, new)
@@ -31,7 +34,12 @@ impl Merge {
             (Leaf::Value(a), Leaf::Value(b)) if a == b => Some(new.leaf.clone()),
             _ => None,
         };
-        let kept = flag::RENAMED | if self.is_same_major { flag::DEPRECATED } else { 0 };
+        // Rules are not learned from every release, so only those of two releases limit each other.
+        let rules = match (&old.rules, &new.rules) {
+            (Some(old), Some(new)) => Some(new.or_older(old)),
+            (_, new) => new.clone(),
+        };
+        let kept = flag::RENAMED | LEARNED | if self.is_same_major { flag::DEPRECATED } else { 0 };
         Arc::new(Member {
             name: Arc::clone(&new.name),
             flags: (new.flags & (old.flags | kept)) | ((old.flags | new.flags) & PERMISSIONS),
@@ -40,6 +48,7 @@ impl Merge {
             min: old.min.min(new.min),
             max: old.max.zip(new.max).map(|(old, new)| old.max(new)),
             replacement: new.replacement.clone(),
+            rules,
         })
     }
 

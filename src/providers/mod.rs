@@ -8,15 +8,18 @@ mod catalog;
 mod describe;
 mod export;
 mod format;
+mod formats;
 mod member;
 mod merge;
 pub(crate) mod migrations;
 mod replacements;
+mod rules;
 mod store;
 
 pub(crate) use catalog::{Catalog, NoSchema, Options, Upgrade};
 pub(crate) use format::{address, flag};
 pub(crate) use member::{Body, Leaf, Member};
+pub(crate) use rules::{Format, Rules};
 
 use crate::suggest::similar_name;
 use crate::version::{Constraint, Version};
@@ -36,6 +39,9 @@ pub(crate) enum Kind {
     /// The `provider` block. Its name is empty.
     Configuration,
     Function,
+    Action,
+    /// A type of `list` blocks in queries.
+    List,
 }
 
 impl Kind {
@@ -46,6 +52,8 @@ impl Kind {
             "data" => Self::Data,
             "ephemeral" => Self::Ephemeral,
             "provider" => Self::Configuration,
+            "action" => Self::Action,
+            "list" => Self::List,
             _ => return None,
         })
     }
@@ -57,6 +65,8 @@ impl Kind {
             Self::Ephemeral => "ephemeral resource type",
             Self::Configuration => "provider",
             Self::Function => "function",
+            Self::Action => "action type",
+            Self::List => "list resource type",
         }
     }
 }
@@ -86,18 +96,28 @@ pub(crate) struct Provider {
     pub(crate) fit: Fit,
     /// Name and versions of the schema for messages, such as `hashicorp/aws 6.46.0`.
     pub(crate) label: String,
+    /// Whether the schema is that of another provider, of which the one in use is a variant.
+    pub(crate) is_of_variant: bool,
     /// At least one version, starting with the oldest.
     releases: Vec<Release>,
     /// The major version before them.
     previous: Option<Release>,
     /// The major version after them.
     next: Option<Release>,
-    definitions: [RwLock<HashMap<Arc<str>, Arc<Member>>>; 5],
+    definitions: [RwLock<HashMap<Arc<str>, Arc<Member>>>; 7],
 }
 
 impl Provider {
     fn new(releases: Vec<Release>, fit: Fit, label: String) -> Self {
-        Self { fit, label, releases, previous: None, next: None, definitions: Default::default() }
+        Self {
+            fit,
+            label,
+            is_of_variant: false,
+            releases,
+            previous: None,
+            next: None,
+            definitions: Default::default(),
+        }
     }
 
     pub(crate) fn address(&self) -> &str {
@@ -162,6 +182,11 @@ impl Provider {
         Some((self.releases[0].version.major, member))
     }
 
+    /// Checks whether the next major version has the name at `path`.
+    pub(crate) fn is_in_next_major(&self, kind: Kind, path: &[&str]) -> bool {
+        self.next.as_ref().is_some_and(|next| next.member_at(kind, path).is_some())
+    }
+
     /// Checks whether the name at `path` is known to exist from the version `oldest` on. That is
     /// assumed if no release of the provider is built in.
     pub(crate) fn exists_since(&self, oldest: &Version, kind: Kind, path: &[&str]) -> bool {
@@ -183,6 +208,8 @@ impl Provider {
             Kind::Data => format!("/data-sources/{page}"),
             Kind::Ephemeral => format!("/ephemeral-resources/{page}"),
             Kind::Function => format!("/functions/{name}"),
+            Kind::Action => format!("/actions/{page}"),
+            Kind::List => format!("/list-resources/{page}"),
             Kind::Configuration => String::new(),
         };
         let is_known = *version != Version::default();

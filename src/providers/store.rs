@@ -3,17 +3,19 @@
 use super::Kind;
 use super::format::{MemberRecord, WORD, provider_field};
 use super::member::{Body, Leaf, Member};
+use super::rules::LazyRules;
 use crate::types::{Collection, Type};
 use crate::version::Version;
 use foldhash::HashMap;
 use std::borrow::Cow;
 use std::sync::{Arc, Mutex, PoisonError};
 
-/// Decoded members and bodies, by their offsets.
+/// Decoded members, bodies and rules, by their offsets.
 #[derive(Default)]
 struct Decoded {
     members: HashMap<usize, Arc<Member>>,
     bodies: HashMap<usize, Arc<Body>>,
+    rules: HashMap<usize, Arc<LazyRules>>,
 }
 
 struct Store {
@@ -61,6 +63,10 @@ impl Store {
             min: record.min_blocks,
             max: (record.max_blocks > 0).then_some(record.max_blocks),
             replacement: (record.replacement > 0).then(|| self.text(record.replacement).into()),
+            rules: (record.rules > 0).then(|| {
+                let rules = || Arc::new(LazyRules::new(self.text(record.rules)));
+                Arc::clone(decoded.rules.entry(record.rules).or_insert_with(rules))
+            }),
         });
         decoded.members.insert(offset, Arc::clone(&member));
         member

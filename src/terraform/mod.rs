@@ -13,6 +13,7 @@ pub(crate) mod fix_pass;
 pub(crate) mod grammar;
 pub(crate) mod model;
 pub(crate) mod pass;
+pub(crate) mod policies;
 pub(crate) mod providers;
 pub(crate) mod typed_pass;
 pub(crate) mod typing;

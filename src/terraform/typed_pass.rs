@@ -2,15 +2,16 @@
 
 use super::model::{Declaration, Module, References, Sources};
 use super::pass::ModuleQueries;
+use super::policies::Policies;
 use super::typing::{Interface, Scenarios, Typing};
-use crate::analysis::Pass;
+use crate::analysis::{LintOptions, Pass};
 use crate::db::Files;
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location};
 use crate::providers::Member;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::types::Type;
-use std::cell::RefCell;
+use crate::types::{Type, infer_constant};
+use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
 
 /// Checks a module after its types are inferred.
@@ -30,6 +31,9 @@ pub(crate) struct TypedContext<'a> {
     pub(super) typing: &'a Typing,
     pub(super) queries: &'a dyn ModuleQueries,
     pub(super) files: Files<'a>,
+    /// The options of the lint.
+    pub(crate) options: LintOptions<'a>,
+    pub(super) policies: &'a OnceCell<Policies>,
     pub(super) found: RefCell<Vec<FileDiagnostic>>,
 }
 
@@ -46,7 +50,23 @@ impl TypedContext<'_> {
 
     /// Returns the type of the value of an attribute, with the parts of the value that are known.
     pub(crate) fn value_of(&self, attribute: Node<'_>) -> Type {
-        self.typing.types.get(attribute.file, attribute.value_span()).unwrap_or(Type::UNKNOWN)
+        // Inference skips literals that are certainly valid.
+        let inferred = self.typing.types.get(attribute.file, attribute.value_span());
+        inferred.unwrap_or_else(|| infer_constant(attribute).of)
+    }
+
+    /// Like [`Self::value_of`], for any expression in a value.
+    pub(crate) fn type_at(&self, file: usize, span: Span) -> Type {
+        self.typing.types.get(file, span).unwrap_or(Type::UNKNOWN)
+    }
+
+    /// Returns the definition of an argument by its provider, if that is known.
+    pub(crate) fn schema_of_argument(&self, argument: Node<'_>) -> Option<&Member> {
+        self.typing.argument(argument)
+    }
+
+    pub(crate) fn policies(&self) -> &Policies {
+        self.policies.get_or_init(|| Policies::of(self))
     }
 
     /// Returns the result of evaluating the module with the inputs that the repository gives it.

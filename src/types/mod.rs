@@ -33,6 +33,7 @@ pub(crate) use constraint::declared_type;
 pub(crate) use convert::{Key, Mismatch, convert, misspelled_attributes};
 pub(crate) use functions::{Functions, Signature};
 pub(crate) use marks::Marks;
+pub(crate) use partial::{known_parts, may_equal};
 pub(crate) use scope::{
     Access, Certainty, File, NoScope, Problem, Reading, Reference, Scope, Step,
 };

@@ -5,7 +5,7 @@
 use super::value::Type;
 
 /// Maximum length in bytes of a computed string.
-pub(super) const MAX_LENGTH: usize = 4096;
+pub(super) const MAX_LENGTH: usize = 20 << 10;
 
 /// The gap for a part of which nothing is known.
 const UNKNOWN: char = '\0';
@@ -88,12 +88,12 @@ impl Type {
 }
 
 /// Returns the known parts of a text with gaps, in order. The first and the last can be empty.
-pub(super) fn known_parts(partial: &str) -> impl DoubleEndedIterator<Item = &str> {
+pub(crate) fn known_parts(partial: &str) -> impl DoubleEndedIterator<Item = &str> {
     partial.split(is_gap)
 }
 
 /// Checks whether the gaps of `partial` can be filled so that it is `text`.
-pub(super) fn may_equal(partial: &str, text: &str) -> bool {
+pub(crate) fn may_equal(partial: &str, text: &str) -> bool {
     let mut parts = known_parts(partial);
     let start = parts.next().unwrap_or_default();
     let end = parts.next_back().unwrap_or_default();

@@ -1,5 +1,5 @@
 //! Inference of templates. Nothing is known of their text if they have directives, strip markers
-//! or indentation.
+//! or unusual indentation.
 
 use super::infer::{Inference, Reach};
 use super::marks::Marks;
@@ -19,8 +19,22 @@ impl<'a> Inference<'a> {
 
     pub(super) fn heredoc(&mut self, heredoc: &'a HeredocTemplate) -> Type {
         let source = hcl_edit::Span::span(heredoc).and_then(|range| self.text.get(range));
-        let is_verbatim =
-            source.is_some_and(|source| !source.starts_with("<<-") && !source.contains('\r'));
+        // hcl-edit only removes the indentation as HCL does if each line has some, of spaces, and blank lines have none.
+        let is_plainly_indented = |line: &str| {
+            line.is_empty()
+                || (line.starts_with(' ')
+                    && line
+                        .trim_start_matches(' ')
+                        .starts_with(|c: char| !c.is_whitespace() && c != '$'))
+        };
+        let has_plain_indentation = |source: &str| {
+            let mut lines = source.lines();
+            lines.next_back();
+            lines.skip(1).all(is_plainly_indented)
+        };
+        let is_verbatim = source.is_some_and(|source| {
+            !source.contains('\r') && (!source.starts_with("<<-") || has_plain_indentation(source))
+        });
         self.template(&heredoc.template, is_verbatim)
     }
 

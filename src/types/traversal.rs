@@ -171,7 +171,9 @@ impl<'a> Inference<'a> {
                 Err(invalid_index::out_of_range(span, None))
             }
             // The tool knows the type of the elements of a list or a map without any input.
-_ if value.has_alternatives() && (self.is_planning || value.kind().is_none()) => return value.any_element(),
+            _ if value.has_alternatives() && (self.is_planning || value.kind().is_none()) => {
+                return value.any_element();
+            }
             _ => return value.element().marked(deferred),
         };
         match part {

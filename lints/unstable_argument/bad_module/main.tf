@@ -8,6 +8,10 @@ resource "aws_sqs_queue" "jobs" {
 }
 
 resource "aws_instance" "web" {
+  ami           = "ami-12345678"
+  instance_type = "t3.micro"
+
+
   root_block_device {
     tags = { Created = timestamp() }
   }

@@ -29,6 +29,12 @@ pub(super) struct Schemas {
     #[serde(rename = "ephemeral_resource_schemas")]
     pub(super) ephemeral: Named<Blocks>,
     pub(super) functions: Named<Function>,
+    #[serde(rename = "action_schemas")]
+    pub(super) actions: Named<Blocks>,
+    #[serde(rename = "list_resource_schemas")]
+    pub(super) lists: Named<Blocks>,
+    #[serde(rename = "resource_identity_schemas")]
+    pub(super) identities: Named<Item>,
 }
 
 /// A type of blocks, or a whole definition.
@@ -41,7 +47,7 @@ pub(super) struct Blocks {
     pub(super) max_items: u64,
 }
 
-/// A block, an attribute, a nested type or a parameter.
+/// A block, an attribute, a nested type, a parameter or an identity.
 #[derive(Deserialize, Default)]
 #[serde(default, expecting = "an object")]
 #[expect(clippy::struct_excessive_bools, reason = "they are the fields of the export")]
@@ -54,6 +60,7 @@ pub(super) struct Item {
     pub(super) nesting_mode: String,
     pub(super) name: String,
     pub(super) required: bool,
+    pub(super) required_for_import: bool,
     pub(super) optional: bool,
     pub(super) computed: bool,
     pub(super) sensitive: bool,

@@ -4,7 +4,7 @@ mod document;
 mod replacement;
 
 use super::format::{LAYERS, LEAVES, MemberRecord, Shape, WORD, address, flag};
-use document::{Blocks, Export, Function, Item, Schemas};
+use document::{Blocks, Export, Function, Item, Named, Schemas};
 use foldhash::HashMap;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -15,7 +15,15 @@ pub(super) struct Writer {
     /// The entries so far, by their contents.
     offsets: HashMap<Vec<u8>, usize>,
     providers: Vec<usize>,
+    /// The rules for the current export, by the kind, the type and the path of their members.
+    rules: Named<Named<Named<Named<Value>>>>,
+    /// The kind and the names of the definition and of the members around the current one.
+    path: Vec<String>,
 }
+
+/// The keys of the rules for which members are set, and of those for the number of blocks or elements.
+const BODY_RULES: [&str; 6] =
+    ["at_least_one", "conflicts", "count", "exactly_one", "is_required", "requires"];
 
 fn when(condition: bool, flags: u32) -> u32 {
     if condition { flags } else { 0 }
@@ -24,11 +32,25 @@ fn when(condition: bool, flags: u32) -> u32 {
 impl Writer {
     pub(super) fn new() -> Self {
         // Offset 0 is an empty entry, and no other entry has the offset of a leaf.
-        Self { bytes: vec![0; LEAVES.len()], offsets: HashMap::default(), providers: Vec::new() }
+        Self {
+            bytes: vec![0; LEAVES.len()],
+            offsets: HashMap::default(),
+            providers: Vec::new(),
+            rules: Named::new(),
+            path: Vec::new(),
+        }
     }
 
-    /// Adds the providers of an export. `version` is empty if it is not known.
-    pub(super) fn add(&mut self, json: &str, version: &str) -> Result<(), String> {
+    /// Adds the providers of an export. `version` is empty if it is not known. `rules` are those that
+    /// were learned from its only provider, if any.
+    pub(super) fn add(
+        &mut self,
+        json: &str,
+        version: &str,
+        rules: Option<&str>,
+    ) -> Result<(), String> {
+        self.rules =
+            serde_json::from_str(rules.unwrap_or("{}")).map_err(|error| error.to_string())?;
         for (source, schemas) in &Export::parse(json)?.provider_schemas {
             let provider = self.provider(source, version, schemas);
             self.providers.push(provider);
@@ -64,9 +86,32 @@ impl Writer {
         self.entry(&bytes.collect::<Vec<u8>>())
     }
 
-    fn member(&mut self, name: &str, record: MemberRecord) -> usize {
+    fn member(&mut self, name: &str, mut record: MemberRecord) -> usize {
+        if let Some(rules) = self.rules_of(name) {
+            let is_for_body = |key: &String| BODY_RULES.contains(&key.as_str());
+            let counts_elements =
+                rules.contains_key("count") && record.flags & flag::ATTRIBUTE != 0;
+            record.flags |= when(rules.keys().any(is_for_body), flag::BODY_RULES)
+                | when(counts_elements || !rules.keys().all(is_for_body), flag::VALUE_RULES);
+            record.rules = self.text(&Value::from_iter(rules.clone()).to_string());
+        }
         let name = self.text(name);
         self.record(&MemberRecord { name, ..record }.to_numbers())
+    }
+
+    /// Returns the rules of a member of the current body, or of a definition.
+    fn rules_of(&self, name: &str) -> Option<&Named<Value>> {
+        let types = self.rules.get(self.path.first()?)?;
+        let names: Vec<&str> = self.path[1..].iter().map(String::as_str).chain([name]).collect();
+        types.get(names[0])?.get(&names[1..].join("."))
+    }
+
+    /// Adds the parts of the member or of the kind of definitions with a name.
+    fn within<T>(&mut self, name: &str, add: impl FnOnce(&mut Self) -> T) -> T {
+        self.path.push(name.to_owned());
+        let added = add(self);
+        self.path.pop();
+        added
     }
 
     /// Adds a member that has only a name, flags and a type.
@@ -76,21 +121,58 @@ impl Writer {
 
     fn provider(&mut self, source: &str, version: &str, all: &Schemas) -> usize {
         let mut record = vec![self.text(&address(source)), self.text(version)];
-        let no_parent = Item::default();
-        for types in all.types() {
-            let types: Vec<_> = types
-                .iter()
-                .map(|(name, blocks)| self.blocks(name, blocks, &no_parent, all))
-                .collect();
-            record.push(self.record(&types));
+        for (kind, types) in
+            [("resource", &all.resources), ("data", &all.data), ("ephemeral", &all.ephemeral)]
+        {
+            record.push(self.within(kind, |writer| writer.definitions(types, all)));
         }
         let configuration =
-            all.provider.as_ref().map(|blocks| self.blocks("", blocks, &no_parent, all));
+            all.provider.as_ref().map(|blocks| self.blocks("", blocks, &Item::default(), all));
         record.push(self.record(configuration.as_slice()));
         let functions: Vec<_> =
             all.functions.iter().map(|(name, function)| self.function(name, function)).collect();
         record.push(self.record(&functions));
+        for (kind, types) in [("action", &all.actions), ("list", &all.lists)] {
+            record.push(self.within(kind, |writer| writer.definitions(types, all)));
+        }
         self.record(&record)
+    }
+
+    fn definitions(&mut self, types: &Named<Blocks>, all: &Schemas) -> usize {
+        let add = |(name, blocks): (&String, _)| self.blocks(name, blocks, &Item::default(), all);
+        let types: Vec<usize> = types.iter().map(add).collect();
+        self.record(&types)
+    }
+
+    /// Checks whether an attribute of the current body is a part of the identity of a resource.
+    fn is_identity(&self, name: &str, all: &Schemas) -> bool {
+        /// The optional parts of an identity that the configuration of the provider gives.
+        const SCOPES: [&str; 2] = ["account_id", "region"];
+        let [kind, type_name] = &self.path[..] else { return false };
+
+        let (Some(identity), Some(resource)) =
+            (all.identities.get(type_name), all.resources.get(type_name))
+        else {
+            return false;
+        };
+        let mut required = identity.attributes.iter().filter(|(_, part)| part.required_for_import);
+        let is_argument = |name: &String| {
+            name != "id"
+                && resource
+                    .block
+                    .attributes
+                    .get(name)
+                    .is_some_and(|item| item.required || item.optional)
+        };
+        // Other optional parts, such as the destination of a route, tell objects apart too.
+        let is_complete = identity
+            .attributes
+            .iter()
+            .all(|(name, part)| part.required_for_import || SCOPES.contains(&name.as_str()));
+        kind == "resource"
+            && is_complete
+            && required.clone().any(|(part, _)| part == name)
+            && required.all(|(part, _)| is_argument(part))
     }
 
     fn body(&mut self, body: &Item, all: &Schemas) -> Shape {
@@ -105,7 +187,9 @@ impl Writer {
     }
 
     fn blocks(&mut self, name: &str, blocks: &Blocks, parent: &Item, all: &Schemas) -> usize {
-        let shape = self.body(&blocks.block, all).inside(&blocks.nesting_mode);
+        let shape = self
+            .within(name, |writer| writer.body(&blocks.block, all))
+            .inside(&blocks.nesting_mode);
         let is_single = shape.layers == 0;
         let max_blocks = if is_single { 1 } else { u16::try_from(blocks.max_items).unwrap_or(0) };
         let record = MemberRecord {
@@ -120,10 +204,10 @@ impl Writer {
     }
 
     fn attribute(&mut self, name: &str, item: &Item, parent: &Item, all: &Schemas) -> usize {
-        let shape = match &item.nested_type {
-            Some(nested) => self.body(nested, all).inside(&nested.nesting_mode),
-            None => self.shape(&item.of),
-        };
+        let shape = self.within(name, |writer| match &item.nested_type {
+            Some(nested) => writer.body(nested, all).inside(&nested.nesting_mode),
+            None => writer.shape(&item.of),
+        });
         let replacement = replacement::find(name, item, parent, all);
         let flags = forms(&item.of)
             | when(item.required, flag::REQUIRED)
@@ -132,6 +216,7 @@ impl Writer {
             | when(item.sensitive, flag::SENSITIVE)
             | when(item.write_only, flag::WRITE_ONLY)
             | when(item.deprecated, flag::DEPRECATED)
+            | when(self.is_identity(name, all), flag::IDENTITY)
             | when(replacement.is_renaming, flag::RENAMED);
         let replacement = self.text(replacement.path);
         self.member(name, MemberRecord { flags, shape, replacement, ..MemberRecord::default() })
@@ -147,7 +232,7 @@ impl Writer {
                 for (name, field) in fields {
                     let is_optional = optional_names.iter().any(|optional| optional == name);
                     let flags = forms(field) | when(!is_optional, flag::FIELD);
-                    let shape = self.shape(field);
+                    let shape = self.within(name, |writer| writer.shape(field));
                     members.insert(name, self.plain_member(name, flags, shape));
                 }
                 Shape::of_leaf(self.record(&members.into_values().collect::<Vec<_>>()))

@@ -19,7 +19,7 @@ use crate::terraform::pass::{ModulePass, ModuleQueries};
 use crate::terraform::typed_pass::{TypedContext, TypedPass};
 use crate::terraform::typing::{Interface, Scenarios, evaluated_callers};
 use foldhash::HashSet;
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::Arc;
@@ -160,18 +160,26 @@ impl CheckedModule {
         for (lint, pass) in passes.of_type::<ModulePass>() {
             found.extend(pass.run(module, queries, passes.options_of(lint)));
         }
-        for (_, TypedPass(check)) in passes.of_type() {
+        let policies = OnceCell::new();
+        for (lint, TypedPass(check)) in passes.of_type() {
             let context = TypedContext {
                 module,
                 sources,
                 references: queries.references(),
                 typing: queries.typing(),
+                options: passes.options_of(lint),
+                policies: &policies,
                 queries,
                 files,
                 found: RefCell::default(),
             };
             check(&context);
-            found.extend(context.found.into_inner());
+            // What several resources use is checked for each of them.
+            let mut seen = HashSet::default();
+            let is_new = |found: &FileDiagnostic| {
+                seen.insert((found.file, found.diagnostic.span, found.diagnostic.message.clone()))
+            };
+            found.extend(context.found.into_inner().into_iter().filter(is_new));
         }
         if needs_checks {
             omissions::add_all(module, queries, &mut self.omissions, files);

@@ -2,6 +2,7 @@
 
 mod moved;
 mod occurrences;
+mod policies;
 mod providers;
 mod rename;
 mod symbols;
@@ -71,6 +72,9 @@ impl Editor for Terraform {
 
     fn values(&self, cursor: &Cursor<'_>, attribute: &str) -> Option<Vec<String>> {
         use SymbolKind::{Data, Ephemeral, Module, Provider, Resource};
+        if let Some(actions) = policies::actions(cursor, attribute) {
+            return Some(actions);
+        }
         let words: &[&str] = match (&cursor.block_types()[..], attribute) {
             (["locals"], _) => return None,
             ([], _) | (["variable"], "default") => &[],

@@ -60,6 +60,12 @@ pub(crate) struct Matches {
     origins: Vec<Origin>,
 }
 
+impl Matches {
+    pub(crate) fn member(&self, argument: Node<'_>) -> Option<&Member> {
+        Some(&self.names.get(&NamePosition::new(argument.file, argument.name_span()))?.member)
+    }
+}
+
 /// The result of matching the blocks of a module with the schemas of its providers.
 pub(crate) struct Bindings<'m> {
     pub(crate) providers: Providers<'m>,
@@ -107,6 +113,11 @@ impl<'m> Bindings<'m> {
             if let Some(block) = sources.node(file, definition.node) {
                 bindings.bind(block, definition);
             }
+        }
+        for block in
+            ["action", "list"].iter().flat_map(|block_type| sources.blocks(block_type, |_| true))
+        {
+            bindings.bind_config(block);
         }
         bindings
     }
@@ -186,6 +197,48 @@ impl<'m> Bindings<'m> {
             severity: Severity::Error,
         };
         checker.check_body(&block.to_block(), label, &member);
+    }
+
+    /// Matches the `config` of an `action` or a `list` block with its schema.
+    fn bind_config(&mut self, block: Node<'m>) -> Option<()> {
+        let kind = Kind::of_block(&block.name())?;
+        let label = block.label()?;
+        let chosen = block.attribute("provider").map(Node::word);
+        let name =
+            chosen.map_or(label.text.split('_').next(), |provider| provider.split('.').next())?;
+        let origin = Origin {
+            provider: self.providers.get(name)?,
+            kind,
+            oldest: self.providers.oldest(name),
+        };
+        let Some(member) = origin.provider.get(kind, &label.text) else {
+            // Exports of older versions of Terraform do not have these types at all.
+            let span = block.document().without_quotes(label.span);
+            let unknown = self
+                .unknown_type(&origin, &label.text, span)
+                .filter(|_| !origin.provider.names(kind).is_empty());
+            self.report(block.file, unknown?);
+            return None;
+        };
+        let origin_index = self.matches.origins.len();
+        self.matches.to_mut().origins.push(origin.clone());
+        let mut checker = BodyChecker {
+            bindings: self,
+            file: block.file,
+            document: block.document(),
+            origin: &origin,
+            origin_index,
+            address: &label.text,
+            merging: Merging::None,
+            is_checked: &|| true,
+            path: Vec::new(),
+            severity: Severity::Error,
+        };
+        block
+            .items()
+            .blocks("config", 0)
+            .for_each(|config| checker.check_body(&config.to_block(), &label.text, &member));
+        Some(())
     }
 
     /// Returns the schema of the provider with a local name, or records that there is none.

@@ -46,6 +46,7 @@ fn meta_arguments(kind: Kind) -> &'static [&'static str] {
             "connection",
             "provisioner",
         ],
+        Kind::Action | Kind::List => &[],
         _ => &["count", "for_each", "provider", "depends_on", "lifecycle", "locals", "_"],
     }
 }
@@ -300,6 +301,20 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
                 matches!(fault, Fault::UnknownAttribute(_)),
                 matched,
             ),
+            None if matches!(fault, Fault::NotABlock(..) | Fault::NotAnAttribute(..)) => {
+                Some(self.origin.wrong_shape(diagnostic))
+            }
+            // A variant can require less, and allow more blocks.
+            None if self.origin.provider.is_of_variant
+                && matches!(
+                    fault,
+                    Fault::MissingAttribute(_)
+                        | Fault::TooFewBlocks(_)
+                        | Fault::TooManyBlocks { .. }
+                ) =>
+            {
+                None
+            }
             None => Some(self.origin.mistake(diagnostic)),
         }
     }

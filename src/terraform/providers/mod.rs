@@ -16,6 +16,6 @@ mod versions;
 pub(super) use bindings::{Bindings, Bound, Matches};
 pub(super) use functions::check_call;
 pub(crate) use lock_file::{LOCK_FILE, Locks};
-use origin::Origin;
+pub(super) use origin::Origin;
 pub(super) use usage::is_used;
 pub(super) use versions::{Providers, usage};

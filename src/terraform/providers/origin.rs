@@ -50,6 +50,23 @@ impl Origin {
             .at_most(Severity::warning_if(self.is_uncertain()))
     }
 
+    /// Like [`Self::mistake`], for a list in place of a string, a block in place of an attribute and the
+    /// like. Providers only change these with a major version.
+    pub(crate) fn wrong_shape(&self, diagnostic: Diagnostic) -> Diagnostic {
+        with_schema(diagnostic, &self.provider.label)
+            .at_most(Severity::warning_if(self.provider.is_of_variant))
+    }
+
+    /// Checks whether the version in use is the one from which the rules were learned.
+    pub(crate) fn has_exact_rules(&self) -> bool {
+        self.provider.fit == Fit::Exact
+    }
+
+    /// Completes the diagnostic of something that breaks a rule of the provider.
+    pub(crate) fn broken_rule(&self, diagnostic: Diagnostic) -> Diagnostic {
+        self.named(diagnostic).at_most(Severity::error_if(self.has_exact_rules()))
+    }
+
     /// Completes the diagnostic of the last name in `path`, which is not one of `known`. Returns
     /// `None` if a newer version has probably added it.
     pub(super) fn unknown(
@@ -59,7 +76,9 @@ impl Origin {
         known: &[&str],
     ) -> Option<Diagnostic> {
         let name = path.last()?;
-        if self.provider.address() == CORE && NEWER_IN_CORE.contains(&path) {
+        if (self.provider.address() == CORE && NEWER_IN_CORE.contains(&path))
+            || (self.is_uncertain() && self.provider.is_in_next_major(self.kind, path))
+        {
             return None;
         }
         if let Some((major, former)) = self.provider.removed(self.kind, path) {

@@ -196,7 +196,9 @@ impl<'m> Checker<'m> {
                 SymbolKind::Output => self.check_output(declaration, &items()),
                 SymbolKind::Module => self.check_call(declaration, &items()),
                 SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
-                    self.check_resource(&items());
+                    let items = items();
+                    self.check_resource(&items);
+                    self.check_body_rules(declaration, &items);
                 }
                 SymbolKind::Local | SymbolKind::Provider => {}
             }

@@ -5,6 +5,7 @@
 //! in its [`Scenarios`].
 
 mod bodies;
+mod body_rules;
 mod calls;
 mod checker;
 mod context;
@@ -20,6 +21,7 @@ mod repetition;
 mod resources;
 mod scenarios;
 mod test_files;
+mod value_rules;
 mod variables;
 
 pub(crate) use interface::Interface;
@@ -33,6 +35,7 @@ use crate::diagnostic::{FileDiagnostic, Severity};
 use crate::omission::Omissions;
 use crate::providers::Member;
 use crate::span::{Areas, Span};
+use crate::syntax::document::Node;
 use crate::types::Type;
 use crate::types::{Functions, TypeTable};
 use checker::{Checker, Finding, GivenValues};
@@ -97,6 +100,11 @@ impl Typing {
         } else {
             Arc::new(Self::new(module, files))
         }
+    }
+
+    /// Returns the definition of an argument by its provider, if that is known.
+    pub(crate) fn argument(&self, argument: Node<'_>) -> Option<&Member> {
+        self.matches.member(argument)
     }
 
     /// Returns the severity of an unknown name at a place. Terraform only resolves those that it looks at.

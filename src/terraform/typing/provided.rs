@@ -3,19 +3,20 @@
 use super::checker::Checker;
 use super::inputs::conversion;
 use super::resources::open_object;
+use super::value_rules::broken_rules;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{exposed_value, invalid_address, missing_attribute, unknown_attribute};
 use crate::providers::{Leaf, Member, flag};
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Repetition, SymbolKind, callers};
-use crate::terraform::providers::Bound;
+use crate::terraform::providers::{Bound, Origin};
 use crate::types::{
     Access, Certainty, Collection, Marks, Problem, Reference, Scope, Step, Type, convert,
     infer_tree,
 };
 
 /// The flags of arguments whose use has to be looked at, whatever the value is.
-const RESTRICTED: u32 = flag::READ_ONLY | flag::DEPRECATED;
+const RESTRICTED: u32 = flag::READ_ONLY | flag::DEPRECATED | flag::VALUE_RULES;
 
 /// Checks whether the value of an argument is certainly valid if it only consists of literals.
 fn accepts_literal(member: &Member, argument: Node<'_>) -> bool {
@@ -35,6 +36,18 @@ pub(super) const fn collection_of(repetition: Repetition) -> Collection {
         Repetition::Count => Collection::List,
         Repetition::ForEach => Collection::Map,
     }
+}
+
+/// Checks whether a value or one of its elements is a primitive value, a list or a map where `target`
+/// needs another one of these.
+fn differs_in_shape(value: &Type, target: &Type) -> bool {
+    let shape = |of: &Type| (of.is_primitive(), of.is_keyed());
+    if value.is_unknown() || value.is_null() || target.is_unknown() {
+        return false;
+    }
+    shape(value) != shape(target)
+        || (target.kind().is_some()
+            && value.parts().any(|part| differs_in_shape(part, &target.element())))
 }
 
 /// Checks quickly for the most common case: a primitive value of exactly the right type.
@@ -69,10 +82,17 @@ impl<'m> Checker<'m> {
             if may_be_settable { Vec::new() } else { self.problems_of(argument, &value, member) };
         // An object can lack dozens of attributes.
         problems.dedup_by_key(|problem| problem.diagnostic.span);
-        let problems: Vec<_> = problems
+        let has_wrong_shape = !problems.is_empty()
+            && !member.is(flag::READ_ONLY)
+            && differs_in_shape(&value, &member.constraint());
+        let complete = if has_wrong_shape { Origin::wrong_shape } else { Origin::mistake };
+        let mut problems: Vec<_> = problems
             .into_iter()
-            .map(|problem| Problem { diagnostic: origin.mistake(problem.diagnostic), ..problem })
+            .map(|problem| Problem { diagnostic: complete(origin, problem.diagnostic), ..problem })
             .collect();
+        if problems.is_empty() {
+            problems = broken_rules(argument, &value, member, origin);
+        }
         let deprecation = (member.is(flag::DEPRECATED) && !value.is_null())
             .then(|| origin.deprecated(argument.name_span(), member, true));
         for problem in problems {

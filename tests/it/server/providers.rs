@@ -24,6 +24,17 @@ fn types_arguments_blocks_and_attributes_are_completed() {
         ("resource \"aws_vpc\" \"a\" {;lifecycle {;ignore_changes = [|];};}", "tags", "arn"),
         ("locals {;a = aws_vpc.all[0].|;}", "arn", "count"),
         ("locals {;a = random_id.a.|;}", "hex", "arn"),
+        ("resource \"aws_lb\" \"a\" {;load_balancer_type = |;}", "\"network\"", "\"ipv4\""),
+        (
+            "data \"aws_iam_policy_document\" \"a\" {;statement {;actions = [\"s3:|\"];};}",
+            "GetObject",
+            "SendMessage",
+        ),
+        (
+            "resource \"aws_iam_policy\" \"a\" {;policy = jsonencode({ Action = \"sq|\" });}",
+            "sqs:",
+            "SendMessage",
+        ),
     ] {
         let found = ask(&mut client, "completion", "a.tf", text);
         let has = |label| found.as_array().unwrap().iter().any(|item| item["label"] == label);
@@ -41,6 +52,7 @@ fn hover_shows_types_flags_and_links() {
             &["acl: string", "Deprecated: use `aws_s3_bucket_acl`", "/resources/s3_bucket)"],
         ),
         ("resource \"aws_iam_user\" \"a\" {;na|me = 1;}", &["name: string (required)"]),
+        ("resource \"aws_sqs_queue\" \"a\" {;delay_se|conds = 1;}", &["Value: ", "900"]),
         ("locals {;a = aws_vpc.all[0].a|rn;}", &["string", "Read-only", "/resources/vpc)"]),
     ] {
         let found = ask(&mut client, "hover", "a.tf", text).to_string();

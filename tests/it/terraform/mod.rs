@@ -5,6 +5,7 @@ mod fixes;
 mod installed;
 mod migrations;
 mod modules;
+mod policies;
 mod providers;
 mod references;
 mod scenarios;

@@ -46,18 +46,67 @@ fn levels(dir: &TestDir, args: &[&str]) -> String {
 
 const SAMPLE: &str = include_str!("../../providers/main.tf.txt");
 
-#[test]
-fn each_mistake_is_reported_once() {
-    let expected = SAMPLE
+/// Checks that exactly the diagnostics are reported that comments at the ends of lines name.
+fn assert_as_commented(text: &str) {
+    let expected = text
         .lines()
         .zip(1..)
         .filter_map(|(line, at)| Some((at, line.split_once(" # ")?.1.to_owned())));
-    let dir = TestDir::new(&[("main.tf", SAMPLE)]);
+    let dir = TestDir::new(&[("main.tf", text)]);
     assert_eq!(found(&dir, &[]), expected.collect::<Vec<_>>(), "{}", lint(&dir, &[]));
 }
 
 #[test]
-fn a_schema_that_may_be_outdated_causes_no_error() {
+fn each_mistake_is_reported_once() {
+    assert_as_commented(SAMPLE);
+}
+
+#[test]
+fn rules_that_are_not_in_the_schema_are_checked() {
+    assert_as_commented(include_str!("../../providers/rules.tf.txt"));
+}
+
+#[test]
+fn a_rule_of_another_version_is_a_warning_and_new_values_are_accepted() {
+    let text = "resource \"aws_vpc\" \"a\" { instance_tenancy = \"dedicatd\" }\n\
+        resource \"aws_vpc\" \"b\" { instance_tenancy = \"shared\" }\n";
+    for (version, expected) in [("6.46.0", "1e 2e"), ("6.3.0", "1w 2w"), ("~> 6.0", "1w")] {
+        assert_eq!(levels(&pinned(version, text), &[]), expected, "{version}");
+    }
+}
+
+#[test]
+fn a_name_can_be_too_long_in_one_environment() {
+    let text = "variable \"prefix\" { type = string }\n\
+        resource \"aws_lb_target_group\" \"a\" { name = \"${var.prefix}-api\" }\n";
+    let dir = pinned("6.46.0", text);
+    dir.write("dev.tfvars", "prefix = \"dev\"\n");
+    assert_eq!(lint(&dir, &[]), "");
+    dir.write("prod.tfvars", "prefix = \"production-in-the-west-of-europe\"\n");
+    let out = lint(&dir, &[]);
+    assert!(out.contains("out-of-bounds") && out.contains("found 36"), "{out}");
+}
+
+#[test]
+fn a_mistake_of_shape_is_an_error_except_with_a_variant() {
+    let text =
+        "resource \"google_compute_network\" \"a\" {\n  provider = NAME\n  name = [\"a\"]\n}\n";
+    for (name, expected) in [("google", "3e"), ("google-beta", "3w")] {
+        let dir = TestDir::new(&[("main.tf", &text.replace("NAME", name))]);
+        assert_eq!(levels(&dir, &[]), expected, "{name}");
+    }
+}
+
+#[test]
+fn a_name_of_the_next_major_may_be_in_a_newer_release() {
+    let text =
+        "data \"azurerm_storage_containers\" \"a\" {}\ndata \"azurerm_client_confg\" \"a\" {}\n";
+    let versions = requiring("hashicorp/azurerm", "~> 3.100");
+    assert_eq!(levels(&TestDir::new(&[("main.tf", text), ("v.tf", &versions)]), &[]), "2w");
+}
+
+#[test]
+fn a_schema_that_may_be_outdated_only_causes_errors_of_shape() {
     let more = "terraform {\n  backend \"local\" {}\n}\n\
         data \"aws_subnets\" \"a\" {}\ndata \"aws_ssm_parameter\" \"a\" { name = \"a\" }\n\
         resource \"aws_vpc\" \"ids\" { for_each = data.aws_subnets.a.ids }\n\
@@ -65,17 +114,20 @@ fn a_schema_that_may_be_outdated_causes_no_error() {
     assert_eq!(levels(&pinned("6.46.0", more), &[]), "6e 7e");
     let text = SAMPLE.replace("version = \"", "version = \">= ") + more;
     let out = lint(&TestDir::new(&[("main.tf", &text)]), &[]);
-    assert!(out.lines().count() > 30 && !out.contains("error["), "{out}");
+    let errors: Vec<&str> = out.lines().filter(|line| line.contains("error[")).collect();
+    let shapes = ["found a list", "found an object", "found the attribute", "found the block"];
+    assert!(out.lines().count() > 30 && errors.len() == shapes.len(), "{out}");
+    assert!(errors.iter().zip(shapes).all(|(error, shape)| error.contains(shape)), "{out}");
 }
 
 #[test]
 fn the_constraint_selects_the_schema() {
     for (versions, expected) in [
         (&["6.46.0", "6.3.0", "~> 6.10.0", ">= 6, < 6.46.1"][..], "2e 3e 4e"),
-        (&["5.100.0", "5.0.0", "< 5.50"], "2e 3e"),
+        (&["5.100.0", "5.0.0", "~> 5.0", "~> 4.0", "< 5"], "2e 3e"),
         (&["~> 6.0", "~> 6.46.0", "6.47.0", ">= 6.50", "> 6.0, != 6.46.1"], "2w 4w"),
-        (&["~> 5.0", ">= 3", ">= 5, <= 6.46.0"], "2w"),
-        (&["~> 4.0", "< 5", ">= 7", "7.0.0-beta1"], ""),
+        (&["< 5.50", ">= 3", ">= 5, <= 6.46.0"], "2w"),
+        (&["~> 3.0", "< 4", ">= 7", "7.0.0-beta1"], ""),
     ] {
         for version in versions {
             assert_eq!(levels(&pinned(version, PROBE), &[]), expected, "{version}");
@@ -94,7 +146,7 @@ fn a_range_has_errors_exactly_if_it_ends_within_one_built_in_major() {
     }
     let out = lint(&dir, &[]).replace('\\', "/");
     for (at, (low, high)) in ranges.enumerate() {
-        let is_known = (high.0 == 5 && high.1 <= 100) || (low.0 == 6 && high <= (6, 46));
+        let is_known = low.0 == high.0 && high <= (6, 46);
         let has_error = out.contains(&format!("m{at}/main.tf:2:3: error"));
         assert_eq!(has_error, low <= high && is_known, "{low:?} to {high:?}");
     }
@@ -133,7 +185,7 @@ fn lock_files_callers_and_siblings_decide() {
         ("root/main.tf", calls),
     ]);
     for (path, text, expected) in [
-        ("b/main.tf", requiring("aws", "~> 4.0"), ""),
+        ("b/main.tf", requiring("aws", "~> 3.0"), ""),
         ("b/main.tf", requiring("aws", ">= 4.0"), "2w"),
         ("root/.terraform.lock.hcl", lock("6.50.0"), "2w 4w"),
         ("a/.terraform.lock.hcl", lock("6.1.0"), "2w 4w"),
@@ -181,8 +233,8 @@ fn json_has_the_same_checks() {
     let dir = pinned("6.46.0", "");
     let write = |rule: &str, flag: Value| {
         let resources = json!({"resource": {
-            "aws_security_group": {"a": {"//": 1, "count": 1, "tags": {"dynamic": "a"}, "ingress": [{"to_port": 1}], "timeouts": null, "revoke_rules_on_delete": flag}},
-            "aws_s3_bucket_ownership_controls": {"a": [{"bucket": "a", "dynamic": {"rule": {"for_each": [1], "content": {rule: "a"}}}}]},
+            "aws_security_group": {"a": {"//": 1, "count": 1, "tags": {"dynamic": "a"}, "ingress": [{"from_port": 1, "to_port": 1, "protocol": "tcp"}], "timeouts": null, "revoke_rules_on_delete": flag}},
+            "aws_s3_bucket_ownership_controls": {"a": [{"bucket": "a", "dynamic": {"rule": {"for_each": [1], "content": {rule: "ObjectWriter"}}}}]},
         }});
         dir.write("a.tf.json", resources.to_string());
     };
@@ -289,18 +341,25 @@ fn a_broken_export_is_one_error() {
 #[test]
 fn the_providers_in_use_are_listed() {
     let dir = exported(
-        "provider \"google\" { version = \"~> 4.0\" }\nprovider \"vault\" {}\nresource \"null_resource\" \"a\" {}\n",
+        "provider \"google\" { version = \"~> 4.0\" }\nprovider \"nomad\" {}\nresource \"null_resource\" \"a\" {}\n",
     );
     dir.rf(&["providers"]).status(0).out("\
 provider          version  modules  schema
 acme/shop         >= 1           1  in export.json
-hashicorp/google  ~> 4.0         1  none: no built-in schema for this version, only for 6.49.2 and 7.33.0
-hashicorp/null    any            1  3.3.0: warnings only, since the version in use can differ
-hashicorp/vault   any            1  none: no built-in schema for this provider
+hashicorp/google  ~> 4.0         1  none: no built-in schema for this version, only for 5.42.0, 6.49.2 and 7.33.0
+hashicorp/nomad   any            1  none: no built-in schema for this provider
+hashicorp/null    any            1  3.3.0: mostly warnings, since the version in use can differ
 ");
     let rows: Value =
         serde_json::from_str(&dir.rf(&["providers", "--format", "json"]).out).unwrap();
     assert_eq!(rows[0]["directories"], json!(["m"]));
+}
+
+#[test]
+fn a_variant_is_listed_with_the_provider_whose_schema_it_has() {
+    let dir = TestDir::new(&[("main.tf", &requiring("hashicorp/google-beta", "7.33.0"))]);
+    let out = dir.rf(&["providers"]).out;
+    assert!(out.contains("  hashicorp/google 7.33.0: "), "{out}");
 }
 
 #[test]

@@ -269,6 +269,9 @@ impl<'m> Planner<'m> {
         for context in contexts.into_iter().flatten() {
             self.checker.context = context;
             self.checker.plan_resource(&items);
+            if is_affected {
+                self.checker.check_body_rules(resource, &items);
+            }
             self.checker.focus_on_keys();
         }
         self.checker.values[resource.id] = instances.and_then(|instances| instances.keys());

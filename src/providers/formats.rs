@@ -1,0 +1,93 @@
+//! The formats of strings that providers demand. Each is checked loosely, so that no version of a
+//! provider accepts what is rejected here.
+
+use super::rules::Format;
+use std::net::{IpAddr, Ipv6Addr};
+
+impl Format {
+    /// Returns a value of this format with an article.
+    pub(crate) const fn noun(self) -> &'static str {
+        match self {
+            Self::Arn => "an ARN",
+            Self::AccountId => "an account ID of 12 digits",
+            Self::Json => "valid JSON",
+            Self::Cidr => "a CIDR block such as `10.0.0.0/16`",
+            Self::NetworkCidr => "a CIDR block without host bits, such as `10.0.0.0/16`",
+            Self::Ip => "an IP address",
+            Self::Uuid => "a UUID",
+            Self::Url => "a URL",
+            Self::Rfc3339 => "a time such as `2030-01-31T12:00:00Z`",
+            Self::Base64 => "Base64",
+            Self::AzureId => "a resource ID that starts with `/`",
+            Self::NotEmpty => "a string that is not empty",
+        }
+    }
+
+    pub(crate) fn accepts(self, text: &str) -> bool {
+        match self {
+            Self::Arn => text.starts_with("arn:") && text.split(':').count() >= 6,
+            Self::AccountId => text.len() == 12 && text.bytes().all(|byte| byte.is_ascii_digit()),
+            Self::Json => serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok(),
+            Self::Cidr => host_bits(text).is_some(),
+            Self::NetworkCidr => host_bits(text) == Some(0),
+            Self::Ip => text.parse::<IpAddr>().is_ok() || ipv4(text).is_some(),
+            Self::Uuid => {
+                text.len() == 36
+                    && text.bytes().all(|byte| byte == b'-' || byte.is_ascii_hexdigit())
+            }
+            Self::Url => text.contains("://"),
+            // Some arguments also take a keyword, such as `Everything`.
+            Self::Rfc3339 => text.len() >= 19 || text.starts_with(char::is_alphabetic),
+            Self::Base64 => {
+                text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/=\r\n".contains(&byte))
+            }
+            Self::AzureId => {
+                ["/", "subscriptions/", "providers/"].iter().any(|start| text.starts_with(start))
+            }
+            Self::NotEmpty => !text.is_empty(),
+        }
+    }
+}
+
+/// Parses an IPv4 address whose numbers can have leading zeros.
+fn ipv4(text: &str) -> Option<u32> {
+    let bytes: Vec<u8> = text.split('.').map(|octet| octet.parse().ok()).collect::<Option<_>>()?;
+    Some(u32::from_be_bytes(bytes.try_into().ok()?))
+}
+
+/// Returns the bits of the address of a CIDR block that follow its prefix.
+fn host_bits(text: &str) -> Option<u128> {
+    let (address, prefix) = text.split_once('/')?;
+    let (address, size) = match ipv4(address) {
+        Some(address) => (u128::from(address), 32_u32),
+        None => (address.parse::<Ipv6Addr>().ok()?.into(), 128),
+    };
+    let free = size.checked_sub(prefix.parse().ok()?)?;
+    Some(address & u128::MAX.checked_shr(128 - free).unwrap_or(0))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn lenient_spellings_are_accepted() {
+        assert!(Format::Rfc3339.accepts("Everything") && !Format::Rfc3339.accepts("2030-01-31"));
+        assert!(Format::AzureId.accepts("subscriptions/a") && !Format::AzureId.accepts("a"));
+    }
+
+    #[test]
+    fn cidr_blocks_need_a_prefix_that_fits() {
+        for (text, is_block, is_network) in [
+            ("10.0.0.0/16", true, true),
+            ("10.0.0.1/16", true, false),
+            ("10.0.0.1/32", true, true),
+            ("::/0", true, true),
+            ("10.0.0.0/33", false, false),
+            ("10.0.0.0", false, false),
+        ] {
+            assert_eq!(Format::Cidr.accepts(text), is_block, "{text}");
+            assert_eq!(Format::NetworkCidr.accepts(text), is_network, "{text}");
+        }
+    }
+}

@@ -51,7 +51,8 @@ impl Format {
 
 /// Parses an IPv4 address whose numbers can have leading zeros.
 fn ipv4(text: &str) -> Option<u32> {
-    let bytes: Vec<u8> = text.split('.').map(|octet| octet.parse().ok()).collect::<Option<_>>()?;
+    let bytes: Vec<u8> =
+        text.split('.').map(|octet| octet.parse::<u8>().ok()).collect::<Option<_>>()?;
     Some(u32::from_be_bytes(bytes.try_into().ok()?))
 }
 

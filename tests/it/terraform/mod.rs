@@ -64,3 +64,17 @@ data "a" "d" {}
 fn assert_messages(text: &str, expected: &[&str]) {
     assert_eq!(messages(&[("main.tf", text)]), expected, "{text}");
 }
+
+#[test]
+fn a_heredoc_with_an_unindented_line_keeps_its_indentation() {
+    let text = r#"locals {
+  text = <<-EOT
+a
+        c ${"x"} d
+    b
+  EOT
+}
+output "a" { value = [1][local.text == "a\n        c x d\n    b\n" ? 0 : 5] }
+"#;
+    assert_eq!(messages_of(&["invalid-index"], &[("main.tf", text)]), [""; 0]);
+}

@@ -88,6 +88,16 @@ fn a_name_can_be_too_long_in_one_environment() {
 }
 
 #[test]
+fn arguments_can_conflict_in_one_environment() {
+    let text = "variable \"prefix\" { default = null }\n\
+        resource \"aws_sqs_queue\" \"a\" {\n  name = \"a\"\n  name_prefix = var.prefix\n}\n";
+    let dir = pinned("6.46.0", text);
+    assert_eq!(lint(&dir, &[]), "");
+    dir.write("prod.tfvars", "prefix = \"prod\"\n");
+    assert!(lint(&dir, &[]).contains("conflicting-attributes"));
+}
+
+#[test]
 fn a_mistake_of_shape_is_an_error_except_with_a_variant() {
     let text =
         "resource \"google_compute_network\" \"a\" {\n  provider = NAME\n  name = [\"a\"]\n}\n";

@@ -13,7 +13,7 @@ jobs:
   # This job runs the providers, so it has no permission to write.
   generate:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5
         with:
@@ -28,6 +28,7 @@ jobs:
           path: |
             src/providers/builtin.bin
             src/providers/releases.txt
+            docs/providers.md
 
   propose:
     needs: generate
@@ -41,7 +42,6 @@ jobs:
       - uses: actions/download-artifact@v5
         with:
           name: providers
-          path: src/providers
       - env:
           GH_TOKEN: ${{ github.token }}
         run: |
@@ -51,6 +51,6 @@ jobs:
           git -c user.name='github-actions[bot]' -c user.email='github-actions[bot]@users.noreply.github.com' \
             commit --all --message 'providers: update the built-in schemas'
           git push --set-upstream origin "$branch"
-          gh pr create --fill --body 'Before merging, update the versions in docs/providers.md and in the tests.'
+          gh pr create --fill --body 'Before merging, update the versions in the tests.'
           # A pull request that a workflow opens does not start the tests.
           gh workflow run test.yml --ref "$branch"

@@ -20,7 +20,7 @@ from body import Body
 from combinations import learn_combinations
 from members import count_arguments, read_block
 from plugin import CrashError, Provider
-from templates import Rules
+from templates import UNKNOWN_KEY, Rules
 from values import learn_values
 
 SECTIONS = {"resource": "resource_schemas", "data": "data_source_schemas"}
@@ -44,6 +44,12 @@ def learn_argument(body: Body, name: str, partners: list[str], dropped: Counter[
     return learn_values(Argument(body, name, partners), dropped)
 
 
+def learn_id(body: Body) -> Rules:
+    """The SDK adds an optional `id` to the schema of each type that has none, but rejects it."""
+    added = body.errors(body.samples(["id"])) - body.errors({})
+    return {"is_read_only": True} if any(message.startswith(UNKNOWN_KEY) for message in added) else {}
+
+
 def learn_body(body: Body, max_depth: int, dropped: Counter[str]) -> Iterator[tuple[tuple[str, ...], Rules]]:
     """Yields the paths and rules of a body and all that it contains. A block occurs as a member and as a body."""
     combinations = survive_crashes(body, partial(learn_combinations, dropped=dropped))
@@ -51,7 +57,9 @@ def learn_body(body: Body, max_depth: int, dropped: Counter[str]) -> Iterator[tu
     for name in body.names:
         rules = combinations.get(name, {})
         partners, element = rules.get("requires", []), body.members[name].element
-        if element in ("string", "number"):
+        if name == "id" and not body.path and (read_only := survive_crashes(body, learn_id)):
+            rules = read_only
+        elif element in ("string", "number"):
             rules |= survive_crashes(body, partial(learn_argument, name=name, partners=partners, dropped=dropped))
         elif element == "block" and len(body.path) < max_depth:
             yield from learn_body(body.enter(name, partners), max_depth, dropped)

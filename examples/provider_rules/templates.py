@@ -23,7 +23,7 @@ VALUE_TEMPLATES = [
     ("range", rf"value must be between {MIN} and {MAX}"),
     ("range", rf"(?:to be at least \(|value must be at least ){MIN}"),
     ("range", rf"(?:to be at most \(|value must be at most ){MAX}"),
-    ("port", r"to be a valid port number(?P<zero> or 0)?"),
+    ("port", r"(?:to be|is not) a valid port number(?P<zero> or 0)?"),
     ("pattern", rf"(?:to match regular expression|doesn't match regexp|did not match regex) (?P<pattern>{QUOTED})"),
     ("pattern", rf"doesn't comply with restrictions \((?P<pattern>{QUOTED})\)"),
     ("pattern", r"value must match regular expression '(?P<pattern>.*)', got"),
@@ -37,7 +37,7 @@ VALUE_TEMPLATES = [
     ("rfc3339", r"RFC ?3339"),
     ("base64", r"base64"),
     ("azure-id", r"ID that matched|parsing Azure ID|as a resource id"),
-    ("not-empty", r"to not be an empty string|(?:must not|cannot) be empty"),
+    ("not-empty", r"to not be an empty string|(?:must not|cannot) be empty|cannot be blank"),
 ]
 
 # `owner` is the member that has the rule, and `paths` are the members that it refers to.
@@ -59,6 +59,7 @@ COMBINATION_TEMPLATES = [
     ("count", rf"Attribute {OWNER} \w+ must contain at least {MIN} elements(?: and at most {MAX})?"),
     ("count", rf"Attribute {OWNER} \w+ must contain at most {MAX} elements"),
 ]
+UNKNOWN_KEY = "Invalid or unknown key"
 VALUE_REGEXES = [(kind, re.compile(template)) for kind, template in VALUE_TEMPLATES]
 COMBINATION_REGEXES = [(kind, re.compile(template)) for kind, template in COMBINATION_TEMPLATES]
 

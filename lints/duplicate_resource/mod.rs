@@ -17,6 +17,10 @@ declare_lint! {
     passes: [TypedPass(check)],
 }
 
+/// The optional parts of an identity that the configuration of the provider gives. Others, such as the
+/// destination of a route, tell objects apart too.
+const SCOPES: [&str; 2] = ["account_id", "region"];
+
 /// What makes the objects of two resources the same. The values are compared as they are written.
 #[derive(PartialEq, Eq, Hash)]
 struct Identity<'a> {
@@ -30,24 +34,31 @@ struct Identity<'a> {
 impl<'a> Identity<'a> {
     /// Returns the identity of a resource that always has exactly one instance.
     fn of(resource: &'a Declaration, context: &'a TypedContext<'a>) -> Option<Self> {
-        let schema = context.schema(resource).filter(|schema| schema.contains(flag::IDENTITY))?;
         if resource.repetition.is_some() || !context.module.is_reliable(resource) {
             return None;
         }
+        let schema = context.schema(resource)?;
+        let identity = context.identity(resource).filter(|found| found.contains(flag::REQUIRED))?;
         let items = context.sources.items(resource);
         let find = |name: &str| items.iter().find(|item| item.is(name));
         let written = |name: &str| find(name).map(|item| item.text(item.value_span()));
         if find("lifecycle").is_some_and(|lifecycle| lifecycle.attribute("enabled").is_some()) {
             return None;
         }
-        let parts = schema.members().iter().filter(|member| member.is(flag::IDENTITY));
-        let arguments = parts
-            .map(|part| Some((&*part.name, written(&part.name).filter(|value| *value != "null")?)));
+        let mut arguments = Vec::new();
+        for part in identity.members() {
+            if part.is(flag::REQUIRED) {
+                let name = &*schema.get(&part.name)?.name;
+                arguments.push((name, written(name).filter(|value| *value != "null")?));
+            } else if !SCOPES.contains(&&*part.name) {
+                return None;
+            }
+        }
         Some(Self {
             type_name: &schema.name,
             provider: written("provider"),
             region: written("region"),
-            arguments: arguments.collect::<Option<_>>()?,
+            arguments,
         })
     }
 }

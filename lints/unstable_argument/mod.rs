@@ -6,6 +6,7 @@ use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::typed_pass::{TypedContext, TypedPass};
+use crate::text::file_contains;
 
 declare_lint! {
     name: "unstable-argument",
@@ -35,7 +36,7 @@ const EXEMPT_ITEMS: [&str; 6] =
     ["connection", "keepers", "lifecycle", "provisioner", "triggers", "triggers_replace"];
 
 fn check(context: &TypedContext<'_>) {
-    let may_call = |text: &str| text.contains("timestamp()") || text.contains("uuid()");
+    let may_call = |text: &str| file_contains(text, "timestamp()") || file_contains(text, "uuid()");
     if !context.module.configuration().any(|(file, _)| may_call(context.sources.text(file))) {
         return;
     }

@@ -27,6 +27,9 @@ const LIKELY_MAJORS: usize = 2;
 /// Providers that have all the definitions of another one and more, each with that one.
 const VARIANTS: [(&str, &str); 1] = [("hashicorp/google-beta", "hashicorp/google")];
 
+/// The providers whose rules `.ci/providers` learns.
+pub(super) const WITH_RULES: [&str; 3] = ["hashicorp/aws", "hashicorp/azurerm", "hashicorp/google"];
+
 /// All releases, sorted by address and version.
 pub(super) static RELEASES: LazyLock<Vec<Release>> = LazyLock::new(|| {
     let mut all = Release::all(Cow::Borrowed(DATA));
@@ -46,10 +49,15 @@ pub(super) struct Major {
 }
 
 impl Major {
-    fn is_allowed_by(self, constraint: &Constraint) -> bool {
+    /// Returns its first version that a constraint allows.
+    fn lowest_in(self, constraint: &Constraint) -> Option<Version> {
         let major = self.newest.version.major;
         let start = Version { major, ..Version::default() };
-        lowest(constraint, &start).is_some_and(|lowest| lowest.major == major)
+        lowest(constraint, &start).filter(|lowest| lowest.major == major)
+    }
+
+    fn is_allowed_by(self, constraint: &Constraint) -> bool {
+        self.lowest_in(constraint).is_some()
     }
 
     /// Returns how well it fits a constraint that allows it and no other major version.
@@ -61,8 +69,10 @@ impl Major {
             Fit::Uncertain
         } else if constraint.allows(newest) {
             Fit::Exact
+        } else if self.lowest_in(constraint).is_some_and(|lowest| lowest >= self.early.version) {
+            Fit::Between
         } else {
-            Fit::Older
+            Fit::Earlier
         }
     }
 }
@@ -123,7 +133,7 @@ pub(super) fn choose(address: &str, constraints: &[Constraint]) -> Result<Arc<Pr
         }
         _ => Fit::Uncertain,
     };
-    let early = (fit == Fit::Older).then_some(used[0].early);
+    let early = fit.is_older().then_some(used[0].early);
     let releases = early.into_iter().chain(used.iter().map(|major| major.newest));
     let mut versions: Vec<String> =
         releases.clone().map(|release| release.version.to_string()).collect();

@@ -110,8 +110,6 @@ pub(crate) mod flag {
     pub(crate) const VALUE_RULES: u32 = 1 << 11;
     /// It has rules for which members are set, or for the number of its blocks.
     pub(crate) const BODY_RULES: u32 = 1 << 12;
-    /// It is one of the arguments that together identify the object of a resource in the cloud.
-    pub(crate) const IDENTITY: u32 = 1 << 13;
 }
 
 /// Returns the form of the source of a provider that identifies it, such as `hashicorp/aws`. The two

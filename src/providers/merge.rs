@@ -9,9 +9,6 @@ use std::sync::Arc;
 /// Flags that hold if they hold in one version.
 const PERMISSIONS: u32 = flag::ATTRIBUTE | flag::BLOCK | flag::WRITE_ONLY | flag::COMPUTED;
 
-/// Flags that are not known of every version.
-const LEARNED: u32 = flag::VALUE_RULES | flag::BODY_RULES | flag::IDENTITY;
-
 /// Returns the union. Within a major version, the deprecations of `new` apply.
 pub(super) fn merge(old: &Arc<Member>, new: &Arc<Member>, is_same_major: bool) -> Arc<Member> {
     Merge { is_same_major, bodies: HashMap::default() }.member(old, new)
@@ -34,12 +31,8 @@ impl Merge {
             (Leaf::Value(a), Leaf::Value(b)) if a == b => Some(new.leaf.clone()),
             _ => None,
         };
-        // Rules are not learned from every release, so only those of two releases limit each other.
-        let rules = match (&old.rules, &new.rules) {
-            (Some(old), Some(new)) => Some(new.or_older(old)),
-            (_, new) => new.clone(),
-        };
-        let kept = flag::RENAMED | LEARNED | if self.is_same_major { flag::DEPRECATED } else { 0 };
+        let rules = old.rules.as_ref().zip(new.rules.as_ref()).map(|(old, new)| new.or_older(old));
+        let kept = flag::RENAMED | if self.is_same_major { flag::DEPRECATED } else { 0 };
         Arc::new(Member {
             name: Arc::clone(&new.name),
             flags: (new.flags & (old.flags | kept)) | ((old.flags | new.flags) & PERMISSIONS),
@@ -58,7 +51,7 @@ impl Merge {
             return Arc::clone(known);
         }
         let optional = |member: &Arc<Member>| {
-            let flags = member.flags & !(flag::REQUIRED | flag::FIELD);
+            let flags = member.flags & !(flag::REQUIRED | flag::FIELD | flag::BODY_RULES);
             Arc::new(Member { flags, min: 0, ..Member::clone(member) })
         };
         let removed = old.members.iter().filter(|member| new.get(&member.name).is_none());

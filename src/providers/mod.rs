@@ -42,6 +42,8 @@ pub(crate) enum Kind {
     Action,
     /// A type of `list` blocks in queries.
     List,
+    /// The attributes by which the cloud tells the objects of a resource type apart.
+    Identity,
 }
 
 impl Kind {
@@ -67,6 +69,7 @@ impl Kind {
             Self::Function => "function",
             Self::Action => "action type",
             Self::List => "list resource type",
+            Self::Identity => "identity",
         }
     }
 }
@@ -76,11 +79,20 @@ impl Kind {
 pub(crate) enum Fit {
     /// It is an export, or the schema of that version.
     Exact,
-    /// The version is an older one of the same major.
-    Older,
+    /// The version is between the early and the newest built-in release of its major.
+    Between,
+    /// The version is of the same major, but can be older than its early release.
+    Earlier,
     /// The version can be newer, or one of several majors. Mistakes are warnings, and an unknown
     /// name is only one if it [is misspelled](is_misspelled).
     Uncertain,
+}
+
+impl Fit {
+    /// Checks whether the version is an older one of the same major.
+    pub(crate) const fn is_older(self) -> bool {
+        matches!(self, Self::Between | Self::Earlier)
+    }
 }
 
 /// A provider that a unit uses.
@@ -104,7 +116,7 @@ pub(crate) struct Provider {
     previous: Option<Release>,
     /// The major version after them.
     next: Option<Release>,
-    definitions: [RwLock<HashMap<Arc<str>, Arc<Member>>>; 7],
+    definitions: [RwLock<HashMap<Arc<str>, Arc<Member>>>; 8],
 }
 
 impl Provider {
@@ -124,10 +136,19 @@ impl Provider {
         self.releases[0].address()
     }
 
+    fn is_export(&self) -> bool {
+        self.releases[0].version == Version::default()
+    }
+
+    /// Checks whether it is an export that replaces a built-in schema with rules.
+    pub(crate) fn lacks_rules(&self) -> bool {
+        self.is_export() && builtin::WITH_RULES.contains(&self.address())
+    }
+
     /// Returns the label for deprecations, which come from the newest release of a major version.
     pub(crate) fn newest_label(&self) -> String {
         match self.releases.last() {
-            Some(last) if self.fit == Fit::Older => format!("{} {}", last.address(), last.version),
+            Some(last) if self.fit.is_older() => format!("{} {}", last.address(), last.version),
             _ => self.label.clone(),
         }
     }
@@ -204,7 +225,7 @@ impl Provider {
         let is_plain = |c: char| c.is_ascii_alphanumeric() || "/-_".contains(c);
         let page = name.split_once('_').map_or(name, |(_, page)| page);
         let page = match kind {
-            Kind::Resource => format!("/resources/{page}"),
+            Kind::Resource | Kind::Identity => format!("/resources/{page}"),
             Kind::Data => format!("/data-sources/{page}"),
             Kind::Ephemeral => format!("/ephemeral-resources/{page}"),
             Kind::Function => format!("/functions/{name}"),
@@ -212,8 +233,7 @@ impl Provider {
             Kind::List => format!("/list-resources/{page}"),
             Kind::Configuration => String::new(),
         };
-        let is_known = *version != Version::default();
-        let version = if is_known { version.to_string() } else { "latest".to_owned() };
+        let version = if self.is_export() { "latest".to_owned() } else { version.to_string() };
         (address.matches('/').count() == 1 && address.chars().chain(name.chars()).all(is_plain))
             .then(|| {
                 format!("https://registry.terraform.io/providers/{address}/{version}/docs{page}")

@@ -141,7 +141,7 @@ impl Rules {
 /// Rules that are only parsed when they are needed. Most members of a type are never set.
 pub(super) struct LazyRules {
     json: Box<str>,
-    /// The rules of the same member in an older major version.
+    /// The rules of the same member in an older version.
     older: Option<Arc<Self>>,
     parsed: OnceLock<Rules>,
 }

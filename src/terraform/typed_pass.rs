@@ -48,6 +48,11 @@ impl TypedContext<'_> {
         self.typing.schemas[resource.id].as_deref()
     }
 
+    /// Returns the attributes by which the cloud tells the objects of a type of resources apart.
+    pub(crate) fn identity(&self, resource: &Declaration) -> Option<Arc<Member>> {
+        self.typing.identity(resource)
+    }
+
     /// Returns the type of the value of an attribute, with the parts of the value that are known.
     pub(crate) fn value_of(&self, attribute: Node<'_>) -> Type {
         // Inference skips literals that are certainly valid.

@@ -3,6 +3,8 @@
 //! Only its interpolations and directives are checked. Most of a template is the text between them, for
 //! which hcl-edit takes long, so the tree is that of an excerpt without this text.
 
+use super::partial::Concatenation;
+use super::value::Type;
 use crate::span::Span;
 use crate::syntax::duplicates::ObjectKeys;
 use crate::syntax::literal::span_of;
@@ -11,7 +13,7 @@ use crate::syntax::template::JsonTemplate;
 use crate::syntax::token::TokenKind;
 use crate::syntax::validator::check_value;
 use hcl_edit::expr::Expression;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// Maximum size in bytes of a template that is checked.
 const MAX_SIZE: usize = 1 << 20;
@@ -27,6 +29,7 @@ pub(crate) struct TemplateFile {
     /// The tree of [`Self::source`], or the span of the first syntax error. There is no tree if the file
     /// cannot be read or is too large, or if hcl-edit does not support it.
     pub(super) tree: Result<Option<Arc<Expression>>, Span>,
+    result: OnceLock<Type>,
 }
 
 /// Parts of a text, one after the other.
@@ -94,7 +97,44 @@ impl TemplateFile {
             Some(error) => Err(error.span),
             None => Ok(read.and_then(|_| recent_trees::expression(&excerpt.text))),
         };
-        Self { text, wrapped, excerpt, is_one_interpolation: only_interpolation.is_some(), tree }
+        let is_one_interpolation = only_interpolation.is_some();
+        Self { text, wrapped, excerpt, is_one_interpolation, tree, result: OnceLock::new() }
+    }
+
+    /// Returns the rendered text, with a gap for each interpolation. It is not known if directives or
+    /// strip markers can remove a part of it.
+    pub(super) fn result(&self) -> &Type {
+        self.result.get_or_init(|| self.text_with_gaps().unwrap_or(Type::STRING))
+    }
+
+    fn text_with_gaps(&self) -> Option<Type> {
+        let mut result = Concatenation::new();
+        let mut depth = 0_usize;
+        for token in &self.wrapped.tokens {
+            match token.kind {
+                TokenKind::OpenDirective => return None,
+                TokenKind::OpenInterpolation | TokenKind::CloseSequence
+                    if token.text(&self.wrapped.text).contains('~') =>
+                {
+                    return None;
+                }
+                TokenKind::OpenInterpolation => {
+                    if depth == 0 {
+                        result.push(&Type::STRING);
+                    }
+                    depth += 1;
+                }
+                TokenKind::CloseSequence => depth = depth.saturating_sub(1),
+                TokenKind::HeredocText if depth == 0 => {
+                    // The heredoc has a line break after the text of the file.
+                    let range = self.wrapped.range(token.span);
+                    let text = self.text.get(range.start..range.end.min(self.text.len()))?;
+                    result.push_str(&text.replace("$${", "${").replace("%%{", "%{"));
+                }
+                _ => {}
+            }
+        }
+        Some(result.finish())
     }
 
     /// Checks whether it has neither a tree nor a syntax error.
@@ -123,6 +163,18 @@ impl TemplateFile {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_text_is_known_unless_a_part_can_be_removed() {
+        for (text, expected) in [
+            ("a\n$${b}", Some("a\n${b}")),
+            ("a ${b(\"${c}\")} d\n", Some("a \0 d\n")),
+            ("a ${~b}", None),
+            ("%{ if a }b%{ endif }", None),
+        ] {
+            assert_eq!(TemplateFile::new(Some(text.into())).result().text(), expected, "{text}");
+        }
+    }
 
     #[test]
     fn positions_are_those_in_the_file() {

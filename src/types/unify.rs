@@ -23,6 +23,7 @@ pub(super) fn is_same(a: &Type, b: &Type) -> bool {
     match (a.shape(), b.shape()) {
         (Shape::Object(a), Shape::Object(b)) if Arc::ptr_eq(a, b) => true,
         (Shape::Collection(x, a), Shape::Collection(y, b)) => x == y && is_same(&a.of, &b.of),
+        _ if a.is_primitive() => is_alike(a, b),
         _ => is_alike(a, b) && a.parts().zip(b.parts()).all(|(a, b)| is_same(a, b)),
     }
 }

@@ -87,7 +87,10 @@ impl Writer {
     }
 
     fn member(&mut self, name: &str, mut record: MemberRecord) -> usize {
-        if let Some(rules) = self.rules_of(name) {
+        let rules = self.rules_of(name);
+        if rules.is_some_and(|rules| rules.contains_key("is_read_only")) {
+            record.flags |= flag::READ_ONLY;
+        } else if let Some(rules) = rules {
             let is_for_body = |key: &String| BODY_RULES.contains(&key.as_str());
             let counts_elements =
                 rules.contains_key("count") && record.flags & flag::ATTRIBUTE != 0;
@@ -135,6 +138,9 @@ impl Writer {
         for (kind, types) in [("action", &all.actions), ("list", &all.lists)] {
             record.push(self.within(kind, |writer| writer.definitions(types, all)));
         }
+        let identities: Vec<_> =
+            all.identities.iter().map(|(name, identity)| self.identity(name, identity)).collect();
+        record.push(self.record(&identities));
         self.record(&record)
     }
 
@@ -144,35 +150,15 @@ impl Writer {
         self.record(&types)
     }
 
-    /// Checks whether an attribute of the current body is a part of the identity of a resource.
-    fn is_identity(&self, name: &str, all: &Schemas) -> bool {
-        /// The optional parts of an identity that the configuration of the provider gives.
-        const SCOPES: [&str; 2] = ["account_id", "region"];
-        let [kind, type_name] = &self.path[..] else { return false };
-
-        let (Some(identity), Some(resource)) =
-            (all.identities.get(type_name), all.resources.get(type_name))
-        else {
-            return false;
-        };
-        let mut required = identity.attributes.iter().filter(|(_, part)| part.required_for_import);
-        let is_argument = |name: &String| {
-            name != "id"
-                && resource
-                    .block
-                    .attributes
-                    .get(name)
-                    .is_some_and(|item| item.required || item.optional)
-        };
-        // Other optional parts, such as the destination of a route, tell objects apart too.
-        let is_complete = identity
-            .attributes
-            .iter()
-            .all(|(name, part)| part.required_for_import || SCOPES.contains(&name.as_str()));
-        kind == "resource"
-            && is_complete
-            && required.clone().any(|(part, _)| part == name)
-            && required.all(|(part, _)| is_argument(part))
+    fn identity(&mut self, type_name: &str, identity: &Item) -> usize {
+        let mut members = Vec::new();
+        for (name, part) in &identity.attributes {
+            let shape = self.shape(&part.of);
+            let flags = flag::ATTRIBUTE | when(part.required_for_import, flag::REQUIRED);
+            members.push(self.plain_member(name, flags, shape));
+        }
+        let body = self.record(&members);
+        self.plain_member(type_name, 0, Shape::of_leaf(body))
     }
 
     fn body(&mut self, body: &Item, all: &Schemas) -> Shape {
@@ -216,7 +202,6 @@ impl Writer {
             | when(item.sensitive, flag::SENSITIVE)
             | when(item.write_only, flag::WRITE_ONLY)
             | when(item.deprecated, flag::DEPRECATED)
-            | when(self.is_identity(name, all), flag::IDENTITY)
             | when(replacement.is_renaming, flag::RENAMED);
         let replacement = self.text(replacement.path);
         self.member(name, MemberRecord { flags, shape, replacement, ..MemberRecord::default() })

@@ -78,7 +78,8 @@ const ARGUMENTS: [(&str, &str, Kind, Option<Limit>); 17] = [
 ];
 
 /// The limit for the `user_data` of an instance.
-const USER_DATA: Limit = Limit { what: "user data", unit: "bytes", max: 16_384, is_fixed: true };
+pub(super) const USER_DATA: Limit =
+    Limit { what: "user data", unit: "bytes", max: 16_384, is_fixed: true };
 
 /// A policy in an argument, or an `aws_iam_policy_document` on its own.
 pub(crate) struct Policy {
@@ -104,7 +105,7 @@ pub(crate) struct Policies {
 impl Policies {
     pub(super) fn of(context: &TypedContext<'_>) -> Self {
         let module = context.module;
-        let reader = Reader { context, skips_generated: false };
+        let reader = Reader { context };
         let mut policies = Self::default();
         for declaration in module.declarations.iter().filter(|found| found.resource().is_some()) {
             let type_name = declaration.symbol.type_name().unwrap_or_default();
@@ -112,7 +113,7 @@ impl Policies {
                 context.sources.items(declaration).into_iter().find(|item| item.is(name))
             };
             let size = |argument: Node<'_>, least, limit| Size {
-                place: Place { file: argument.file, span: argument.name_span(), is_secret: false },
+                place: Place::new(argument.file, argument.name_span()),
                 least,
                 limit,
             };
@@ -126,7 +127,11 @@ impl Policies {
                         .all
                         .push(Policy { document: reader.document(declaration), kind: None });
                 }
-                (SymbolKind::Resource, "aws_instance", _) => {
+                (
+                    SymbolKind::Resource,
+                    "aws_instance" | "aws_launch_configuration" | "aws_spot_instance_request",
+                    _,
+                ) => {
                     let Some(data) = argument("user_data") else { continue };
                     let least = reader
                         .attribute(data)
@@ -144,12 +149,10 @@ impl Policies {
                     else {
                         continue;
                     };
-                    if let Some(limit) = limit {
-                        let certain =
-                            Reader { skips_generated: true, ..reader }.argument(policy, true);
-                        policies.sizes.push(size(policy, certain.least_size(), limit));
-                    }
                     let document = reader.argument(policy, true);
+                    if let Some(limit) = limit {
+                        policies.sizes.push(size(policy, document.least_size(), limit));
+                    }
                     policies.all.push(Policy { document, kind: Some(kind) });
                 }
                 _ => {}

@@ -24,6 +24,8 @@ pub(crate) struct Place {
     pub(crate) span: Span,
     /// Whether what is there must not appear in a message.
     pub(crate) is_secret: bool,
+    /// Whether a `dynamic` block generates what is there, so that it may not exist.
+    is_generated: bool,
 }
 
 #[derive(Clone)]
@@ -45,6 +47,14 @@ pub(crate) struct Entry {
 }
 
 impl Place {
+    pub(super) const fn new(file: usize, span: Span) -> Self {
+        Self { file, span, is_secret: false, is_generated: false }
+    }
+
+    pub(super) const fn at(self, span: Span) -> Self {
+        Self { span, ..self }
+    }
+
     /// Returns a text that is written here in backticks, for a message.
     pub(crate) fn quote(self, text: &str) -> String {
         let parts: Vec<&str> = known_parts(text).collect();
@@ -103,23 +113,20 @@ impl Part {
             is_in_string ^= character == '"' && !is_escaped;
             is_escaped = character == '\\' && !is_escaped;
         }
+        let first_line = Span::new(0, source.find(['\r', '\n']).unwrap_or(source.len()));
+        let whole = place.at(first_line.shifted(place.span.start));
         serde_json::from_str(&json)
-            .map_or(Self::unknown(place), |json| Self::of_parsed(&json, source, place))
+            .map_or(Self::unknown(place), |json| Self::of_parsed(&json, source, whole))
     }
 
+    /// `whole` is the first line of the `source`, which stands for the parts that cannot be found in it.
     fn of_parsed(json: &Json, source: &str, whole: Place) -> Self {
-        // A text is pointed at if it only occurs once. Otherwise, the first line of the policy is.
         let place_of = |text: &str| {
             let start = known_parts(text).next().unwrap_or_default();
-            let quoted = if start.len() == text.len() {
-                format!("\"{start}\"")
-            } else {
-                format!("\"{start}")
-            };
-            let found = source.find(&quoted).filter(|at| source.rfind(&quoted) == Some(*at));
-            let first_line = Span::new(0, source.find(['\r', '\n']).unwrap_or(source.len()));
-            let span = found.map_or(first_line, |at| Span::new(at, at + quoted.len()));
-            Place { span: span.shifted(whole.span.start), ..whole }
+            let quoted = ["\"", start, if start.len() == text.len() { "\"" } else { "" }].concat();
+            let mut found = memchr::memmem::find_iter(source.as_bytes(), &quoted);
+            let (Some(at), None) = (found.next(), found.next()) else { return whole };
+            whole.at(Span::new(at, at + quoted.len()).shifted(whole.span.start))
         };
         let part = |json| Self::of_parsed(json, source, whole);
         let value = match json {
@@ -140,7 +147,12 @@ impl Part {
             }
             other => Value::Text(other.to_string()),
         };
-        Self { place: place_of("\n"), value }
+        Self { place: whole, value }
+    }
+
+    pub(super) const fn generated_if(mut self, is_generated: bool) -> Self {
+        self.place.is_generated = is_generated;
+        self
     }
 
     /// Removes the repeated texts of a list, as its conversion to a set does.
@@ -177,7 +189,8 @@ impl Part {
         self.text().filter(|text| !text.contains([ANY, FIELD]))
     }
 
-    /// Returns the number of characters of its JSON without white space. Unknown parts count as empty.
+    /// Returns the number of characters of its JSON without white space. Unknown and generated parts
+    /// count as empty.
     pub(crate) fn least_size(&self) -> usize {
         let size = |text: &str| {
             2 + text.chars().filter(|c| !c.is_whitespace() && ![ANY, FIELD].contains(c)).count()
@@ -187,6 +200,7 @@ impl Part {
             total + usize::from(total > 0)
         };
         match &self.value {
+            _ if self.place.is_generated => 0,
             Value::Unknown | Value::Null => 0,
             Value::Text(text) => size(text),
             // The provider writes a list of one element as that element.

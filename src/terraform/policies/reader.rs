@@ -1,7 +1,7 @@
 //! The reading of policies from expressions, and from the blocks of `aws_iam_policy_document`.
 
 use super::part::{ANY, Entry, FIELD, Part, Place, Value};
-use crate::span::Span;
+
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{keys, unwrapped};
 use crate::terraform::model::{Declaration, SymbolKind};
@@ -44,22 +44,16 @@ fn is_splat(expression: &Expression) -> bool {
     })
 }
 
-fn place(file: usize, span: Span) -> Place {
-    Place { file, span, is_secret: false }
-}
-
 #[derive(Clone, Copy)]
 pub(super) struct Reader<'a> {
     pub(super) context: &'a TypedContext<'a>,
-    /// Whether to leave out the blocks that `dynamic` blocks generate, of which there can be none.
-    pub(super) skips_generated: bool,
 }
 
 impl Reader<'_> {
     /// Reads the policy in an argument whose value is JSON. `may_follow` allows a local value in between.
     pub(super) fn argument(self, argument: Node<'_>, may_follow: bool) -> Part {
         let module = self.context.module;
-        let whole = place(argument.file, argument.value_span());
+        let whole = Place::new(argument.file, argument.value_span());
         let tree = argument.tree().filter(|_| !argument.is_json());
         let value = tree.as_ref().map(|tree| (tree, unwrapped(tree.expression())));
         if let Some((tree, Expression::FuncCall(call))) = value
@@ -81,11 +75,7 @@ impl Reader<'_> {
             _ => {
                 let text = self.attribute(argument);
                 text.text().map(|json| {
-                    Part::of_json(
-                        json,
-                        argument.text(whole.span),
-                        Place { span: whole.span, ..text.place },
-                    )
+                    Part::of_json(json, argument.text(whole.span), text.place.at(whole.span))
                 })
             }
         }
@@ -98,14 +88,14 @@ impl Reader<'_> {
             Some(tree) => self.expression(&tree, tree.expression(), attribute.file),
             None => Part::of_type(
                 &self.context.value_of(attribute),
-                place(attribute.file, attribute.value_span()),
+                Place::new(attribute.file, attribute.value_span()),
             ),
         }
     }
 
     fn expression(self, tree: &ValueTree<'_>, expression: &Expression, file: usize) -> Part {
         let expression = unwrapped(expression);
-        let whole = place(file, tree.span_of(expression));
+        let whole = Place::new(file, tree.span_of(expression));
         let value = match expression {
             Expression::String(text) => Value::Text(text.value().clone()),
             Expression::StringTemplate(template) => self.template(tree, template, file),
@@ -116,7 +106,7 @@ impl Reader<'_> {
             Expression::Object(object) if object.len() == keys(expression).count() => {
                 let entries = keys(expression).map(|key| Entry {
                     key: key.name.to_owned(),
-                    place: place(file, tree.place(key.span)),
+                    place: Place::new(file, tree.place(key.span)),
                     value: self.expression(tree, key.value, file),
                 });
                 Value::Object(entries.collect())
@@ -155,15 +145,14 @@ impl Reader<'_> {
 
     /// Reads an `aws_iam_policy_document`. Other documents can replace its statements.
     pub(super) fn document(self, document: &Declaration) -> Part {
-        let whole = place(document.file, document.header);
+        let whole = Place::new(document.file, document.header);
         let items = self.context.sources.items(document);
         if items.iter().any(|item| item.name().starts_with("override_")) {
             return Part::unknown(whole);
         }
-        let mut statements: Vec<Part> = self
-            .blocks(&items, "statement")
+        let mut statements: Vec<Part> = blocks(&items, "statement")
             .into_iter()
-            .map(|(block, _)| self.statement(block))
+            .map(|(block, is_dynamic)| self.statement(block).generated_if(is_dynamic))
             .collect();
         statements.push(Part::unknown(whole));
         let entry = Entry {
@@ -175,7 +164,7 @@ impl Reader<'_> {
     }
 
     fn statement(self, block: Node<'_>) -> Part {
-        let whole = place(block.file, block.header());
+        let whole = Place::new(block.file, block.header());
         let items: Vec<Node<'_>> = block.items().iter().collect();
         let entry =
             |key: &str, value: Part| Entry { key: key.to_owned(), place: value.place, value };
@@ -194,9 +183,10 @@ impl Reader<'_> {
             ));
         }
         for (block_type, key) in [("principals", "Principal"), ("not_principals", "NotPrincipal")] {
-            let all = self.blocks(&items, block_type);
-            let by_type = all.iter().filter_map(|(block, _)| {
-                Some(entry(argument(*block, "type")?.constant()?, argument(*block, "identifiers")?))
+            let all = blocks(&items, block_type);
+            let by_type = all.iter().filter_map(|&(block, is_dynamic)| {
+                let identifiers = argument(block, "identifiers")?.generated_if(is_dynamic);
+                Some(entry(argument(block, "type")?.constant()?, identifiers))
             });
             if all.iter().any(|(_, is_dynamic)| !is_dynamic) {
                 entries.push(entry(key, object(by_type.collect())));
@@ -204,8 +194,7 @@ impl Reader<'_> {
                 entries.push(entry(key, Part::unknown(whole)));
             }
         }
-        let tests = self
-            .blocks(&items, "condition")
+        let tests = blocks(&items, "condition")
             .into_iter()
             .filter_map(|(block, _)| argument(block, "test"));
         let operators =
@@ -213,20 +202,19 @@ impl Reader<'_> {
         entries.push(entry("Condition", object(operators.collect())));
         object(entries)
     }
+}
 
-    /// Returns the blocks of a type among items, each with whether a `dynamic` block generates it.
-    fn blocks<'t>(self, items: &[Node<'t>], block_type: &str) -> Vec<(Node<'t>, bool)> {
-        let mut found = Vec::new();
-        for item in items {
-            if item.is(block_type) {
-                found.extend(item.blocks(0).into_iter().map(|block| (block, false)));
-            }
-            for dynamic in item.dynamic_blocks().filter(|dynamic| dynamic.label.text == block_type)
-            {
-                found.extend(dynamic.generated().map(|block| (block, true)));
-            }
+/// Returns the blocks of a type among items, each with whether a `dynamic` block generates it.
+fn blocks<'t>(items: &[Node<'t>], block_type: &str) -> Vec<(Node<'t>, bool)> {
+    let mut found = Vec::new();
+    for item in items {
+        if item.is(block_type) {
+            found.extend(item.blocks(0).into_iter().map(|block| (block, false)));
         }
-        found.retain(|(_, is_dynamic)| !(*is_dynamic && self.skips_generated));
-        found
+        for dynamic in item.dynamic_blocks().filter(|dynamic| dynamic.label.text == block_type) {
+            found.extend(dynamic.generated().map(|block| (block, true)));
+        }
     }
+
+    found
 }

@@ -45,6 +45,14 @@ pub(crate) struct Bound<'a> {
     pub(crate) member: &'a Arc<Member>,
 }
 
+impl Bound<'_> {
+    /// Returns the identity of the type of a resource, if it has one.
+    pub(crate) fn identity(self) -> Option<Arc<Member>> {
+        let is_managed = self.origin.kind == Kind::Resource;
+        self.origin.provider.get(Kind::Identity, &self.member.name).filter(|_| is_managed)
+    }
+}
+
 /// The similar name that the fix of an unknown argument suggests.
 #[derive(Clone)]
 pub(crate) struct Suggestion {
@@ -61,8 +69,17 @@ pub(crate) struct Matches {
 }
 
 impl Matches {
-    pub(crate) fn member(&self, argument: Node<'_>) -> Option<&Member> {
-        Some(&self.names.get(&NamePosition::new(argument.file, argument.name_span()))?.member)
+    fn get(&self, file: usize, name: Span) -> Option<Bound<'_>> {
+        let binding = self.names.get(&NamePosition::new(file, name))?;
+        Some(Bound { origin: &self.origins[binding.origin], member: &binding.member })
+    }
+
+    pub(crate) fn of_resource(&self, resource: &Declaration) -> Option<Bound<'_>> {
+        self.get(resource.file, resource.name).filter(|_| resource.resource().is_some())
+    }
+
+    pub(crate) fn of_argument(&self, argument: Node<'_>) -> Option<Bound<'_>> {
+        self.get(argument.file, argument.name_span())
     }
 }
 
@@ -120,19 +137,6 @@ impl<'m> Bindings<'m> {
             bindings.bind_config(block);
         }
         bindings
-    }
-
-    fn get(&self, file: usize, name: Span) -> Option<Bound<'_>> {
-        let binding = self.matches.names.get(&NamePosition::new(file, name))?;
-        Some(Bound { origin: &self.matches.origins[binding.origin], member: &binding.member })
-    }
-
-    pub(crate) fn of_resource(&self, resource: &Declaration) -> Option<Bound<'_>> {
-        self.get(resource.file, resource.name).filter(|_| resource.resource().is_some())
-    }
-
-    pub(crate) fn of_argument(&self, argument: Node<'_>) -> Option<Bound<'_>> {
-        self.get(argument.file, argument.name_span())
     }
 
     /// Returns the suggestion for an unknown argument.
@@ -245,7 +249,16 @@ impl<'m> Bindings<'m> {
     fn origin(&mut self, block: Node<'_>, definition: &Definition, name: &str) -> Option<Origin> {
         let kind = Kind::of_block(&block.name())?;
         match self.providers.schema(name) {
-            Ok(provider) => Some(Origin { provider, kind, oldest: self.providers.oldest(name) }),
+            Ok(provider) => {
+                if provider.lacks_rules() {
+                    let reason = format!(
+                        "{}: unlike the built-in schema, an export has no rules for values",
+                        provider.address()
+                    );
+                    self.omissions.add(OmissionKind::Values, &reason, None);
+                }
+                Some(Origin { provider, kind, oldest: self.providers.oldest(name) })
+            }
             Err(reason) => {
                 let address = self.module.requirements.address(name);
                 let shown = if address.is_empty() { name } else { &address };

@@ -57,14 +57,15 @@ impl Origin {
             .at_most(Severity::warning_if(self.provider.is_of_variant))
     }
 
-    /// Checks whether the version in use is the one from which the rules were learned.
-    pub(crate) fn has_exact_rules(&self) -> bool {
-        self.provider.fit == Fit::Exact
+    /// Checks whether the rules were learned from the version in use, or from one before and one after it.
+    pub(crate) fn has_certain_rules(&self) -> bool {
+        self.provider.fit <= Fit::Between
     }
 
     /// Completes the diagnostic of something that breaks a rule of the provider.
     pub(crate) fn broken_rule(&self, diagnostic: Diagnostic) -> Diagnostic {
-        self.named(diagnostic).at_most(Severity::error_if(self.has_exact_rules()))
+        with_schema(diagnostic, &self.provider.label)
+            .at_most(Severity::error_if(self.has_certain_rules()))
     }
 
     /// Completes the diagnostic of the last name in `path`, which is not one of `known`. Returns

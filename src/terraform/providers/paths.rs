@@ -3,7 +3,7 @@
 use super::Origin;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_index, unknown_attribute};
-use crate::providers::{Body, Fit, Leaf, Member, flag};
+use crate::providers::{Body, Leaf, Member, flag};
 use crate::span::Span;
 use crate::types::{Access, Collection, Marks, Step, Type};
 use hcl_edit::expr::Expression;
@@ -83,7 +83,7 @@ impl Origin {
         if is_object && (walk.has_instance_key || self.is_uncertain()) {
             return walk.result;
         }
-        let may_differ = self.is_uncertain() || (is_object && self.provider.fit == Fit::Older);
+        let may_differ = self.is_uncertain() || (is_object && self.provider.fit.is_older());
         let marks = walk.marks | Marks::DEFERRED.when(may_differ);
         Followed { instance: Some(definition.value().marked(marks)), ..walk.result }
     }

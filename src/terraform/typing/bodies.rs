@@ -250,7 +250,9 @@ impl<'m> Checker<'m> {
             let value = self.infer(id);
             self.expect(id, &value, &Type::STRING);
         }
-        self.check_items_except(block.items().iter(), &["for_each", "to", "provider", "id"]);
+        let skipped = ["for_each", "to", "provider", "id", "identity"];
+        self.check_items_except(block.items().iter(), &skipped);
+        self.check_identity(block);
     }
 
     fn check_assertions(&mut self, check: Node<'m>) {

@@ -8,7 +8,7 @@ use crate::messages::{
 };
 use crate::providers::{Member, Rules, flag};
 use crate::span::{Name, Span};
-use crate::syntax::document::Node;
+use crate::syntax::document::{Dynamic, Node};
 use crate::terraform::model::{Declaration, callers};
 use crate::terraform::providers::Origin;
 use crate::types::{Certainty, Scope, infer_constant};
@@ -28,6 +28,7 @@ enum Presence {
 /// A block that is checked.
 struct Body<'a, 'm> {
     items: &'a [Node<'m>],
+    dynamic: &'a [Dynamic<'m>],
     member: &'a Member,
     origin: &'a Origin,
     file: usize,
@@ -42,10 +43,7 @@ impl<'m> Body<'_, 'm> {
     }
 
     fn has_dynamic(&self, name: &str) -> bool {
-        self.items
-            .iter()
-            .flat_map(|item| item.dynamic_blocks())
-            .any(|dynamic| dynamic.label.text == name)
+        self.dynamic.iter().any(|dynamic| dynamic.label.text == name)
     }
 
     fn may_have(&self, name: &str) -> bool {
@@ -53,10 +51,14 @@ impl<'m> Body<'_, 'm> {
     }
 }
 
+fn dynamic_blocks<'m>(items: &[Node<'m>]) -> Vec<Dynamic<'m>> {
+    items.iter().flat_map(|item| item.dynamic_blocks()).collect()
+}
+
 impl<'m> Checker<'m> {
     /// Checks the body of a resource, and the blocks in it.
     pub(super) fn check_body_rules(&mut self, resource: &Declaration, items: &[Node<'m>]) {
-        let Some(bound) = self.bindings.of_resource(resource) else { return };
+        let Some(bound) = self.bindings.matches.of_resource(resource) else { return };
         // Overrides are in other files, and `_` holds further arguments.
         if !bound.member.contains(flag::BODY_RULES)
             || !resource.overrides.is_empty()
@@ -68,6 +70,7 @@ impl<'m> Checker<'m> {
         let origin = bound.origin.clone();
         self.check_body(&Body {
             items,
+            dynamic: &dynamic_blocks(items),
             member: &member,
             origin: &origin,
             file: resource.file,
@@ -96,12 +99,12 @@ impl<'m> Checker<'m> {
     fn check_nested(&mut self, body: &Body<'_, 'm>, member: &Member) {
         let written = body.items.iter().filter(|item| item.is(&member.name) && item.is_block());
         let written = written.flat_map(|item| item.blocks(0)).map(|block| (block, false));
-        let dynamic = body.items.iter().flat_map(|item| item.dynamic_blocks());
-        let dynamic = dynamic.filter(|dynamic| *dynamic.label.text == *member.name);
-        let generated: Vec<_> =
-            dynamic.flat_map(|dynamic| dynamic.generated().collect::<Vec<_>>()).collect();
-        for (block, is_generated) in written.chain(generated.into_iter().map(|block| (block, true)))
-        {
+        let dynamic = body.dynamic.iter().filter(|dynamic| *dynamic.label.text == *member.name);
+        let generated = dynamic.flat_map(Dynamic::generated).map(|block| (block, true));
+        for (block, is_generated) in written.chain(generated) {
+            if !self.is_in_focus(block) {
+                continue;
+            }
             let items: Vec<_> = block.items().iter().collect();
             self.in_section(self.context.section, |checker| {
                 checker.context.limit(if is_generated {
@@ -112,6 +115,7 @@ impl<'m> Checker<'m> {
                 let is_generated = is_generated || body.is_generated;
                 checker.check_body(&Body {
                     items: &items,
+                    dynamic: &dynamic_blocks(&items),
                     member,
                     header: block.header(),
                     is_generated,
@@ -209,6 +213,10 @@ impl<'m> Checker<'m> {
     /// Checks that at least one of the members is set, and with `is_exclusive` at most one.
     fn check_group(&mut self, body: &Body<'_, 'm>, group: &[String], is_exclusive: bool) {
         let written: Vec<&String> = group.iter().filter(|name| body.may_have(name)).collect();
+        let mut items = written.iter().filter_map(|name| body.item(name));
+        if self.is_planning() && !items.any(|item| self.is_in_focus(item)) {
+            return;
+        }
         let presences: Vec<Presence> =
             written.iter().map(|name| self.presence(body, name)).collect();
         if presences.iter().all(|presence| *presence == Presence::Absent) {

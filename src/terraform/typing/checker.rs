@@ -236,8 +236,9 @@ impl<'m> Checker<'m> {
         } = self;
         let finding =
             |FileDiagnostic { file, diagnostic }| Finding { file, diagnostic, only_in_root: false };
-        let schema =
-            |declaration: &Declaration| Some(Arc::clone(bindings.of_resource(declaration)?.member));
+        let schema = |declaration: &Declaration| {
+            Some(Arc::clone(bindings.matches.of_resource(declaration)?.member))
+        };
         let schemas = module.declarations.iter().map(schema).collect();
         let guarded: Vec<Areas> = guarded.into_iter().map(Areas::of).collect();
         omissions.extend(&bindings.omissions);

@@ -28,6 +28,7 @@ pub(crate) use interface::Interface;
 pub(crate) use query::{Position, type_at, type_of};
 pub(crate) use scenarios::{Scenarios, evaluated_callers, values_in_scenarios};
 
+use super::model::Declaration;
 use super::model::{Module, ModuleFile, Sources, callers};
 use super::providers::Matches;
 use crate::db::{Derived, Files};
@@ -104,7 +105,12 @@ impl Typing {
 
     /// Returns the definition of an argument by its provider, if that is known.
     pub(crate) fn argument(&self, argument: Node<'_>) -> Option<&Member> {
-        self.matches.member(argument)
+        Some(self.matches.of_argument(argument)?.member)
+    }
+
+    /// Returns the identity of the type of a resource, if its provider defines one.
+    pub(crate) fn identity(&self, resource: &Declaration) -> Option<Arc<Member>> {
+        self.matches.of_resource(resource)?.identity()
     }
 
     /// Returns the severity of an unknown name at a place. Terraform only resolves those that it looks at.

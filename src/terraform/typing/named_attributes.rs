@@ -19,7 +19,7 @@ impl<'m> Checker<'m> {
                 (self.declaration(SymbolKind::Resource, &[type_name, reference.name(0)?])?, 1)
             }
         };
-        let bound = self.bindings.of_resource(resource)?;
+        let bound = self.bindings.matches.of_resource(resource)?;
         let instances = resource.repetition.map(collection_of);
         let followed =
             bound.origin.follow(bound.member, instances, None, &reference.steps[address_steps..]);

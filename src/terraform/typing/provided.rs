@@ -8,6 +8,7 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{exposed_value, invalid_address, missing_attribute, unknown_attribute};
 use crate::providers::{Leaf, Member, flag};
 use crate::syntax::document::Node;
+use crate::terraform::address::Address;
 use crate::terraform::model::{Declaration, Repetition, SymbolKind, callers};
 use crate::terraform::providers::{Bound, Origin};
 use crate::types::{
@@ -61,14 +62,16 @@ fn is_plainly_valid(member: &Member, value: &Type) -> bool {
 impl<'m> Checker<'m> {
     /// Checks the value of an attribute, and returns whether a provider defines it.
     pub(super) fn check_provided_argument(&mut self, argument: Node<'m>) -> bool {
-        let Some(Bound { member, .. }) = self.bindings.of_argument(argument) else { return false };
+        let Some(Bound { member, .. }) = self.bindings.matches.of_argument(argument) else {
+            return false;
+        };
         let value = if accepts_literal(member, argument) {
             self.infer_unless_literal(argument)
         } else {
             self.try_infer(argument)
         };
         let Some((value, Bound { origin, member })) =
-            value.zip(self.bindings.of_argument(argument))
+            value.zip(self.bindings.matches.of_argument(argument))
         else {
             return true;
         };
@@ -142,6 +145,22 @@ impl<'m> Checker<'m> {
         }
     }
 
+    /// Checks the `identity` of an `import` block.
+    pub(super) fn check_identity(&mut self, import: Node<'m>) -> Option<()> {
+        let attribute = import.attribute("identity")?;
+        let value = self.try_infer(attribute)?;
+        let to = Address::of(import.document().text(), import.attribute("to")?.value()?)?;
+        let resource = self.bindings.matches.of_resource(self.module.symbol(&to.symbol()?)?)?;
+        let origin = resource.origin.clone();
+        for problem in conversion(attribute, &value, &resource.identity()?.constraint()).problems {
+            self.report_problem(Problem {
+                diagnostic: origin.mistake(problem.diagnostic),
+                ..problem
+            });
+        }
+        Some(())
+    }
+
     /// Withdraws the fix of an unknown argument if its value does not fit the suggested name.
     pub(super) fn check_suggested_name(&mut self, argument: Node<'m>) {
         let Some(suggestion) = self.bindings.suggestion(argument) else { return };
@@ -164,7 +183,7 @@ impl<'m> Checker<'m> {
         problems: &mut Vec<Problem>,
     ) -> Type {
         let marks = Marks::EPHEMERAL.when(resource.symbol.kind == SymbolKind::Ephemeral);
-        let Some(Bound { origin, member }) = self.bindings.of_resource(resource) else {
+        let Some(Bound { origin, member }) = self.bindings.matches.of_resource(resource) else {
             return open_object().marked(marks);
         };
         let instances = resource.repetition.filter(|_| address_steps > 0).map(collection_of);
@@ -197,7 +216,8 @@ impl<'m> Checker<'m> {
     pub(super) fn check_ignored_changes(&mut self, list: Node<'m>) {
         self.file = list.file;
         let paths = list.elements().unwrap_or_default();
-        let resource = self.context.owner.and_then(|owner| self.bindings.of_resource(owner));
+        let resource =
+            self.context.owner.and_then(|owner| self.bindings.matches.of_resource(owner));
         if paths.iter().any(|path| list.text(path.span()).trim_matches('"') == "all")
             && resource.is_none_or(|resource| resource.member.get("all").is_none())
         {

@@ -9,6 +9,7 @@ use crate::schema::types::fit::Step;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
+use crate::terraform::policies::USER_DATA;
 use crate::terraform::providers::Origin;
 use crate::text::spelled;
 use crate::types::{Certainty, Key, Marks, Problem, Shape, Type, convert, known_parts, may_equal};
@@ -100,7 +101,8 @@ impl Search<'_> {
         let is_number = member.is_number();
         let converted =
             convert(value, &if is_number { Type::NUMBER } else { Type::STRING }).ok()?;
-        let written = convert(&converted, &Type::STRING).ok()?;
+        let written =
+            if is_number { convert(&converted, &Type::STRING).ok()? } else { converted.clone() };
         let subject = Subject {
             name: &member.name,
             rules,
@@ -130,12 +132,15 @@ impl Search<'_> {
             .or_else(|| subject.check_format())
             .or_else(|| {
                 // Patterns change more often than the other rules.
-                self.origin.has_exact_rules().then(|| subject.check_pattern()).flatten()
+                self.origin.has_certain_rules().then(|| subject.check_pattern()).flatten()
             })
     }
 
     fn check_allowed(&self, subject: &Subject<'_>) -> Option<Diagnostic> {
         let Subject { name, rules, text, .. } = *subject;
+        if subject.is_constant && rules.values.iter().any(|known| known == text) {
+            return None;
+        }
         let allowed = rules.allowed();
         let is_same = |known: &String| match (subject.is_constant, rules.any_case) {
             (true, false) => known == text,
@@ -206,6 +211,10 @@ impl Subject<'_> {
         let bytes: usize = known_parts(self.text).map(str::len).sum();
         let characters: usize = known_parts(self.text).map(|part| part.chars().count()).sum();
         let limits = Some(self.rules.length).filter(|_| self.may_be_name())?;
+        // `limit-exceeded` reports this for all versions.
+        if self.name == "user_data" && limits.max == Some(f64::from(USER_DATA.max as u32)) {
+            return None;
+        }
         let length = if self.rules.in_bytes { bytes } else { characters };
         let is_too_long = limits.max.is_some_and(|max| f64::from(length as u32) > max);
         let is_too_short =

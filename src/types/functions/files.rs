@@ -154,6 +154,13 @@ impl Inference<'_> {
             let at = position(problem.diagnostic.span);
             self.fail(certainty.min(problem.certainty), invalid_template::fails(path, &at, lint));
         }
-        (!template.is_one_interpolation).then(|| Type::STRING.marked(inferred.of.marks()))
+        let result = match template.result() {
+            // A build can replace the file.
+            known if known.text().is_some() => {
+                known.clone().marked(Marks::FROM_FILE | Marks::DEFERRED)
+            }
+            unknown => unknown.clone(),
+        };
+        (!template.is_one_interpolation).then(|| result.marked(inferred.of.marks()))
     }
 }

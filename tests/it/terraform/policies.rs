@@ -48,6 +48,29 @@ fn a_policy_in_a_heredoc_is_read() {
 }
 
 #[test]
+fn a_policy_in_a_template_is_read_but_not_shown() {
+    let found = |statement: &str| {
+        let main = managed(r#"templatefile("${path.module}/policy.tftpl", { arn = "*" })"#);
+        let template = format!("{{\"Statement\": [{{\"Effect\": \"Allow\", {statement}}}]}}\n");
+        messages_of(&LINTS, &[("main.tf", &main), ("policy.tftpl", &template)])
+    };
+    assert!(found(r#""Action": "s3:GetObject", "Resource": ${jsonencode(arn)}"#).is_empty());
+    assert!(found(r#""Action": "s3:*" %{ if true }, "Resource": "*" %{ endif }"#).is_empty());
+    assert_eq!(
+        found(r#""Action": "s3:GetObjet", "Resource": "${arn}""#),
+        ["IAM has no action `…`"]
+    );
+}
+
+#[test]
+fn user_data_in_a_template_is_measured_once() {
+    let main = "resource \"aws_instance\" \"a\" {\n  user_data = templatefile(\"${path.module}/a.sh\", { a = 1 })\n}\n";
+    let template = "echo ${a}\n".to_owned() + &"# comment\n".repeat(1_700);
+    let lints = ["limit-exceeded", "out-of-bounds"];
+    assert_eq!(messages_of(&lints, &[("main.tf", main), ("a.sh", &template)]).len(), 1);
+}
+
+#[test]
 fn only_statements_that_certainly_exist_count_for_the_size() {
     let with_buckets = |count: usize, start: &str, end: &str| {
         // The provider removes the repetitions.

@@ -67,11 +67,71 @@ fn rules_that_are_not_in_the_schema_are_checked() {
 }
 
 #[test]
-fn a_rule_of_another_version_is_a_warning_and_new_values_are_accepted() {
+fn a_rule_is_an_error_if_the_version_certainly_has_it() {
     let text = "resource \"aws_vpc\" \"a\" { instance_tenancy = \"dedicatd\" }\n\
         resource \"aws_vpc\" \"b\" { instance_tenancy = \"shared\" }\n";
-    for (version, expected) in [("6.46.0", "1e 2e"), ("6.3.0", "1w 2w"), ("~> 6.0", "1w")] {
+    for (version, expected) in [
+        ("6.46.0", "1e 2e"),
+        ("6.3.0", "1e 2e"),
+        ("~> 4.0", "1e 2e"),
+        ("5.1.0", "1w 2w"),
+        ("~> 6.0", "1w"),
+    ] {
         assert_eq!(levels(&pinned(version, text), &[]), expected, "{version}");
+    }
+}
+
+#[test]
+fn each_release_of_the_three_clouds_has_rules() {
+    let page = include_str!("../../../docs/providers.md");
+    for line in include_str!("../../../src/providers/releases.txt").lines() {
+        let (name, versions) = line.split_once(' ').unwrap();
+        let row = format!("| `{name}` | {} |", versions.replace(' ', ", "));
+        assert!(page.contains(&row), "run `.ci/generate`: the manual lacks {row}");
+        let (resource, argument) = match name {
+            "aws" => ("aws_vpc", "instance_tenancy"),
+            "azurerm" => ("azurerm_public_ip", "allocation_method"),
+            "google" => ("google_compute_address", "address_type"),
+            _ => continue,
+        };
+        let text = format!("resource \"{resource}\" \"a\" {{ {argument} = \"wrong\" }}\n");
+        for version in versions.split(' ') {
+            let pin = requiring(&format!("hashicorp/{name}"), version);
+            let dir = TestDir::new(&[("main.tf", &text), ("versions.tf", &pin)]);
+            assert!(lint(&dir, &[]).contains("error[value-not-permitted]"), "{name} {version}");
+        }
+    }
+}
+
+#[test]
+fn a_value_that_only_one_of_two_releases_rejects_is_accepted() {
+    let text = "resource \"aws_lambda_function\" \"a\" {\n  function_name = \"a\"\n  \
+        role = \"arn:aws:iam::123456789012:role/a\"\n  filename = \"a.zip\"\n  \
+        runtime = \"nodejs22.x\"\n}\n";
+    for (version, expected) in [("4.67.0", "5e"), ("5.50.0", ""), ("5.100.0", "")] {
+        assert_eq!(levels(&pinned(version, text), &[]), expected, "{version}");
+    }
+}
+
+#[test]
+fn an_id_can_only_be_set_where_the_provider_takes_it() {
+    let text = "resource \"aws_vpc\" \"a\" { id = \"vpc-1\" }\ndata \"aws_vpc\" \"a\" { id = \"vpc-1\" }\n";
+    assert_eq!(levels(&pinned("6.46.0", text), &[]), "1e");
+}
+
+#[test]
+fn the_identity_of_an_import_has_the_attributes_of_its_type() {
+    for (identity, expected) in [
+        (r#"{ bucket = "a", region = "eu-west-1" }"#, ""),
+        (r#"{ region = "eu-west-1" }"#, "4e"),
+        (r#"{ bucket = ["a"] }"#, "4e"),
+        (r#"{ bucket = "a", regoin = "eu-west-1" }"#, "4w"),
+    ] {
+        let text = format!(
+            "resource \"aws_s3_bucket\" \"a\" {{}}\n\
+             import {{\n  to = aws_s3_bucket.a\n  identity = {identity}\n}}\n"
+        );
+        assert_eq!(levels(&pinned("6.46.0", &text), &[]), expected, "{identity}");
     }
 }
 
@@ -292,6 +352,14 @@ fn exports_take_precedence() {
     dir.write("rf-lint.toml", "terraform.builtin-providers = false\n");
     assert_eq!(levels(&dir, &[]), "");
     assert_eq!(levels(&dir, &["--provider-schemas", "export.json"]), "2e 4e");
+}
+
+#[test]
+fn an_export_that_replaces_rules_is_listed() {
+    let listed =
+        |main: &str| exported(main).rf(&["lint", "--format", "json"]).out.contains("no rules");
+    assert!(listed(PROBE));
+    assert!(!listed("resource \"shop_item\" \"a\" {}\n"));
 }
 
 #[test]

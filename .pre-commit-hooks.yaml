@@ -1,8 +1,16 @@
 # Hooks for https://pre-commit.com. They accept any number of files, and process them in one run. Files
-# that `exclude` in rf-lint.toml names are skipped. The lint hooks also get templates and data files,
-# and check the modules that read them.
+# that `exclude` in rf-lint.toml names are skipped. Those that check the code also get templates and
+# data files, and check the modules that read them.
 
 # These install the wheel that pyproject.toml requires.
+- id: rf-check-wheel
+  name: rf check
+  description: Check the format and the code of HCL files
+  entry: rf check --affected --force-exclude
+  language: python
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt)$
+  types: [text]
+  require_serial: true
 - id: rf-fmt-wheel
   name: rf fmt
   description: Format HCL files
@@ -21,6 +29,14 @@
   require_serial: true
 
 # These compile the program.
+- id: rf-check
+  name: rf check
+  description: Check the format and the code of HCL files
+  entry: rf check --affected --force-exclude
+  language: rust
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt)$
+  types: [text]
+  require_serial: true
 - id: rf-fmt
   name: rf fmt
   description: Format HCL files

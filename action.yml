@@ -12,9 +12,7 @@ inputs:
     description: Whether to check the format too, "true" or "false"
     default: "true"
   args:
-    description: >-
-      Additional arguments of `rf lint`, such as `-D warnings --report sarif=rf.sarif`.
-      `--config` and `--no-config` also apply to the format check.
+    description: Additional arguments of `rf check`, such as `-D warnings --report sarif=rf.sarif`
     default: ""
   working-directory:
     description: The directory to run in

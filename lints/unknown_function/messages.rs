@@ -20,3 +20,9 @@ pub(crate) fn undeclared_provider(span: Span, name: &str) -> Diagnostic {
     let message = format!("unknown provider `{name}` in the name of a function");
     Diagnostic::new(NAME, span, message).help("add it to `required_providers`")
 }
+
+/// Reports a call in a custom lint whose result would never be known.
+pub(crate) fn not_evaluated(span: Span, name: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("`rf` does not evaluate `{name}`"))
+        .help("the condition would never be known; use another function")
+}

@@ -3,6 +3,7 @@
 //! A language implements [`Analyzer`]. It gets the [`Passes`] of the enabled lints, and everything else
 //! from above, through [`Engine`]. So it imports neither the lints nor the other languages.
 
+pub(crate) mod custom;
 pub(crate) mod cycles;
 pub(crate) mod editor;
 mod options;
@@ -44,6 +45,11 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
 
     /// Checks whether units read the syntax of their files, and not only [`FileReport::summary`].
     fn needs_syntax(&self) -> bool {
+        true
+    }
+
+    /// Checks whether the check of a unit runs the custom lints, with the values that it infers.
+    fn runs_custom_lints(&self) -> bool {
         true
     }
 

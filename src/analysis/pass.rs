@@ -1,5 +1,6 @@
 //! Passes: the functions with which lints find something, and which only run if the lint is enabled.
 
+use super::custom::CustomLint;
 use super::{LintOptions, Options};
 use crate::config::OptionEntry;
 use crate::db::{Derived, Files};
@@ -10,6 +11,7 @@ use crate::syntax::document::Document;
 use std::any::Any;
 use std::panic::RefUnwindSafe;
 use std::path::Path;
+use std::sync::Arc;
 
 /// A function of a lint. Its type says what it gets, and so which part of the engine runs it.
 pub(crate) trait Pass: Any + Sync + RefUnwindSafe {
@@ -52,6 +54,10 @@ pub(crate) struct BuiltInLint {
 pub(crate) struct Passes {
     pub(crate) enabled: Vec<EnabledPass>,
     pub(crate) options: Options,
+    /// The custom lints that may be enabled for any file with the same configuration.
+    pub(crate) custom: Vec<Arc<CustomLint>>,
+    /// The names of all custom lints of the configuration.
+    pub(crate) custom_names: Vec<&'static str>,
     /// The enabled lints that analyzers report themselves.
     pub(crate) built_in: Vec<BuiltInLint>,
     /// Checks whether the lint with a name is for files of any language.

@@ -2,7 +2,7 @@
 //! values. Any change of how it is computed needs a new version of the file.
 
 use crate::diagnostic::{Diagnostic, Level};
-use crate::lint::Declaration;
+use crate::lint::is_syntax_error;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::json;
@@ -39,7 +39,9 @@ impl Key {
     ) -> Vec<Option<Self>> {
         let mut bodies = HashMap::default();
         let key = |(_, found): &(Level, Diagnostic)| {
-            let lint = Declaration::named(found.lint).filter(|lint| !lint.fixed_level)?;
+            if is_syntax_error(found) {
+                return None;
+            }
             let Span { start, end } = found.span;
             let secret = sensitive.iter().find(|secret| secret.end > start);
             let visible = secret.map_or(u32::MAX, |secret| secret.start);
@@ -55,7 +57,7 @@ impl Key {
                 names.flat_map(|name| std::iter::once('.').chain(text[name.range()].chars()));
             Some(Self {
                 item: item.skip(1).take(MAX_LENGTH).collect(),
-                lint: lint.name.to_owned(),
+                lint: found.lint.to_owned(),
                 source: hash(text.get(start as usize..end.min(visible) as usize).unwrap_or("")),
                 message: hash(&found.message),
             })

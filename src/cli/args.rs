@@ -2,8 +2,10 @@
 
 use super::reports::{self, Wanted};
 use super::{graph, migrate, providers};
+use crate::config::{Globs, Located};
 use crate::lint::Level;
-use crate::report::Format;
+use crate::report::OutputFormat;
+use crate::span::Span;
 use clap::{ArgGroup, ArgMatches, Args, Parser, Subcommand, ValueEnum};
 use std::path::PathBuf;
 
@@ -13,6 +15,13 @@ Exit statuses:
   1  an error, or a file that is not formatted or invalid
   2  invalid arguments or configuration
   4  a file could not be read or written; other files were still processed";
+
+const CHECK_EXAMPLES: &str = "\
+Examples:
+  rf check                  report diagnostics and files that are not formatted
+  rf check --fix            apply safe fixes, and then format
+  rf check --diff           show what --fix would change
+  rf check --format github  annotate a pull request";
 
 const FMT_EXAMPLES: &str = "\
 Examples:
@@ -63,8 +72,12 @@ pub(super) struct Cli {
 
 #[derive(Subcommand, Debug)]
 pub(super) enum Command {
+    /// Check the format of HCL files and lint them; with --fix, fix and then format them
+    #[command(after_help = STATUSES, after_long_help = format!("{CHECK_EXAMPLES}\n\n{STATUSES}"))]
+    Check(LintArgs),
     /// Format HCL files
     #[command(after_help = STATUSES, after_long_help = format!("{FMT_EXAMPLES}\n\n{STATUSES}"))]
+    #[command(visible_alias = "format")]
     Fmt(FmtArgs),
     /// Check HCL files, and fix problems with --fix
     #[command(after_help = STATUSES, after_long_help = format!("{LINT_EXAMPLES}\n\n{STATUSES}"))]
@@ -84,7 +97,7 @@ pub(super) enum Command {
     /// Check, document, infer or bundle schemas
     #[command(after_long_help = format!("{SCHEMA_EXAMPLES}\n\n{STATUSES}"))]
     Schema(SchemaArgs),
-    /// Create an rf-lint.toml with all settings and their defaults
+    /// Create an rf-lint.toml with all settings and their defaults, or one that extends that above
     Init(InitArgs),
     /// Start the language server for editors
     ///
@@ -128,6 +141,12 @@ pub(super) struct FileArgs {
     /// file, but reports nothing in them.
     #[arg(long)]
     pub(super) no_ignore: bool,
+
+    /// Skip these files and directories, besides those of `exclude`; can be repeated
+    ///
+    /// The glob is relative to the current directory, as in `examples` or `**/test`.
+    #[arg(long, value_name = "GLOB", value_parser = glob)]
+    pub(super) exclude: Vec<Globs>,
 
     /// Apply `exclude` also to files that are named on the command line
     ///
@@ -248,7 +267,7 @@ pub(super) struct LintArgs {
 
     /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "text")]
-    pub(super) format: Format,
+    pub(super) format: OutputFormat,
 
     /// Also write the diagnostics to a file; can be repeated
     ///
@@ -272,6 +291,14 @@ pub(super) struct LintArgs {
     /// Print the number of diagnostics for each lint instead of the diagnostics
     #[arg(long, conflicts_with = "format")]
     pub(super) statistics: bool,
+
+    /// Show all warnings on a terminal, and not only ten of each lint
+    #[arg(long)]
+    pub(super) show_all: bool,
+
+    /// Print the language, the configuration and the levels of a file, or why it is skipped
+    #[arg(long, value_name = "PATH", conflicts_with_all = ["paths", "repair", "format", "write_baseline"])]
+    pub(super) show_settings: Option<PathBuf>,
 
     /// Exit with status 1 if there are more than N warnings
     #[arg(long, value_name = "N")]
@@ -315,7 +342,7 @@ pub(super) enum SchemaCommand {
 
         /// Output format
         #[arg(long, value_name = "FORMAT", default_value = "text")]
-        format: Format,
+        format: OutputFormat,
     },
     /// Write the reference of a schema as Markdown
     Docs {
@@ -367,6 +394,13 @@ pub(super) enum TableFormat {
     Markdown,
     /// A JSON array
     Json,
+}
+
+fn glob(pattern: &str) -> Result<Globs, String> {
+    let located = Located { value: pattern.to_owned(), span: Span::default() };
+    Globs::for_exclusion(vec![located]).map_err(|mut faults| {
+        faults.swap_remove(0).value.replace("the directory of this file", "the current directory")
+    })
 }
 
 /// Returns the levels of -A, -W and -D in the order of the command line.

@@ -1,6 +1,6 @@
 //! The directories that the paths in reports for other services are relative to.
 
-use crate::report::{Format, Root};
+use crate::report::{OutputFormat, Root};
 use crate::source::absolute;
 use std::collections::HashSet;
 use std::fs;
@@ -11,11 +11,12 @@ use std::path::{Path, PathBuf};
 /// It is the root of the repository of each file. Without a repository, it is the checkout directory
 /// of the CI service if that is known, and otherwise the current directory.
 pub(super) fn root<'p>(
-    mut formats: impl Iterator<Item = Format>,
+    mut formats: impl Iterator<Item = OutputFormat>,
     paths: impl Iterator<Item = &'p Path>,
 ) -> Root {
-    let needs_root =
-        formats.any(|format| !matches!(format, Format::Text | Format::Concise | Format::Json));
+    let needs_root = formats.any(|format| {
+        !matches!(format, OutputFormat::Text | OutputFormat::Concise | OutputFormat::Json)
+    });
     let Some(here) = needs_root.then(std::env::current_dir).and_then(Result::ok) else {
         return Root::default();
     };

@@ -1,12 +1,14 @@
 //! `rf explain`: prints the page of a lint or a code.
 
 use super::args::{Color, ExplainArgs};
+use super::files;
 use super::output::Output;
 use super::status::Status;
 use crate::lint::Declaration;
 use crate::lints;
+use crate::project::RunOptions;
 use crate::project::discovery_error::CODE_PAGES;
-use crate::report::unchecked;
+use crate::report::page_of;
 use crate::rootform::run_time_codes;
 use crate::suggest::{did_you_mean, similar_name};
 
@@ -25,11 +27,11 @@ pub(super) fn run(args: &ExplainArgs) -> Status {
     };
     if found.is_empty() {
         let page = code_pages().find(|(known, _)| *known == code).map(|(_, page)| page);
-        let Some(page) = page.as_deref().or_else(|| unchecked::page(name)) else {
-            output.error(&unknown(name));
-            return output.finish(Status::Usage);
-        };
-        output.print(page);
+        let page = page.or_else(|| page_of(name).map(str::to_owned));
+        match page.map_or_else(|| custom_page(name, &mut output), Ok) {
+            Ok(page) => output.print_content(page.as_bytes()),
+            Err(status) => return output.finish(status),
+        }
     }
     for (n, lint) in found.iter().enumerate() {
         if n > 0 {
@@ -46,6 +48,15 @@ pub(super) fn run(args: &ExplainArgs) -> Status {
     output.finish(Status::Success)
 }
 
+/// Returns the page of a custom lint of the current directory, or reports that the name is unknown.
+fn custom_page(name: &str, output: &mut Output) -> Result<String, Status> {
+    let custom = files::custom_lints(RunOptions::default(), output)?;
+    custom.iter().find(|lint| lint.name == name).map(|lint| lint.page()).ok_or_else(|| {
+        output.error(&unknown(name, custom.iter().map(|lint| lint.name)));
+        Status::Usage
+    })
+}
+
 /// Returns the codes that belong to no lint, with their pages.
 fn code_pages() -> impl Iterator<Item = (&'static str, String)> {
     CODE_PAGES
@@ -54,10 +65,11 @@ fn code_pages() -> impl Iterator<Item = (&'static str, String)> {
         .chain(run_time_codes::pages())
 }
 
-fn unknown(name: &str) -> String {
+fn unknown(name: &str, custom: impl Iterator<Item = &'static str>) -> String {
     let names =
         lints::CATALOGUE.iter().flat_map(|lint| std::iter::once(&lint.name).chain(lint.codes));
-    let mut names: Vec<&str> = names.copied().chain(code_pages().map(|(code, _)| code)).collect();
+    let mut names: Vec<&str> =
+        names.copied().chain(code_pages().map(|(code, _)| code)).chain(custom).collect();
     names.sort_unstable();
     names.dedup();
     let upper = name.to_ascii_uppercase();

@@ -4,12 +4,14 @@ use super::args::FileArgs;
 use super::output::Output;
 use super::progress::Progress;
 use super::status::Status;
-use crate::config::{ConfigChoice, ConfigError};
+use crate::analysis::custom::CustomLint;
+use crate::config::{ConfigChoice, ConfigError, Globs};
 use crate::lint::Level;
-use crate::project::{OpenError, Overrides, Problem, Project, SkippedFile, Stdin};
+use crate::project::{OpenError, Overrides, Problem, Project, RunOptions, SkippedFile, Stdin};
 use crate::report::unchecked::Unchecked;
 use crate::report::{self, LabeledSpan};
 use std::path::Path;
+use std::sync::Arc;
 
 /// Maximum number of errors in the configuration that are shown, each with its lines.
 const MAX_CONFIG_ERRORS: usize = 100;
@@ -25,8 +27,10 @@ pub(super) enum Input {
 }
 
 /// Returns the options that apply to all files.
-pub(super) fn overrides(args: &FileArgs) -> Overrides {
-    Overrides {
+pub(super) fn options(args: &FileArgs) -> RunOptions {
+    let mut exclude = Globs::default();
+    args.exclude.iter().for_each(|globs| exclude.append(globs.clone()));
+    let overrides = Overrides {
         config: match &args.config {
             Some(path) => ConfigChoice::File(path.clone()),
             None if args.no_config => ConfigChoice::None,
@@ -36,7 +40,8 @@ pub(super) fn overrides(args: &FileArgs) -> Overrides {
         force_exclude: args.force_exclude,
         threads: args.jobs,
         ..Overrides::default()
-    }
+    };
+    RunOptions { overrides, exclude, checks_format: false }
 }
 
 /// What the paths on the command line are.
@@ -52,11 +57,11 @@ pub(super) enum Paths {
 pub(super) fn open(
     args: &FileArgs,
     paths: Paths,
-    overrides: Overrides,
+    options: RunOptions,
     output: &mut Output,
 ) -> Result<Input, Status> {
     if is_stdin(args, output)? {
-        let opened = Project::open_stdin(args.stdin_filename.as_deref(), overrides);
+        let opened = Project::open_stdin_with(args.stdin_filename.as_deref(), options);
         return match opened {
             Ok(Stdin::Project(project)) => Ok(Input::Stdin(project)),
             Ok(Stdin::Excluded(bytes)) => Ok(Input::Excluded(bytes)),
@@ -67,10 +72,10 @@ pub(super) fn open(
             Err(error) => Err(report_open_error(&error, output)),
         };
     }
-    let progress = Progress::start(0, &std::sync::Arc::default());
+    let progress = Progress::start(0, &Arc::default());
     let opened = match paths {
-        Paths::Requested => Project::open(&args.paths, overrides),
-        Paths::Changed => Project::open_changed(&args.paths, overrides),
+        Paths::Requested => Project::open_with(&args.paths, options),
+        Paths::Changed => Project::open_changed(&args.paths, options),
     };
     drop(progress);
     let project = opened.map_err(|errors| report_open_error(&OpenError::Config(errors), output))?;
@@ -84,6 +89,15 @@ pub(super) fn open(
         }
     }
     Ok(Input::Files(Box::new(project)))
+}
+
+/// Returns the custom lints of the current directory. On failure, returns the exit status.
+pub(super) fn custom_lints(
+    options: RunOptions,
+    output: &mut Output,
+) -> Result<Vec<Arc<CustomLint>>, Status> {
+    Project::custom_lints_here(options)
+        .map_err(|errors| report_open_error(&OpenError::Config(errors), output))
 }
 
 /// Runs `work` on a project, and shows a progress bar if it takes long.

@@ -38,7 +38,7 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
     let status = match files::open(
         &args.files,
         Paths::Requested,
-        files::overrides(&args.files),
+        files::options(&args.files),
         &mut output,
     ) {
         Ok(Input::Files(mut project)) => {

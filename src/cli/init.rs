@@ -1,10 +1,10 @@
 //! `rf init`: writes an `rf-lint.toml` with every setting, its default and a comment, or prints the
-//! JSON Schema of this file.
+//! JSON Schema of this file. Below another configuration, the new one only extends that.
 
 use super::args::{Color, InitArgs};
 use super::output::Output;
 use super::status::Status;
-use super::tflint;
+use super::tflint::{self, Converted};
 use crate::config::{EXAMPLE, FILE_NAME, Leveled, json_schema};
 use crate::lint::{Declaration, Group, known_names};
 use crate::lints::renamed;
@@ -21,20 +21,34 @@ pub(super) fn run(args: &InitArgs) -> Status {
         output.print(format!("{:#}\n", json_schema(&leveled())));
         return output.finish(Status::Success);
     }
-    let converted = Path::new(tflint::FILE_NAME).exists().then(tflint::convert);
-    let text = if let Some(Ok((text, _))) = &converted { text.as_str() } else { EXAMPLE };
+    let converted = tflint::file_in(Path::new("")).map(|path| (tflint::convert(&path), path));
+    let levels = match &converted {
+        Some((Ok(Converted { levels, .. }), path)) => {
+            format!("# Converted from `{}`.\n{levels}", path.display())
+        }
+        _ => String::new(),
+    };
+    let above = configuration_above();
+    let text = match &above {
+        Some(path) => extending(path, &levels),
+        None if levels.is_empty() => EXAMPLE.to_owned(),
+        None => EXAMPLE.replacen("\n[link]", &format!("\n{levels}\n[link]"), 1),
+    };
     let written = write_whole(Path::new(FILE_NAME), false, |f| f.write_all(text.as_bytes()));
     let status = match written {
         Ok(()) => {
+            if let Some(path) = above {
+                output.note(&format!("the new configuration extends `{path}`"));
+            }
             match converted {
-                Some(Ok((_, skipped))) => {
-                    output.note(&format!("converted `{}`", tflint::FILE_NAME));
+                Some((Ok(Converted { skipped, .. }), path)) => {
+                    output.note(&format!("converted `{}`", path.display()));
                     for name in skipped {
                         output.warning(&format!("cannot convert `{name}`"));
                     }
                 }
-                Some(Err(reason)) => {
-                    output.warning(&format!("cannot convert `{}`: {reason}", tflint::FILE_NAME));
+                Some((Err(reason), path)) => {
+                    output.warning(&format!("cannot convert `{}`: {reason}", path.display()));
                     output.note(&format!("wrote the defaults; to try again, remove `{FILE_NAME}`"));
                 }
                 None => {}
@@ -57,6 +71,28 @@ pub(super) fn run(args: &InitArgs) -> Status {
         }
     };
     output.finish(status)
+}
+
+/// Returns the relative path of the configuration that applies to the current directory from above.
+fn configuration_above() -> Option<String> {
+    let current = std::env::current_dir().ok()?;
+    for (depth, directory) in current.ancestors().enumerate() {
+        if depth > 0 && directory.join(FILE_NAME).exists() {
+            return Some("../".repeat(depth) + FILE_NAME);
+        }
+        if directory.join(".git").exists() {
+            break;
+        }
+    }
+    None
+}
+
+/// Returns a configuration that extends the one at `path`. The defaults would replace its settings.
+fn extending(path: &str, levels: &str) -> String {
+    format!(
+        "# The settings of the following file apply here too, unless this one changes them.\n\
+         extend = \"{path}\"\n\n[lints]\n{levels}"
+    )
 }
 
 /// Returns the lints, groups and other names whose level can be set, with their descriptions.

@@ -1,4 +1,4 @@
-//! `rf lint`: reports what the lints find, and fixes it.
+//! `rf lint` and `rf check`: report what the lints find, and fix it.
 
 use super::args::LintArgs;
 use super::diff::unified;
@@ -7,19 +7,24 @@ use super::output::Output;
 use super::reports::Reports;
 use super::statistics::Statistics;
 use super::status::Status;
-use super::{checkout, tflint};
+use super::summary::Summary;
+use super::{checkout, settings, tflint};
 use crate::edit::Safety;
-use crate::lint::{Level, LevelError, Selection, known_names};
+use crate::lint::{Level, Selection, known_names};
 use crate::messages::skipped_file;
-use crate::omission::Omission;
-use crate::project::{FileDiagnostics, Fixes, LintOverrides, Overrides, Project};
+use crate::project::{Change, FileDiagnostics, Fixes, LintOverrides, Project, RunOptions};
+use crate::report::order::{by_importance, limit_warnings};
 use crate::report::unchecked::Unchecked;
-use crate::report::{Counts, FileReport, Format, Reporter, Root, omissions};
+use crate::report::{FileReport, OutputFormat, Reporter, Root};
 use crate::source::raw_bytes::encode;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{counted, grouped, quoted};
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
+use std::slice;
+
+/// Maximum number of warnings of each lint that a terminal shows.
+const MAX_SHOWN_WARNINGS: usize = 10;
 
 /// Number of files whose diagnostics are rendered in parallel before they are printed.
 const BATCH: usize = 512;
@@ -40,37 +45,67 @@ enum Mode {
     Diff,
 }
 
-/// Runs the command. `levels` are those of the command line, in order.
-pub(super) fn run(args: &LintArgs, levels: Vec<(String, Level)>) -> Status {
+/// Runs the command. `levels` are those of the command line, in order. `rf check` also `checks_format`.
+pub(super) fn run(args: &LintArgs, levels: Vec<(String, Level)>, checks_format: bool) -> Status {
     let mut output = Output::new(args.files.color);
-    let status = match open(args, levels, &mut output) {
-        Ok(input) => lint(args, input, &mut output),
-        Err(status) => status,
-    };
-    output.finish(status)
+    let status = options(args, levels, checks_format, &mut output).and_then(|options| {
+        if let Some(path) = &args.show_settings {
+            return settings::show(path, options, &mut output);
+        }
+        let input = open(args, options, &mut output)?;
+        Ok(lint(args, input, &mut output))
+    });
+    output.finish(status.unwrap_or_else(|status| status))
 }
 
-fn open(
+fn options(
     args: &LintArgs,
     levels: Vec<(String, Level)>,
+    checks_format: bool,
     output: &mut Output,
-) -> Result<Input, Status> {
-    let mut refuse = |error: &LevelError, known: &[&str]| {
-        output.error(&unknown_name(error, known));
-        Status::Usage
+) -> Result<RunOptions, Status> {
+    let mut options = RunOptions { checks_format, ..files::options(&args.files) };
+    options.overrides.lints =
+        LintOverrides::with_custom(levels, args.select.clone(), args.ignore.clone()).map_err(
+            |error| {
+                output.error(&error.to_string());
+                Status::Usage
+            },
+        )?;
+    options.overrides.schema.clone_from(&args.schema);
+    options.overrides.strict_schemas = args.strict_schemas;
+    Ok(options)
+}
+
+/// Reports the first name on the command line that neither a built-in lint nor a custom one has.
+fn check_names(args: &LintArgs, input: &Input, output: &mut Output) -> Result<(), Status> {
+    let selected = args.select.iter().chain(&args.ignore).filter(|name| !Selection::is_known(name));
+    let leveled = args.allow.iter().chain(&args.warn).chain(&args.deny);
+    let mut others = selected
+        .chain(leveled.filter(|name| *name != "warnings" && !Selection::is_known(name)))
+        .peekable();
+    if others.peek().is_none() {
+        return Ok(());
+    }
+    let mut custom = files::custom_lints(files::options(&args.files), output)?;
+    if let Input::Files(project) | Input::Stdin(project) = input {
+        custom.extend(project.custom_lints());
+    }
+    let Some(name) = others.find(|name| custom.iter().all(|lint| lint.name != *name)) else {
+        return Ok(());
     };
-    let selection = Selection::new(&args.select, &args.ignore)
-        .map_err(|error| refuse(&error, &Selection::known_names().collect::<Vec<_>>()))?;
-    let lints = LintOverrides::new(levels, selection)
-        .map_err(|error| refuse(&error, &known_names().collect::<Vec<_>>()))?;
-    let overrides = Overrides {
-        lints,
-        schema: args.schema.clone(),
-        strict_schemas: args.strict_schemas,
-        ..files::overrides(&args.files)
-    };
+    let known = known_names().chain(custom.iter().map(|lint| lint.name));
+    let known: Vec<&str> = known.filter(|known| known != name).collect();
+    let help = similar_name(name, &known)
+        .map_or("run `rf lints` to list all of them".to_owned(), did_you_mean);
+    output.error(&format!("unknown lint or group `{name}`; {help}"));
+    Err(Status::Usage)
+}
+
+fn open(args: &LintArgs, options: RunOptions, output: &mut Output) -> Result<Input, Status> {
     let paths = if args.affected { Paths::Changed } else { Paths::Requested };
-    let input = files::open(&args.files, paths, overrides, output)?;
+    let input = files::open(&args.files, paths, options, output)?;
+    check_names(args, &input, output)?;
     let mut input = args.providers.apply(input, output)?;
     if args.write_baseline && !matches!(input, Input::Files(_)) {
         output.error("`--write-baseline` cannot be combined with standard input");
@@ -141,57 +176,37 @@ fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
     status
 }
 
-/// Returns the message for an invalid name on the command line, with a suggestion from `known`.
-fn unknown_name(error: &LevelError, known: &[&str]) -> String {
-    let suggestion = match error {
-        LevelError::Unknown(name) => similar_name(name, known),
-        LevelError::Fixed(_) => return error.to_string(),
-    };
-    match suggestion {
-        Some(near) => format!("{error}; {}", did_you_mean(near)),
-        None => format!("{error}; run `rf lints` to list all of them"),
-    }
-}
-
 /// Prints and counts the diagnostics of a run.
 struct Report {
     reporter: Reporter,
-    format: Format,
+    format: OutputFormat,
     /// The files of `--report`.
     files: Reports,
     mode: Mode,
     /// The table of `--statistics`, which replaces the diagnostics.
     statistics: Option<Statistics>,
-    counts: Counts,
-    /// The entries for files that were not checked, which `--max-warnings` does not count.
-    unchecked: Counts,
-    omissions: Vec<(PathBuf, Omission)>,
-    fixed: usize,
-    /// The numbers of hidden diagnostics and of fixed entries of the baseline.
-    baseline: (usize, usize),
-    /// The number of checked files.
-    checked: usize,
-    /// Whether there were files and all of them could be read.
-    all_read: bool,
+    /// Whether only some warnings of each lint are printed.
+    is_abridged: bool,
+    summary: Summary,
 }
 
 impl Report {
     fn new(args: &LintArgs, mode: Mode, files: Reports, root: Root, output: &Output) -> Self {
         // Standard output only contains the fixed text.
         let style = if mode == Mode::Print { output.error_style() } else { output.style };
+        let is_for_people = matches!(args.format, OutputFormat::Text | OutputFormat::Concise);
         Self {
-            reporter: Reporter::new(args.format, style).rooted(root),
+            reporter: Reporter::of(args.format, style).rooted(root),
+            format: args.format,
             files,
             mode,
             statistics: args.statistics.then(Statistics::default),
-            counts: Counts::default(),
-            unchecked: Counts::default(),
-            format: args.format,
-            omissions: Vec::new(),
-            fixed: 0,
-            baseline: (0, 0),
-            checked: 0,
-            all_read: false,
+            is_abridged: output.is_terminal() && !args.show_all,
+            summary: Summary {
+                is_dry_run: mode == Mode::Diff,
+                has_hints: is_for_people && !args.statistics && mode != Mode::Diff,
+                ..Summary::default()
+            },
         }
     }
 
@@ -202,12 +217,15 @@ impl Report {
         let found = project.problems().len();
         if self.mode != Mode::Report {
             let mut fixes = with_progress(project, |project| project.fix(allowed));
+            let formatted = project.format_after(&mut fixes);
             if self.mode == Mode::Write {
                 for error in project.write(&mut fixes) {
                     output.error(&error.to_string());
                     status = Status::Io;
                 }
             }
+            let is_formatted = |change: &&Change| formatted.contains(&change.path);
+            self.summary.formatted = fixes.changes.iter().filter(is_formatted).count();
             status = status.max(self.fixes(&fixes, output));
         }
         if self.mode == Mode::Print {
@@ -230,8 +248,8 @@ impl Report {
             }
         }
         unchecked.extend(project.other_formats().map(|(path, _)| path));
-        self.checked = project.paths().filter(|path| !unchecked.contains(path)).count();
-        self.all_read = self.checked > 0 && status != Status::Io;
+        self.summary.checked = project.paths().filter(|path| !unchecked.contains(path)).count();
+        self.summary.all_read = self.summary.checked > 0 && status != Status::Io;
         if args.write_baseline {
             for result in project.write_baselines() {
                 match result {
@@ -244,17 +262,14 @@ impl Report {
             }
         }
         let comparison = project.compare_baselines();
-        self.baseline = (comparison.hidden, comparison.fixed);
-        self.omissions = project.omissions();
+        self.summary.baseline = (comparison.hidden, comparison.fixed);
+        self.summary.omissions = project.omissions();
         status = status.max(self.skipped(project, output));
         let is_checked = |file: &FileDiagnostics<'_>| {
             file.diagnostics.iter().all(|(_, found)| found.lint != skipped_file::NAME)
         };
-        for files in project.diagnostics().filter(is_checked).collect::<Vec<_>>().chunks_mut(BATCH)
-        {
-            self.batch(files, project, output);
-        }
-        if self.counts.errors > 0 { status.max(Status::Diagnostics) } else { status }
+        self.diagnostics(project.diagnostics().filter(is_checked).collect(), project, output);
+        if self.summary.counts.errors > 0 { status.max(Status::Diagnostics) } else { status }
     }
 
     /// Reports the files that are not HCL 2.
@@ -267,7 +282,7 @@ impl Report {
                 output,
             );
             if file.skip.level == Level::Deny {
-                self.all_read = false;
+                self.summary.all_read = false;
                 status = Status::Diagnostics;
             }
         }
@@ -295,7 +310,7 @@ impl Report {
                 path.display(),
             ));
         }
-        self.fixed = fixes.changes.iter().map(|change| change.fixes).sum();
+        self.summary.fixed = fixes.changes.iter().map(|change| change.fixes).sum();
         if self.mode != Mode::Diff || fixes.changes.is_empty() {
             return Status::Success;
         }
@@ -305,59 +320,66 @@ impl Report {
         Status::Diagnostics
     }
 
-    fn batch(&mut self, files: &mut [FileDiagnostics<'_>], project: &Project, output: &mut Output) {
+    fn diagnostics(
+        &mut self,
+        files: Vec<FileDiagnostics<'_>>,
+        project: &Project,
+        output: &mut Output,
+    ) {
         let paths: Vec<_> = files.iter().map(|file| file.path.to_string_lossy()).collect();
-        let mut printed = Vec::new();
-        for (file, path) in files.iter_mut().zip(&paths) {
-            let report = FileReport::new(path, file.text, std::mem::take(&mut file.diagnostics))
-                .hiding(file.sensitive);
-            self.counts += report.counts();
-            if self.shows_diagnostics() {
-                self.files.file(&report, output);
-                printed.push((self.reporter.fork(&report), report));
-            } else {
-                self.show(&report, output);
+        let mut reports = Vec::with_capacity(files.len());
+        for (file, path) in files.into_iter().zip(&paths) {
+            let report = FileReport::new(path, file.text, file.diagnostics).hiding(file.sensitive);
+            self.summary.counts += report.counts();
+            self.statistics.iter_mut().for_each(|statistics| statistics.add(&report));
+            reports.push(report);
+        }
+        self.files.write(&reports, output);
+        if !self.shows_diagnostics() {
+            return;
+        }
+        if self.format == OutputFormat::Text {
+            reports = by_importance(reports);
+            if self.is_abridged {
+                self.summary.not_shown = limit_warnings(&mut reports, MAX_SHOWN_WARNINGS);
             }
         }
-        for text in project.map(&printed, |(reporter, report)| reporter.clone().file(report)) {
-            self.write(output, &text);
+        for batch in reports.chunks(BATCH) {
+            let forks: Vec<_> =
+                batch.iter().map(|report| (self.reporter.fork(report), report)).collect();
+            for text in project.map(&forks, |(reporter, report)| reporter.clone().file(report)) {
+                self.write(output, &text);
+            }
         }
     }
 
     /// Adds a file that was not checked to all reports.
     fn unchecked(&mut self, file: &Unchecked, output: &mut Output) {
         let report = file.report();
-        self.unchecked += report.counts();
-        if self.format == Format::Text && self.statistics.is_none() {
-            // The same text is on standard error.
-            self.files.file(&report, output);
-        } else {
-            self.show(&report, output);
-        }
-    }
-
-    fn show(&mut self, report: &FileReport<'_>, output: &mut Output) {
-        self.files.file(report, output);
-        if self.shows_diagnostics() {
-            let text = self.reporter.file(report);
+        self.summary.unchecked += report.counts();
+        self.files.write(slice::from_ref(&report), output);
+        self.statistics.iter_mut().for_each(|statistics| statistics.add(&report));
+        // In the text format, the same text is on standard error.
+        if self.shows_diagnostics() && self.format != OutputFormat::Text {
+            let text = self.reporter.file(&report);
             self.write(output, &text);
-        } else if let Some(statistics) = &mut self.statistics {
-            statistics.add(report);
         }
     }
 
     fn end(mut self, output: &mut Output, max_warnings: Option<usize>) -> Status {
-        let mut total = self.counts;
-        total += self.unchecked;
+        let mut total = self.summary.counts;
+        total += self.summary.unchecked;
         match &self.statistics {
             Some(statistics) => self.write(output, &statistics.table()),
             None if self.shows_diagnostics() => {
-                self.write(output, &self.reporter.end_with(&total, &self.omissions));
+                self.write(output, &self.reporter.end_with(&total, &self.summary.omissions));
             }
             None => {}
         }
         let results = total.errors + total.warnings;
-        if results > MAX_SARIF_RESULTS && (self.format == Format::Sarif || self.files.has_sarif) {
+        if results > MAX_SARIF_RESULTS
+            && (self.format == OutputFormat::Sarif || self.files.has_sarif)
+        {
             output.warning(&format!(
                 "the SARIF report has {} results, but GitHub accepts at most {}; allow some lints \
                  or use `--write-baseline`",
@@ -365,45 +387,16 @@ impl Report {
                 grouped(MAX_SARIF_RESULTS)
             ));
         }
-        let written = std::mem::take(&mut self.files).end(&total, &self.omissions, output);
-        if let Some(not_checked) = omissions::summary(&self.omissions) {
-            output.print_error(&format!("{not_checked}\n"));
-        }
-        if let Some(summary) = self.summary() {
-            output.print_error(&format!("{summary}\n"));
-        }
-        let too_many = match max_warnings.filter(|max| self.counts.warnings > *max) {
+        let written = std::mem::take(&mut self.files).end(&total, &self.summary.omissions, output);
+        self.summary.print(output);
+        let too_many = match max_warnings.filter(|max| self.summary.counts.warnings > *max) {
             Some(max) => {
-                let found = counted(self.counts.warnings, "warning");
+                let found = counted(self.summary.counts.warnings, "warning");
                 output.error(&format!("found {found}, but `--max-warnings` allows only {max}"));
                 Status::Diagnostics
             }
             None => Status::Success,
         };
         too_many.max(written)
-    }
-
-    /// Returns the last line of the run, or `None` if no file was checked completely.
-    fn summary(&self) -> Option<String> {
-        let fixed = match self.mode {
-            _ if self.fixed == 0 => None,
-            Mode::Diff => Some(format!("{} would be fixed", self.fixed)),
-            _ => Some(format!("{} fixed", self.fixed)),
-        };
-        let found = self.counts != Counts::default();
-        let result = match fixed {
-            Some(fixed) if found => format!("{fixed}, {}", self.counts),
-            Some(fixed) => fixed,
-            None if found || self.all_read => self.counts.to_string(),
-            None => return None,
-        };
-        let baseline = match self.baseline {
-            (0, 0) => String::new(),
-            (hidden, 0) => format!("; baseline: {hidden} hidden"),
-            (hidden, fixed) => format!(
-                "; baseline: {hidden} hidden, {fixed} fixed (update it with --write-baseline)"
-            ),
-        };
-        Some(format!("checked {}: {result}{baseline}", counted(self.checked, "file")))
     }
 }

@@ -1,83 +1,94 @@
 //! `rf lints`: prints a table of all lints.
 
 use super::args::{Color, LintsArgs, TableFormat};
+use super::files;
 use super::output::Output;
 use super::status::Status;
-use crate::lint::Declaration;
+use super::table::{self, Align};
+use crate::analysis::custom::CustomLint;
+use crate::languages::Family;
+use crate::lint::{Declaration, Lint, Scope};
 use crate::lints::{ALL, CATALOGUE};
-use serde_json::json;
-use std::fmt::Write as _;
+use crate::project::RunOptions;
+use crate::text::on_one_line;
+use serde::Serialize;
+
+/// A lint in the table.
+#[derive(Serialize)]
+struct Row<'a> {
+    name: &'a str,
+    group: &'a str,
+    level: &'a str,
+    codes: &'a [&'a str],
+    scope: &'a str,
+    /// The languages in which it reports something.
+    languages: Vec<&'a str>,
+    fix: &'a str,
+    summary: String,
+}
+
+impl<'a> Row<'a> {
+    fn built_in(lint: &'a Declaration, public: &Lint) -> Self {
+        Self {
+            name: lint.name,
+            group: lint.group.name(),
+            level: lint.group.default_level().name(),
+            codes: lint.codes,
+            scope: public.scope.name(),
+            languages: lint.languages.iter().map(|language| language.name()).collect(),
+            fix: lint.fix.name(),
+            summary: lint.summary.to_owned(),
+        }
+    }
+
+    fn custom(lint: &'a CustomLint) -> Self {
+        let listed =
+            lint.languages.as_ref().map(|names| names.iter().map(String::as_str).collect());
+        Self {
+            name: lint.name,
+            group: CustomLint::GROUP,
+            level: lint.level.name(),
+            codes: &[],
+            scope: Scope::All.name(),
+            languages: listed.unwrap_or_else(|| vec![Family::All.name()]),
+            fix: "",
+            summary: on_one_line(lint.message.clone()),
+        }
+    }
+}
 
 /// Runs the command.
 pub(super) fn run(args: &LintsArgs) -> Status {
     let mut output = Output::new(Color::Auto);
-    output.print(match args.format {
-        TableFormat::Text => text(),
-        TableFormat::Markdown => markdown(),
-        TableFormat::Json => json(),
-    });
+    // With an invalid configuration, the built-in lints are still listed.
+    let custom = files::custom_lints(RunOptions::default(), &mut output).unwrap_or_default();
+    let built_in = CATALOGUE.iter().zip(ALL).map(|(lint, public)| Row::built_in(lint, public));
+    let rows: Vec<Row<'_>> = built_in.chain(custom.iter().map(|lint| Row::custom(lint))).collect();
+    let lines = match args.format {
+        TableFormat::Text => text(&rows, output.terminal_width()),
+        TableFormat::Markdown => markdown(&rows),
+        TableFormat::Json => vec![format!("{:#}", serde_json::json!(rows))],
+    };
+    output.print(lines.join("\n") + "\n");
     output.finish(Status::Success)
 }
 
-fn row(lint: &Declaration) -> [&'static str; 5] {
-    [lint.name, lint.group.name(), lint.group.default_level().name(), lint.fix.name(), lint.summary]
-}
-
-/// Returns the languages in which a lint reports something.
-fn languages(lint: &Declaration) -> Vec<&'static str> {
-    lint.languages.iter().map(|language| language.name()).collect()
-}
-
-const HEAD: [&str; 5] = ["lint", "group", "level", "fix", "finds"];
-
-fn text() -> String {
-    let rows: Vec<_> =
-        std::iter::once(HEAD).chain(CATALOGUE.iter().map(|lint| row(lint))).collect();
-    let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
-    let widths: Vec<usize> = (0..4).map(width).collect();
-    let mut out = String::new();
-    for row in &rows {
-        for (cell, width) in row.iter().zip(&widths) {
-            // Writing into a string does not fail.
-            let _ = write!(out, "{cell:width$}  ");
-        }
-        out.push_str(row[4]);
-        out.push('\n');
-    }
-    out
+fn text(rows: &[Row<'_>], terminal: Option<usize>) -> Vec<String> {
+    let head = ["lint", "group", "level", "fix", "finds"];
+    let cells = rows.iter().map(|row| [row.name, row.group, row.level, row.fix, &row.summary]);
+    let rows: Vec<_> = [head].into_iter().chain(cells).map(|row| row.map(str::to_owned)).collect();
+    table::lines(&rows, [Align::Left; 5], terminal)
 }
 
 /// Returns the table for the documentation, which also shows the files that a lint checks.
-fn markdown() -> String {
-    let mut out = String::new();
-    let mut line = |cells: &[String]| {
-        // Writing into a string does not fail.
-        let _ = writeln!(out, "| {} |", cells.join(" | "));
+fn markdown(rows: &[Row<'_>]) -> Vec<String> {
+    let line = |cells: [&str; 6]| {
+        format!("| {} |", cells.map(|cell| cell.replace('|', "\\|")).join(" | "))
     };
-    let head = ["lint", "files", "group", "level", "fix", "finds"];
-    line(&head.map(str::to_owned));
-    line(&head.map(|_| "---".to_owned()));
-    for lint in CATALOGUE {
-        let [name, group, level, fix, summary] = row(lint);
-        let name = format!("`{name}`");
-        let cells = [name.as_str(), &languages(lint).join(", "), group, level, fix, summary];
-        line(&cells.map(|cell| cell.replace('|', "\\|")));
+    let mut lines =
+        vec![line(["lint", "files", "group", "level", "fix", "finds"]), line(["---"; 6])];
+    for Row { name, languages, group, level, fix, summary, .. } in rows {
+        lines.push(line([&format!("`{name}`"), &languages.join(", "), group, level, fix, summary]));
     }
-    out
-}
-
-fn json() -> String {
-    let rows = CATALOGUE.iter().zip(ALL).map(|(lint, public)| {
-        json!({
-            "name": lint.name,
-            "group": lint.group.name(),
-            "level": lint.group.default_level().name(),
-            "codes": lint.codes,
-            "scope": public.scope.name(),
-            "languages": languages(lint),
-            "fix": lint.fix.name(),
-            "summary": lint.summary,
-        })
-    });
-    format!("{:#}\n", serde_json::Value::Array(rows.collect()))
+    lines
 }

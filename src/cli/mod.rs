@@ -19,8 +19,11 @@ mod progress;
 mod providers;
 mod reports;
 mod schema;
+mod settings;
 mod statistics;
 mod status;
+mod summary;
+mod table;
 mod terraform_flags;
 mod tflint;
 
@@ -53,9 +56,9 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
     };
     match &cli.command {
         Command::Fmt(args) => fmt::run(args, terraform),
-        Command::Lint(args) => {
-            let levels = matches.subcommand_matches("lint").map(args::levels_in_order);
-            lint::run(args, levels.unwrap_or_default())
+        Command::Lint(args) | Command::Check(args) => {
+            let levels = matches.subcommand().map(|(_, own)| args::levels_in_order(own));
+            lint::run(args, levels.unwrap_or_default(), matches!(cli.command, Command::Check(_)))
         }
         Command::Explain(args) => explain::run(args),
         Command::Lints(args) => lints::run(args),

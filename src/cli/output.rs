@@ -52,6 +52,15 @@ impl Output {
         }
     }
 
+    pub(super) const fn is_terminal(&self) -> bool {
+        self.is_terminal
+    }
+
+    /// Returns the width of standard output, if that is a terminal.
+    pub(super) fn terminal_width(&self) -> Option<usize> {
+        self.is_terminal.then_some(self.style.width)
+    }
+
     /// Returns how diffs are written to standard output.
     pub(super) fn diff_style(&self) -> DiffStyle {
         DiffStyle { color: self.style.color, is_terminal: self.is_terminal }

@@ -4,6 +4,7 @@ use super::args::FileArgs;
 use super::files::{self, Input};
 use super::output::Output;
 use super::status::Status;
+use super::table::{self, Align};
 use crate::project::Project;
 use crate::providers::{CORE, Fit, Options, Upgrade, Use};
 use crate::report::logs;
@@ -67,12 +68,8 @@ enum Format {
 /// Runs the command.
 pub(super) fn run(args: &ProvidersArgs) -> Status {
     let mut output = Output::new(args.files.color);
-    let input = files::open(
-        &args.files,
-        files::Paths::Requested,
-        files::overrides(&args.files),
-        &mut output,
-    );
+    let input =
+        files::open(&args.files, files::Paths::Requested, files::options(&args.files), &mut output);
     let status = match input.and_then(|input| args.options.apply(input, &mut output)) {
         Ok(Input::Files(project) | Input::Stdin(project)) => {
             list(&project, args.format, &mut output);
@@ -127,10 +124,9 @@ fn list(project: &Project, format: Format, output: &mut Output) {
         let schema = schema.unwrap_or_else(|| "none".to_owned()) + &note;
         [address, versions.join(" or "), units.len().to_string(), schema].map(on_one_line)
     }));
-    let [a, b] = [0, 1].map(|at| rows.iter().map(|row| row[at].chars().count()).max().unwrap_or(0));
-    for [address, versions, count, schema] in rows {
-        let row = format!("{address:a$}  {versions:b$}  {count:>7}  {schema}");
-        output.print(logs::line(&row) + "\n");
+    let aligns = [Align::Left, Align::Left, Align::Right, Align::Left];
+    for line in table::lines(&rows, aligns, output.terminal_width()) {
+        output.print(logs::line(&line) + "\n");
     }
 }
 

@@ -6,7 +6,8 @@
 use super::output::Output;
 use super::status::Status;
 use crate::omission::Omission;
-use crate::report::{Counts, FileReport, Format, Reporter, Root, Style};
+use crate::report::order::by_importance;
+use crate::report::{Counts, FileReport, OutputFormat, Reporter, Root, Style};
 use crate::source::sentence;
 use crate::source::temp_file::{directory_of, write_whole};
 use clap::ValueEnum;
@@ -17,18 +18,18 @@ use std::path::{Path, PathBuf};
 /// A value of `--report`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Wanted {
-    pub(super) format: Format,
+    pub(super) format: OutputFormat,
     path: PathBuf,
 }
 
 /// Parses a value of `--report`, `FORMAT=FILE`.
 pub(super) fn wanted(value: &str) -> Result<Wanted, String> {
-    let known = Format::all().iter().filter_map(ValueEnum::to_possible_value);
+    let known = OutputFormat::value_variants().iter().filter_map(ValueEnum::to_possible_value);
     let names = known.map(|known| known.get_name().to_owned()).collect::<Vec<_>>().join(", ");
     let Some((name, path)) = value.split_once('=') else {
         return Err(format!("expected FORMAT=FILE, where FORMAT is one of {names}"));
     };
-    let Ok(format) = Format::from_str(name, false) else {
+    let Ok(format) = OutputFormat::from_str(name, false) else {
         return Err(format!("unknown format `{name}`: expected one of {names}"));
     };
     match path {
@@ -49,6 +50,7 @@ pub(super) struct Reports {
 
 struct ReportFile {
     path: PathBuf,
+    format: OutputFormat,
     reporter: Reporter,
     target: Target,
 }
@@ -84,13 +86,18 @@ impl Reports {
         }
         let mut reports = Self::default();
         for Wanted { format, path } in wanted {
-            reports.has_sarif |= *format == Format::Sarif;
-            let reporter = Reporter::new(*format, Style::default()).rooted(root.clone());
+            reports.has_sarif |= *format == OutputFormat::Sarif;
+            let reporter = Reporter::of(*format, Style::default()).rooted(root.clone());
             let target = Target::open(path).and_then(|mut target| {
                 target.write(&reporter.begin())?;
                 Ok(target)
             });
-            let mut file = ReportFile { path: path.clone(), reporter, target: Target::Failed };
+            let mut file = ReportFile {
+                path: path.clone(),
+                format: *format,
+                reporter,
+                target: Target::Failed,
+            };
             match target {
                 Ok(target) => file.target = target,
                 Err(error) => reports.failed |= file.fail(&error, output),
@@ -100,14 +107,16 @@ impl Reports {
         Ok(reports)
     }
 
-    /// Writes the diagnostics of one file.
-    pub(super) fn file(&mut self, report: &FileReport<'_>, output: &mut Output) {
+    /// Writes the diagnostics of files.
+    pub(super) fn write(&mut self, reports: &[FileReport<'_>], output: &mut Output) {
         for file in &mut self.files {
-            if let Target::Failed = file.target {
-                continue;
-            }
-            let text = file.reporter.file(report);
-            if let Err(error) = file.target.write(&text) {
+            let sorted =
+                (file.format == OutputFormat::Text).then(|| by_importance(reports.to_vec()));
+            let written = sorted.as_deref().unwrap_or(reports).iter().try_for_each(|report| {
+                let text = file.reporter.file(report);
+                file.target.write(&text)
+            });
+            if let Err(error) = written {
                 self.failed |= file.fail(&error, output);
             }
         }
@@ -232,7 +241,7 @@ mod tests {
     #[test]
     fn report_consists_of_format_and_file() {
         let wanted = wanted("sarif=out/a=b.sarif").unwrap();
-        assert_eq!((wanted.format, wanted.path), (Format::Sarif, "out/a=b.sarif".into()));
+        assert_eq!((wanted.format, wanted.path), (OutputFormat::Sarif, "out/a=b.sarif".into()));
     }
 
     #[test]
@@ -250,7 +259,7 @@ mod tests {
 
     #[test]
     fn two_names_of_one_file_are_detected() {
-        let wanted = |path: &str| Wanted { format: Format::Json, path: path.into() };
+        let wanted = |path: &str| Wanted { format: OutputFormat::Json, path: path.into() };
         assert!(named_twice(&[wanted("a"), wanted("src/../a")]).is_some());
         assert!(named_twice(&[wanted("Cargo.toml"), wanted("src/../Cargo.toml")]).is_some());
         assert!(named_twice(&[wanted("a"), wanted("b"), wanted("src/a")]).is_none());

@@ -12,7 +12,7 @@ use crate::project::OpenError;
 use crate::project::schemas::{
     InferError, SchemaDocument, format_schema, infer_schema, schema_documents,
 };
-use crate::report::{Counts, FileReport, Format, Reporter};
+use crate::report::{Counts, FileReport, Format, OutputFormat, Reporter};
 use crate::schema::{bundle, docs};
 use crate::source::Source;
 use crate::text::{counted, listed};
@@ -63,8 +63,8 @@ fn title(path: &Path) -> String {
     name.strip_suffix(".schema").unwrap_or(name).to_owned()
 }
 
-fn check(paths: &[PathBuf], strict: bool, format: Format, output: &mut Output) -> Status {
-    let mut reporter = Reporter::new(format, output.style);
+fn check(paths: &[PathBuf], strict: bool, format: OutputFormat, output: &mut Output) -> Status {
+    let mut reporter = Reporter::of(format, output.style);
     let mut counts = Counts::default();
     let mut unread = 0;
     let mut status = Status::Success;
@@ -77,7 +77,7 @@ fn check(paths: &[PathBuf], strict: bool, format: Format, output: &mut Output) -
                 status = status.max(report_open_error(&error, output));
                 let OpenError::Read(problem) = error else { return status };
                 unread += 1;
-                if format != Format::Text {
+                if format != OutputFormat::Text {
                     output.print(reporter.file(&unchecked(&problem, Level::Deny).report()));
                 }
                 continue;

@@ -1,50 +1,45 @@
 //! The table of `rf lint --statistics`.
 
-use crate::edit::Safety;
-use crate::report::FileReport;
+use super::table::{self, Align};
+use crate::lint::Level;
+use crate::report::{Counts, FileReport};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 
-/// Number of diagnostics of each lint.
+/// Numbers of diagnostics of each lint.
 #[derive(Default)]
 pub(super) struct Statistics {
-    lints: BTreeMap<&'static str, Row>,
-}
-
-#[derive(Clone, Copy, Default)]
-struct Row {
-    diagnostics: usize,
-    /// Diagnostics with a safe fix.
-    fixable: usize,
+    lints: BTreeMap<&'static str, Counts>,
 }
 
 impl Statistics {
     /// Counts the diagnostics of one file.
     pub(super) fn add(&mut self, report: &FileReport<'_>) {
-        for (_, diagnostic) in report.diagnostics() {
-            let row = self.lints.entry(diagnostic.lint).or_default();
-            let safe = diagnostic.fix.as_ref().is_some_and(|fix| fix.safety == Safety::Safe);
-            row.diagnostics += 1;
-            row.fixable += usize::from(safe);
+        for (level, diagnostic) in report.diagnostics() {
+            *self.lints.entry(diagnostic.lint).or_default() += Counts::of(*level, diagnostic);
         }
     }
 
     /// Returns the table, with the most frequent lint first; empty if there are no diagnostics.
     pub(super) fn table(&self) -> String {
-        let mut rows: Vec<(&str, Row)> =
-            self.lints.iter().map(|(lint, row)| (*lint, *row)).collect();
-        rows.sort_by_key(|(_, row)| Reverse(row.diagnostics));
-        let mut out = String::new();
-        let width = rows.iter().map(|(lint, _)| lint.len()).max().unwrap_or(0).max("lint".len());
-        for (at, (lint, Row { diagnostics, fixable })) in rows.iter().enumerate() {
-            if at == 0 {
-                // Writing into a string does not fail.
-                let _ = writeln!(out, "{:width$}  count  fixable", "lint");
-            }
-            let _ = writeln!(out, "{lint:width$}  {diagnostics:5}  {fixable:7}");
+        if self.lints.is_empty() {
+            return String::new();
         }
-        out
+        let mut lints: Vec<_> = self.lints.iter().collect();
+        lints.sort_by_key(|(_, counts)| Reverse(counts.errors + counts.warnings));
+        let mut rows = vec![["lint", "count", "fixable", "unsafe", "level"].map(str::to_owned)];
+        for (lint, &Counts { errors, warnings, fixable, unsafely_fixable }) in lints {
+            let level = match (errors, warnings) {
+                (0, _) => Level::Warn.word().to_owned(),
+                (_, 0) => Level::Deny.word().to_owned(),
+                _ => Counts { errors, warnings, ..Counts::default() }.to_string(),
+            };
+            let [count, safe, others] =
+                [errors + warnings, fixable, unsafely_fixable].map(|number| number.to_string());
+            rows.push([(*lint).to_owned(), count, safe, others, level]);
+        }
+        let aligns = [Align::Left, Align::Right, Align::Right, Align::Right, Align::Left];
+        table::lines(&rows, aligns, None).join("\n") + "\n"
     }
 }
 
@@ -52,8 +47,7 @@ impl Statistics {
 mod tests {
     use super::*;
     use crate::diagnostic::Diagnostic;
-    use crate::edit::{Edit, Fix};
-    use crate::lint::Level;
+    use crate::edit::{Edit, Fix, Safety};
     use crate::span::Span;
 
     #[test]
@@ -75,10 +69,10 @@ mod tests {
         statistics.add(&report);
         assert_eq!(
             statistics.table(),
-            "lint  count  fixable\n\
-             c         2        2\n\
-             a         1        0\n\
-             b         1        0\n"
+            "lint  count  fixable  unsafe  level\n\
+             c         2        2       0  warning\n\
+             a         1        0       0  warning\n\
+             b         1        0       0  warning\n"
         );
     }
 }

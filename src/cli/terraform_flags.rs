@@ -16,7 +16,8 @@ impl TerraformFlags {
     /// Removes the flags from the arguments of the program, if the command is `fmt`.
     pub(super) fn take(arguments: &mut Vec<OsString>) -> Self {
         let mut flags = Self::default();
-        let mut has_flags = arguments.get(1).is_some_and(|command| command == "fmt");
+        let mut has_flags =
+            arguments.get(1).is_some_and(|command| command == "fmt" || command == "format");
         arguments.retain(|argument| {
             has_flags &= argument != "--";
             !(has_flags && argument.to_str().is_some_and(|argument| flags.set(argument)))

@@ -1,6 +1,6 @@
-//! Conversion of `.tflint.hcl` to the table `[lints]`.
+//! Conversion of `.tflint.hcl` and `.tflint.json` to the table `[lints]`.
 
-use crate::config::{self, EXAMPLE};
+use crate::config;
 use crate::db::{ParsedFile, parent};
 use crate::languages::FileType;
 use crate::lint::{Group, Level};
@@ -11,15 +11,23 @@ use crate::lints::{
 };
 use crate::project::Project;
 use crate::source::Source;
+use crate::source::text::strip_bom;
 use crate::syntax::document::{BodyRef, Document, Item};
-use crate::syntax::parse::keys;
+use crate::syntax::parse::{self, keys};
 use crate::syntax::pattern;
 use hcl_edit::expr::Expression;
 use indexmap::IndexSet;
+use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-pub(super) const FILE_NAME: &str = ".tflint.hcl";
+/// The names of its configuration, in the order in which `tflint` looks for them.
+const FILE_NAMES: [&str; 2] = [".tflint.hcl", ".tflint.json"];
+
+/// Returns the configuration of `tflint` in a directory.
+pub(super) fn file_in(directory: &Path) -> Option<PathBuf> {
+    FILE_NAMES.iter().map(|name| directory.join(name)).find(|path| path.exists())
+}
 
 /// Returns the configurations of `tflint` that have none of `rf` next to them. They are searched in
 /// the current directory, and in the directories of the Terraform files and above them.
@@ -31,7 +39,7 @@ pub(super) fn unconverted(project: &Project) -> impl Iterator<Item = PathBuf> {
     for module in modules {
         module.ancestors().all(|directory| directories.insert(directory));
     }
-    let paths = directories.into_iter().map(|directory| directory.join(FILE_NAME));
+    let paths = directories.into_iter().filter_map(file_in);
     paths.filter(|path| path.is_file() && !path.with_file_name(config::FILE_NAME).exists())
 }
 
@@ -44,24 +52,36 @@ pub(super) fn only_config(project: &Project) -> Option<PathBuf> {
 
 /// Returns the message that the configuration at `path` is ignored.
 pub(super) fn not_used(path: &Path) -> String {
-    let place = if path == Path::new(FILE_NAME) { "" } else { " in its directory" };
+    let place = if path.parent() == Some(Path::new("")) { "" } else { " in its directory" };
     format!("`{}` is not used; run `rf init`{place} to convert it", path.display())
 }
 
-/// Returns the text of `rf-lint.toml`, and the names of the settings that were not converted.
-pub(super) fn convert() -> Result<(String, Vec<String>), String> {
-    let source = Source::read(FILE_NAME).map_err(|error| error.to_string())?;
-    let parsed = ParsedFile::new(source.text.into(), FileType::HCL);
-    let Some(document) = parsed.valid_document() else {
-        return Err(format!("run `rf lint {FILE_NAME}` to see its syntax errors"));
-    };
+/// The result of a conversion.
+pub(super) struct Converted {
+    /// The lines of `[lints]`.
+    pub(super) levels: String,
+    /// The names of the settings that were not converted.
+    pub(super) skipped: Vec<String>,
+}
+
+pub(super) fn convert(path: &Path) -> Result<Converted, String> {
+    let source = Source::read(path).map_err(|error| error.to_string())?;
+    let parsed = ParsedFile::new(source.text.into(), FileType::of(path));
     let mut settings = Settings::default();
-    settings.add_body(document, document.root(), "");
-    let table = format!("\n# Converted from `{FILE_NAME}`.\n{}\n[link]", lints(&mut settings));
+    match parsed.valid_document() {
+        Some(Document::Json { text, .. }) => {
+            let root = serde_json::from_str(strip_bom(text)).map_err(|error| error.to_string())?;
+            settings.add_json(&root, "");
+        }
+        Some(document) => settings.add_body(document, document.root(), ""),
+        None if parsed.file_type.is_json => return Err("it is not valid JSON".to_owned()),
+        None => return Err(format!("run `rf lint {}` to see its syntax errors", path.display())),
+    }
+    let levels = lints(&mut settings);
     settings.0.retain(|name, value| {
         name.strip_suffix(".enabled").is_none() || value.as_bool() != Some(false)
     });
-    Ok((EXAMPLE.replacen("\n[link]", &table, 1), settings.0.into_keys().collect()))
+    Ok(Converted { levels, skipped: settings.0.into_keys().collect() })
 }
 
 /// The values that are not yet converted, by names such as `rule.NAME.enabled`.
@@ -86,6 +106,27 @@ impl Settings {
                         self.add_body(document, block.body, &(name + "."));
                     }
                 }
+            }
+        }
+    }
+
+    /// Adds the JSON value of the setting or the blocks with a name, which is empty for the whole file.
+    fn add_json(&mut self, value: &Json, name: &str) {
+        match value {
+            Json::Array(blocks) if blocks.iter().any(Json::is_object) => {
+                for block in blocks {
+                    self.add_json(block, name);
+                }
+            }
+            Json::Object(items) if !name.ends_with(".custom_formats") => {
+                for (key, item) in items.iter().filter(|(key, _)| *key != "//") {
+                    self.add_json(item, format!("{name}.{key}").trim_start_matches('.'));
+                }
+            }
+            // JSON is also an expression.
+            _ => {
+                let value = parse::expression(&value.to_string().replace("${", "$${"));
+                self.0.insert(name.to_owned(), value.unwrap_or_else(Expression::null));
             }
         }
     }

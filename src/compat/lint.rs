@@ -252,7 +252,7 @@ impl Directives {
         diagnostics: Vec<Diagnostic>,
         ran: impl Fn(&Lint) -> bool,
     ) -> (Vec<Diagnostic>, Vec<Diagnostic>) {
-        self.suppress(diagnostics, |lint| ran(described(lint)))
+        self.suppress(diagnostics, |name| find(name).is_some_and(&ran))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Linting a single text, without a project.
 
 use super::checks::Untyped;
-use super::lint::{Lint, described};
+use super::lint::Lint;
 use crate::analysis::{Analyzer, Options, UnitFile};
 use crate::db::ParsedFile;
 use crate::diagnostic::{Assumptions, Diagnostic};
@@ -58,7 +58,7 @@ impl LintedFile {
     pub fn apply(self, wanted: impl Fn(&Lint) -> bool, whole_root: bool) -> Vec<Diagnostic> {
         let filter = lint::Filter {
             directives: &self.directives,
-            is_wanted: &|lint| wanted(described(lint)),
+            is_wanted: &|name| lint::find(name).is_none_or(&wanted),
             has_unit: whole_root,
             refuted: self.refuted,
         };

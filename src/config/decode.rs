@@ -4,8 +4,7 @@
 use super::globs::BadGlobs;
 use super::lints::{LintOption, LintSetting, OptionValue};
 use super::{
-    ConfigError, Globs, Located, Override, SchemaMapping, SchemaRule, Settings, Style,
-    TerraformSettings,
+    ConfigError, Globs, Located, MoreSettings, Override, SchemaMapping, SchemaRule, Settings,
 };
 use crate::diagnostic::Level;
 use crate::languages;
@@ -21,19 +20,31 @@ use toml::de::{DeTable, DeValue};
 /// The name in `[files] languages` that selects all languages.
 pub(super) const ALL_LANGUAGES: &str = "all";
 
-/// The key of [`Style::terraform_order`].
-pub(super) const TERRAFORM_ORDER: &str = "terraform-order";
+/// The keys that TOML takes for a part of a table if they are written after it.
+const TOP_LEVEL_VALUES: [&str; 2] = ["extend", "custom-lints"];
 
 type Key<'t> = Spanned<std::borrow::Cow<'t, str>>;
 type Value<'t> = Spanned<DeValue<'t>>;
 
+/// What a configuration file says.
+#[derive(Default)]
+pub(super) struct Decoded {
+    pub(super) settings: Settings,
+    pub(super) more: MoreSettings,
+    /// The absolute path of the configuration that it extends.
+    pub(super) extend: Option<Located<PathBuf>>,
+    /// The absolute paths of its own files with custom lints.
+    pub(super) custom_lints: Vec<Located<PathBuf>>,
+}
+
 /// Decodes the configuration `text` of the file shown as `path`. Relative paths in it are resolved
-/// against `directory`.
+/// against `directory`. Its lists are added to the `inherited` ones, and its other values replace those.
 pub(super) fn decode(
     path: &Path,
     directory: &Path,
     text: &Arc<str>,
-) -> Result<Settings, Vec<ConfigError>> {
+    inherited: Decoded,
+) -> Result<Decoded, Vec<ConfigError>> {
     let document = match DeTable::parse(text) {
         Ok(document) => document,
         Err(error) => {
@@ -43,27 +54,13 @@ pub(super) fn decode(
         }
     };
     let mut decoder = Decoder { path, directory, text, errors: Vec::new() };
-    let settings = decoder.settings(document.get_ref());
+    let config = decoder.document(document.get_ref(), inherited);
     let mut errors = decoder.errors;
     if errors.is_empty() {
-        return Ok(settings);
+        return Ok(config);
     }
     errors.sort_by_key(|error| error.span);
     Err(errors)
-}
-
-/// Decodes the table `[terraform]` of a valid configuration.
-pub(super) fn terraform(directory: &Path, text: &Arc<str>) -> TerraformSettings {
-    let document = DeTable::parse(text).ok();
-    let table = document.as_ref().and_then(|document| document.get_ref().get("terraform"));
-    Decoder { path: directory, directory, text, errors: Vec::new() }.terraform(table)
-}
-
-/// Decodes the table `[fmt]` of a valid configuration.
-pub(super) fn style(directory: &Path, text: &Arc<str>) -> Style {
-    let document = DeTable::parse(text).ok();
-    let table = document.as_ref().and_then(|document| document.get_ref().get("fmt"));
-    Decoder { path: directory, directory, text, errors: Vec::new() }.fmt(table)
 }
 
 struct Decoder<'a> {
@@ -74,31 +71,49 @@ struct Decoder<'a> {
 }
 
 impl Decoder<'_> {
-    fn settings(&mut self, document: &DeTable<'_>) -> Settings {
-        const KEYS: [&str; 8] =
-            ["files", "fmt", "lints", "link", "schema", "schema-map", "terraform", "overrides"];
-        let mut settings = Settings::default();
+    fn document(&mut self, document: &DeTable<'_>, mut decoded: Decoded) -> Decoded {
+        const KEYS: [&str; 10] = [
+            "extend",
+            "custom-lints",
+            "files",
+            "fmt",
+            "lints",
+            "link",
+            "schema",
+            "schema-map",
+            "terraform",
+            "overrides",
+        ];
+        let Decoded { settings, more, extend, custom_lints } = &mut decoded;
         for (key, value) in in_order(document) {
-            match key.get_ref().as_ref() {
-                "files" => self.files(value, &mut settings),
-                "fmt" => settings.fmt = self.fmt(Some(value)).rootform,
-                "lints" => settings.lints = self.lints("lints", value),
-                "link" => self.link(value, &mut settings),
-                "schema" => self.schemas(value, &mut settings),
-                "schema-map" => self.schema_map(value, &mut settings),
-                "terraform" => drop(self.terraform(Some(value))),
-                "overrides" => self.overrides(value, &mut settings),
+            let name = key.get_ref().as_ref();
+            match name {
+                "extend" => *extend = self.string(name, value).map(|path| self.normalized(&path)),
+                "custom-lints" => {
+                    let paths = self.strings(name, value);
+                    *custom_lints = paths.iter().map(|path| self.normalized(path)).collect();
+                }
+                "files" => self.files(value, settings),
+                "fmt" => self.fmt(value, settings, more),
+                "lints" => settings.lints.extend(self.lints(name, value)),
+                "link" => self.link(value, settings),
+                "schema" => self.schemas(value, settings),
+                "schema-map" => self.schema_map(value, settings),
+                "terraform" => self.terraform(value, more),
+                "overrides" => self.overrides(value, settings),
                 _ => self.unknown(key, "at the top level", &KEYS),
             }
         }
-        settings
+        decoded
     }
 
     fn files(&mut self, value: &Value<'_>, settings: &mut Settings) {
         for (key, value) in self.table("files", value) {
             match key.get_ref().as_ref() {
-                "include" => settings.include = self.globs("include", value, Globs::new),
-                "exclude" => settings.exclude = self.globs("exclude", value, Globs::for_exclusion),
+                "include" => settings.include.append(self.globs("include", value, Globs::new)),
+                "exclude" => {
+                    settings.exclude.append(self.globs("exclude", value, Globs::for_exclusion));
+                }
                 "languages" => settings.languages = self.languages(value),
                 _ => self.unknown(key, "in `[files]`", &["include", "exclude", "languages"]),
             }
@@ -126,29 +141,26 @@ impl Decoder<'_> {
         Some(selected)
     }
 
-    fn fmt(&mut self, table: Option<&Value<'_>>) -> Style {
-        const KEYS: [&str; 4] = ["order", "literals", "blank-lines", TERRAFORM_ORDER];
-        let mut style = Style::default();
-        for (key, value) in table.map(|value| self.table("fmt", value)).unwrap_or_default() {
+    fn fmt(&mut self, value: &Value<'_>, settings: &mut Settings, more: &mut MoreSettings) {
+        const KEYS: [&str; 4] = ["order", "literals", "blank-lines", "terraform-order"];
+        for (key, value) in self.table("fmt", value) {
             let name = key.get_ref().as_ref();
             match name {
-                "order" => self.bool(name, value, &mut style.rootform.order),
-                "literals" => self.bool(name, value, &mut style.rootform.literals),
-                "blank-lines" => self.bool(name, value, &mut style.rootform.blank_lines),
-                TERRAFORM_ORDER => self.bool(name, value, &mut style.terraform_order),
+                "order" => self.bool(name, value, &mut settings.fmt.order),
+                "literals" => self.bool(name, value, &mut settings.fmt.literals),
+                "blank-lines" => self.bool(name, value, &mut settings.fmt.blank_lines),
+                "terraform-order" => self.bool(name, value, &mut more.terraform_order),
                 _ => self.unknown(key, "in `[fmt]`", &KEYS),
             }
         }
-        style
     }
 
     fn link(&mut self, value: &Value<'_>, settings: &mut Settings) {
         for (key, value) in self.table("link", value) {
             match key.get_ref().as_ref() {
                 "dialects" => {
-                    let dialects = self.strings("dialects", value);
-                    settings.link.dialects =
-                        dialects.into_iter().map(|dialect| self.absolute(dialect)).collect();
+                    let dialects = self.strings("dialects", value).into_iter();
+                    settings.link.dialects.extend(dialects.map(|dialect| self.absolute(dialect)));
                 }
                 "complete" => self.bool("complete", value, &mut settings.link.complete),
                 _ => self.unknown(key, "in `[link]`", &["dialects", "complete"]),
@@ -156,17 +168,16 @@ impl Decoder<'_> {
         }
     }
 
-    fn terraform(&mut self, table: Option<&Value<'_>>) -> TerraformSettings {
+    fn terraform(&mut self, value: &Value<'_>, more: &mut MoreSettings) {
         let mut paths = Vec::new();
-        let mut builtin_providers = true;
-        for (key, value) in table.map(|value| self.table("terraform", value)).unwrap_or_default() {
+        for (key, value) in self.table("terraform", value) {
             let name = key.get_ref().as_ref();
             match name {
                 "provider-schemas" if value.get_ref().is_str() => {
                     paths.extend(self.string(name, value));
                 }
                 "provider-schemas" => paths = self.strings(name, value),
-                "builtin-providers" => self.bool(name, value, &mut builtin_providers),
+                "builtin-providers" => self.bool(name, value, &mut more.builtin_providers),
                 _ => self.unknown(
                     key,
                     "in `[terraform]`",
@@ -174,8 +185,7 @@ impl Decoder<'_> {
                 ),
             }
         }
-        let paths = paths.iter().map(|path| absolute(self.directory, Path::new(&path.value)));
-        TerraformSettings { provider_schemas: paths.collect(), builtin_providers }
+        more.provider_schemas.extend(paths.iter().map(|path| self.normalized(path).value));
     }
 
     fn schemas(&mut self, value: &Value<'_>, settings: &mut Settings) {
@@ -203,7 +213,9 @@ impl Decoder<'_> {
 
     fn schema_map(&mut self, value: &Value<'_>, settings: &mut Settings) {
         for (key, value) in self.table("schema-map", value) {
-            if let Some(path) = self.string(key.get_ref(), value) {
+            if TOP_LEVEL_VALUES.contains(&key.get_ref().as_ref()) {
+                self.unknown(key, "in `[schema-map]`", &[]);
+            } else if let Some(path) = self.string(key.get_ref(), value) {
                 let url = located(key.get_ref().to_string(), key);
                 settings.schema_map.push(SchemaMapping { url, path: self.absolute(path) });
             }
@@ -231,6 +243,10 @@ impl Decoder<'_> {
     fn lints(&mut self, name: &str, value: &Value<'_>) -> Vec<LintSetting> {
         let mut lints = Vec::new();
         for (key, value) in self.table(name, value) {
+            if TOP_LEVEL_VALUES.contains(&key.get_ref().as_ref()) {
+                self.unknown(key, "among the lints", &[]);
+                continue;
+            }
             let name = located(key.get_ref().to_string(), key);
             let mut lint = LintSetting { name, level: None, options: Vec::new() };
             match value.get_ref() {
@@ -367,11 +383,19 @@ impl Decoder<'_> {
         Located { value: self.directory.join(path.value), span: path.span }
     }
 
+    /// Like [`Self::absolute`], without `.` and `..`.
+    fn normalized(&self, path: &Located<String>) -> Located<PathBuf> {
+        Located { value: absolute(self.directory, Path::new(&path.value)), span: path.span }
+    }
+
     fn unknown(&mut self, key: &Key<'_>, place: &str, known: &[&str]) {
         let name = key.get_ref();
         let error = self.error(key, format!("unknown key `{name}` {place}"));
         self.errors.push(error.help(match similar_name(name, known) {
             Some(near) => did_you_mean(near),
+            None if TOP_LEVEL_VALUES.contains(&&**name) => {
+                "move it above the first table".to_owned()
+            }
             None => format!("use {}", listed(known, "or")),
         }));
     }

@@ -1,10 +1,11 @@
 //! Finding the configuration of a file: the nearest `rf-lint.toml` in its directory or above, up to
-//! the root of the repository. Configurations are not merged. Errors are collected, so that a
-//! command can report all of them before it does anything else.
+//! the root of the repository. It only has the settings of another one if it extends that. Errors are
+//! collected, so that a command can report all of them before it does anything else.
 
-use super::{Config, ConfigError, FILE_NAME};
-use crate::source::{Documents, ReadError, ReadErrorKind, absolute};
-use foldhash::HashMap;
+use super::loaded::{Check, Loader};
+use super::{Config, ConfigError, FILE_NAME, Globs, LoadedConfig};
+use crate::source::{Documents, ReadError, ReadErrorKind, Source, absolute};
+use foldhash::{HashMap, HashSet};
 use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -30,9 +31,11 @@ pub struct ConfigFinder {
     current: PathBuf,
     documents: Arc<Documents>,
     /// The configuration of all files; `None` if each directory can have its own.
-    fixed: Option<Arc<Config>>,
-    check: fn(&Config) -> Vec<ConfigError>,
-    found: RwLock<HashMap<OsString, Arc<Config>>>,
+    fixed: Option<Arc<LoadedConfig>>,
+    check: Check,
+    /// Globs that every configuration also excludes. They are relative to the current directory.
+    exclude: Globs,
+    found: RwLock<HashMap<OsString, Arc<LoadedConfig>>>,
     errors: Mutex<BTreeMap<PathBuf, Vec<ConfigError>>>,
 }
 
@@ -46,21 +49,29 @@ impl ConfigFinder {
         documents: Arc<Documents>,
         check: fn(&Config) -> Vec<ConfigError>,
     ) -> Self {
+        Self::with(choice, documents, Box::new(move |loaded| check(loaded)), Globs::default())
+    }
+
+    pub(crate) fn with(
+        choice: ConfigChoice,
+        documents: Arc<Documents>,
+        check: Check,
+        exclude: Globs,
+    ) -> Self {
         let mut finder = Self {
             // Without a current directory, only files with an absolute path have a configuration.
             current: std::env::current_dir().unwrap_or_default(),
             documents,
             fixed: None,
             check,
+            exclude,
             found: RwLock::default(),
             errors: Mutex::default(),
         };
         finder.fixed = match choice {
             ConfigChoice::Nearest => None,
-            ConfigChoice::None => Some(Arc::default()),
-            ConfigChoice::File(path) => {
-                Some(Arc::new(finder.read(&path, true).unwrap_or_default()))
-            }
+            ConfigChoice::None => Some(finder.completed(None)),
+            ConfigChoice::File(path) => Some(finder.completed(finder.read(&path, true))),
         };
         finder
     }
@@ -68,14 +79,23 @@ impl ConfigFinder {
     /// Returns the configuration of the file at `path`, which is absolute or relative to the
     /// current directory.
     pub fn for_file(&self, path: &Path) -> Arc<Config> {
+        Arc::clone(&self.loaded_for_file(path).config)
+    }
+
+    pub(crate) fn loaded_for_file(&self, path: &Path) -> Arc<LoadedConfig> {
         let path = self.absolute(path);
-        self.for_directory(path.parent().unwrap_or(&path))
+        self.loaded(path.parent().unwrap_or(&path))
     }
 
     /// Returns the configuration of files in `directory`, an absolute path without `.` and `..`.
     ///
     /// If the configuration has errors, the defaults are returned; see [`ConfigFinder::errors`].
     pub fn for_directory(&self, directory: &Path) -> Arc<Config> {
+        Arc::clone(&self.loaded(directory).config)
+    }
+
+    /// Like [`Self::for_directory`], with what is not public.
+    pub(crate) fn loaded(&self, directory: &Path) -> Arc<LoadedConfig> {
         if let Some(config) = &self.fixed {
             return Arc::clone(config);
         }
@@ -86,15 +106,26 @@ impl ConfigFinder {
         {
             return Arc::clone(config);
         }
-        let config = match self.read(&directory.join(FILE_NAME), false) {
-            Some(config) => Arc::new(config),
-            None => match directory.parent() {
-                Some(parent) if !directory.join(".git").exists() => self.for_directory(parent),
-                _ => Arc::default(),
-            },
+        let config = match (self.read(&directory.join(FILE_NAME), false), directory.parent()) {
+            (None, Some(parent)) if !directory.join(".git").exists() => self.loaded(parent),
+            (own, _) => self.completed(own),
         };
         let mut found = self.found.write().unwrap_or_else(PoisonError::into_inner);
         Arc::clone(found.entry(directory.into()).or_insert(config))
+    }
+
+    /// Adds the command line to a configuration, or to the defaults.
+    fn completed(&self, config: Option<LoadedConfig>) -> Arc<LoadedConfig> {
+        Arc::new(config.unwrap_or_default().excluding(&self.exclude, &self.current))
+    }
+
+    /// Returns the configurations that were read so far. One can occur several times.
+    pub(crate) fn all(&self) -> Vec<Arc<LoadedConfig>> {
+        let found = self.found.read().unwrap_or_else(PoisonError::into_inner);
+        let is_own = |(directory, config): &(&OsString, &Arc<LoadedConfig>)| {
+            config.is_invalid || config.directory == Path::new(directory)
+        };
+        found.iter().filter(is_own).map(|(_, config)| config).chain(&self.fixed).cloned().collect()
     }
 
     /// Checks whether the configuration excludes the file or directory at the absolute `path`, or a
@@ -103,10 +134,10 @@ impl ConfigFinder {
         let mut path = path;
         while let Some(parent) = path.parent() {
             let config = self.for_directory(parent);
-            if config.below(path).is_some_and(|below| config.excludes_entry(below)) {
+            if config.excludes_entry(config.for_globs(path)) {
                 return true;
             }
-            if config.path.is_none() {
+            if config.path.is_none() && self.exclude.is_empty() {
                 break;
             }
             path = parent;
@@ -118,7 +149,12 @@ impl ConfigFinder {
     /// A command should report them and stop.
     pub fn errors(&self) -> Vec<ConfigError> {
         let errors = self.errors.lock().unwrap_or_else(PoisonError::into_inner);
-        errors.values().flatten().cloned().collect()
+        // Several configurations can name one broken file.
+        let mut seen = HashSet::default();
+        let all = errors.values().flatten();
+        all.filter(|&error| seen.insert((&error.path, error.span, &error.message)))
+            .cloned()
+            .collect()
     }
 
     /// Returns `path` as an absolute path. Symlinks are not resolved, so that a file has the
@@ -134,7 +170,7 @@ impl ConfigFinder {
 
     /// Reads the configuration at `path`. Returns `None` if the file does not exist and does not
     /// have to. If it has errors, they are recorded and the defaults are returned.
-    fn read(&self, path: &Path, must_exist: bool) -> Option<Config> {
+    fn read(&self, path: &Path, must_exist: bool) -> Option<LoadedConfig> {
         // Fast path: most directories have no configuration.
         let gone = |error: io::Error| error.kind() == io::ErrorKind::NotFound;
         if !must_exist
@@ -148,25 +184,17 @@ impl ConfigFinder {
             Ok(below) if !must_exist => below,
             _ => path,
         };
-        let result = match self.documents.read(path) {
+        let (config, errors) = match self.documents.read(path) {
             Err(error) if !must_exist && matches!(error.kind, ReadErrorKind::NotFound) => {
                 return None;
             }
             Err(error) => {
                 let error = ReadError { path: shown.to_owned(), kind: error.kind };
-                Err(vec![ConfigError::unreadable(shown, error.to_string())])
+                let invalid = LoadedConfig { is_invalid: true, ..LoadedConfig::default() };
+                (invalid, vec![ConfigError::unreadable(shown, error.to_string())])
             }
-            Ok(source) => {
-                let directory = absolute.parent().unwrap_or(&absolute);
-                Config::parse(shown, directory, &source.text)
-            }
-        };
-        let (config, errors) = match result {
-            Ok(config) => {
-                let errors = (self.check)(&config);
-                (config, errors)
-            }
-            Err(errors) => (Config::default(), errors),
+            Ok(Source { text, .. }) => Loader::new(&self.current, &self.documents, &self.check)
+                .load(&absolute, Source { path: shown.to_owned(), text }),
         };
         if !errors.is_empty() {
             let mut all = self.errors.lock().unwrap_or_else(PoisonError::into_inner);

@@ -4,7 +4,7 @@
 use super::Located;
 use crate::text::invalid;
 use globset::{Candidate, Glob, GlobBuilder, GlobSet, GlobSetBuilder};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// The error messages for the invalid globs of a list.
 pub type BadGlobs = Vec<Located<String>>;
@@ -12,8 +12,34 @@ pub type BadGlobs = Vec<Located<String>>;
 /// A list of compiled globs.
 #[derive(Clone, Debug, Default)]
 pub struct Globs {
+    parts: Vec<Part>,
+}
+
+/// The globs that one file contains.
+#[derive(Clone, Debug)]
+struct Part {
     patterns: Vec<Located<String>>,
     set: GlobSet,
+    /// The directories, if the globs are used in another configuration than they are written in.
+    moved: Option<Moved>,
+}
+
+#[derive(Clone, Debug)]
+struct Moved {
+    written_in: PathBuf,
+    used_in: PathBuf,
+}
+
+impl Part {
+    fn matches(&self, path: &Path) -> bool {
+        let is_match = |path: &Path| self.set.is_match_candidate(&Candidate::new(path));
+        match &self.moved {
+            None => !path.has_root() && is_match(path),
+            Some(Moved { written_in, used_in }) => {
+                used_in.join(path).strip_prefix(written_in).is_ok_and(is_match)
+            }
+        }
+    }
 }
 
 impl Globs {
@@ -52,7 +78,8 @@ impl Globs {
             }
         }
         match (faults.is_empty(), builder.build()) {
-            (true, Ok(set)) => Ok(Self { patterns, set }),
+            (true, Ok(_)) if patterns.is_empty() => Ok(Self::default()),
+            (true, Ok(set)) => Ok(Self { parts: vec![Part { patterns, set, moved: None }] }),
             (true, Err(error)) => {
                 let span = patterns.first().map(|pattern| pattern.span).unwrap_or_default();
                 Err(vec![Located { value: error.kind().to_string(), span }])
@@ -63,21 +90,36 @@ impl Globs {
 
     /// Checks whether the list is empty, so that nothing can match.
     pub fn is_empty(&self) -> bool {
-        self.patterns.is_empty()
+        self.parts.is_empty()
     }
 
     /// Checks whether a glob matches `path`, which is relative to the directory of the
     /// configuration.
     pub fn matches(&self, path: &Path) -> bool {
-        !self.is_empty() && self.set.is_match_candidate(&Candidate::new(path))
+        self.parts.iter().any(|part| part.matches(path))
+    }
+
+    pub(crate) fn append(&mut self, others: Self) {
+        self.parts.extend(others.parts);
+    }
+
+    /// Makes the globs of a configuration in one absolute directory match the same files when they are
+    /// a part of one in another directory.
+    pub(super) fn move_between(&mut self, from: &Path, to: &Path) {
+        for part in &mut self.parts {
+            let written_in = part.moved.take().map_or(from.to_owned(), |moved| moved.written_in);
+            part.moved = Some(Moved { written_in, used_in: to.to_owned() });
+        }
+    }
+
+    fn patterns(&self) -> impl Iterator<Item = &Located<String>> {
+        self.parts.iter().flat_map(|part| &part.patterns)
     }
 }
 
 impl PartialEq for Globs {
     fn eq(&self, other: &Self) -> bool {
-        let written = |globs: &Self| globs.patterns.iter().map(|p| p.value.clone()).collect();
-        let (ours, theirs): (Vec<_>, Vec<_>) = (written(self), written(other));
-        ours == theirs
+        self.patterns().eq(other.patterns())
     }
 }
 

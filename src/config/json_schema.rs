@@ -26,13 +26,20 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
     let link = LinkSettings::default();
     let mut languages = languages::names();
     languages.insert(0, ALL_LANGUAGES);
+    let names: Vec<&str> = leveled.iter().map(|lint| lint.name).collect();
+    let built_in = json!({"lints": {"$ref": "#/definitions/built-in"}});
     json!({
         "$schema": "http://json-schema.org/draft-07/schema#",
         "title": super::FILE_NAME,
-        "description": "Settings of `rf fmt` and `rf lint`.",
+        "description": "Settings of `rf`.",
         "type": "object",
         "additionalProperties": false,
         "properties": {
+            "extend": {
+                "type": "string",
+                "description": "Another configuration whose settings this one keeps.",
+            },
+            "custom-lints": described("Files with custom lints.", strings()),
             "files": table("Which files are handled.", json!({
                 "include": described("Additional files to handle.", globs()),
                 "exclude": described("Files and directories to skip.", globs()),
@@ -77,12 +84,19 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
                 "lints": described("Their levels and options.", lints()),
             })),
         },
+        // Other names can only be those of custom lints.
+        "if": {"properties": {"extend": false, "custom-lints": {"maxItems": 0}}},
+        "then": {"allOf": [
+            {"properties": built_in},
+            {"properties": {"overrides": {"items": {"properties": built_in}}}},
+        ]},
         "definitions": {
+            "built-in": {"propertyNames": {"enum": names}},
             "globs": strings(),
             "level": level(&[Level::Allow, Level::Warn, Level::Deny]),
             "lints": {
                 "type": "object",
-                "additionalProperties": false,
+                "additionalProperties": {"anyOf": [{"$ref": "#/definitions/level"}, {"type": "object"}]},
                 "properties": leveled.iter().map(entry).collect::<Map<_, _>>(),
             },
         },

@@ -154,10 +154,9 @@ impl Config {
     /// Returns the entries that apply to the file at the absolute `path`, in the order in which
     /// they apply: `[lints]`, then each matching override.
     pub fn lints_for<'c>(&'c self, path: &Path) -> impl Iterator<Item = &'c LintSetting> {
-        let relative = self.below(path).map(Path::to_owned);
-        let overrides = self.settings.overrides.iter().filter(move |rule| {
-            relative.as_ref().is_some_and(|relative| rule.files.matches(relative))
-        });
+        let path = self.for_globs(path).to_owned();
+        let overrides =
+            self.settings.overrides.iter().filter(move |rule| rule.files.matches(&path));
         self.settings.lints.iter().chain(overrides.flat_map(|rule| &rule.lints))
     }
 

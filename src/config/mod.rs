@@ -8,6 +8,7 @@ mod finder;
 mod globs;
 mod json_schema;
 mod lints;
+mod loaded;
 #[cfg(test)]
 mod tests;
 
@@ -16,6 +17,8 @@ pub use finder::{ConfigChoice, ConfigFinder};
 pub use globs::{BadGlobs, Globs};
 pub use json_schema::{Leveled, json_schema};
 pub use lints::{LintOption, LintSetting, OptionDefault, OptionEntry, OptionKind, OptionValue};
+
+pub(crate) use loaded::{LintFile, LoadedConfig};
 
 use crate::languages::Language;
 use crate::span::Span;
@@ -120,12 +123,20 @@ pub struct LinkSettings {
     pub complete: bool,
 }
 
-/// The table `[terraform]`.
-pub(crate) struct TerraformSettings {
+/// The settings that are not a part of the public [`Settings`].
+#[derive(Clone)]
+pub(crate) struct MoreSettings {
+    terraform_order: bool,
     /// Absolute paths of exports of provider schemas.
     pub(crate) provider_schemas: Vec<PathBuf>,
     /// Whether the built-in provider schemas are used.
     pub(crate) builtin_providers: bool,
+}
+
+impl Default for MoreSettings {
+    fn default() -> Self {
+        Self { terraform_order: false, provider_schemas: Vec::new(), builtin_providers: true }
+    }
 }
 
 /// A schema and the files that it applies to.
@@ -166,26 +177,12 @@ impl Config {
     /// Parses the configuration `text` of the file shown as `path`, in the absolute `directory`.
     /// Returns all errors if there are any.
     ///
-    /// Names of lints are validated separately; see [`Config::check_names`].
+    /// Names of lints are validated separately; see [`Config::check_names`]. No other file is read, so only
+    /// [`ConfigFinder`] applies `extend`.
     pub fn parse(path: &Path, directory: &Path, text: &str) -> Result<Self, Vec<ConfigError>> {
         let text: Arc<str> = Arc::from(text);
-        let settings = decode::decode(path, directory, &text)?;
+        let settings = decode::decode(path, directory, &text, decode::Decoded::default())?.settings;
         Ok(Self { path: Some(path.to_owned()), directory: directory.to_owned(), text, settings })
-    }
-
-    /// Returns all settings of the formatter.
-    pub(crate) fn style(&self) -> Style {
-        // This is called for each file, so the text is only decoded again if it has to be.
-        if self.text.contains(decode::TERRAFORM_ORDER) {
-            Style { rootform: self.settings.fmt, ..decode::style(&self.directory, &self.text) }
-        } else {
-            self.settings.fmt.into()
-        }
-    }
-
-    /// Decodes the table `[terraform]`, which is not a part of the public [`Settings`].
-    pub(crate) fn terraform(&self) -> TerraformSettings {
-        decode::terraform(&self.directory, &self.text)
     }
 
     /// Checks whether the file at `below`, a path returned by [`Config::below`], is found in
@@ -204,9 +201,8 @@ impl Config {
     /// Returns the schema documents that apply to the file at the absolute `path`, in the order of
     /// the file.
     pub fn schemas_for(&self, path: &Path) -> impl Iterator<Item = &Located<PathBuf>> {
-        let path = self.below(path).map(Path::to_owned);
-        let applies =
-            move |rule: &&SchemaRule| path.as_ref().is_some_and(|path| rule.files.matches(path));
+        let path = self.for_globs(path).to_owned();
+        let applies = move |rule: &&SchemaRule| rule.files.matches(&path);
         self.settings.schemas.iter().filter(applies).map(|rule| &rule.path)
     }
 
@@ -232,6 +228,12 @@ impl Config {
     /// is outside of it.
     pub fn below<'p>(&self, path: &'p Path) -> Option<&'p Path> {
         path.strip_prefix(&self.directory).ok()
+    }
+
+    /// Like [`Config::below`], but a path outside of the directory stays absolute. Only globs from
+    /// elsewhere can match it: those of an extended configuration, and of the command line.
+    pub(crate) fn for_globs<'p>(&self, path: &'p Path) -> &'p Path {
+        self.below(path).unwrap_or(path)
     }
 
     /// Creates an error at `span` of this configuration.

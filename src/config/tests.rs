@@ -145,7 +145,7 @@ fn unknown_keys_are_reported_with_a_suggestion() {
         tuple(
             "format",
             "unknown key `format` at the top level",
-            "use `files`, `fmt`, `lints`, `link`, `schema`, `schema-map`, `terraform` or `overrides`"
+            "use `extend`, `custom-lints`, `files`, `fmt`, `lints`, `link`, `schema`, `schema-map`, `terraform` or `overrides`"
         )
     );
     assert_eq!(fault("[[schema]]\nfiles = []\npath = \"a\"\nx = 1").0, "x");

@@ -19,7 +19,7 @@ pub(crate) use parsed::ParsedFile;
 pub(crate) use repository::Tree;
 pub(crate) use watch::Stamps;
 
-use crate::config::{Config, ConfigFinder};
+use crate::config::{ConfigFinder, LoadedConfig};
 use crate::path::{SharedPath, split_plain};
 use crate::schema::find::Schemas;
 use crate::source::Documents;
@@ -222,8 +222,8 @@ impl<'a> Files<'a> {
     }
 
     /// Returns the configuration of the file at `path`.
-    pub(crate) fn config(self, path: &Path) -> Arc<Config> {
-        self.workspace.finder.for_directory(parent(path))
+    pub(crate) fn config(self, path: &Path) -> Arc<LoadedConfig> {
+        self.workspace.finder.loaded(parent(path))
     }
 
     /// Checks whether the configuration excludes the file or directory at `path`.

@@ -62,11 +62,29 @@ impl Formatter {
         if !errors.is_empty() {
             return Formatted::Invalid(errors);
         }
-        let formatted = match language.form {
+        self.format_valid(text, language.form, style)
+    }
+
+    /// Formats a `text` without errors, which `read` has read already.
+    pub(crate) fn format_read(
+        &mut self,
+        text: &str,
+        read: &Reader,
+        form: Form,
+        style: Style,
+    ) -> Formatted {
+        self.reader.tokens.clone_from(&read.tokens);
+        self.reader.outline = read.outline.copy();
+        self.format_valid(text, form, style)
+    }
+
+    /// Formats the `text` that the reader has.
+    fn format_valid(&mut self, text: &str, form: Form, style: Style) -> Formatted {
+        let formatted = match form {
             Form::Rootform => {
                 canonical::format(text, &mut self.reader, style.rootform, &mut self.scratch)
             }
-            Form::Terraform | Form::Layout => self.lay_out(text, language.form, style),
+            Form::Terraform | Form::Layout => self.lay_out(text, form, style),
         };
         Formatted::of(formatted.map_err(|failure| self.cause(text, failure)))
     }

@@ -1,5 +1,6 @@
 //! Checking a single file: its syntax, its schema, and the passes that need no other file.
 
+use super::custom::{self, CustomLints};
 use super::{Directives, is_syntax_error};
 use crate::analysis::{
     Analyzer, DocumentPass, FallbackPass, FileReport, Passes, SingleFile, TextPass,
@@ -31,14 +32,15 @@ pub(crate) fn check_file(
     let mut report = FileReport::without_checks(file);
     report.diagnostics.clone_from(&file.diagnostics);
     let mut directives = Directives::default();
+    let custom_names = &passes.custom_names;
     let mut heredocs = Vec::new();
     if let Some(reader @ Reader { tokens, outline }) = &file.native {
-        directives = Directives::native(&file.text, tokens, outline);
+        directives = Directives::native_with(&file.text, tokens, outline, custom_names);
         if contains_rare(&file.text, "<<") {
             heredocs = reader.heredoc_texts();
         }
     } else if let Some(tree) = &file.json {
-        directives = Directives::json(&file.text, tree);
+        directives = Directives::json_with(&file.text, tree, custom_names);
         check_json(file, tree, &mut report.diagnostics);
     }
     let checker = FileChecker { subject, analyzer, passes };
@@ -89,6 +91,9 @@ impl FileChecker<'_> {
                 report.sensitive = checked.sensitive;
                 add_from_schema(&mut report.diagnostics, checked.diagnostics);
                 grammar_path = Some(subject.path).filter(|_| !checked.has_schema);
+                if grammar_path.and_then(custom::grammar_of).is_some() {
+                    report.diagnostics.extend(CustomLints::default().add(document));
+                }
             }
         } else if let Some(subject) = self.subject {
             report.sensitive = subject.secrets_of_unread(&file.text);

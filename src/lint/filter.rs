@@ -19,7 +19,8 @@ pub(crate) fn add_from_unit(
 /// What decides whether a diagnostic of a file is reported.
 pub(crate) struct Filter<'a> {
     pub(crate) directives: &'a Directives,
-    pub(crate) is_wanted: &'a dyn Fn(&Declaration) -> bool,
+    /// Checks whether the lint with a name is reported.
+    pub(crate) is_wanted: &'a dyn Fn(&str) -> bool,
     /// Whether the whole unit was checked. If not, a suppression of a lint that needs it may be in use.
     pub(crate) has_unit: bool,
     /// The assumptions of diagnostics that do not hold.
@@ -29,10 +30,9 @@ pub(crate) struct Filter<'a> {
 impl Filter<'_> {
     /// Returns the diagnostics that are reported, with those about unused suppressions.
     pub(crate) fn apply(&self, mut diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
-        let is_wanted =
-            |found: &Diagnostic| Declaration::named(found.lint).is_none_or(self.is_wanted);
-        let has_run =
-            |lint: &Declaration| (self.is_wanted)(lint) && (self.has_unit || !lint.needs_unit());
+        let is_wanted = |found: &Diagnostic| (self.is_wanted)(found.lint);
+        let needs_unit = |name: &str| Declaration::named(name).is_none_or(Declaration::needs_unit);
+        let has_run = |name: &str| (self.is_wanted)(name) && (self.has_unit || !needs_unit(name));
         diagnostics.retain(is_wanted);
         let (mut kept, unused) = self.directives.suppress(diagnostics, has_run);
         kept.retain(|found| !found.assumptions.meet(self.refuted));

@@ -38,9 +38,11 @@ impl std::error::Error for LevelError {}
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Levels {
     /// The levels, in the order of [`lints::ALL`].
-    levels: Vec<Level>,
+    built_in: Vec<Level>,
     /// The levels of diagnostics that are only warnings by default, in the same order.
     of_warnings: Vec<Level>,
+    /// The names and levels of the custom lints.
+    custom: Vec<(&'static str, Level)>,
 }
 
 impl Default for Levels {
@@ -48,11 +50,16 @@ impl Default for Levels {
         let levels: Vec<Level> =
             lints::CATALOGUE.iter().map(|lint| lint.group.default_level()).collect();
         let of_warnings = levels.iter().map(|level| (*level).min(Level::Warn)).collect();
-        Self { levels, of_warnings }
+        Self { built_in: levels, of_warnings, custom: Vec::new() }
     }
 }
 
 impl Levels {
+    /// Returns the defaults, with those of custom lints.
+    pub(super) fn with_custom(custom: Vec<(&'static str, Level)>) -> Self {
+        Self { custom, ..Self::default() }
+    }
+
     /// Applies `settings` in order to the defaults.
     pub fn resolve<'a>(
         settings: impl IntoIterator<Item = (&'a str, Level)>,
@@ -75,10 +82,11 @@ impl Levels {
             return if level == Level::Deny { Ok(()) } else { Err(LevelError::Fixed(lint.name)) };
         }
         let group = Group::from_name(name);
-        if Declaration::named(name).is_none() && group.is_none() && !MANY.contains(&name) {
+        let is_lint = Declaration::named(name).is_some() || self.of_custom(name).is_some();
+        if !is_lint && group.is_none() && !MANY.contains(&name) {
             return Err(LevelError::Unknown(name.to_owned()));
         }
-        for levels in [&mut self.levels, &mut self.of_warnings] {
+        for levels in [&mut self.built_in, &mut self.of_warnings] {
             for (lint, current) in lints::CATALOGUE.iter().zip(levels) {
                 let is_named = match name {
                     "all" => true,
@@ -90,7 +98,16 @@ impl Levels {
                 }
             }
         }
+        for (custom, current) in &mut self.custom {
+            if name == *custom || name == "all" || (name == "warnings" && *current == Level::Warn) {
+                *current = level;
+            }
+        }
         Ok(())
+    }
+
+    fn of_custom(&self, name: &str) -> Option<Level> {
+        self.custom.iter().find(|(custom, _)| *custom == name).map(|(_, level)| *level)
     }
 
     /// Returns the level of the lint `name`. An unknown lint has the level deny, so that no
@@ -98,7 +115,7 @@ impl Levels {
     pub fn level(&self, name: &str) -> Level {
         let name = lints::renamed::current(name);
         let at = lints::CATALOGUE.iter().position(|lint| lint.name == name);
-        at.map_or(Level::Deny, |at| self.levels[at])
+        at.map(|at| self.built_in[at]).or_else(|| self.of_custom(name)).unwrap_or(Level::Deny)
     }
 
     /// Returns the level of a diagnostic: that of its lint or, if it is a [warning](Diagnostic::warning),
@@ -107,8 +124,8 @@ impl Levels {
         let at = lints::CATALOGUE.iter().position(|lint| lint.name == diagnostic.lint);
         match at {
             Some(at) if diagnostic.severity() == Severity::Warning => self.of_warnings[at],
-            Some(at) => self.levels[at],
-            None => Level::Deny,
+            Some(at) => self.built_in[at],
+            None => self.level(diagnostic.lint),
         }
     }
 }

@@ -3,6 +3,7 @@
 //!
 //! The lints themselves are in the directory `lints/` ([`crate::lints`]).
 
+pub(crate) mod custom;
 mod declaration;
 mod expressions;
 mod file;
@@ -26,8 +27,8 @@ pub use level::{LevelError, Levels, known_names};
 pub use options::check_options;
 pub use selection::Selection;
 pub use set::LintSet;
-pub(crate) use suppression::TflintComments;
 pub use suppression::{Directives, suppress};
+pub(crate) use suppression::{TflintComments, suppress_any};
 
 // The public paths of items that are defined elsewhere.
 pub use crate::analysis::Options;

@@ -9,6 +9,8 @@ pub struct Selection {
     run: LintSet,
     /// Whether `--select` was given.
     asked: bool,
+    /// Whether the custom lints that are not named are left out.
+    lacks_custom: bool,
 }
 
 impl Selection {
@@ -18,26 +20,42 @@ impl Selection {
     /// Lints with a fixed level are always run. Without them, a file with syntax errors would seem
     /// to have no problems.
     pub fn new(select: &[String], ignore: &[String]) -> Result<Self, LevelError> {
-        let mut selection = Self { asked: !select.is_empty(), ..Self::default() };
-        if selection.asked {
+        let selection = Self::of_known(select, ignore)?;
+        let is_unknown = |name: &&String| !Self::is_known(name);
+        match select.iter().chain(ignore).find(is_unknown) {
+            Some(name) => Err(LevelError::Unknown(name.clone())),
+            None => Ok(selection),
+        }
+    }
+
+    /// Like [`Self::new`], but unknown names have no effect.
+    pub(super) fn of_known(select: &[String], ignore: &[String]) -> Result<Self, LevelError> {
+        let asked = !select.is_empty();
+        let mut selection = Self { asked, lacks_custom: asked, ..Self::default() };
+        if asked {
             selection.run = LintSet::matching(|lint| lint.fixed_level);
         }
         for name in select {
-            selection.set(name, true)?;
+            selection.set(name, true);
         }
         for name in ignore {
             if let Some(lint) = Declaration::named(name).filter(|lint| lint.fixed_level) {
                 return Err(LevelError::Fixed(lint.name));
             }
-            selection.set(name, false)?;
+            selection.set(name, false);
         }
         Ok(selection)
     }
 
-    fn set(&mut self, name: &str, run: bool) -> Result<(), LevelError> {
+    /// Checks whether a name is that of a built-in lint, a group, or `all`.
+    pub(crate) fn is_known(name: &str) -> bool {
+        name == "all" || Group::from_name(name).is_some() || Declaration::named(name).is_some()
+    }
+
+    fn set(&mut self, name: &str, run: bool) {
         let group = Group::from_name(name);
-        if name != "all" && group.is_none() && Declaration::named(name).is_none() {
-            return Err(LevelError::Unknown(name.to_owned()));
+        if name == "all" {
+            self.lacks_custom = !run;
         }
         let before = self.run;
         self.run = LintSet::matching(|lint| {
@@ -45,7 +63,6 @@ impl Selection {
                 name == "all" || lints::renamed::refers_to(name, lint) || Some(lint.group) == group;
             if is_named && !lint.fixed_level { run } else { before.has(lint.name) }
         });
-        Ok(())
     }
 
     /// Returns every name that can be selected or ignored.
@@ -57,6 +74,16 @@ impl Selection {
     /// Returns the lints that are run.
     pub(crate) const fn lints(&self) -> LintSet {
         self.run
+    }
+
+    /// Checks whether the custom lints that are not named are run.
+    pub(super) const fn has_custom(&self) -> bool {
+        !self.lacks_custom
+    }
+
+    /// Checks whether `--select` was given.
+    pub(super) const fn is_asked(&self) -> bool {
+        self.asked
     }
 
     /// Raises the selected lints from allow to warn, if `--select` was given. Otherwise their

@@ -63,6 +63,8 @@ impl LintSet {
         let mut passes = Passes {
             enabled: Vec::new(),
             options,
+            custom: Vec::new(),
+            custom_names: Vec::new(),
             built_in: Vec::new(),
             is_for_all_languages: |name| {
                 Declaration::named(name).is_some_and(|lint| lint.languages == [Family::All])

@@ -1,8 +1,10 @@
 //! The lints that run on each file, with their levels: a combination of the command line and the
 //! configuration.
 
+use super::custom::CustomLints;
+use crate::analysis::custom::CustomLint;
 use crate::analysis::{Options, Passes};
-use crate::config::{Config, ConfigError, FILE_NAME};
+use crate::config::{Config, ConfigError, FILE_NAME, LoadedConfig};
 use crate::db::{Derived, Files};
 use crate::lint::{self, Declaration, Level, LevelError, Levels, LintSet, Selection, known_names};
 use crate::lints;
@@ -14,36 +16,74 @@ use std::sync::Arc;
 pub struct LintOverrides {
     levels: Vec<(String, Level)>,
     selection: Selection,
+    /// The names in `--select` and `--ignore`, for the custom lints among them.
+    select: Vec<String>,
+    ignore: Vec<String>,
 }
 
 impl LintOverrides {
     /// Creates the options from levels, in the order in which they apply, and the selected lints.
     pub fn new(levels: Vec<(String, Level)>, selection: Selection) -> Result<Self, LevelError> {
         Levels::resolve(levels.iter().map(|(name, level)| (name.as_str(), *level)))?;
-        Ok(Self { levels, selection })
+        Ok(Self { levels, selection, ..Self::default() })
+    }
+
+    /// Like [`Self::new`], but an unknown name is taken for that of a custom lint.
+    pub(crate) fn with_custom(
+        levels: Vec<(String, Level)>,
+        select: Vec<String>,
+        ignore: Vec<String>,
+    ) -> Result<Self, LevelError> {
+        let selection = Selection::of_known(&select, &ignore)?;
+        let built_in = levels.iter().filter(|(name, _)| Declaration::named(name).is_some());
+        Levels::resolve(built_in.map(|(name, level)| (name.as_str(), *level)))?;
+        Ok(Self { levels, selection, select, ignore })
+    }
+
+    fn selects_custom(&self, name: &str) -> bool {
+        let is_in = |names: &[String]| names.iter().any(|given| given == name);
+        (self.selection.has_custom() || is_in(&self.select)) && !is_in(&self.ignore)
     }
 
     /// Returns the settings of the file at `path`, whose configuration is `config`.
-    fn settings(&self, config: &Config, path: &Path) -> Settings {
+    fn settings(&self, config: &Config, custom: &[Arc<CustomLint>], path: &Path) -> Settings {
         let path = std::path::absolute(path).unwrap_or_default();
-        // All names were validated before, so this does not fail.
-        let mut levels = Levels::resolve(config.levels_for(&path)).unwrap_or_default();
-        self.selection.raise(&mut levels);
-        for (name, level) in &self.levels {
-            let _ = levels.set(name, *level);
+        let selected: Vec<_> =
+            custom.iter().filter(|lint| self.selects_custom(lint.name)).collect();
+        let mut levels =
+            Levels::with_custom(custom.iter().map(|lint| (lint.name, lint.level)).collect());
+        // The names were validated before. One on the command line can be of another configuration.
+        let set = |levels: &mut Levels, name: &str, level| drop(levels.set(name, level));
+        for (name, level) in config.levels_for(&path) {
+            set(&mut levels, name, level);
         }
-        let is_reported = |lint: &Declaration| {
-            self.selection.lints().has(lint.name) && levels.level(lint.name) != Level::Allow
+        self.selection.raise(&mut levels);
+        for lint in selected.iter().filter(|_| self.selection.is_asked()) {
+            let raised = levels.level(lint.name).max(Level::Warn);
+            set(&mut levels, lint.name, raised);
+        }
+        for (name, level) in &self.levels {
+            set(&mut levels, name, *level);
+        }
+        let is_on = |name: &str| levels.level(name) != Level::Allow;
+        let reported =
+            LintSet::matching(|lint| self.selection.lints().has(lint.name) && is_on(lint.name));
+        // An override can enable a lint for another file of the unit.
+        let may_be_on =
+            |lint: &&&Arc<CustomLint>| is_on(lint.name) || !config.settings.overrides.is_empty();
+        let passes = Passes {
+            custom: selected.iter().filter(may_be_on).copied().cloned().collect(),
+            custom_names: custom.iter().map(|lint| lint.name).collect(),
+            ..reported.passes(Options::of(config, &path))
         };
-        let reported = LintSet::matching(is_reported);
-        Settings { levels, reported, passes: Arc::new(reported.passes(Options::of(config, &path))) }
+        Settings { levels, reported, passes: Arc::new(passes) }
     }
 }
 
 /// The lint settings of a file.
 pub(crate) struct Settings {
     pub(crate) levels: Levels,
-    /// The lints whose diagnostics are reported.
+    /// The built-in lints whose diagnostics are reported.
     pub(crate) reported: LintSet,
     pub(crate) passes: Arc<Passes>,
 }
@@ -52,11 +92,18 @@ impl Derived for Settings {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let default = LintOverrides::default();
         let config = if path.as_os_str().is_empty() { Arc::default() } else { files.config(path) };
-        files.option().unwrap_or(&default).settings(&config, path)
+        let custom = CustomLints::of(&config, files);
+        files.option().unwrap_or(&default).settings(&config, &custom.all, path)
     }
 }
 
 impl Settings {
+    /// Checks whether the diagnostics of the lint with this name are reported.
+    pub(crate) fn reports(&self, name: &str) -> bool {
+        let is_custom = || self.passes.custom.iter().any(|lint| lint.name == name);
+        self.reported.has(name) || (is_custom() && self.levels.level(name) != Level::Allow)
+    }
+
     /// Returns the settings of the file at `path`, whose configuration is `config`. Without
     /// overrides, all files of a configuration share them.
     pub(crate) fn of(path: &Path, config: &Config, files: Files<'_>) -> Arc<Self> {
@@ -71,12 +118,19 @@ impl Settings {
 }
 
 /// Returns errors in a configuration about unknown or invalid lints.
-pub(crate) fn check_config(config: &Config) -> Vec<ConfigError> {
-    let known: Vec<&str> = known_names().chain(lints::renamed::former()).collect();
+pub(crate) fn check_config(config: &LoadedConfig) -> Vec<ConfigError> {
+    let custom = CustomLints::read(config);
+    if !custom.errors.is_empty() {
+        return custom.errors;
+    }
+    let custom_names = || custom.all.iter().map(|lint| lint.name);
+    let known: Vec<&str> =
+        known_names().chain(lints::renamed::former()).chain(custom_names()).collect();
     let fixed: Vec<&str> =
         lints::CATALOGUE.iter().filter(|lint| lint.fixed_level).map(|lint| lint.name).collect();
     let mut errors = config.check_names(&known);
     errors.extend(config.check_levels(&fixed));
     errors.extend(lint::check_options(config));
+    errors.extend(custom_names().flat_map(|name| config.check_options(name, &[])));
     errors
 }

@@ -26,6 +26,11 @@ pub(crate) fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf>
             left.extend(graph.readers(path, files));
         }
     }
+    let has_changed_config = |unit: &&Unit| {
+        let config = unit.members.first().map(|member| files.config(member));
+        config.is_some_and(|config| config.inputs.iter().any(|input| changed.contains(&&**input)))
+    };
+    left.extend(graph.units.iter().filter(has_changed_config).map(|unit| unit.path.clone()));
     let mut reached = HashSet::default();
     let mut affected = BTreeSet::new();
     while let Some(path) = left.pop() {

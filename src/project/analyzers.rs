@@ -59,7 +59,9 @@ impl Engine for Services {
         if reported == first.reported {
             return Arc::clone(&first.passes);
         }
-        Arc::new(reported.passes(first.passes.options.clone()))
+        let passes = reported.passes(first.passes.options.clone());
+        let Passes { custom, custom_names, .. } = &*first.passes;
+        Arc::new(Passes { custom: custom.clone(), custom_names: custom_names.clone(), ..passes })
     }
 
     fn file_report(&self, path: &Path, files: Files<'_>) -> Arc<FileReport> {
@@ -82,6 +84,16 @@ pub(super) fn of_type(
     files: Files<'_>,
 ) -> Option<&'static dyn Analyzer> {
     ALL.iter().copied().find(|analyzer| analyzer.handles(path, file_type, files))
+}
+
+/// Returns the name of the language of a file. Terragrunt also has the files that its units read.
+pub(super) fn language_of(path: &Path, files: Files<'_>) -> &'static str {
+    let file_type = files.file_type(path);
+    if Terragrunt.handles(path, file_type, files) {
+        TERRAGRUNT.language
+    } else {
+        file_type.language.name
+    }
 }
 
 /// Returns the file that readers of the unit in `directory` start with, in any language.

@@ -150,10 +150,9 @@ impl Project {
                 && !broken.contains(file.unit().unwrap_or(&file.key));
             let remaining = pair(known, &found).1;
             result.hidden += known.len() - remaining.len();
-            let reported =
-                Settings::of(&file.key, &file.entry.config, self.workspace.files()).reported;
+            let settings = Settings::of(&file.key, &file.entry.config, self.workspace.files());
             let (fixed, kept): (Vec<_>, Vec<_>) =
-                remaining.into_iter().partition(|key| is_complete && reported.has(&key.lint));
+                remaining.into_iter().partition(|key| is_complete && settings.reports(&key.lint));
             result.fixed += fixed.len();
             let entries = found.into_iter().flatten().chain(kept.into_iter().cloned()).collect();
             result.updated.entry(root.to_owned()).or_default().0.insert(name, entries);

@@ -7,6 +7,7 @@ use super::schedule::Outcome;
 use super::{Problem, Project, analyzers};
 use crate::analysis::UnitReport;
 use crate::db::{Storage, Text, parent};
+use crate::lint::Level;
 use crate::rootform::root::Root;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
@@ -46,6 +47,7 @@ impl Project {
     pub(super) fn new_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
         let mut found = file.diagnostics(self.is_on_disk())?;
         self.baselines.hide(file, &mut found);
+        found.diagnostics.extend(file.unformatted().map(|found| (Level::Deny, found.clone())));
         Some(found)
     }
 

@@ -1,6 +1,9 @@
 //! The results of checking a file: on its own, and with its unit.
 
+use super::RunOptions;
+use super::format::unformatted;
 use super::not_hcl::{Candidate, Cause};
+use crate::analysis::custom::{BlockSchema, CustomCheck, Recorded};
 use crate::analysis::{Analyzer, FileReport, Summary, UnitReport};
 use crate::db::{Derived, Files, ParsedFile, Text};
 use crate::diagnostic::{Assumptions, Diagnostic};
@@ -9,13 +12,17 @@ use crate::lint::settings::Settings;
 use crate::lint::{Directives, check_file, is_error};
 use crate::messages::syntax_error;
 use crate::schema::find::Subject;
+use crate::schema::{BodyId, Schema};
 use crate::span::Span;
+use crate::syntax::document::Document;
 use std::path::Path;
 use std::sync::Arc;
 
 /// A file with the diagnostics that it has on its own.
 pub(crate) struct Linted {
     pub(crate) report: Arc<FileReport>,
+    /// The diagnostic if the format is checked, and is not right.
+    pub(crate) unformatted: Option<Box<Diagnostic>>,
 
     pub(crate) directives: Arc<Directives>,
     pub(crate) settings: Arc<Settings>,
@@ -41,23 +48,42 @@ impl Derived for SingleCheck {
         let analyzer = super::analyzers::of_type(path, file_type, files);
         let settings = Settings::of(path, config, files);
         let check = |parsed: &ParsedFile| {
-            let (mut report, directives) =
-                if analyzer.is_some_and(|analyzer| analyzer.is_attachment(path)) {
-                    (FileReport::without_checks(parsed), Directives::default())
-                } else {
-                    let subject = Subject {
-                        schemas: files.schemas(),
-                        path: files.shown(path),
-                        file_type: parsed.file_type,
-                        config,
-                    };
-                    check_file(parsed, Some(&subject), analyzer, &settings.passes)
-                };
+            let subject = Subject {
+                schemas: files.schemas(),
+                path: files.shown(path),
+                file_type: parsed.file_type,
+                config,
+            };
+            let is_attachment = analyzer.is_some_and(|analyzer| analyzer.is_attachment(path));
+            let (mut report, directives) = if is_attachment {
+                (FileReport::without_checks(parsed), Directives::default())
+            } else {
+                check_file(parsed, Some(&subject), analyzer, &settings.passes)
+            };
+            if !is_attachment
+                && !analyzer.is_some_and(Analyzer::runs_custom_lints)
+                && let Some(custom) =
+                    CustomCheck::new(&settings.passes.custom, parsed.file_type.language.name)
+                && let Some(document) = parsed.valid_document()
+            {
+                let grammar = analyzer.and_then(|analyzer| analyzer.grammar(path, files));
+                report.diagnostics.extend(check_literals(&custom, document, &subject, grammar));
+            }
+            let checks_format = files.option::<RunOptions>().is_some_and(|run| run.checks_format);
+            let unformatted = (checks_format && !is_attachment)
+                .then(|| unformatted(path, parsed, config.style(), files))
+                .flatten();
             let has_conflict = parsed.has_conflict();
             let summary = report.summary.take();
             let directives = directives.shared();
-            let linted =
-                Linted { report: Arc::new(report), directives, settings, has_conflict, analyzer };
+            let linted = Linted {
+                report: Arc::new(report),
+                unformatted,
+                directives,
+                settings,
+                has_conflict,
+                analyzer,
+            };
             Self { linted: Arc::new(linted), summary }
         };
         if analyzer.is_some_and(|analyzer| !analyzer.needs_syntax())
@@ -67,6 +93,20 @@ impl Derived for SingleCheck {
         }
         check(&files.get(path))
     }
+}
+
+/// Runs custom lints on a file of which only the literals are known.
+fn check_literals(
+    custom: &CustomCheck<'_>,
+    document: Document<'_>,
+    subject: &Subject<'_>,
+    grammar: Option<(&Schema, BodyId)>,
+) -> impl Iterator<Item = Diagnostic> + use<> {
+    let check = |grammar: Option<(&Schema, BodyId)>| {
+        custom.check_file(document.top_level(), BlockSchema::of(grammar), &mut Recorded(|_| None))
+    };
+    let found = subject.with_schema(document, |schema, body| check(Some((schema, body))));
+    found.unwrap_or_else(|| check(grammar)).into_iter().map(|found| found.diagnostic)
 }
 
 impl Linted {

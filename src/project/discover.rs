@@ -107,10 +107,8 @@ pub(super) fn belongs_to_tool(path: &Path) -> bool {
 
 /// Checks whether a search skips the file at `path` because of its language.
 pub(super) fn is_skipped(path: &Path, config: &Config) -> bool {
-    let is_included = || {
-        std::path::absolute(path)
-            .is_ok_and(|path| config.below(&path).is_some_and(|below| config.takes(below)))
-    };
+    let is_included =
+        || std::path::absolute(path).is_ok_and(|path| config.takes(config.for_globs(&path)));
     let is_known = FileType::recognize(path).is_some() || needs_content(path);
     is_template(path) || (is_known && selected_type(path, config).is_none() && !is_included())
 }

@@ -16,14 +16,13 @@ use crate::edit::{Edit, Safety};
 use crate::fmt::{Formatted, Formatter};
 use crate::languages::{FileType, is_template};
 use crate::lint::fix::apply_fixes;
-use crate::lint::settings::check_config;
-use crate::lint::suppress;
+
+use crate::lint::{custom, is_syntax_error, suppress_any};
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use std::mem;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 
 impl Project {
     /// Checks the file at `path` from now on as if it was requested, even if its name is not that
@@ -41,14 +40,12 @@ impl Project {
         }
         let entry = self.entry(path);
         let FileEntry { path, file_type, config, .. } = &entry;
-        let is_included = || config.below(path).is_some_and(|below| config.takes(below));
+        let is_included = || config.takes(config.for_globs(path));
         let is_known = || {
             FileType::recognize(path).is_some()
                 || analyzers::of(&self.key(path), self.workspace.files()).is_some()
         };
-        if (file_type.is_json && !is_known() && !is_included())
-            || self.has_invalid_config(&entry, &self.config_errors())
-        {
+        if (file_type.is_json && !is_known() && !is_included()) || self.has_invalid_config(&entry) {
             return false;
         }
         self.add(entry, Purpose::Requested);
@@ -59,7 +56,7 @@ impl Project {
     /// Opens a folder or a single file of an editor. Files whose configuration has errors are left out;
     /// see [`Project::config_errors`].
     pub(crate) fn open_folder(path: &Path, overrides: Overrides) -> Self {
-        let mut project = Self::empty(&[path.to_owned()], overrides);
+        let mut project = Self::empty(&[path.to_owned()], overrides.into());
         project.workspace.boundaries = vec![directory_of(path.to_owned())];
         project.workspace.stamps = Some(Stamps::default());
         project.search();
@@ -77,9 +74,21 @@ impl Project {
         for directory in self.workspace.boundaries.iter().flat_map(|folder| folder.ancestors()) {
             files.watch(&directory.join(FILE_NAME));
         }
-        if let ConfigChoice::File(path) = &self.overrides.config {
+        if let ConfigChoice::File(path) = &self.options.overrides.config {
             files.watch(path);
         }
+        for config in self.workspace.finder.all() {
+            config.inputs.iter().for_each(|path| files.watch(path));
+        }
+    }
+
+    /// Checks whether a configuration extends the file at the absolute `path`, or takes lints from it.
+    pub(crate) fn is_configured_by(&self, path: &Path) -> bool {
+        self.workspace
+            .finder
+            .all()
+            .iter()
+            .any(|config| config.inputs.iter().any(|input| input == path))
     }
 
     /// Returns the files and directories of a folder that have changed on the disk since the last call.
@@ -101,22 +110,19 @@ impl Project {
     }
 
     fn new_finder(&self) -> ConfigFinder {
-        ConfigFinder::new(
-            self.overrides.config.clone(),
-            Arc::clone(&self.workspace.documents),
-            check_config,
-        )
+        self.options.finder(&self.workspace.documents)
     }
 
     /// Like [`Project::reload`], but leaves out the files whose configuration has errors.
     pub(crate) fn refresh(&mut self, changed: &[PathBuf]) {
+        let has_changed_input = changed.iter().any(|path| self.is_configured_by(path));
         let changed: Vec<PathBuf> = changed.iter().map(|path| self.key(path)).collect();
         let affects_all = |path: &PathBuf| {
             path.ends_with(FILE_NAME)
-                || self.overrides.config == ConfigChoice::File(path.clone())
+                || self.options.overrides.config == ConfigChoice::File(path.clone())
                 || self.workspace.schemas.may_depend_on(path)
         };
-        if changed.iter().any(affects_all) {
+        if has_changed_input || changed.iter().any(affects_all) {
             self.workspace.outdate_all();
         }
         self.workspace.finder = self.new_finder();
@@ -155,7 +161,7 @@ impl Project {
         settings: Option<FmtSettings>,
     ) -> Option<String> {
         let file = &self.files[self.position(path)?];
-        let style = settings.map_or_else(|| file.style(), Style::from);
+        let style = settings.map_or(file.style, Style::from);
         let result = Formatter::default().format_in_style(text, file.entry.file_type, style);
         let is_skipped = self.skip_cause(file, text, &result).is_some();
         match result {
@@ -176,8 +182,8 @@ impl Project {
     /// Returns the edit that suppresses `diagnostic`, which is one of the last check of the file at
     /// `path`, if it can be suppressed.
     pub fn suppression(&self, path: &Path, diagnostic: &Diagnostic) -> Option<Edit> {
-        let file = &self.files[self.position(path)?];
-        suppress(file.text()?, file.entry.file_type, diagnostic.lint, diagnostic.span)
+        let file = &self.files[self.position(path).filter(|_| !is_syntax_error(diagnostic))?];
+        suppress_any(file.text()?, file.entry.file_type, diagnostic.lint, diagnostic.span)
     }
 
     /// Returns the text of the file at `path` after all fixes that are `allowed`, or only those of
@@ -216,8 +222,9 @@ impl Project {
             .subject(&self.workspace.schemas)
             .with_schema(document, |schema, body| Some(read.take()?(schema, body)));
         own.flatten().or_else(|| {
-            let (schema, body) = analyzers::of(&file.key, self.workspace.files())?
-                .grammar(&file.key, self.workspace.files())?;
+            let files = self.workspace.files();
+            let of_language = || analyzers::of(&file.key, files)?.grammar(&file.key, files);
+            let (schema, body) = custom::grammar_of(&file.key).or_else(of_language)?;
             Some(read?(schema, body))
         })
     }

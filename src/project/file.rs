@@ -20,6 +20,7 @@ pub(super) struct File {
     /// The absolute path that identifies it in the workspace.
     pub(super) key: SharedPath,
     pub(super) purpose: Purpose,
+    pub(super) style: Style,
     pub(super) state: State,
     /// Lints whose fixes caused errors in this file and are not applied again.
     pub(super) rejected_fixes: Vec<&'static str>,
@@ -70,10 +71,6 @@ impl File {
         Subject { schemas, path, file_type: *file_type, config }
     }
 
-    pub(super) fn style(&self) -> Style {
-        self.entry.config.style()
-    }
-
     pub(super) fn checked(&self) -> Option<&CheckedFile> {
         match &self.state {
             State::Checked(checked) => Some(checked),
@@ -95,13 +92,19 @@ impl File {
         self.checked().map_or(&[], |checked| &checked.sensitive)
     }
 
+    /// Returns the diagnostic if the format of a requested file was checked, and is not right.
+    pub(super) fn unformatted(&self) -> Option<&Diagnostic> {
+        self.checked().filter(|_| self.is_requested())?.linted.unformatted.as_deref()
+    }
+
     pub(super) fn may_have_diagnostics(&self) -> bool {
         match &self.state {
             State::Checked(checked) => {
                 let Linted { report, directives, .. } = &*checked.linted;
                 !(report.diagnostics.is_empty()
                     && directives.is_empty()
-                    && checked.from_unit.is_empty())
+                    && checked.from_unit.is_empty()
+                    && self.unformatted().is_none())
             }
             State::Skipped(_) => true,
             State::Unchecked | State::Failed => false,
@@ -123,7 +126,7 @@ impl File {
         add_from_unit(&mut found, &checked.from_unit, &report.sensitive);
         let filter = Filter {
             directives,
-            is_wanted: &|lint| settings.reported.has(lint.name),
+            is_wanted: &|name| settings.reports(name),
             has_unit: with_unit && !checked.is_shared,
             refuted: checked.refuted,
         };

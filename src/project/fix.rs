@@ -172,8 +172,7 @@ impl Project {
 /// Formats `after` if `before`, the text of `file`, is formatted or not given.
 pub(super) fn formatted(file: &File, before: Option<&str>, after: String) -> String {
     let mut formatter = Formatter::default();
-    let mut format =
-        |text: &str| formatter.format_in_style(text, file.entry.file_type, file.style());
+    let mut format = |text: &str| formatter.format_in_style(text, file.entry.file_type, file.style);
     match format(&after) {
         Formatted::Changed(text)
             if before.is_none_or(|text| format(strip_bom(text)) == Formatted::Unchanged) =>

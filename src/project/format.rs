@@ -1,23 +1,28 @@
 //! Formatting the files of a project.
 
+use super::discover::by_path;
 use super::discovery_error::ProblemKind;
 use super::file::{File, Purpose, State};
 use super::not_hcl::{Candidate, Cause};
 use super::skipped::{Skip, SkippedFile};
-use super::{Change, Problem, Project, Text};
-use crate::db::ParsedFile;
+use super::{Change, Fixes, Problem, Project, Text};
+use crate::config::Style;
+use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
-use crate::languages::Form;
+use crate::languages::{FileType, Form};
 use crate::lint::{Directives, LintSet, Options, check_file};
+use crate::report::unformatted;
 use crate::schema::redact::hide;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::span::Span;
 use crate::syntax::other_format::OtherFormat;
+use foldhash::HashSet;
+use std::cell::RefCell;
 use std::mem;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::Ordering;
 
 /// What to do with the formatted texts.
@@ -57,7 +62,91 @@ pub enum FormatOutcome {
     NotRead(Problem),
 }
 
+/// Returns why a file with `text` should be left alone, given the `result` of formatting it.
+fn skip_cause(
+    path: &Path,
+    file_type: FileType,
+    text: &str,
+    result: &Formatted,
+    files: Files<'_>,
+) -> Option<Cause> {
+    let errors: Vec<&Diagnostic> = match result {
+        Formatted::Invalid(errors) => errors.iter().collect(),
+        _ => Vec::new(),
+    };
+    // The canonical form of Terraform removes the quotes around interpolations and types.
+    let quotes = |text: &str| memchr::memchr_iter(b'"', text.as_bytes()).count();
+    let unwraps = file_type.language.form == Form::Terraform
+        && matches!(result, Formatted::Changed(new) if quotes(new) != quotes(text));
+    Candidate { path, file_type, text, errors: &errors, has_suspect_interpolations: unwraps }
+        .cause(files)
+}
+
+/// Returns the diagnostic for a file that `rf fmt` would change, or could not format although it is valid.
+pub(super) fn unformatted(
+    path: &Path,
+    file: &ParsedFile,
+    style: Style,
+    files: Files<'_>,
+) -> Option<Box<Diagnostic>> {
+    thread_local! {
+        static FORMATTER: RefCell<Formatter> = RefCell::default();
+    }
+    let file_type = FileType::of(path);
+    let text = &*file.text;
+    let result = FORMATTER.with_borrow_mut(|formatter| match &file.native {
+        Some(read) if file.diagnostics.is_empty() => {
+            formatter.format_read(text, read, file_type.language.form, style)
+        }
+        _ => formatter.format_in_style(text, file_type, style),
+    });
+    let diagnostic = match &result {
+        Formatted::Unchanged | Formatted::Invalid(_) => return None,
+        Formatted::Changed(formatted) => unformatted::changed(text, formatted),
+        Formatted::Rejected(reason) => unformatted::rejected(reason),
+    };
+    let is_skipped =
+        file.document().is_none() || skip_cause(path, file_type, text, &result, files).is_some();
+    (!is_skipped).then(|| Box::new(diagnostic))
+}
+
 impl Project {
+    /// Formats the files in memory that the last check has found not to be formatted, and adds the
+    /// changes to those of `fixes`. Returns their paths.
+    pub(crate) fn format_after(&mut self, fixes: &mut Fixes) -> HashSet<PathBuf> {
+        let is_wanted =
+            |file: &&File| file.purpose == Purpose::Requested && file.unformatted().is_some();
+        let wanted: Vec<&File> = self.files.iter().filter(is_wanted).collect();
+        let changes = self.map(&wanted, |file| {
+            let text = file.text()?;
+            let formatted = self.formatted_text(&file.entry.path, text, None)?;
+            let before = Text { text: text.to_owned(), sensitive: file.sensitive().to_vec() };
+            let after = Text { text: formatted, sensitive: Vec::new() };
+            Some(Change { path: file.entry.path.clone(), fixes: 0, before, after })
+        });
+        let changes: Vec<Change> = changes.into_iter().flatten().collect();
+        for change in &changes {
+            self.set_document(&change.path, Some(&change.after.text));
+        }
+        self.check();
+        let paths = changes.iter().map(|change| change.path.clone()).collect();
+        fixes.changes.extend(changes);
+        // The order of equal paths stays, so a file that was fixed comes first.
+        fixes.changes.sort_by(|a, b| by_path(&a.path, &b.path));
+        fixes.changes.dedup_by(|formatted, fixed| {
+            let is_same_file = formatted.path == fixed.path;
+            if is_same_file {
+                fixed.after = formatted.after.clone();
+            }
+            is_same_file
+        });
+        for change in &mut fixes.changes {
+            let sensitive = self.position(&change.path).map(|at| self.files[at].sensitive());
+            change.after.sensitive = sensitive.unwrap_or_default().to_vec();
+        }
+        paths
+    }
+
     /// Formats every requested file. Returns the files that were not formatted already and those
     /// with errors, in the order of their paths.
     pub fn format(&self, mode: FormatMode) -> Vec<FormatOutcome> {
@@ -103,31 +192,15 @@ impl Project {
                     return Ok(Some(FormatOutcome::NotRead(error.into())));
                 }
             };
-        let result = formatter.format_in_style(&source.text, file.entry.file_type, file.style());
+        let result = formatter.format_in_style(&source.text, file.entry.file_type, file.style);
         skip_for(self.skip_cause(file, &source.text, &result))?;
         let outcome = self.outcome(file, &source, result, writing);
         *buffer = source.text;
         Ok(outcome)
     }
 
-    /// Returns why a file with `text` should be left alone, given the `result` of formatting it.
     pub(super) fn skip_cause(&self, file: &File, text: &str, result: &Formatted) -> Option<Cause> {
-        let errors: Vec<&Diagnostic> = match result {
-            Formatted::Invalid(errors) => errors.iter().collect(),
-            _ => Vec::new(),
-        };
-        // The canonical form of Terraform removes the quotes around interpolations and types.
-        let quotes = |text: &str| memchr::memchr_iter(b'"', text.as_bytes()).count();
-        let unwraps = file.entry.file_type.language.form == Form::Terraform
-            && matches!(result, Formatted::Changed(new) if quotes(new) != quotes(text));
-        let candidate = Candidate {
-            path: &file.key,
-            file_type: file.entry.file_type,
-            text,
-            errors: &errors,
-            has_suspect_interpolations: unwraps,
-        };
-        candidate.cause(self.workspace.files())
+        skip_cause(&file.key, file.entry.file_type, text, result, self.workspace.files())
     }
 
     fn outcome(

@@ -19,9 +19,11 @@ mod migrate;
 mod not_hcl;
 mod omissions;
 mod open;
+mod options;
 mod providers;
 mod schedule;
 pub mod schemas;
+mod settings;
 mod skipped;
 mod symbols;
 mod unrelated;
@@ -33,11 +35,14 @@ pub use file::FileDiagnostics;
 pub use fix::{Change, Fixes, Text};
 pub use format::{FormatMode, FormatOutcome};
 pub use migrate::{Conflict, Migrated, Migration};
+pub use options::Overrides;
+pub(crate) use options::RunOptions;
+pub(crate) use settings::FileSettings;
 pub(crate) use skipped::SkippedFile;
 pub(crate) use symbols::FileEdits;
 pub use symbols::FileOccurrences;
 
-use crate::config::{ConfigChoice, ConfigError};
+use crate::config::ConfigError;
 use crate::db::{Workspace, parent};
 use crate::path::SharedPath;
 use crate::syntax::other_format::OtherFormat;
@@ -56,30 +61,11 @@ const FEW: usize = 8;
 /// Size of the stack of each thread, which is that of the main thread on most systems.
 const STACK_SIZE: usize = 8 << 20;
 
-/// Options of the command line that apply to the whole run.
-#[derive(Clone, Default)]
-pub struct Overrides {
-    /// Source of the configuration.
-    pub config: ConfigChoice,
-    /// Whether ignored files are included.
-    pub no_ignore: bool,
-    /// Whether `exclude` also applies to files that are given by name.
-    pub force_exclude: bool,
-    /// The number of threads; 0 uses all cores.
-    pub threads: usize,
-    /// The selected lints and their levels.
-    pub lints: LintOverrides,
-    /// The schema of all files that are neither schemas nor Rootform sources.
-    pub schema: Option<PathBuf>,
-    /// Whether all schemas are read as the latest draft.
-    pub strict_schemas: bool,
-}
-
 /// A set of HCL files and the results of checking them.
 pub struct Project {
     /// The paths that it was opened with.
     paths: Vec<PathBuf>,
-    overrides: Overrides,
+    options: RunOptions,
     workspace: Workspace,
     baselines: baseline::Baselines,
     /// The files that were found, in the order of their paths, followed by those that were added.
@@ -197,7 +183,7 @@ impl Project {
         items: &[I],
         work: impl Fn(&mut B, &I) -> T + Sync,
     ) -> Vec<T> {
-        let threads = self.overrides.threads;
+        let threads = self.options.overrides.threads;
         let build =
             || ThreadPoolBuilder::new().num_threads(threads).stack_size(STACK_SIZE).build().ok();
         if items.len() > FEW

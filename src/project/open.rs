@@ -2,11 +2,11 @@
 
 use super::discover::{self, Discovered, FileEntry, LeavesOut, discover_with};
 use super::file::{File, Purpose, State};
-use super::{OpenError, Overrides, Problem, Project, Stdin};
-use crate::config::{self, ConfigError, ConfigFinder};
+use super::{OpenError, Overrides, Problem, Project, RunOptions, Stdin};
+use crate::config::{self, ConfigError, Style};
 use crate::db::{EntryKind, Request, Storage, Workspace, parent};
 use crate::languages::{FileType, UNNAMED, is_template, name_of_stdin};
-use crate::lint::settings::check_config;
+
 use crate::path::SharedPath;
 use crate::rootform::analyzer::is_confined;
 use crate::schema::find::Schemas;
@@ -18,7 +18,14 @@ impl Project {
     /// Finds the files that `paths` refer to; without paths, searches the current directory.
     /// Returns the errors in the configuration if there are any.
     pub fn open(paths: &[PathBuf], overrides: Overrides) -> Result<Self, Vec<ConfigError>> {
-        let mut project = Self::empty(paths, overrides);
+        Self::open_with(paths, overrides.into())
+    }
+
+    pub(crate) fn open_with(
+        paths: &[PathBuf],
+        options: RunOptions,
+    ) -> Result<Self, Vec<ConfigError>> {
+        let mut project = Self::empty(paths, options);
         project.search();
         project.check_config()?;
         Ok(project)
@@ -28,9 +35,9 @@ impl Project {
     /// can be removed, and need not be HCL.
     pub(crate) fn open_changed(
         paths: &[PathBuf],
-        overrides: Overrides,
+        options: RunOptions,
     ) -> Result<Self, Vec<ConfigError>> {
-        let mut project = Self::empty(paths, overrides);
+        let mut project = Self::empty(paths, options);
         project.changed = Some(Vec::new());
         project.search();
         project.check_config()?;
@@ -43,14 +50,21 @@ impl Project {
         texts: impl IntoIterator<Item = (PathBuf, String)>,
         overrides: Overrides,
     ) -> Result<Self, Vec<ConfigError>> {
-        Self::empty(&[], overrides).with_texts(texts.into_iter().collect(), Storage::Memory)
+        Self::empty(&[], overrides.into()).with_texts(texts.into_iter().collect(), Storage::Memory)
     }
 
     /// Reads standard input as the text of the file at `path`. Without a path, the content determines
     /// the language.
     pub fn open_stdin(path: Option<&Path>, overrides: Overrides) -> Result<Stdin, OpenError> {
+        Self::open_stdin_with(path, overrides.into())
+    }
+
+    pub(crate) fn open_stdin_with(
+        path: Option<&Path>,
+        options: RunOptions,
+    ) -> Result<Stdin, OpenError> {
         let name = path.unwrap_or(Path::new(UNNAMED));
-        let project = Self::empty(&[name.to_owned()], overrides);
+        let project = Self::empty(&[name.to_owned()], options);
         let finder = &project.workspace.finder;
         let is_excluded = || {
             let absolute = finder.absolute(name);
@@ -58,7 +72,7 @@ impl Project {
                 || discover::belongs_to_tool(finder.relative(&absolute))
                 || path.is_some_and(|path| discover::is_skipped(path, &finder.for_file(path)))
         };
-        if is_template(name) || (project.overrides.force_exclude && is_excluded()) {
+        if is_template(name) || (project.options.overrides.force_exclude && is_excluded()) {
             project.check_config()?;
             return Ok(Stdin::Excluded(Source::read_stdin_bytes(name).map_err(Problem::from)?));
         }
@@ -97,10 +111,10 @@ impl Project {
     }
 
     #[expect(clippy::default_trait_access, reason = "the fields name the types")]
-    pub(super) fn empty(paths: &[PathBuf], overrides: Overrides) -> Self {
+    pub(super) fn empty(paths: &[PathBuf], options: RunOptions) -> Self {
+        let overrides = &options.overrides;
         let documents = Arc::<Documents>::default();
-        let finder =
-            ConfigFinder::new(overrides.config.clone(), Arc::clone(&documents), check_config);
+        let finder = options.finder(&documents);
         let schemas = Schemas::new(
             overrides.schema.clone(),
             overrides.strict_schemas,
@@ -118,10 +132,11 @@ impl Project {
         let mut workspace = Workspace::new(documents, finder, schemas);
         workspace.boundaries = boundaries;
         workspace.set_option(overrides.lints.clone());
+        workspace.set_option(options.clone());
         crate::project::analyzers::install(&mut workspace);
         Self {
             paths: paths.to_vec(),
-            overrides,
+            options,
             workspace,
             files: Vec::new(),
             positions: Default::default(),
@@ -167,11 +182,11 @@ impl Project {
         self.positions.reserve(files.len());
         self.files.reserve(files.len());
         self.workspace.reserve(files.len());
-        let invalid = self.config_errors();
+        let may_be_invalid = self.check_config().is_err();
         for entry in files {
             let leaves = |target: &PathBuf| !writable.iter().any(|root| target.starts_with(root));
             match &entry.target {
-                _ if self.has_invalid_config(&entry, &invalid) => {}
+                _ if may_be_invalid && self.has_invalid_config(&entry) => {}
                 _ if entry.named && self.is_unrelated(&entry) => self.add_unrelated(entry),
                 Some(target) if !entry.named && leaves(target) => {
                     self.add(entry, Purpose::ReadOnly);
@@ -185,7 +200,7 @@ impl Project {
             }
         }
         for entry in links {
-            if !self.has_invalid_config(&entry, &invalid) {
+            if !self.has_invalid_config(&entry) {
                 self.add(entry, Purpose::Link);
             }
         }
@@ -194,7 +209,7 @@ impl Project {
 
     /// Returns the files that `paths` refer to, and their further paths through symlinks.
     pub(super) fn discover(&self, paths: &[PathBuf]) -> (Discovered, Vec<FileEntry>) {
-        let leaves_out = if self.overrides.no_ignore {
+        let leaves_out = if self.options.overrides.no_ignore {
             LeavesOut::Excluded
         } else {
             LeavesOut::IgnoredAndExcluded
@@ -208,7 +223,7 @@ impl Project {
     }
 
     pub(super) fn discover_options(&self, leaves_out: LeavesOut) -> discover::Options<'_> {
-        let Overrides { threads, force_exclude, .. } = self.overrides;
+        let Overrides { threads, force_exclude, .. } = self.options.overrides;
         discover::Options { threads, leaves_out, force_exclude, finder: &self.workspace.finder }
     }
 
@@ -244,10 +259,15 @@ impl Project {
         self.workspace
             .set_request(&key, Some(Request { shown: entry.path.clone(), is_named: entry.named }));
         self.unchecked.push(at);
+        let style = match entry.config.path {
+            Some(_) => self.workspace.finder.loaded_for_file(&entry.path).style(),
+            None => Style::default(),
+        };
         self.files.push(File {
             entry,
             key,
             purpose,
+            style,
             state: State::Unchecked,
             rejected_fixes: Vec::new(),
         });
@@ -274,10 +294,8 @@ impl Project {
         if errors.is_empty() { Ok(()) } else { Err(errors) }
     }
 
-    /// Checks whether one of `errors` is in the configuration of a file.
-    pub(super) fn has_invalid_config(&self, entry: &FileEntry, errors: &[ConfigError]) -> bool {
-        let finder = &self.workspace.finder;
-        errors.iter().any(|error| Arc::ptr_eq(&entry.config, &finder.for_file(&error.path)))
+    pub(super) fn has_invalid_config(&self, entry: &FileEntry) -> bool {
+        self.workspace.finder.loaded_for_file(&entry.path).is_invalid
     }
 }
 

@@ -2,12 +2,12 @@
 
 pub(crate) use super::analyzers::schema_documents;
 
+use super::RunOptions;
 use super::{OpenError, Problem};
-use crate::config::{ConfigChoice, ConfigFinder};
 use crate::diagnostic::Diagnostic;
 use crate::fmt::{Formatted, Formatter, canonical};
 use crate::languages::FileType;
-use crate::lint::settings::check_config;
+
 use crate::schema::find::Schemas;
 use crate::schema::infer::SampleBody;
 use crate::schema::load::{Loaded, Options, load};
@@ -30,7 +30,7 @@ impl SchemaDocument {
     /// Loads the document at `path`. If `strict` is set, it is read as the latest draft.
     pub fn open(path: &Path, strict: bool) -> Result<Self, OpenError> {
         let documents = Arc::new(Documents::default());
-        let finder = ConfigFinder::new(ConfigChoice::Nearest, Arc::clone(&documents), check_config);
+        let finder = RunOptions::default().finder(&documents);
         let source = documents.read(path).map_err(Problem::from)?;
         let config = finder.for_file(path);
         let errors = finder.errors();

@@ -52,6 +52,6 @@ impl Project {
 
     /// Checks whether a program has chosen the paths, such as `git diff` or pre-commit.
     pub(super) fn is_list_of_changes(&self) -> bool {
-        self.changed.is_some() || self.overrides.force_exclude
+        self.changed.is_some() || self.options.overrides.force_exclude
     }
 }

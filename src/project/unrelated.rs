@@ -16,7 +16,7 @@ impl Project {
         let FileEntry { path, config, .. } = entry;
         let is_included = || {
             let absolute = self.workspace.finder.absolute(path);
-            config.below(&absolute).is_some_and(|below| config.takes(below))
+            config.takes(config.for_globs(&absolute))
         };
         if languages::is_template(path) {
             return self.is_list_of_changes();

@@ -131,8 +131,8 @@ struct Visitor<'s, 'a> {
 /// The directory of the last entry. Entries of one directory are usually consecutive.
 struct Here {
     path: PathBuf,
-    /// Its path relative to the directory of the configuration, if it is inside of it.
-    below: Option<PathBuf>,
+    /// Its path [for the globs](Config::for_globs) of the configuration.
+    below: PathBuf,
     config: Arc<Config>,
 }
 
@@ -150,17 +150,13 @@ impl Here {
 
     /// Checks whether the configuration excludes the entry with this name.
     fn excludes(&self, name: &OsStr) -> bool {
-        let exclude = &self.config.settings.exclude;
-        !exclude.is_empty()
-            && self
-                .below
-                .as_ref()
-                .is_some_and(|below| self.config.excludes_entry(&below.join(name)))
+        !self.config.settings.exclude.is_empty()
+            && self.config.excludes_entry(&self.below.join(name))
     }
 
     /// Checks whether the configuration includes the file with this name.
     fn takes(&self, name: &OsStr) -> bool {
-        self.below.as_ref().is_some_and(|below| self.config.takes(&below.join(name)))
+        self.config.takes(&self.below.join(name))
     }
 }
 
@@ -337,7 +333,7 @@ impl Visitor<'_, '_> {
             let below = parent.strip_prefix(&root.path).unwrap_or(Path::new(""));
             let absolute = root.absolute.join(below);
             let config = self.shared.options.finder.for_directory(&absolute);
-            let below = config.below(&absolute).map(Path::to_owned);
+            let below = config.for_globs(&absolute).to_owned();
             Here { path: parent.to_owned(), below, config }
         });
         self.here.insert(here)

@@ -97,7 +97,7 @@ pub(super) fn line(text: &str) -> String {
 
 /// Returns `text` as in [`line`], wrapped into lines of at most `width` cells. Source in backticks
 /// and long words are not broken.
-pub(super) fn wrapped(text: &str, width: usize) -> String {
+pub(crate) fn wrapped(text: &str, width: usize) -> String {
     let line = line(text);
     let mut out = String::with_capacity(line.len() + 8);
     let mut column = 0;

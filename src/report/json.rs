@@ -1,10 +1,10 @@
 //! The JSON format: one object, with one diagnostic per line.
 
 use super::related::RelatedLines;
-use super::{Counts, FileReport, unchecked};
+use super::{Counts, FileReport};
 use crate::diagnostic::{Diagnostic, Related};
 use crate::edit::{Fix, Safety};
-use crate::lint::{Declaration, Level};
+use crate::lint::Level;
 use crate::omission::Omission;
 use crate::source::text::LineIndex;
 use crate::span::Span;
@@ -42,7 +42,7 @@ pub(super) fn render(report: &FileReport<'_>, first: bool, out: &mut String) {
 #[derive(Serialize)]
 struct JsonDiagnostic<'a> {
     lint: &'a str,
-    group: Option<&'static str>,
+    group: &'static str,
     level: &'static str,
     code: Option<&'a str>,
     message: &'a str,
@@ -97,9 +97,7 @@ fn json_diagnostic<'a>(
 ) -> JsonDiagnostic<'a> {
     JsonDiagnostic {
         lint: diagnostic.lint,
-        group: Declaration::named(diagnostic.lint)
-            .map(|lint| lint.group.name())
-            .or_else(|| unchecked::group(diagnostic.lint)),
+        group: super::group_of(diagnostic.lint),
         level: level.word(),
         code: diagnostic.code,
         message: &diagnostic.message,

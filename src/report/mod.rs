@@ -3,9 +3,11 @@
 //! A [`Reporter`] is given one [`FileReport`] after another and returns the text to print for each.
 //! [`Counts`] contains the totals of a run.
 
+mod checkstyle;
 mod concise;
 mod escape;
 mod fingerprint;
+mod format;
 mod github;
 mod gitlab;
 mod json;
@@ -13,6 +15,7 @@ mod junit;
 mod line_hash;
 pub(crate) mod logs;
 pub(crate) mod omissions;
+pub(crate) mod order;
 mod plain;
 mod redact;
 mod related;
@@ -24,48 +27,28 @@ mod suggestion;
 mod summary;
 mod text;
 pub(crate) mod unchecked;
+pub(crate) mod unformatted;
+mod xml;
 
+pub(crate) use escape::wrapped;
+pub use format::Format;
+pub(crate) use format::OutputFormat;
 pub use plain::{LabeledSpan, message, message_at};
 pub use redact::masked;
 pub use root::Root;
 pub use summary::Counts;
 
+use crate::analysis::custom::CustomLint;
 use crate::diagnostic::Diagnostic;
-use crate::edit::Safety;
-use crate::lint::Level;
+
+use crate::lint::{Declaration, Group, Level};
 use crate::omission::Omission;
 use crate::source::raw_bytes::Escapes;
 use crate::span::Span;
-use clap::ValueEnum;
+
 use std::borrow::Cow;
 use std::collections::HashSet;
 use std::path::PathBuf;
-
-/// Output format for diagnostics. The descriptions are those of the command line.
-#[derive(Clone, Copy, PartialEq, Eq, ValueEnum, Debug)]
-pub enum Format {
-    /// Messages with source excerpts
-    Text,
-    /// One line per diagnostic
-    Concise,
-    /// One JSON object
-    Json,
-    /// SARIF 2.1.0, for code scanning
-    Sarif,
-    /// GitHub Actions workflow commands
-    Github,
-    /// GitLab Code Quality report
-    Gitlab,
-    /// JUnit XML
-    Junit,
-}
-
-impl Format {
-    /// Returns all formats.
-    pub fn all() -> &'static [Self] {
-        Self::value_variants()
-    }
-}
 
 /// Properties of the terminal or other output.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -132,16 +115,7 @@ impl<'a> FileReport<'a> {
     pub fn counts(&self) -> Counts {
         let mut counts = Counts::default();
         for (level, diagnostic) in &self.diagnostics {
-            match level {
-                Level::Deny => counts.errors += 1,
-                Level::Warn => counts.warnings += 1,
-                Level::Allow => {}
-            }
-            match diagnostic.fix.as_ref().map(|fix| fix.safety) {
-                Some(Safety::Safe) => counts.fixable += 1,
-                Some(Safety::Unsafe) => counts.unsafely_fixable += 1,
-                None => {}
-            }
+            counts += Counts::of(*level, diagnostic);
         }
         counts
     }
@@ -158,6 +132,25 @@ impl NotedLints {
     }
 }
 
+/// Returns the name of the group of the diagnostics with a name.
+fn group_of(name: &str) -> &'static str {
+    match (Declaration::named(name), name) {
+        (Some(lint), _) => lint.group.name(),
+        (None, unchecked::NAME) => Group::Correctness.name(),
+        (None, unformatted::NAME) => Group::Style.name(),
+        (None, _) => CustomLint::GROUP,
+    }
+}
+
+/// Returns the documentation for a name that reports use like that of a lint.
+pub(crate) fn page_of(name: &str) -> Option<&'static str> {
+    match name {
+        unchecked::NAME => Some(unchecked::PAGE),
+        unformatted::NAME => Some(unformatted::PAGE),
+        _ => None,
+    }
+}
+
 /// Returns the help of `diagnostic` or the title of its fix.
 fn advice(diagnostic: &Diagnostic) -> Option<&str> {
     diagnostic.help.as_deref().or(diagnostic.fix.as_ref().map(|fix| fix.message.as_str()))
@@ -166,7 +159,7 @@ fn advice(diagnostic: &Diagnostic) -> Option<&str> {
 /// Writes the diagnostics of a run in one format, file by file.
 #[derive(Clone, Debug)]
 pub struct Reporter {
-    format: Format,
+    format: OutputFormat,
     style: Style,
     root: Root,
     seen: NotedLints,
@@ -177,11 +170,15 @@ pub struct Reporter {
 impl Reporter {
     /// Creates a reporter.
     pub fn new(format: Format, style: Style) -> Self {
+        Self::of(format.into(), style)
+    }
+
+    pub(crate) fn of(format: OutputFormat, style: Style) -> Self {
         Self { format, style, root: Root::default(), seen: NotedLints::default(), any: false }
     }
 
     /// Sets the root for the paths in formats of tools that expect them relative to a repository:
-    /// `sarif`, `github`, `gitlab` and `junit`.
+    /// `sarif`, `github`, `gitlab`, `junit` and `checkstyle`.
     #[must_use]
     pub fn rooted(mut self, root: Root) -> Self {
         self.root = root;
@@ -191,11 +188,12 @@ impl Reporter {
     /// Returns the start of the report.
     pub fn begin(&self) -> Cow<'static, str> {
         match self.format {
-            Format::Text | Format::Concise | Format::Github => "".into(),
-            Format::Json => json::BEGIN.into(),
-            Format::Sarif => sarif::begin().into(),
-            Format::Gitlab => gitlab::BEGIN.into(),
-            Format::Junit => junit::BEGIN.into(),
+            OutputFormat::Text | OutputFormat::Concise | OutputFormat::Github => "".into(),
+            OutputFormat::Json => json::BEGIN.into(),
+            OutputFormat::Sarif => sarif::begin().into(),
+            OutputFormat::Gitlab => gitlab::BEGIN.into(),
+            OutputFormat::Junit => junit::BEGIN.into(),
+            OutputFormat::Checkstyle => checkstyle::BEGIN.into(),
         }
     }
 
@@ -209,23 +207,26 @@ impl Reporter {
         let root = &self.root;
         let first = !self.any;
         match self.format {
-            Format::Text if report.is_checked => {
+            OutputFormat::Text if report.is_checked => {
                 text::render(report, self.style, &mut self.seen, &mut out);
             }
-            Format::Text | Format::Concise => concise::render(report, self.style, &mut out),
-            Format::Json => json::render(report, first, &mut out),
-            Format::Sarif => sarif::render(report, root, first, &mut out),
-            Format::Github => github::render(report, root, &mut out),
-            Format::Gitlab => gitlab::render(report, root, first, &mut out),
-            Format::Junit => junit::render(report, root, &mut out),
+            OutputFormat::Text | OutputFormat::Concise => {
+                concise::render(report, self.style, &mut out);
+            }
+            OutputFormat::Json => json::render(report, first, &mut out),
+            OutputFormat::Sarif => sarif::render(report, root, first, &mut out),
+            OutputFormat::Github => github::render(report, root, &mut out),
+            OutputFormat::Gitlab => gitlab::render(report, root, first, &mut out),
+            OutputFormat::Junit => junit::render(report, root, &mut out),
+            OutputFormat::Checkstyle => checkstyle::render(report, root, &mut out),
         }
         self.any = true;
         let out = Escapes::of(report.text).display(out);
         match self.format {
-            Format::Text | Format::Concise => logs::without_commands(out),
-            Format::Github => logs::without_inline_commands(out),
-            Format::Json | Format::Sarif | Format::Gitlab => logs::json(out),
-            Format::Junit => out,
+            OutputFormat::Text | OutputFormat::Concise => logs::without_commands(out),
+            OutputFormat::Github => logs::without_inline_commands(out),
+            OutputFormat::Json | OutputFormat::Sarif | OutputFormat::Gitlab => logs::json(out),
+            OutputFormat::Junit | OutputFormat::Checkstyle => out,
         }
     }
 
@@ -245,11 +246,12 @@ impl Reporter {
     /// Like [`Reporter::end`], with what was not checked.
     pub(crate) fn end_with(&self, counts: &Counts, omissions: &[(PathBuf, Omission)]) -> String {
         match self.format {
-            Format::Text | Format::Concise | Format::Github => String::new(),
-            Format::Json => logs::json(json::end(counts, omissions, self.any)),
-            Format::Sarif => sarif::end(self.any),
-            Format::Gitlab => gitlab::end(self.any),
-            Format::Junit => junit::end(self.any),
+            OutputFormat::Text | OutputFormat::Concise | OutputFormat::Github => String::new(),
+            OutputFormat::Json => logs::json(json::end(counts, omissions, self.any)),
+            OutputFormat::Sarif => sarif::end(self.any),
+            OutputFormat::Gitlab => gitlab::end(self.any),
+            OutputFormat::Junit => junit::end(self.any),
+            OutputFormat::Checkstyle => checkstyle::END.to_owned(),
         }
     }
 }
@@ -257,7 +259,7 @@ impl Reporter {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::edit::{Edit, Fix};
+    use crate::edit::{Edit, Fix, Safety};
     use crate::span::Span;
 
     #[test]

@@ -1,5 +1,7 @@
 //! Number of diagnostics in a run, and the summary line.
 
+use crate::diagnostic::{Diagnostic, Level};
+use crate::edit::Safety;
 use std::fmt;
 use std::ops::AddAssign;
 
@@ -14,6 +16,19 @@ pub struct Counts {
     pub fixable: usize,
     /// Diagnostics with an unsafe fix.
     pub unsafely_fixable: usize,
+}
+
+impl Counts {
+    /// Counts one diagnostic.
+    pub(crate) fn of(level: Level, diagnostic: &Diagnostic) -> Self {
+        let safety = diagnostic.fix.as_ref().map(|fix| fix.safety);
+        Self {
+            errors: usize::from(level == Level::Deny),
+            warnings: usize::from(level == Level::Warn),
+            fixable: usize::from(safety == Some(Safety::Safe)),
+            unsafely_fixable: usize::from(safety == Some(Safety::Unsafe)),
+        }
+    }
 }
 
 impl AddAssign for Counts {

@@ -3,24 +3,16 @@
 
 use super::FileReport;
 use crate::diagnostic::Diagnostic;
-use crate::lint::{Group, Level};
+use crate::lint::Level;
 use crate::messages::skipped_file;
 use crate::span::Span;
 use std::fmt::Display;
 use std::path::Path;
 
 /// Name for a file or directory that could not be checked.
-const FAILED: &str = "unchecked-file";
+pub(super) const NAME: &str = "unchecked-file";
 
-/// Returns the name of the group for this name.
-pub(super) fn group(name: &str) -> Option<&'static str> {
-    (name == FAILED).then_some(Group::Correctness.name())
-}
-
-/// Returns the documentation for this name.
-pub(crate) fn page(name: &str) -> Option<&'static str> {
-    (name == FAILED).then_some(include_str!("unchecked.md"))
-}
+pub(super) const PAGE: &str = include_str!("unchecked.md");
 
 /// A file or directory that was not checked, with the cause.
 pub(crate) struct Unchecked {
@@ -37,7 +29,7 @@ impl Unchecked {
         cause: String,
         code: Option<&'static str>,
     ) -> Self {
-        let diagnostic = Diagnostic { code, ..Diagnostic::new(FAILED, Span::default(), cause) };
+        let diagnostic = Diagnostic { code, ..Diagnostic::new(NAME, Span::default(), cause) };
         Self { path: path.display().to_string(), level, diagnostic }
     }
 

@@ -6,7 +6,7 @@ use super::required;
 use super::session::{Opened, Session};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::edit::{Safety, apply};
-use crate::lint::Declaration;
+use crate::lint::is_syntax_error;
 use crate::span::Span;
 use gen_lsp_types::{
     CodeAction, CodeActionKind, CodeActionParams, CodeActionResponse, TextDocumentIdentifier,
@@ -163,7 +163,7 @@ fn quick_fixes(
                 Change::AddRequired(this.clone()),
             ));
         }
-        if Declaration::named(diagnostic.lint).is_some_and(|lint| !lint.fixed_level) {
+        if !is_syntax_error(diagnostic) {
             let title = format!("Allow `{}` here", diagnostic.lint);
             allows.push((action(title, false), Change::Allow(this)));
         }

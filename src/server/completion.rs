@@ -86,7 +86,9 @@ fn choices(place: &Place<'_>, has_snippets: bool) -> (usize, Vec<Choice>) {
         let is_allow = line.rsplit_once("rf-lint:").is_some_and(|(_, rest)| {
             rest.contains("allow") && rest.contains('(') && !rest.contains(')')
         });
-        known_names().filter(|_| is_allow).map(|name| constant(name.to_owned())).collect()
+        let custom = place.opened.project.custom_lints_of(&place.opened.path);
+        let names = known_names().chain(custom.iter().map(|lint| lint.name));
+        names.filter(|_| is_allow).map(|name| constant(name.to_owned())).collect()
     } else if let Some(attribute) = place.attribute() {
         return values::choices(place, attribute, start, has_snippets);
     } else if line.trim().is_empty() || line.trim_end().ends_with('{') {

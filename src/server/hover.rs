@@ -5,7 +5,6 @@ use super::session::{Opened, Session};
 use super::syntax::Syntax;
 use crate::diagnostic::HIDDEN;
 use crate::eval;
-use crate::languages::FileType;
 use crate::lint::{Declaration, Group};
 use crate::schema::docs::{description, sentences};
 use crate::schema::evaluate::value_of;
@@ -19,12 +18,12 @@ pub(super) fn hover(session: &mut Session, params: &HoverParams) -> Option<Hover
     let params = &params.text_document_position_params;
     let opened = session.checked(&params.text_document)?;
     let offset = opened.positions.offset(params.position);
-    let syntax = Syntax::new(if FileType::of(&opened.path).is_json { "" } else { opened.text });
+    let syntax = Syntax::of(&opened);
     let place = Place::new(&opened, &syntax, offset);
     let typed = place.editor.type_at(&place.cursor).filter(|(_, of)| !of.is_unknown());
     let typed = typed.map(|(span, of)| (abridged(&of.to_string()), span));
     let found = symbol(&opened, offset, typed.as_ref().map(|(of, _)| &**of))
-        .or_else(|| lint_page(&syntax, offset))
+        .or_else(|| lint_page(&opened, &syntax, offset))
         .or_else(|| declared(&place))
         .or_else(|| function(&place))
         .or_else(|| typed.map(|(of, span)| (code(&of), span)));
@@ -93,19 +92,23 @@ fn symbol(opened: &Opened<'_>, offset: usize, inferred: Option<&str>) -> Option<
 }
 
 /// Returns the page of the lint or group whose name is at `offset` in a suppression.
-fn lint_page(syntax: &Syntax<'_>, offset: usize) -> Option<(String, Span)> {
+fn lint_page(opened: &Opened<'_>, syntax: &Syntax<'_>, offset: usize) -> Option<(String, Span)> {
     let token = syntax.token_at(offset).filter(|token| token.kind.is_comment())?;
     let comment = token.text(syntax.text);
     if !comment.contains("rf-lint:") {
         return None;
     }
     let at = offset - token.span.start as usize;
-    let is_name = |c: char| c.is_ascii_alphanumeric() || c == '-';
+    let is_name = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
     let start = comment.get(..at)?.rfind(|c| !is_name(c)).map_or(0, |at| at + 1);
     let end = comment[at..].find(|c| !is_name(c)).map_or(comment.len(), |end| at + end);
     let name = &comment[start..end];
     let page = Declaration::named(name).map(|lint| lint.page.to_owned());
-    let page = page.or_else(|| Group::from_name(name).map(|group| group.about().to_owned()))?;
+    let of_group = || Group::from_name(name).map(|group| group.about().to_owned());
+    let custom = opened.project.custom_lints_of(&opened.path);
+    let page = page
+        .or_else(of_group)
+        .or_else(|| Some(custom.iter().find(|lint| lint.name == name)?.page()))?;
     let from = token.span.start as usize;
     Some((page, Span::new(from + start, from + end)))
 }

@@ -96,8 +96,10 @@ pub(super) fn changed_on_disk(session: &mut Session, params: &DidChangeWatchedFi
     let mut changed: Vec<PathBuf> = Vec::new();
     for event in &params.changes {
         let Some(path) = file_path(&event.uri) else { continue };
-        // The text of an open document counts, and not that of its file.
-        if event.kind != FileChangeType::Changed || !session.documents.contains_key(&path) {
+        // The text of an open document counts, and not that of its file. Custom lints apply once saved.
+        let is_open =
+            event.kind == FileChangeType::Changed && session.documents.contains_key(&path);
+        if !is_open || session.folders.iter().any(|folder| folder.project.is_configured_by(&path)) {
             changed.push(path);
         }
     }

@@ -1,5 +1,7 @@
 //! The tree of a document in native syntax, and what is at an offset.
 
+use super::session::Opened;
+use crate::languages::FileType;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::literal::quoted;
@@ -11,14 +13,20 @@ use std::borrow::Cow;
 /// A document in native syntax, which can have syntax errors.
 pub(super) struct Syntax<'t> {
     pub(super) text: &'t str,
+    pub(super) has_errors: bool,
     reader: Reader,
 }
 
 impl<'t> Syntax<'t> {
     pub(super) fn new(text: &'t str) -> Self {
         let mut reader = Reader::default();
-        reader.read(text);
-        Self { text, reader }
+        let has_errors = !reader.read(text).is_empty();
+        Self { text, has_errors, reader }
+    }
+
+    /// Reads a document. One in JSON has no tokens.
+    pub(super) fn of(opened: &Opened<'t>) -> Self {
+        Self::new(if FileType::of(&opened.path).is_json { "" } else { opened.text })
     }
 
     pub(super) fn document(&self) -> Document<'_> {
@@ -85,17 +93,26 @@ impl<'t> Syntax<'t> {
 
     /// Returns the blocks between whose braces `offset` is, from the outside to the inside.
     pub(super) fn blocks_around(&self, offset: usize) -> Vec<usize> {
-        let mut found = self.items_at(offset);
-        found.retain(|index| {
-            let item = self.item(*index);
-            let last = self.tokens()[item.end - 1];
-            let is_open = last.kind != TokenKind::CloseBrace;
-            item.brace.is_some_and(|brace| {
-                self.tokens()[brace].span.end as usize <= offset
-                    && (is_open || offset <= last.span.start as usize)
-            })
-        });
-        found
+        let has_begun = |index: &usize| self.span(self.item(*index)).range().start < offset;
+        let inner = |block: Option<usize>| {
+            self.items(block)
+                .take_while(has_begun)
+                .last()
+                .filter(|index| self.is_inside(*index, offset))
+        };
+        std::iter::successors(inner(None), |block| inner(Some(*block))).collect()
+    }
+
+    /// Checks whether `offset` is after the `{` of an item, and not after its `}` if it has one.
+    fn is_inside(&self, index: usize, offset: usize) -> bool {
+        let item = self.item(index);
+        let last = self.tokens()[item.end - 1];
+        let is_closed = || {
+            last.kind == TokenKind::CloseBrace
+                && self.items(Some(index)).all(|inner| self.item(inner).end < item.end)
+        };
+        item.brace.is_some_and(|brace| self.tokens()[brace].span.end as usize <= offset)
+            && (offset <= last.span.start as usize || !is_closed())
     }
 
     /// Returns the token that contains the byte at `offset`, or else the one that ends there.

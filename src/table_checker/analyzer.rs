@@ -4,6 +4,7 @@
 
 use super::Tool;
 use super::checker::Analysis;
+use crate::analysis::custom::{BlockSchema, CustomCheck, Recorded};
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, TypedUnit, UnitFile, UnitReport};
 use crate::db::{Derived, Files, Listing, ParsedFile, Storage, parent};
@@ -11,6 +12,7 @@ use crate::diagnostic::FileDiagnostic;
 use crate::languages::FileType;
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
+use crate::syntax::document::Node;
 use crate::types::Type;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
@@ -172,6 +174,20 @@ impl Analyzer for TableAnalyzer {
         });
         let valid: Vec<_> = valid.collect();
         found.extend(passes.run_on_unit(tool.family, &valid, &Unit { path: unit, files }));
+        if let Some(custom) = CustomCheck::new(&passes.custom, tool.language) {
+            let analysis = files.get::<Analysis>(unit);
+            let mut values =
+                Recorded(|value: Node<'_>| analysis.types.get(value.file, value.value_span()));
+            for (index, file) in parsed.iter().enumerate() {
+                let Some(document) = file.valid_document() else { continue };
+                let schema = BlockSchema::of(self.grammar(&paths[index], files));
+                found.extend(custom.check_file(
+                    document.top_level_of_file(index),
+                    schema,
+                    &mut values,
+                ));
+            }
+        }
         for FileDiagnostic { file, diagnostic } in found {
             report.add(&paths[file], diagnostic);
         }

@@ -248,10 +248,10 @@ fn a_duplicate_key_does_not_hide_unused_definitions() {
 
 #[test]
 fn lint_hooks_match_the_json_files_of_all_languages() {
-    let hooks = include_str!("../../.pre-commit-hooks.yaml").split("- id: rf-lint").skip(1);
+    let hooks = include_str!("../../.pre-commit-hooks.yaml").split("--affected").skip(1);
     let patterns: Vec<_> =
         hooks.filter_map(|hook| hook.split_once("files: ")?.1.lines().next()).collect();
-    assert_eq!(patterns, [patterns[0]; 2]);
+    assert_eq!(patterns, [patterns[0]; 4]);
     let pattern = regex::Regex::new(patterns[0]).unwrap();
     for name in rf_lint::languages::ALL.iter().flat_map(|language| language.json_files) {
         assert!(pattern.is_match(name), "{name}");

@@ -34,6 +34,10 @@ fn json_schema_agrees_with_the_configuration_parser() {
     let takes = validator();
     let dir = TestDir::new(&[("a.hcl", "a = 1\n")]);
     dir.write("a", "body {\n  open = true\n}\n");
+    dir.write(
+        "own.lint.hcl",
+        "lint own {\nblocks = [\"a\"]\ncondition = true\nmessage = \"a\"\n}\n",
+    );
     for (toml, valid) in [
         (EXAMPLE, true),
         ("", true),
@@ -49,6 +53,7 @@ fn json_schema_agrees_with_the_configuration_parser() {
         ("[lints]\nsyntax-error = { level = \"allow\" }", false),
         ("[lints]\nstyle = \"forbid\"", false),
         ("[lints]\nno-such-lint = \"deny\"", false),
+        ("custom-lints = [\"own.lint.hcl\"]\n[lints]\nown = \"deny\"", true),
         ("[lints]\nstyle = 1", false),
         ("[link]\ndialects = [\"a\"]\ncomplete = true", true),
         ("[link]\ndialects = \"a\"", false),

@@ -190,7 +190,7 @@ fn usage_errors_have_exit_status_2() {
         ),
         (&["fmt", "--config", "x.toml"], "error: cannot read `x.toml`: the file does not exist\n"),
         (&["fmt", "--stdin-filename"], "error: a value is required for '--stdin-filename <NAME>'"),
-        (&["format"], "error: unrecognized subcommand 'format'"),
+        (&["tidy"], "error: unrecognized subcommand 'tidy'"),
         (&[], "Usage: rf <COMMAND>"),
     ] {
         dir.rf(args).status(2).out("").err_holds(&[message]);

@@ -124,7 +124,7 @@ fn usage_errors_have_exit_status_2() {
         ),
         (
             &["--format", "yaml"],
-            "error: invalid value 'yaml' for '--format <FORMAT>'\n  [possible values: text, concise, json, sarif, github, gitlab, junit]\n",
+            "error: invalid value 'yaml' for '--format <FORMAT>'\n  [possible values: text, concise, json, sarif, github, gitlab, junit, checkstyle]\n",
         ),
         (&["--max-warnings", "many"], "error: invalid value 'many' for '--max-warnings <N>'"),
         (&["-D"], "error: a value is required for '--deny <NAME>'"),
@@ -251,7 +251,7 @@ fn output_does_not_depend_on_the_number_of_threads() {
     }
     for format in ["text", "concise", "json"] {
         let one = dir.rf(&["lint", "--format", format, "-j", "1"]).status(1);
-        let one = one.err("600 errors, 300 warnings, 300 fixable with --fix\n");
+        let one = one.err_holds(&["600 errors, 300 warnings, 300 fixable with --fix\n"]);
         assert!(dir.rf(&["lint", "--format", format, "-j", "8"]) == one, "{format} differs");
     }
 }

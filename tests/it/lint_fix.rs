@@ -237,9 +237,9 @@ fn unknown_lint_name_is_a_usage_error_with_a_suggestion() {
 fn statistics_are_sorted_by_count() {
     let dir = files(&[("a.hcl", "a = { b = 1, b = 2, b = 3 }\n"), ("b.hcl", MARKED)]);
     let (status, out, err) = rf(dir.path(), &["lint", "--statistics", "a.hcl", "b.hcl"], "");
-    let table = "lint                  count  fixable\n\
-                 duplicate-object-key      2        0\n\
-                 byte-order-mark           1        1\n";
+    let table = "lint                  count  fixable  unsafe  level\n\
+                 duplicate-object-key      2        0       0  warning\n\
+                 byte-order-mark           1        1       0  warning\n";
     assert_eq!((status, out.as_str()), (0, table));
     assert_eq!(err, "3 warnings, 1 fixable with --fix\n");
     let (_, out, err) = rf(dir.path(), &["lint", "--statistics", "--fix", "a.hcl", "b.hcl"], "");

@@ -22,6 +22,7 @@ mod adoption;
 #[cfg(unix)]
 mod atomic_write;
 mod baseline;
+mod config_extend;
 mod config_json_schema;
 mod config_lookup;
 mod encodings;
@@ -42,6 +43,8 @@ mod syntax_valid;
 mod wrapped_values;
 
 // Lints.
+mod check_command;
+mod custom_lints;
 mod follow_on_errors;
 mod json_parity;
 mod lint_command;

@@ -100,6 +100,18 @@ impl TestDir {
         finish(&mut self.command(args), b"")
     }
 
+    /// Returns what `rf` prints to a terminal of 100 columns, or `None` if none can be made.
+    pub(crate) fn on_terminal(&self, args: &str) -> Option<String> {
+        let line = format!("stty cols 100; NO_COLOR=1 '{}' {args}", env!("CARGO_BIN_EXE_rf"));
+        let mut script = clean_command("script");
+        script.args(["-qc", &line, "/dev/null"]).current_dir(self.dir.path());
+        let Some(output) = script.output().ok().filter(|_| cfg!(target_os = "linux")) else {
+            println!("skipped: the `script` of Linux is not installed");
+            return None;
+        };
+        Some(String::from_utf8_lossy(&output.stdout).into_owned())
+    }
+
     /// Runs `rf` in this directory with `input` on standard input.
     pub(crate) fn pipe(&self, args: &[&str], input: impl AsRef<[u8]>) -> Run {
         finish(&mut self.command(args), input.as_ref())

@@ -99,14 +99,7 @@ fn files_cannot_write_commands_or_escape_sequences() {
 fn a_terminal_gets_no_escape_sequence_from_a_diff() {
     let dir = TestDir::new(&[("a.hcl", "a=1 # \u{1b}[2J\n")]);
     for args in ["--diff", "- < a.hcl"] {
-        let line = format!("'{}' fmt --color never {args}", env!("CARGO_BIN_EXE_rf"));
-        let mut script = std::process::Command::new("script");
-        let Ok(output) =
-            script.args(["-qc", &line, "/dev/null"]).current_dir(dir.path("")).output()
-        else {
-            return println!("skipped: `script` is not installed");
-        };
-        let shown = String::from_utf8_lossy(&output.stdout);
+        let Some(shown) = dir.on_terminal(&format!("fmt {args}")) else { return };
         assert!(shown.contains("a = 1 # ␛[2J") && !shown.contains('\u{1b}'), "{shown:?}");
     }
 }

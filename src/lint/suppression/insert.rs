@@ -1,6 +1,6 @@
 //! Writing new suppressions, for editors.
 
-use super::super::find;
+use super::Declaration;
 use super::parse::MARK;
 use crate::edit::Edit;
 use crate::languages::FileType;
@@ -12,9 +12,17 @@ use crate::syntax::native::Reader;
 /// Returns the edit that suppresses `lint` for the item that contains `span`, or for the whole file
 /// if there is none. Returns `None` if the lint cannot be suppressed.
 pub fn suppress(text: &str, file_type: FileType, lint: &str, span: Span) -> Option<Edit> {
-    if find(lint)?.fixed_level {
-        return None;
-    }
+    Declaration::named(lint).filter(|lint| !lint.fixed_level)?;
+    suppress_any(text, file_type, lint, span)
+}
+
+/// Like [`suppress`], for a name that is known to be valid.
+pub(crate) fn suppress_any(
+    text: &str,
+    file_type: FileType,
+    lint: &str,
+    span: Span,
+) -> Option<Edit> {
     if file_type.is_json {
         let document = json::parse(text).ok()?;
         let object = innermost_object(&document.value, span)?;

@@ -8,7 +8,7 @@ use crate::span::Span;
 use crate::syntax::json::{Kind, Property, Value};
 
 /// Collects the suppressions in `text`.
-pub(super) fn collect(text: &str, root: &Value) -> Directives {
+pub(super) fn collect(text: &str, root: &Value, custom: &[&'static str]) -> Directives {
     let mut found = Directives::default();
     // Values to visit, in the order of the text, each with the span that a suppression in it
     // covers.
@@ -18,7 +18,7 @@ pub(super) fn collect(text: &str, root: &Value) -> Directives {
         let first_inside = left.len();
         match &value.kind {
             Kind::Object(properties) => {
-                object(text, value, properties, cover, top, &mut found);
+                object(text, value, properties, cover, top, custom, &mut found);
                 left.extend(properties.iter().map(|p| (&p.value, p.span())));
             }
             Kind::Array(elements) => left.extend(elements.iter().map(|e| (e, e.span))),
@@ -37,6 +37,7 @@ fn object(
     properties: &[Property],
     cover: Span,
     top: bool,
+    custom: &[&'static str],
     found: &mut Directives,
 ) {
     let is_comment = |property: &Property| property.name.value(text) == "//";
@@ -49,7 +50,7 @@ fn object(
         if top && let Some((true, lints)) = tflint::read(&decoded.value) {
             found.foreign.extend(lints.into_iter().map(|lint| (lint, Span::new(0, text.len()))));
         }
-        let Some(words) = parse::read(&decoded.value, &place) else { continue };
+        let Some(words) = parse::read(&decoded.value, &place, custom) else { continue };
         found.add(
             words,
             &place,

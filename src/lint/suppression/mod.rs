@@ -16,6 +16,7 @@ mod tests;
 mod tflint;
 
 pub use insert::suppress;
+pub(crate) use insert::suppress_any;
 pub(crate) use tflint::TflintComments;
 
 use super::Declaration;
@@ -74,12 +75,35 @@ impl Directives {
     ///
     /// If the text has syntax errors, the outline is incomplete and only its items can be covered.
     pub fn native(text: &str, tokens: &[Token], outline: &Outline) -> Self {
-        if may_hold_some(text) { native::collect(text, tokens, outline) } else { Self::default() }
+        Self::native_with(text, tokens, outline, &[])
+    }
+
+    /// Like [`Self::native`], where custom lints with these names exist.
+    pub(super) fn native_with(
+        text: &str,
+        tokens: &[Token],
+        outline: &Outline,
+        custom: &[&'static str],
+    ) -> Self {
+        if may_hold_some(text) {
+            native::collect(text, tokens, outline, custom)
+        } else {
+            Self::default()
+        }
     }
 
     /// Collects the suppressions in the `"//"` properties of a JSON `text`.
     pub fn json(text: &str, document: &Document) -> Self {
-        if may_hold_some(text) { json::collect(text, &document.value) } else { Self::default() }
+        Self::json_with(text, document, &[])
+    }
+
+    /// Like [`Self::json`], where custom lints with these names exist.
+    pub(super) fn json_with(text: &str, document: &Document, custom: &[&'static str]) -> Self {
+        if may_hold_some(text) {
+            json::collect(text, &document.value, custom)
+        } else {
+            Self::default()
+        }
     }
 
     /// Checks whether there are no suppressions, valid or invalid.
@@ -101,12 +125,12 @@ impl Directives {
     /// Returns the `diagnostics` that are not suppressed, and a diagnostic of `unused-allow` for
     /// each suppression with unused names.
     ///
-    /// `ran` returns whether a lint was run on the text. Names of other lints are not reported as
+    /// `ran` returns whether the lint with a name was run on the text. Names of other lints are not reported as
     /// unused, and neither are any in a text with syntax errors.
     pub(crate) fn suppress(
         &self,
         diagnostics: Vec<Diagnostic>,
-        ran: impl Fn(&Declaration) -> bool,
+        ran: impl Fn(&str) -> bool,
     ) -> (Vec<Diagnostic>, Vec<Diagnostic>) {
         let (mut kept, unused) = self.apply_allows(diagnostics, ran);
         if !self.foreign.is_empty() {
@@ -119,7 +143,7 @@ impl Directives {
     fn apply_allows(
         &self,
         diagnostics: Vec<Diagnostic>,
-        ran: impl Fn(&Declaration) -> bool,
+        ran: impl Fn(&str) -> bool,
     ) -> (Vec<Diagnostic>, Vec<Diagnostic>) {
         if self.allows.is_empty() {
             return (diagnostics, Vec::new());
@@ -136,9 +160,7 @@ impl Directives {
         // A suppression can also apply to `unused-allow`, even to its own diagnostic. Those that do
         // are checked after all others and from last to first, because a suppression comes before
         // the ones that it covers.
-        let late = |target: Target| {
-            Declaration::named(unused_allow::NAME).is_some_and(|lint| target.covers(lint))
-        };
+        let late = |target: Target| target.covers(unused_allow::NAME);
         let allows = self.allows.iter().zip(&used);
         let early = allows.filter_map(|(allow, used)| allow.unused(used, &ran, |t| !late(t)));
         let early = early.collect();
@@ -164,21 +186,20 @@ impl Directives {
     /// Returns the `diagnostics` that are not suppressed, and marks the names that suppress one in
     /// `used`.
     fn silence(&self, mut diagnostics: Vec<Diagnostic>, used: &mut [Vec<bool>]) -> Vec<Diagnostic> {
-        let mut places: HashMap<&str, Vec<Span>> = HashMap::new();
+        let mut places: HashMap<&'static str, Vec<Span>> = HashMap::new();
         for diagnostic in &diagnostics {
             places.entry(diagnostic.lint).or_default().push(diagnostic.span);
         }
         let mut silencing = HashMap::new();
         for (name, spans) in places {
-            let Some(lint) = Declaration::named(name) else { continue };
-            let named = |target: Target| target.covers(lint);
+            let named = |target: Target| target.covers(name);
             let found = Inside::of(&spans);
             for (allow, used) in self.allows.iter().zip(&mut *used) {
                 if allow.cover.is_some_and(|cover| found.any_in(cover)) {
                     allow.mark(named, used);
                 }
             }
-            silencing.insert(lint.name, Around::of(self.covers(named)));
+            silencing.insert(name, Around::of(self.covers(named)));
         }
         diagnostics.retain(|diagnostic| {
             let around = silencing.get(diagnostic.lint);
@@ -271,7 +292,7 @@ impl Allow {
     fn unused(
         &self,
         used: &[bool],
-        ran: impl Fn(&Declaration) -> bool,
+        ran: impl Fn(&str) -> bool,
         looked_at: impl Fn(Target) -> bool,
     ) -> Option<Diagnostic> {
         let in_vain = |name: &Name, used: bool| {

@@ -17,7 +17,12 @@ use std::cell::LazyCell;
 use std::ops::Range;
 
 /// Collects the suppressions in `text`.
-pub(super) fn collect(text: &str, tokens: &[Token], outline: &Outline) -> Directives {
+pub(super) fn collect(
+    text: &str,
+    tokens: &[Token],
+    outline: &Outline,
+    custom: &[&'static str],
+) -> Directives {
     let mut found = Directives::default();
     let mut open = OpenItems { outline, next: 0, stack: Vec::new() };
     let mut way = Way::new(tokens);
@@ -51,7 +56,7 @@ pub(super) fn collect(text: &str, tokens: &[Token], outline: &Outline) -> Direct
                     found.foreign.extend(lints.into_iter().map(|lint| (lint, cover)));
                 }
             }
-            let Some(words) = parse::read(content, &place) else {
+            let Some(words) = parse::read(content, &place, custom) else {
                 way.pass(at);
                 continue;
             };

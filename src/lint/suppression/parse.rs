@@ -26,6 +26,8 @@ pub(super) enum Target {
     Group(Group),
     /// The lints of a rule of `tflint`.
     Rule(&'static str),
+    /// The custom lint with this name.
+    Custom(&'static str),
 }
 
 impl Target {
@@ -34,22 +36,32 @@ impl Target {
         match self {
             Self::Lint(lint) => lint.name,
             Self::Group(group) => group.name(),
-            Self::Rule(rule) => rule,
+            Self::Rule(name) | Self::Custom(name) => name,
         }
     }
 
-    /// Returns the lints that it refers to, except for those that cannot be allowed.
-    pub(super) fn lints(self) -> impl Iterator<Item = &'static Declaration> {
-        lints::CATALOGUE.iter().copied().filter(move |lint| self.covers(lint))
+    /// Returns the names of the lints that it refers to, except for those that cannot be allowed.
+    pub(super) fn lints(self) -> impl Iterator<Item = &'static str> {
+        let built_in = lints::CATALOGUE.iter().filter(move |lint| self.covers_built_in(lint));
+        let custom = if let Self::Custom(name) = self { Some(name) } else { None };
+        built_in.map(|lint| lint.name).chain(custom)
     }
 
-    /// Checks whether it refers to `lint`, and `lint` can be allowed.
-    pub(super) fn covers(self, lint: &Declaration) -> bool {
+    /// Checks whether it refers to the lint with this name, and that can be allowed.
+    pub(super) fn covers(self, name: &str) -> bool {
+        match self {
+            Self::Custom(own) => own == name,
+            _ => Declaration::named(name).is_some_and(|lint| self.covers_built_in(lint)),
+        }
+    }
+
+    fn covers_built_in(self, lint: &Declaration) -> bool {
         !lint.fixed_level
             && match self {
                 Self::Rule(rule) => lints::renamed::refers_to(rule, lint),
                 Self::Lint(own) => own.name == lint.name,
                 Self::Group(group) => group == lint.group,
+                Self::Custom(_) => false,
             }
     }
 }
@@ -91,12 +103,12 @@ impl Words {
 }
 
 /// Parses the text of a comment. Returns `None` if it does not begin with the prefix, after
-/// optional spaces.
-pub(super) fn read(text: &str, place: ToSpan<'_>) -> Option<Words> {
+/// optional spaces. `custom` are the names of the custom lints.
+pub(super) fn read(text: &str, place: ToSpan<'_>, custom: &[&'static str]) -> Option<Words> {
     let start = text.len() - text.trim_start().len();
     text[start..].strip_prefix(MARK)?;
     let mark = start..start + MARK.len();
-    Some(after_mark(text, mark, place))
+    Some(after_mark(text, mark, place, custom))
 }
 
 /// Parses `schema(PATH)`, where `begin` is the range before the path.
@@ -110,7 +122,7 @@ fn schema(text: &str, begin: Range<usize>, place: ToSpan<'_>) -> Words {
     Words { schema: Some(begin.start..end), ..Words::default() }
 }
 
-fn after_mark(text: &str, mark: Range<usize>, place: ToSpan<'_>) -> Words {
+fn after_mark(text: &str, mark: Range<usize>, place: ToSpan<'_>, custom: &[&'static str]) -> Words {
     let at = skip_blanks(text, mark.end);
     let word = at..end_of_word(text, at);
     let open = skip_blanks(text, word.end);
@@ -157,7 +169,7 @@ fn after_mark(text: &str, mark: Range<usize>, place: ToSpan<'_>) -> Words {
             faults.push(unknown_directive::missing_name(place(open..close + 1), written));
             None
         } else {
-            target(name, place(range.clone()), &mut faults)
+            target(name, place(range.clone()), custom, &mut faults)
         };
         names.push(Name { range, target });
     }
@@ -167,7 +179,15 @@ fn after_mark(text: &str, mark: Range<usize>, place: ToSpan<'_>) -> Words {
 }
 
 /// Returns the group or lint with the name at `span`, or reports why it cannot be allowed.
-fn target(name: &str, span: Span, faults: &mut Vec<Diagnostic>) -> Option<Target> {
+fn target(
+    name: &str,
+    span: Span,
+    custom: &[&'static str],
+    faults: &mut Vec<Diagnostic>,
+) -> Option<Target> {
+    if let Some(name) = custom.iter().find(|known| **known == name) {
+        return Some(Target::Custom(name));
+    }
     if let Some(group) = Group::from_name(name) {
         return Some(Target::Group(group));
     }
@@ -180,7 +200,8 @@ fn target(name: &str, span: Span, faults: &mut Vec<Diagnostic>) -> Option<Target
         None => {
             let names =
                 lints::CATALOGUE.iter().filter(|lint| !lint.fixed_level).map(|lint| lint.name);
-            let names: Vec<_> = names.chain(Group::ALL.map(Group::name)).collect();
+            let names: Vec<_> =
+                names.chain(Group::ALL.map(Group::name)).chain(custom.iter().copied()).collect();
             unknown_directive::unknown_lint(span, name, similar_name(name, &names))
         }
     });
@@ -202,7 +223,7 @@ mod tests {
     use crate::edit::Fix;
 
     fn read(text: &str) -> Option<Words> {
-        super::read(text, &Span::from)
+        super::read(text, &Span::from, &[])
     }
 
     fn targets(text: &str) -> Vec<String> {

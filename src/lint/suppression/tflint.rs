@@ -83,7 +83,7 @@ impl<'a> TflintComments<'a> {
                 Document::Native { text, tokens, outline } => {
                     Directives::native(text, tokens, outline)
                 }
-                Document::Json { text, value } => super::json::collect(text, value),
+                Document::Json { text, value } => super::json::collect(text, value, &[]),
             }))
         };
         self.files.entry(file).or_insert_with(|| read().unwrap_or_default()).contain(lint, span)

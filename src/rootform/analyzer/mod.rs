@@ -46,6 +46,10 @@ impl Analyzer for Rootform {
         false
     }
 
+    fn runs_custom_lints(&self) -> bool {
+        false
+    }
+
     fn prerequisites(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
         if files.get::<Manifest>(unit).kind != RootKind::Pack {
             return Vec::new();

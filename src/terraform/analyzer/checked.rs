@@ -5,10 +5,11 @@
 
 use super::queries::Queries;
 use super::{deployed, omissions};
+use crate::analysis::custom::CustomCheck;
 use crate::analysis::{MemberReport, Passes, UnitFile};
 use crate::db::{Derived, Files};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::languages::Family;
+use crate::languages::{Family, FileType};
 use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};
 use crate::omission::Omissions;
 use crate::span::Span;
@@ -91,6 +92,9 @@ impl CheckedModule {
             let scenarios = files.get::<Scenarios>(&module.directory);
             checked.omissions.extend(&scenarios.omissions);
             add_type_errors(&queries, &scenarios, &mut found);
+        }
+        if let Some(custom) = CustomCheck::new(&passes.custom, FileType::TERRAFORM.language.name) {
+            add_custom_lints(&custom, &queries, &mut found);
         }
         found.retain(|found| module.files[found.file].is_own());
         found.sort_by_key(|found| found.diagnostic.span);
@@ -212,6 +216,21 @@ fn as_fragment(queries: &Queries<'_>, found: &mut Vec<FileDiagnostic>) -> Option
     let mut fragment = module.clone();
     fragment.add_gap(Gap::unknown("it uses variables but defines none"));
     Some(fragment)
+}
+
+/// Adds what custom lints report without a scenario, or else in the first one.
+fn add_custom_lints(
+    check: &CustomCheck<'_>,
+    queries: &Queries<'_>,
+    found: &mut Vec<FileDiagnostic>,
+) {
+    let always = queries.typing().check_custom(check, queries.sources);
+    let scenarios = queries.files.get::<Scenarios>(&queries.sources.module.directory);
+    let all = always.into_iter().chain(scenarios.of_custom_lints.iter().cloned());
+    let mut places = HashSet::default();
+    found.extend(
+        all.filter(|new| places.insert((new.file, new.diagnostic.span, new.diagnostic.lint))),
+    );
 }
 
 /// Adds the mistakes that inference has found, unless a pass has reported them.

@@ -9,6 +9,7 @@ mod body_rules;
 mod calls;
 mod checker;
 mod context;
+mod custom;
 mod cycles;
 mod inputs;
 mod interface;

@@ -32,6 +32,19 @@ use super::value::Type;
 use crate::syntax::parse::expression;
 use foldhash::HashMap;
 
+/// The rules that give a constant for constant arguments, in all but unusual cases.
+#[rustfmt::skip]
+const EVALUATED: [&str; 64] = [
+    "abs", "alltrue", "anytrue", "can", "ceil", "chomp", "cidrcontains", "cidrhost", "cidrnetmask",
+    "cidrsubnet", "coalesce", "coalescelist", "compact", "concat", "contains", "distinct", "element",
+    "endswith", "flatten", "floor", "format", "index", "join", "jsondecode", "keys", "length", "lookup",
+    "lower", "max", "merge", "min", "one", "parseint", "range", "regex", "regexall", "replace",
+    "reverse", "setintersection", "setsubtract", "setunion", "signum", "slice", "sort", "split",
+    "startswith", "strcontains", "substr", "sum", "tobool", "tolist", "tomap", "tonumber", "toset",
+    "tostring", "trim", "trimprefix", "trimspace", "trimsuffix", "try", "upper", "values",
+    "yamldecode", "zipmap",
+];
+
 /// Functions of a language.
 #[derive(Default)]
 pub(crate) struct Functions {
@@ -110,6 +123,11 @@ impl Signature {
             parameters.push(Parameter { name, of: parse(of.trim_end_matches('?'))?, is_nullable });
         }
         Some(Self { name, label, parameters, result: parse(result)?, rule, required, is_variadic })
+    }
+
+    /// Checks whether the result of a call can be known.
+    pub(crate) fn is_evaluated(&self) -> bool {
+        EVALUATED.contains(&self.rule)
     }
 
     /// Returns the parameter that takes the argument with the index `at`.

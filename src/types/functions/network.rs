@@ -37,6 +37,14 @@ impl Network {
         }
     }
 
+    /// Checks whether an IPv4 network contains an address or another network.
+    fn contains(self, text: &str) -> Option<bool> {
+        let text = if text.contains('/') { text.to_owned() } else { format!("{text}/32") };
+        let inner = Self::of(&Type::string(text)).ok()??;
+        let difference = inner.start? ^ self.start?;
+        Some(difference >> self.free == 0 && inner.free <= self.free)
+    }
+
     fn address(self, offset: u64) -> Option<Ipv4Addr> {
         u32::try_from(self.start? + offset).ok().map(Ipv4Addr::from)
     }
@@ -105,7 +113,9 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
                 Type::string(Ipv4Addr::from((u64::MAX << network.free) as u32).to_string())
             })),
         },
-        ("cidrcontains", [prefix, _]) => Network::of(prefix).map(|_| None),
+        ("cidrcontains", [prefix, inner]) => Ok(Network::of(prefix)?
+            .and_then(|outer| outer.contains(inner.as_str()?))
+            .map(Type::bool)),
         _ => Ok(None),
     }
 }

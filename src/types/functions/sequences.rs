@@ -58,13 +58,15 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
             })
         }
         ("compact" | "sort" | "distinct", [items]) => Some(rearranged(items, select(rule, items))),
-        ("alltrue" | "anytrue", [items]) if items.is_constant() => {
-            let mut values = items.parts().map(|item| item.as_bool() == Some(true));
-            Some(Type::bool(if rule == "alltrue" {
-                values.all(|value| value)
+        ("alltrue" | "anytrue", [items]) => {
+            let decisive = rule == "anytrue";
+            let is_decisive =
+                |item: &Type| item.is_constant() && (item.as_bool() == Some(true)) == decisive;
+            if items.is_present() && items.parts().any(is_decisive) {
+                Some(Type::bool(decisive))
             } else {
-                values.any(|value| value)
-            }))
+                items.is_constant().then(|| Type::bool(!decisive))
+            }
         }
         ("chunklist", [items, size]) => match whole(1, size)? {
             Some(..0) => return invalid(1, "expected a size of at least 0"),
@@ -79,7 +81,8 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
         }
         ("setunion" | "setintersection" | "setsubtract", _) => {
             let typed = arguments.iter().filter(|set| set.length() != Some(0) || !set.is_open());
-            Some(unified(&typed.collect::<Vec<_>>(), 1)?).filter(|set| !set.is_unknown())
+            let of = Some(unified(&typed.collect::<Vec<_>>(), 1)?).filter(|set| !set.is_unknown());
+            of.map(|of| combine_sets(rule, arguments, &of).unwrap_or(of))
         }
         ("setproduct", _) => {
             let mut sets = arguments.iter().enumerate();
@@ -129,6 +132,24 @@ fn select(rule: &str, items: &Type) -> Option<Vec<Type>> {
         kept.sort_by_key(|(at, _)| *at);
     }
     Some(kept.into_iter().map(|(_, item)| item.clone()).collect())
+}
+
+/// Returns the union, the intersection or the difference of constant sets that convert to `of`.
+fn combine_sets(rule: &str, sets: &[Type], of: &Type) -> Option<Type> {
+    let constant = |set: &Type| convert(set, of).ok().filter(Type::is_constant);
+    let sets: Vec<Type> = sets.iter().map(constant).collect::<Option<_>>()?;
+    let (first, others) = sets.split_first()?;
+    let has = |set: &Type, item: &Type| {
+        set.items().is_some_and(|all| all.binary_search_by(|other| compare(other, item)).is_ok())
+    };
+    let items: Vec<&Type> = match rule {
+        "setunion" => sets.iter().flat_map(Type::parts).collect(),
+        "setsubtract" => {
+            first.parts().filter(|item| !others.iter().any(|set| has(set, item))).collect()
+        }
+        _ => first.parts().filter(|item| others.iter().all(|set| has(set, item))).collect(),
+    };
+    convert(&Type::tuple(items.into_iter().cloned()), of).ok()
 }
 
 fn element(items: &Type, index: &Type) -> Outcome {

@@ -5,6 +5,7 @@
 //! module never depends on its scenarios.
 
 mod causes;
+mod custom;
 mod exposure;
 mod focus;
 mod instances;
@@ -19,11 +20,15 @@ pub(crate) use sources::evaluated_callers;
 use super::Typing;
 use super::checker::Finding;
 use super::legacy::is_untyped;
+use crate::analysis::custom::CustomCheck;
 use crate::db::{Derived, Files};
+use crate::diagnostic::FileDiagnostic;
+use crate::languages::FileType;
 use crate::omission::{OmissionKind, Omissions};
 use crate::span::Span;
 use crate::terraform::model::{Declaration, Module, Sources};
 use crate::types::Type;
+use custom::CustomRun;
 use planner::Planner;
 use scenario::Scenario;
 use std::path::{Path, PathBuf};
@@ -36,6 +41,8 @@ const MAX_EVALUATIONS: usize = 64;
 pub(crate) struct Scenarios {
     /// The mistakes that do not show without a scenario.
     pub(super) findings: Vec<Finding>,
+    /// What custom lints report in any of them.
+    pub(crate) of_custom_lints: Vec<FileDiagnostic>,
     pub(crate) omissions: Omissions,
     /// The files of values and the Terragrunt units that were evaluated.
     environments: Vec<PathBuf>,
@@ -63,7 +70,10 @@ impl Derived for Scenarios {
         let typing = files.get::<Typing>(directory);
         let (scenarios, are_all) = sources::scenarios_of(&typing, files);
         let sources = Sources::new(&module, files);
+        let passes = files.engine().passes(&mut module.files.iter().map(|file| &*file.path), files);
         let mut planner = Planner::new(&typing, &sources, files);
+        planner.custom = CustomCheck::new(&passes.custom, FileType::TERRAFORM.language.name)
+            .map(|check| CustomRun::new(check, &typing, &sources));
         for scenario in &scenarios {
             planner.run(scenario);
             result.environments.extend(scenario.environment.clone());
@@ -75,6 +85,7 @@ impl Derived for Scenarios {
             let reason = "the repository has more inputs for the module than are evaluated";
             result.omissions.add(OmissionKind::Values, reason, None);
         }
+        result.of_custom_lints = planner.custom.take().map(|run| run.found).unwrap_or_default();
         (result.findings, result.calls) = planner.finish();
         // No check is going to free a caller that was not asked for.
         if !module.files.iter().any(|file| files.is_requested(&file.path)) {

@@ -4,7 +4,9 @@
 //! before, and then only in the parts of which the scenario knows more than the types do.
 
 use super::causes::Causes;
+use super::custom::CustomRun;
 use super::exposure::exposing_instance;
+use super::instances::Instances;
 use super::scenario::{Layer, Scenario, Unset};
 use super::{Call, Focus, MAX_EVALUATIONS};
 use crate::analysis::cycles::{Order, dependencies_first};
@@ -32,6 +34,7 @@ pub(super) struct Planner<'m> {
     states: Vec<State>,
     findings: Vec<Finding>,
     calls: Vec<Call>,
+    pub(super) custom: Option<CustomRun<'m>>,
 }
 
 /// What the latest scenario has made of a declaration.
@@ -66,6 +69,7 @@ impl<'m> Planner<'m> {
             states: vec![State::default(); count],
             findings: Vec::new(),
             calls: Vec::new(),
+            custom: None,
         }
     }
 
@@ -92,6 +96,21 @@ impl<'m> Planner<'m> {
             if self.checker.module.is_reliable(declaration) {
                 self.visit(declaration, scenario);
             }
+        }
+        // The references of a `provider` block are not recorded.
+        for provider in
+            self.checker.module.declarations.iter().filter(|found| found.provider().is_some())
+        {
+            self.checker.context = Context::default();
+            self.check_custom(provider, scenario);
+        }
+    }
+
+    /// Runs the custom lints for the current instance of a block.
+    fn check_custom(&mut self, declaration: &Declaration, scenario: &Scenario) {
+        if let Some(custom) = &mut self.custom {
+            custom
+                .check(declaration, &mut self.checker, scenario, &|id| self.states[id].is_refined);
         }
     }
 
@@ -145,10 +164,10 @@ impl<'m> Planner<'m> {
                 let attribute = self.checker.sources.nodes(declaration).last();
                 self.checker.values[id] = attribute.map(|attribute| self.checker.infer(attribute));
             }
-            SymbolKind::Output => self.plan_output(declaration, is_affected),
+            SymbolKind::Output => self.plan_output(declaration, is_affected, scenario),
             SymbolKind::Module => self.plan_call(declaration, scenario),
             SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
-                self.plan_resource(declaration, is_affected);
+                self.plan_resource(declaration, is_affected, scenario);
             }
             SymbolKind::Local | SymbolKind::Provider => {}
         }
@@ -247,31 +266,42 @@ impl<'m> Planner<'m> {
         self.checker.fail(Certainty::Evaluated, diagnostic);
     }
 
-    fn plan_output(&mut self, output: &Declaration, is_affected: bool) {
+    fn plan_output(&mut self, output: &Declaration, is_affected: bool, scenario: &Scenario) {
         if is_affected {
             self.checker.check_output(output, &self.checker.sources.items(output));
+            self.check_custom(output, scenario);
         }
         self.states[output.id].is_unflagged = self.checker.unflagged.pop().is_some();
     }
 
-    fn plan_resource(&mut self, resource: &Declaration, is_affected: bool) {
+    /// Evaluates the repetition of a block. Returns its instances with their contexts, if they are known.
+    fn instances(
+        &mut self,
+        block: &Declaration,
+        items: &[Node<'m>],
+    ) -> Option<(Instances, Vec<Context<'m>>)> {
+        let are_known = self.typing.with_known_instances.contains(&block.id);
+        self.states[block.id].has_instances = None;
+        let instances = self.checker.plan_instances(items, are_known)?;
+        let contexts = instances.contexts(&self.checker.context);
+        self.states[block.id].has_instances = Some(!contexts.is_empty());
+        Some((instances, contexts))
+    }
+
+    fn plan_resource(&mut self, resource: &Declaration, is_affected: bool, scenario: &Scenario) {
         if !is_affected && !self.typing.with_known_instances.contains(&resource.id) {
             self.states[resource.id].has_instances = None;
             return;
         }
         let items = self.checker.sources.items(resource);
-        let instances = self
-            .checker
-            .plan_instances(&items, self.typing.with_known_instances.contains(&resource.id));
-        let contexts =
-            instances.as_ref().map(|instances| instances.contexts(&self.checker.context));
-        self.states[resource.id].has_instances = contexts.as_ref().map(|all| !all.is_empty());
+        let (instances, contexts) = self.instances(resource, &items).unzip();
         for context in contexts.into_iter().flatten() {
             self.checker.context = context;
             self.checker.plan_resource(&items);
             if is_affected {
                 self.checker.check_body_rules(resource, &items);
             }
+            self.check_custom(resource, scenario);
             self.checker.focus_on_keys();
         }
         self.checker.values[resource.id] = instances.and_then(|instances| instances.keys());
@@ -279,12 +309,7 @@ impl<'m> Planner<'m> {
 
     fn plan_call(&mut self, call: &Declaration, scenario: &Scenario) {
         let items = self.checker.sources.items(call);
-        let instances = self
-            .checker
-            .plan_instances(&items, self.typing.with_known_instances.contains(&call.id));
-        let contexts =
-            instances.as_ref().map(|instances| instances.contexts(&self.checker.context));
-        self.states[call.id].has_instances = contexts.as_ref().map(|all| !all.is_empty());
+        let (instances, contexts) = self.instances(call, &items).unzip();
         let mut arguments = self.typing.given.arguments.get(&call.id).cloned().unwrap_or_default();
         match contexts {
             // What does not depend on the scenario holds whenever the module is called.
@@ -303,6 +328,7 @@ impl<'m> Planner<'m> {
                         }
                     }
                     self.add_call(call, &arguments, scenario.environment.as_deref());
+                    self.check_custom(call, scenario);
                     self.checker.focus_on_keys();
                 }
             }

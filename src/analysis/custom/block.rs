@@ -1,0 +1,125 @@
+//! A block as the value of `self`.
+
+use super::Values;
+use crate::providers::{Member, flag};
+use crate::schema::{BodyId, Labels, Schema};
+use crate::syntax::document::Node;
+use crate::types::{Collection, Field, Type};
+
+/// Maximum depth of nested blocks whose values are known.
+const MAX_DEPTH: usize = 16;
+
+/// What says which names in a block are those of nested blocks.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct BlockSchema<'a> {
+    pub(crate) grammar: Option<(&'a Schema, BodyId)>,
+    /// Its definition by a provider.
+    pub(crate) member: Option<&'a Member>,
+}
+
+/// A type of nested blocks.
+#[derive(Clone, Copy, Default)]
+struct BlockType<'a> {
+    label_count: usize,
+    schema: BlockSchema<'a>,
+}
+
+impl<'a> BlockSchema<'a> {
+    pub(crate) const fn of(grammar: Option<(&'a Schema, BodyId)>) -> Self {
+        Self { grammar, member: None }
+    }
+
+    fn block_type(self, name: &str) -> Option<BlockType<'a>> {
+        let of_language = self.grammar.and_then(|(schema, body)| {
+            let declared = schema.body(body).block(name)?;
+            let label_count = if let Labels::Exactly(count) = declared.labels { count } else { 0 };
+            Some(BlockType { label_count, schema: Self::of(Some((schema, declared.body))) })
+        });
+        of_language.or_else(|| {
+            let member = self.member?.get(name).filter(|member| member.is(flag::BLOCK))?;
+            Some(BlockType { label_count: 0, schema: Self { grammar: None, member: Some(member) } })
+        })
+    }
+}
+
+/// A block with what its language knows about it.
+pub(crate) struct KnownBlock<'a> {
+    pub(crate) node: Node<'a>,
+    /// Its arguments and nested blocks, which can be in several files.
+    pub(crate) items: Vec<Node<'a>>,
+    pub(crate) schema: BlockSchema<'a>,
+}
+
+impl<'a> KnownBlock<'a> {
+    fn new(node: Node<'a>, schema: BlockSchema<'a>) -> Self {
+        Self { node, items: node.items().iter().collect(), schema }
+    }
+}
+
+/// Returns the blocks among the items of a body that have a wanted type, also the generated ones.
+pub(super) fn nested<'a>(
+    items: impl Iterator<Item = Node<'a>>,
+    schema: BlockSchema<'a>,
+    is_wanted: &dyn Fn(&str) -> bool,
+) -> Vec<KnownBlock<'a>> {
+    let mut found = Vec::new();
+    let mut add = |item: Node<'a>| {
+        let name = item.name();
+        if item.is_block() && is_wanted(&name) {
+            let BlockType { label_count, schema } = schema.block_type(&name).unwrap_or_default();
+            let blocks = item.blocks(label_count).into_iter();
+            found.extend(blocks.map(|block| KnownBlock::new(block, schema)));
+        }
+    };
+    for item in items {
+        if item.is("dynamic") {
+            item.dynamic_blocks().for_each(|dynamic| dynamic.generated().for_each(&mut add));
+        } else {
+            add(item);
+        }
+    }
+    found
+}
+
+/// The conversion of blocks to objects.
+pub(super) struct Objects<'o, 'a> {
+    pub(super) values: &'o mut dyn Values<'a>,
+    /// The names that every object has, whether they are set or not.
+    pub(super) names: &'o [String],
+}
+
+impl<'a> Objects<'_, 'a> {
+    pub(super) fn object(&mut self, block: &KnownBlock<'a>, depth: usize) -> Type {
+        let dynamic = block.items.iter().flat_map(|item| item.dynamic_blocks());
+        let written = block.items.iter().filter(|item| !item.is("dynamic")).map(|item| item.name());
+        let always = self.names.iter().map(Into::into);
+        let mut names: Vec<_> =
+            written.chain(dynamic.map(|dynamic| dynamic.label.text)).chain(always).collect();
+        names.sort_unstable();
+        names.dedup();
+        Type::object(names.iter().map(|name| Field::new(&**name, self.item(block, name, depth))))
+    }
+
+    /// Returns the value of an argument, or the list of the nested blocks of a type.
+    pub(super) fn item(&mut self, block: &KnownBlock<'a>, name: &str, depth: usize) -> Type {
+        let is_block_type = block.schema.block_type(name).is_some();
+        let mut dynamic = block.items.iter().flat_map(|item| item.dynamic_blocks());
+        match block.items.iter().find(|item| item.is(name)) {
+            _ if dynamic.any(|dynamic| dynamic.label.text == name) => {
+                Type::collection(Collection::Sequence, Type::UNKNOWN)
+            }
+            None if is_block_type => Type::tuple([]),
+            None => Type::NULL,
+            // In JSON, only a schema tells a block from an object.
+            Some(item) if !item.is_block() || (item.is_json() && !is_block_type) => {
+                self.values.value_of(*item)
+            }
+            Some(_) if depth == MAX_DEPTH => Type::UNKNOWN,
+            Some(_) => {
+                let blocks =
+                    nested(block.items.iter().copied(), block.schema, &|other| other == name);
+                Type::tuple(blocks.iter().map(|nested| self.object(nested, depth + 1)))
+            }
+        }
+    }
+}

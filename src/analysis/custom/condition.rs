@@ -1,0 +1,162 @@
+//! The condition of a custom lint, and its evaluation for a block.
+
+use super::Values;
+use super::block::{KnownBlock, Objects};
+use crate::diagnostic::Diagnostic;
+use crate::messages::{unknown_function, unknown_symbol, wrong_type};
+use crate::span::{Name, Span};
+use crate::syntax::document::{Node, ValueTree};
+use crate::types::{
+    Access, Certainty, Collection, Functions, Inferred, Problem, Reference, Scope, Type, convert,
+    infer, infer_tree,
+};
+use hcl_edit::expr::{Expression, FuncCall, TraversalOperator};
+use hcl_edit::visit::{Visit, visit_traversal_operator};
+
+const SELF: &str = "self";
+const LABELS: &str = "labels";
+
+pub(crate) struct Condition {
+    expression: Expression,
+    /// The text that the spans in the expression refer to.
+    source: String,
+    functions: &'static Functions,
+    /// The names of all attributes that it selects from anything.
+    attributes: Vec<String>,
+    /// The names of the items of `self` that it reads; `None` if it uses `self` as a whole.
+    items: Option<Vec<String>>,
+}
+
+impl Condition {
+    /// Reads a condition, and reports the mistakes that it has for every block.
+    pub(crate) fn new(
+        tree: &ValueTree<'_>,
+        functions: &'static Functions,
+        errors: &mut Vec<Diagnostic>,
+    ) -> Self {
+        let mut scope = AnyBlock { functions, items: Some(Vec::new()) };
+        let Inferred { of, problems } = infer_tree(&mut scope, tree);
+        errors.extend(problems.into_iter().map(|problem| problem.diagnostic));
+        if let Err(mismatches) = convert(&of, &Type::BOOL) {
+            let span = tree.span_of(tree.expression());
+            errors.push(wrong_type::mismatch(span, "condition", &mismatches[0].reason, None));
+        }
+        let mut attributes = AttributeNames(Vec::new());
+        attributes.visit_expr(tree.expression());
+        Self {
+            expression: tree.expression().clone(),
+            source: tree.source().to_owned(),
+            functions,
+            attributes: attributes.0,
+            items: scope.items,
+        }
+    }
+
+    /// Checks whether its result can depend on an item of the block.
+    pub(super) fn reads(&self, item: Node<'_>) -> bool {
+        self.items.as_ref().is_none_or(|names| names.iter().any(|name| item.is(name)))
+    }
+
+    /// Checks whether it is false or fails for a block, whatever the unknown values are.
+    pub(super) fn is_violated<'a>(
+        &self,
+        block: &KnownBlock<'a>,
+        labels: &[Name<'_>],
+        values: &mut dyn Values<'a>,
+    ) -> bool {
+        let objects = Objects { values, names: &self.attributes };
+        let mut scope = OneBlock { functions: self.functions, block, labels, objects };
+        let Inferred { of, problems } =
+            infer(&mut scope, &self.expression, &self.source, &|span| span);
+        let is_false = || convert(&of, &Type::BOOL).is_ok_and(|of| of.as_bool() == Some(false));
+        problems.iter().any(|problem| problem.certainty > Certainty::Possible)
+            || of.is_null()
+            || is_false()
+    }
+}
+
+/// Returns the name in `self.NAME` or `self["NAME"]`.
+fn item_name<'a>(reference: &Reference<'a>) -> Option<&'a str> {
+    match reference.steps.first()?.access {
+        Access::Attribute(name) => Some(name),
+        Access::Index(key) => key.as_str(),
+        _ => None,
+    }
+}
+
+/// The scope of a condition for one block.
+struct OneBlock<'s, 'a> {
+    functions: &'static Functions,
+    block: &'s KnownBlock<'a>,
+    labels: &'s [Name<'s>],
+    objects: Objects<'s, 'a>,
+}
+
+impl Scope for OneBlock<'_, '_> {
+    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+        match (reference.root, item_name(reference)) {
+            (SELF, Some(name)) => (self.objects.item(self.block, name, 0), 1),
+            (SELF, None) => (self.objects.object(self.block, 0), 0),
+            _ => (Type::tuple(self.labels.iter().map(|label| Type::string(&*label.text))), 0),
+        }
+    }
+
+    fn functions(&self) -> Option<&'static Functions> {
+        Some(self.functions)
+    }
+
+    fn is_planning(&self) -> bool {
+        true
+    }
+}
+
+/// The scope of a condition if nothing is known of the block.
+struct AnyBlock {
+    functions: &'static Functions,
+    /// See [`Condition::items`].
+    items: Option<Vec<String>>,
+}
+
+const fn mistake(diagnostic: Diagnostic) -> Problem {
+    Problem { diagnostic, certainty: Certainty::Always, is_static: true }
+}
+
+impl Scope for AnyBlock {
+    fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
+        match (reference.root, item_name(reference), &mut self.items) {
+            (SELF, Some(name), Some(items)) => items.push(name.to_owned()),
+            (SELF, ..) => self.items = None,
+            (LABELS, ..) => return (Type::collection(Collection::List, Type::STRING), 0),
+            (other, ..) => {
+                let help = "a condition can only use `self` and `labels`";
+                problems.push(mistake(unknown_symbol::unavailable(reference.span, other, help)));
+            }
+        }
+        (Type::UNKNOWN, 0)
+    }
+
+    fn functions(&self) -> Option<&'static Functions> {
+        Some(self.functions)
+    }
+
+    fn takes_call(&mut self, call: &FuncCall, span: Span, problems: &mut Vec<Problem>) -> bool {
+        let name = call.name.name.as_str();
+        let is_never_known = !call.name.namespace.is_empty()
+            || self.functions.get(name).is_some_and(|found| !found.is_evaluated());
+        if is_never_known {
+            problems.push(mistake(unknown_function::not_evaluated(span, name)));
+        }
+        is_never_known
+    }
+}
+
+struct AttributeNames(Vec<String>);
+
+impl Visit for AttributeNames {
+    fn visit_traversal_operator(&mut self, node: &TraversalOperator) {
+        if let TraversalOperator::GetAttr(name) = node {
+            self.0.push(name.as_str().to_owned());
+        }
+        visit_traversal_operator(self, node);
+    }
+}

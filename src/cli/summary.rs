@@ -1,0 +1,81 @@
+//! The last lines of `rf lint` and `rf check`.
+
+use super::output::Output;
+use crate::omission::Omission;
+use crate::report::{Counts, omissions};
+use crate::text::counted;
+use std::path::PathBuf;
+
+/// Number of warnings from which on a run says how to cope with them.
+const MANY_WARNINGS: usize = 50;
+
+/// What a run has found and done.
+#[derive(Default)]
+pub(super) struct Summary {
+    pub(super) counts: Counts,
+    /// The entries for files that were not checked, which `--max-warnings` does not count.
+    pub(super) unchecked: Counts,
+    pub(super) omissions: Vec<(PathBuf, Omission)>,
+    /// The number of warnings that were left out on a terminal.
+    pub(super) not_shown: usize,
+    pub(super) fixed: usize,
+    /// The number of files that were formatted after the fixes.
+    pub(super) formatted: usize,
+    /// Whether the changes were only shown.
+    pub(super) is_dry_run: bool,
+    /// The numbers of hidden diagnostics and of fixed entries of the baseline.
+    pub(super) baseline: (usize, usize),
+    /// The number of checked files.
+    pub(super) checked: usize,
+    /// Whether there were files and all of them could be read.
+    pub(super) all_read: bool,
+    /// Whether a person reads the diagnostics.
+    pub(super) has_hints: bool,
+}
+
+impl Summary {
+    pub(super) fn print(&self, output: &mut Output) {
+        if self.not_shown > 0 {
+            output.note(&format!(
+                "{} not shown; --show-all shows all",
+                counted(self.not_shown, "more warning")
+            ));
+        }
+        if self.has_hints && self.counts.warnings >= MANY_WARNINGS {
+            output.note("--statistics counts the warnings by lint; --write-baseline hides all that exist today");
+            if self.unchecked.errors > 0 {
+                let files = counted(self.unchecked.errors, "file");
+                output.error(&format!("{files} could not be checked, as the first lines say"));
+            }
+        }
+        for line in omissions::summary(&self.omissions).into_iter().chain(self.last_line()) {
+            output.print_error(&format!("{line}\n"));
+        }
+    }
+
+    /// Returns `None` if no file was checked completely.
+    fn last_line(&self) -> Option<String> {
+        let tense = if self.is_dry_run { "would be " } else { "" };
+        let mut parts = Vec::new();
+        if self.fixed > 0 {
+            parts.push(format!("{} {tense}fixed", self.fixed));
+        }
+        if self.formatted > 0 {
+            parts.push(format!("{} {tense}formatted", counted(self.formatted, "file")));
+        }
+        if self.counts != Counts::default() || (parts.is_empty() && self.all_read) {
+            parts.push(self.counts.to_string());
+        }
+        let baseline = match self.baseline {
+            (0, 0) => String::new(),
+            (hidden, 0) => format!("; baseline: {hidden} hidden"),
+            (hidden, fixed) => {
+                format!(
+                    "; baseline: {hidden} hidden, {fixed} fixed (update it with --write-baseline)"
+                )
+            }
+        };
+        let files = counted(self.checked, "file");
+        (!parts.is_empty()).then(|| format!("checked {files}: {}{baseline}", parts.join(", ")))
+    }
+}

@@ -1,0 +1,168 @@
+//! A configuration with the files that it names: the one that it extends, and those with custom lints.
+
+use super::decode::{Decoded, decode};
+use super::{Config, ConfigError, Globs, Located, MoreSettings, Style};
+use crate::source::{Documents, ReadError, Source};
+use std::fs;
+use std::ops::Deref;
+use std::panic::{RefUnwindSafe, UnwindSafe};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// Everything that applies to the files of a configuration.
+#[derive(Default)]
+pub(crate) struct LoadedConfig {
+    /// With the settings that it inherits. Their spans are those in other texts.
+    pub(crate) config: Arc<Config>,
+    pub(crate) more: MoreSettings,
+    /// The configurations that it extends as they are shown, starting with the nearest.
+    pub(crate) extended: Vec<PathBuf>,
+    pub(crate) lint_files: Vec<LintFile>,
+    /// The absolute paths of the other files that were read for it, or could not be.
+    pub(crate) inputs: Vec<PathBuf>,
+    /// Whether it or one of these files has an error.
+    pub(crate) is_invalid: bool,
+}
+
+/// A file with custom lints.
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) struct LintFile {
+    /// The path, as it is shown.
+    pub(crate) path: PathBuf,
+    pub(crate) text: Arc<str>,
+}
+
+impl Deref for LoadedConfig {
+    type Target = Config;
+
+    fn deref(&self) -> &Config {
+        &self.config
+    }
+}
+
+impl LoadedConfig {
+    /// Returns all settings of the formatter.
+    pub(crate) fn style(&self) -> Style {
+        Style { rootform: self.settings.fmt, terraform_order: self.more.terraform_order }
+    }
+
+    /// Adds globs that are relative to the absolute `directory` to `exclude`.
+    pub(super) fn excluding(mut self, globs: &Globs, directory: &Path) -> Self {
+        let config = Arc::make_mut(&mut self.config);
+        let mut globs = globs.clone();
+        globs.move_between(directory, &config.directory);
+        config.settings.exclude.append(globs);
+        self
+    }
+
+    /// Returns its settings for a configuration in `directory` that extends it.
+    fn passed_on_to(&self, directory: &Path) -> Decoded {
+        let mut settings = self.settings.clone();
+        let of_schemas = settings.schemas.iter_mut().map(|rule| &mut rule.files);
+        let of_overrides = settings.overrides.iter_mut().map(|rule| &mut rule.files);
+        let own = [&mut settings.include, &mut settings.exclude].into_iter();
+        for globs in own.chain(of_schemas).chain(of_overrides) {
+            globs.move_between(&self.directory, directory);
+        }
+        Decoded { settings, more: self.more.clone(), ..Decoded::default() }
+    }
+}
+
+/// Function that returns further errors in a configuration, such as unknown lints.
+pub(crate) type Check =
+    Box<dyn Fn(&LoadedConfig) -> Vec<ConfigError> + Send + Sync + RefUnwindSafe + UnwindSafe>;
+
+/// The loading of one configuration.
+pub(super) struct Loader<'a> {
+    /// The current directory, for shortening paths.
+    current: &'a Path,
+    documents: &'a Documents,
+    check: &'a Check,
+    /// The configurations that are being loaded, without symlinks.
+    chain: Vec<PathBuf>,
+    inputs: Vec<PathBuf>,
+    errors: Vec<ConfigError>,
+}
+
+impl<'a> Loader<'a> {
+    pub(super) fn new(current: &'a Path, documents: &'a Documents, check: &'a Check) -> Self {
+        Self {
+            current,
+            documents,
+            check,
+            chain: Vec::new(),
+            inputs: Vec::new(),
+            errors: Vec::new(),
+        }
+    }
+
+    /// Loads the configuration at the absolute `path`. If it cannot be decoded, the defaults are returned.
+    pub(super) fn load(mut self, path: &Path, source: Source) -> (LoadedConfig, Vec<ConfigError>) {
+        let loaded = self.configuration(path, source).unwrap_or_default();
+        let Self { inputs, errors, .. } = self;
+        (LoadedConfig { inputs, is_invalid: !errors.is_empty(), ..loaded }, errors)
+    }
+
+    fn configuration(&mut self, path: &Path, source: Source) -> Option<LoadedConfig> {
+        self.chain.push(without_symlinks(path));
+        let mut config = Config {
+            path: Some(source.path),
+            directory: path.parent().unwrap_or(path).to_owned(),
+            text: source.text.into(),
+            ..Config::default()
+        };
+        let mut decoded = self.decode(&config, Decoded::default())?;
+        let mut loaded = LoadedConfig::default();
+        if let Some(extend) = decoded.extend.take() {
+            let base = self.extended(&config, &extend)?;
+            decoded = self.decode(&config, base.passed_on_to(&config.directory))?;
+            loaded.extended = base.path.iter().chain(&base.extended).cloned().collect();
+            loaded.lint_files = base.lint_files;
+        }
+        for path in &decoded.custom_lints {
+            let Source { path, text } = self.read(&config, path)?;
+            let file = LintFile { path, text: text.into() };
+            if !loaded.lint_files.contains(&file) {
+                loaded.lint_files.push(file);
+            }
+        }
+        config.settings = decoded.settings;
+        let loaded = LoadedConfig { config: Arc::new(config), more: decoded.more, ..loaded };
+        self.errors.extend((self.check)(&loaded));
+        Some(loaded)
+    }
+
+    fn decode(&mut self, config: &Config, inherited: Decoded) -> Option<Decoded> {
+        let decoded = decode(config.path.as_ref()?, &config.directory, &config.text, inherited);
+        decoded.map_err(|errors| self.errors.extend(errors)).ok()
+    }
+
+    /// Loads the configuration that `config` extends, unless it has errors.
+    fn extended(&mut self, config: &Config, path: &Located<PathBuf>) -> Option<LoadedConfig> {
+        if self.chain.contains(&without_symlinks(&path.value)) {
+            let error = config.error(path.span, "the configuration extends itself");
+            self.errors.push(error.help("remove `extend` from one of the files in the cycle"));
+            return None;
+        }
+        let source = self.read(config, path)?;
+        self.configuration(&path.value, source).filter(|_| self.errors.is_empty())
+    }
+
+    /// Reads a file that `config` names. The result has the path as it is shown.
+    fn read(&mut self, config: &Config, path: &Located<PathBuf>) -> Option<Source> {
+        self.inputs.push(path.value.clone());
+        let shown = path.value.strip_prefix(self.current).unwrap_or(&path.value).to_owned();
+        match self.documents.read(&path.value) {
+            Ok(source) => Some(Source { path: shown, text: source.text }),
+            Err(error) => {
+                let error = ReadError { path: shown, kind: error.kind };
+                self.errors.push(config.error(path.span, error.to_string()));
+                None
+            }
+        }
+    }
+}
+
+fn without_symlinks(path: &Path) -> PathBuf {
+    fs::canonicalize(path).unwrap_or_else(|_| path.to_owned())
+}

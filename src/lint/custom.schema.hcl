@@ -1,0 +1,40 @@
+# Custom lints of rf.
+
+body {
+  block_header "lint" {
+    description = "Rule of a team for some blocks."
+    label_names = ["name"]
+    body {
+      attribute "blocks" {
+        description = "Paths of block types and labels, such as `resource.aws_sqs_*`."
+        type        = list(string)
+        required    = true
+        min         = 1
+      }
+      attribute "languages" {
+        description = "Languages whose files are checked. The default is all."
+        type        = list(string)
+        min         = 1
+      }
+      attribute "condition" {
+        description = "Expression with `self` and `labels` that must be true."
+        required    = true
+      }
+      attribute "message" {
+        description = "Message if the condition is false or fails."
+        type        = string
+        required    = true
+      }
+      attribute "level" {
+        description = "Level, unless the configuration sets another."
+        type        = string
+        enum        = ["allow", "warn", "deny"]
+        default     = "warn"
+      }
+      attribute "help" {
+        description = "Advice below the message, and the page of `rf explain`."
+        type        = string
+      }
+    }
+  }
+}

@@ -1,0 +1,55 @@
+//! The options that apply to a whole run.
+
+use super::LintOverrides;
+use crate::config::{ConfigChoice, ConfigFinder, Globs};
+use crate::lint::settings::check_config;
+use crate::source::Documents;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+/// Options of the command line that apply to the whole run.
+#[derive(Clone, Default)]
+pub struct Overrides {
+    /// Source of the configuration.
+    pub config: ConfigChoice,
+    /// Whether ignored files are included.
+    pub no_ignore: bool,
+    /// Whether `exclude` also applies to files that are given by name.
+    pub force_exclude: bool,
+    /// The number of threads; 0 uses all cores.
+    pub threads: usize,
+    /// The selected lints and their levels.
+    pub lints: LintOverrides,
+    /// The schema of all files that are neither schemas nor Rootform sources.
+    pub schema: Option<PathBuf>,
+    /// Whether all schemas are read as the latest draft.
+    pub strict_schemas: bool,
+}
+
+/// All options of a run, of which the public [`Overrides`] only have a part.
+#[derive(Clone, Default)]
+pub(crate) struct RunOptions {
+    pub(crate) overrides: Overrides,
+    /// Further files to skip, relative to the current directory.
+    pub(crate) exclude: Globs,
+    /// Whether a check also reports the files that are not formatted.
+    pub(crate) checks_format: bool,
+}
+
+impl From<Overrides> for RunOptions {
+    fn from(overrides: Overrides) -> Self {
+        Self { overrides, ..Self::default() }
+    }
+}
+
+impl RunOptions {
+    pub(super) fn finder(&self, documents: &Arc<Documents>) -> ConfigFinder {
+        let choice = self.overrides.config.clone();
+        ConfigFinder::with(
+            choice,
+            Arc::clone(documents),
+            Box::new(check_config),
+            self.exclude.clone(),
+        )
+    }
+}

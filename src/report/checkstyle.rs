@@ -1,0 +1,30 @@
+//! Checkstyle XML, which Jenkins and reviewdog read. Only files with diagnostics are listed.
+
+use super::xml::escaped;
+use super::{FileReport, Root};
+use crate::source::text::{LineIndex, Position};
+use std::fmt::Write as _;
+
+pub(super) const BEGIN: &str =
+    "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<checkstyle version=\"4.3\">\n";
+
+pub(super) const END: &str = "</checkstyle>\n";
+
+/// Appends the element for `report`.
+pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
+    let index = LineIndex::new(report.text);
+    // Writing to a string cannot fail.
+    let _ = writeln!(out, "  <file name=\"{}\">", escaped(&root.path(report.path)));
+    for (level, diagnostic) in report.diagnostics() {
+        let Position { line, column } = index.position(diagnostic.span.start);
+        let code = diagnostic.code.map(|code| format!(" ({code})")).unwrap_or_default();
+        let _ = writeln!(
+            out,
+            "    <error line=\"{line}\" column=\"{column}\" severity=\"{}\" message=\"{}{code}\" source=\"{}\"/>",
+            level.word(),
+            escaped(&diagnostic.message),
+            escaped(diagnostic.lint),
+        );
+    }
+    out.push_str("  </file>\n");
+}

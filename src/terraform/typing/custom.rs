@@ -1,0 +1,62 @@
+//! Custom lints, with the values that inference gives.
+
+use super::Typing;
+use crate::analysis::custom::{BlockSchema, CustomCheck, KnownBlock, Recorded};
+use crate::diagnostic::FileDiagnostic;
+use crate::schema::built_in::BuiltIn;
+use crate::syntax::document::Node;
+use crate::terraform::grammar;
+use crate::terraform::model::{Declaration, Role, Sources};
+use foldhash::HashMap;
+
+/// A top-level block that a custom lint may be about.
+pub(super) struct Subject<'m> {
+    pub(super) block: KnownBlock<'m>,
+    pub(super) declaration: Option<&'m Declaration>,
+}
+
+impl Typing {
+    /// Returns the blocks of the module's own files, after override files are applied.
+    pub(super) fn subjects<'m>(
+        &'m self,
+        check: &CustomCheck<'_>,
+        sources: &'m Sources<'m>,
+    ) -> Vec<Subject<'m>> {
+        let module = sources.module;
+        let declarations: HashMap<_, _> =
+            module.declarations.iter().map(|found| ((found.file, found.header), found)).collect();
+        let mut subjects = Vec::new();
+        for (index, file) in module.files.iter().enumerate() {
+            let is_checked = file.is_own() && file.role != Role::Override;
+            let Some(document) = sources.valid_document(index).filter(|_| is_checked) else {
+                continue;
+            };
+            let schema = BlockSchema::of(grammar::of_file(&file.path).map(BuiltIn::root));
+            for mut block in check.blocks(document.top_level_of_file(index), schema) {
+                let declaration = declarations.get(&(index, block.node.header())).copied();
+                if let Some(declaration) = declaration {
+                    block.schema.member = self.schemas[declaration.id].as_deref();
+                    if !declaration.overrides.is_empty() {
+                        block.items = sources.items(declaration);
+                    }
+                }
+                subjects.push(Subject { block, declaration });
+            }
+        }
+        subjects
+    }
+
+    /// Runs the custom lints without a scenario.
+    pub(crate) fn check_custom(
+        &self,
+        check: &CustomCheck<'_>,
+        sources: &Sources<'_>,
+    ) -> Vec<FileDiagnostic> {
+        let mut values = Recorded(|value: Node<'_>| self.types.get(value.file, value.value_span()));
+        let mut all = Vec::new();
+        for Subject { block, .. } in self.subjects(check, sources) {
+            check.check(&block, &mut values, &mut |found| all.push(found));
+        }
+        all
+    }
+}

@@ -1,0 +1,95 @@
+//! Custom lints in scenarios.
+
+use super::causes::Causes;
+use super::scenario::Scenario;
+use crate::analysis::custom::{CustomCheck, KnownBlock, Values};
+use crate::diagnostic::FileDiagnostic;
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::terraform::model::{Declaration, Sources};
+use crate::terraform::typing::Typing;
+use crate::terraform::typing::checker::{Checker, Finding};
+use crate::types::Type;
+use foldhash::{HashMap, HashSet};
+use std::cell::Cell;
+use std::mem;
+
+/// The custom lints of a module, and what they have found in its scenarios so far.
+pub(super) struct CustomRun<'m> {
+    check: CustomCheck<'m>,
+    /// By the ids of their declarations.
+    blocks: HashMap<usize, KnownBlock<'m>>,
+    /// The file, the span and the lint of each of `found`.
+    places: HashSet<(usize, Span, &'static str)>,
+    pub(super) found: Vec<FileDiagnostic>,
+}
+
+impl<'m> CustomRun<'m> {
+    pub(super) fn new(
+        check: CustomCheck<'m>,
+        typing: &'m Typing,
+        sources: &'m Sources<'m>,
+    ) -> Self {
+        let subjects = typing.subjects(&check, sources).into_iter();
+        let blocks =
+            subjects.filter_map(|found| Some((found.declaration?.id, found.block))).collect();
+        Self { check, blocks, places: HashSet::default(), found: Vec::new() }
+    }
+
+    /// Checks the instance of a declaration that the checker is in.
+    pub(super) fn check(
+        &mut self,
+        declaration: &Declaration,
+        checker: &mut Checker<'m>,
+        scenario: &Scenario,
+        is_refined: &dyn Fn(usize) -> bool,
+    ) {
+        let Some(block) = self.blocks.get(&declaration.id) else { return };
+        let cause = &Cell::new(None);
+        let has_focus = declaration.provider().is_none();
+        let mut values = InScenario { checker, has_focus, cause, known: HashMap::default() };
+        let mut all = Vec::new();
+        self.check.check(block, &mut values, &mut |found| all.push((found, cause.get())));
+        for (FileDiagnostic { file, mut diagnostic }, cause) in all {
+            if !self.places.insert((file, diagnostic.span, diagnostic.lint)) {
+                continue;
+            }
+            // The inputs are searched from the item that has another value in the scenario.
+            let header = mem::replace(&mut diagnostic.span, cause.unwrap_or_default());
+            let mut finding = Finding { file, diagnostic, only_in_root: false };
+            Causes { checker, scenario, is_refined }.add_to(&mut finding, declaration);
+            finding.diagnostic.span = header;
+            self.found.push(FileDiagnostic { file, diagnostic: finding.diagnostic });
+        }
+    }
+}
+
+/// The values of one instance of a block in a scenario.
+struct InScenario<'c, 'm> {
+    checker: &'c mut Checker<'m>,
+    /// Whether it is known which of its items can differ from those without a scenario.
+    has_focus: bool,
+    /// Is set to the item because of which the latest condition is evaluated.
+    cause: &'c Cell<Option<Span>>,
+    /// The values so far, by their files and spans. Several lints often read the same one.
+    known: HashMap<(usize, Span), Type>,
+}
+
+impl<'m> Values<'m> for InScenario<'_, 'm> {
+    fn value_of(&mut self, attribute: Node<'m>) -> Type {
+        let infer = || {
+            // The mistakes in the value are reported with its argument.
+            let first_finding = self.checker.findings.len();
+            let value = self.checker.infer(attribute);
+            self.checker.findings.truncate(first_finding);
+            value
+        };
+        self.known.entry((attribute.file, attribute.value_span())).or_insert_with(infer).clone()
+    }
+
+    fn are_new(&mut self, items: &mut dyn Iterator<Item = Node<'m>>) -> bool {
+        let mut new = items.filter(|item| !self.has_focus || self.checker.is_in_focus(*item));
+        self.cause.set(new.next().map(Node::extent));
+        self.cause.get().is_some()
+    }
+}

@@ -6,6 +6,7 @@ use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::lint::declare_lint;
 use crate::rootform::passes::{Presentation, PresentationPass};
+use crate::rootform::presentation::{Content, SECTIONS};
 use crate::rootform::root::Root;
 use crate::rootform::typing::SymbolKind;
 use crate::rootform::value::{MAX_PRESENTATION, identifier_fault};
@@ -26,25 +27,6 @@ declare_lint! {
 
 /// Kinds of Terraform blocks that can have a presentation.
 const BLOCKS: [&str; 4] = ["resource", "data", "ephemeral", "action"];
-
-/// Sections of the file. Their keys are resource types, or names of the given kind.
-const SECTIONS: [(&str, Option<SymbolKind>, Content); 6] = [
-    ("resources", None, Content::Symbol),
-    ("rules", Some(SymbolKind::Rule), Content::Symbol),
-    ("concepts", Some(SymbolKind::Concept), Content::Symbol),
-    ("resource_labels", None, Content::Label),
-    ("rule_labels", Some(SymbolKind::Rule), Content::Label),
-    ("concept_labels", Some(SymbolKind::Concept), Content::Label),
-];
-
-/// Values in a section.
-#[derive(Clone, Copy)]
-enum Content {
-    /// A name such as `network/subnet`.
-    Symbol,
-    /// A text that is shown.
-    Label,
-}
 
 fn check(&Presentation { text, root, .. }: &Presentation<'_>, out: &mut Vec<Diagnostic>) {
     if text.len() > MAX_PRESENTATION {

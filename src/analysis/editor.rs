@@ -1,6 +1,6 @@
 //! What a language tells an editor about a position: hover, completion and signatures.
 
-use crate::db::Files;
+use crate::db::{EntryKind, Files, Listing, parent};
 use crate::schema::Item;
 use crate::span::Span;
 use crate::types::{Functions, Type};
@@ -21,7 +21,26 @@ pub(crate) struct Header {
     pub(crate) labels: Vec<String>,
 }
 
+pub(crate) struct PluginFunction {
+    /// The name with its namespaces.
+    pub(crate) name: String,
+    /// The name with the parameters.
+    pub(crate) label: String,
+}
+
 impl Cursor<'_> {
+    /// Returns the names that can follow in a relative path of a directory, each in quotes, if the
+    /// string at the cursor starts like one.
+    pub(crate) fn directories(&self) -> Option<Vec<String>> {
+        let text = self.files.text(&self.path)?;
+        let (_, written) = text.get(..self.offset)?.rsplit('\n').next()?.rsplit_once('"')?;
+        let (path, _) = written.rsplit_once('/').filter(|_| written.starts_with('.'))?;
+        let listing = self.files.get::<Listing>(&self.files.directory(parent(&self.path), path)?);
+        let directories = listing.entries.iter().filter(|entry| entry.kind == EntryKind::Directory);
+        let names = directories.filter_map(|entry| entry.path.file_name()?.to_str());
+        Some(names.map(|name| format!("\"{name}\"")).collect())
+    }
+
     pub(crate) fn block_types(&self) -> Vec<&str> {
         self.blocks.iter().map(|block| &*block.block_type).collect()
     }
@@ -63,9 +82,19 @@ pub(crate) trait Editor {
         None
     }
 
+    /// Returns the names of the language itself that a reference at the cursor can start with.
+    fn roots(&self, _cursor: &Cursor<'_>) -> Vec<&'static str> {
+        Vec::new()
+    }
+
     /// Returns the functions that can be called at the cursor.
     fn functions(&self, _cursor: &Cursor<'_>) -> Option<&'static Functions> {
         None
+    }
+
+    /// Returns the functions of plugins that can be called at the cursor.
+    fn plugin_functions(&self, _cursor: &Cursor<'_>) -> Vec<PluginFunction> {
+        Vec::new()
     }
 
     /// Returns the smallest expression or the defined name at the cursor, and its type.

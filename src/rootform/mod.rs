@@ -11,6 +11,7 @@ pub mod grammar;
 pub mod graph;
 pub mod model;
 pub(crate) mod passes;
+pub(crate) mod presentation;
 pub(crate) mod regroup;
 pub mod root;
 pub(crate) mod run_time_codes;

@@ -11,6 +11,7 @@ mod dispatch;
 mod formatting;
 mod hover;
 mod links;
+mod loops;
 mod navigation;
 mod options;
 mod pages;

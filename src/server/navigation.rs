@@ -1,7 +1,9 @@
 //! Requests about the symbol at a position: definition, references, highlights and renaming.
 
 use super::dispatch::Failure;
+use super::loops::Loops;
 use super::session::{Opened, Session, View};
+use super::syntax::Syntax;
 use super::{links, sync};
 use crate::edit::Edit;
 use crate::project::{FileEdits, FileOccurrences};
@@ -26,9 +28,25 @@ struct Found<'s> {
 fn find<'s>(session: &'s mut Session, params: &TextDocumentPositionParams) -> Option<Found<'s>> {
     let opened = session.checked(&params.text_document)?;
     let offset = opened.positions.offset(params.position);
-    let here = opened.project.symbol_at(&opened.path, opened.text, offset)?;
-    let files = opened.project.occurrences(&opened.path, &here.symbol);
+    let (here, files) = if let Some(occurrences) = loop_variable(&opened, offset) {
+        let here = occurrences.iter().find(|found| found.name.contains(offset))?.clone();
+        let file = FileOccurrences {
+            path: opened.path.clone(),
+            text: opened.text.to_owned(),
+            occurrences,
+        };
+        (here, Some(vec![file]))
+    } else {
+        let here = opened.project.symbol_at(&opened.path, opened.text, offset)?;
+        let files = opened.project.occurrences(&opened.path, &here.symbol);
+        (here, files)
+    };
     Some(Found { range: opened.positions.range(here.name), files, here, view: opened.view })
+}
+
+/// Returns the occurrences of the variable of a loop whose name is at `offset`.
+fn loop_variable(opened: &Opened<'_>, offset: usize) -> Option<Vec<Occurrence>> {
+    Loops::at(&Syntax::of(opened), offset).occurrences(offset)
 }
 
 impl Found<'_> {
@@ -85,8 +103,11 @@ pub(super) fn highlights(
     let params = &params.text_document_position_params;
     let opened = session.checked(&params.text_document)?;
     let offset = opened.positions.offset(params.position);
-    let symbol = opened.project.symbol_at(&opened.path, opened.text, offset)?.symbol;
-    let found = opened.project.occurrences_in(&opened.path, opened.text, &symbol).into_iter();
+    let of_symbol = || {
+        let symbol = opened.project.symbol_at(&opened.path, opened.text, offset)?.symbol;
+        Some(opened.project.occurrences_in(&opened.path, opened.text, &symbol))
+    };
+    let found = loop_variable(&opened, offset).or_else(of_symbol)?.into_iter();
     let highlight = |found: Occurrence| DocumentHighlight {
         range: opened.positions.range(found.name),
         kind: Some(match found.role {
@@ -119,22 +140,15 @@ pub(super) fn rename(
     let at = &params.text_document_position_params;
     // Edits for an outdated text would damage the file.
     sync::poll(session);
-    let Some(Opened { project, path, text, positions, view }) = session.checked(&at.text_document)
-    else {
-        return Ok(None);
-    };
-    let Some(Occurrence { symbol, .. }) =
-        project.symbol_at(&path, text, positions.offset(at.position))
-    else {
-        return Err(Failure::new("there is no symbol at this position"));
-    };
-    if params.new_name == symbol.name {
+    let Some(opened) = session.checked(&at.text_document) else { return Ok(None) };
+    let offset = opened.positions.offset(at.position);
+    let view = opened.view;
+    let all = edits_of_rename(&opened, offset, &params.new_name).map_err(Failure::new)?;
+    if all.is_empty() {
         return Ok(None);
     }
     let mut changes = std::collections::HashMap::new();
-    for FileEdits { path, text, edits } in
-        project.rename(&path, &symbol, &params.new_name).map_err(Failure::new)?
-    {
+    for FileEdits { path, text, edits } in all {
         let uri = view
             .uri(&path)
             .ok_or_else(|| Failure::new(format!("cannot edit `{}`", path.display())))?;
@@ -144,6 +158,36 @@ pub(super) fn rename(
         changes.insert(uri, edits.into_iter().map(convert).collect());
     }
     Ok(Some(WorkspaceEdit { changes: Some(changes), ..WorkspaceEdit::default() }))
+}
+
+/// Returns the edits that give the name at `offset` a `new_name`, or why that is refused.
+fn edits_of_rename(
+    opened: &Opened<'_>,
+    offset: usize,
+    new_name: &str,
+) -> Result<Vec<FileEdits>, String> {
+    let Opened { project, path, text, .. } = opened;
+    let syntax = Syntax::of(opened);
+    let loops = Loops::at(&syntax, offset);
+    let Some(all) = loops.occurrences(offset) else {
+        let here =
+            project.symbol_at(path, text, offset).ok_or("there is no symbol at this position")?;
+        let is_same = here.symbol.name == new_name;
+        return if is_same { Ok(Vec::new()) } else { project.rename(path, &here.symbol, new_name) };
+    };
+    let Occurrence { symbol, name: definition, .. } = &all[0];
+    if symbol.name == new_name {
+        return Ok(Vec::new());
+    }
+    if syntax.has_errors {
+        return Err(format!(
+            "cannot rename `{}`: there is a syntax error in the file",
+            symbol.name
+        ));
+    }
+    loops.check_new_name(*definition, new_name)?;
+    let edits = all.iter().map(|found| Edit::replace(found.name, new_name)).collect();
+    Ok(vec![FileEdits { path: path.clone(), text: (*text).into(), edits }])
 }
 
 /// Checks that the files define the symbol, so that all of its occurrences are known.

@@ -163,7 +163,7 @@ impl Client {
             }),
             hover_provider: has(Feature::Hover).then_some(HoverProvider::Bool(true)),
             completion_provider: has(Feature::Completion).then(|| CompletionOptions {
-                trigger_characters: Some([".", "\"", "("].map(str::to_owned).to_vec()),
+                trigger_characters: Some([".", "\"", "(", "/"].map(str::to_owned).to_vec()),
                 ..CompletionOptions::default()
             }),
             signature_help_provider: has(Feature::SignatureHelp).then(|| SignatureHelpOptions {

@@ -160,6 +160,25 @@ impl<'a> Outliner<'a> {
         outline.clear();
         Self { outline, tokens }
     }
+
+    /// Ends a block without a `}` before its first item that is not indented, if that has labels or follows
+    /// an empty line. That item and those after it become siblings of the block.
+    fn cut_short(&mut self, block: usize) {
+        let items = &self.outline.items;
+        let first = self.outline.body(Some(block)).find(|index| self.is_at_margin(&items[*index]));
+        let Some(sibling) = first else { return };
+        let before = &self.tokens[..items[sibling].name];
+        let line_ends = before.iter().rev().take_while(|token| token.kind.ends_line()).count();
+        if line_ends > 1 || !items[sibling].labels().is_empty() {
+            self.outline.items[block].end = before.len() - line_ends;
+            self.outline.items[block].next = sibling;
+        }
+    }
+
+    fn is_at_margin(&self, item: &Item) -> bool {
+        let [.., last, name] = self.tokens[..=item.name] else { return false };
+        last.kind.ends_line() && last.span.end == name.span.start
+    }
 }
 
 impl Events for Outliner<'_> {
@@ -169,7 +188,11 @@ impl Events for Outliner<'_> {
 
     fn close_block(&mut self, brace: usize) {
         let closed = self.tokens.get(brace).is_some_and(|t| t.kind == TokenKind::CloseBrace);
+        let block = self.outline.open.last().copied();
         self.outline.close(brace + usize::from(closed));
+        if let Some(block) = block.filter(|_| !closed) {
+            self.cut_short(block);
+        }
     }
 
     fn open_attribute(&mut self, name: usize) {

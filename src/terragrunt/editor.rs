@@ -74,6 +74,15 @@ impl Editor for Terragrunt {
         Vec::from_iter(typed_inputs(cursor))
     }
 
+    fn values(&self, cursor: &Cursor<'_>, attribute: &str) -> Option<Vec<String>> {
+        match (&cursor.block_types()[..], attribute) {
+            (["terraform" | "unit" | "stack"], "source")
+            | (["dependency"], "config_path")
+            | (["dependencies"], "paths") => cursor.directories(),
+            _ => None,
+        }
+    }
+
     fn functions(&self, cursor: &Cursor<'_>) -> Option<&'static Functions> {
         TableAnalyzer.functions(cursor)
     }

@@ -6,11 +6,11 @@ use super::roots::RootOf;
 use crate::analysis::Analyzer;
 use crate::analysis::symbols::{Symbols, occurrences};
 use crate::db::{Files, ParsedFile, parent};
-use crate::rootform::builtins;
 use crate::rootform::model::decode;
 use crate::rootform::symbols::{self, DIALECT, expected_kinds};
 use crate::rootform::typing::SymbolKind;
 use crate::rootform::value::{MAX_NAME, identifier_fault};
+use crate::rootform::{builtins, presentation};
 use crate::symbol::{Occurrence, Symbol};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -24,9 +24,10 @@ fn dialects(path: &Path, wanted: Option<&str>, files: Files<'_>) -> Vec<(String,
 
 impl Symbols for Rootform {
     fn occurrences(&self, path: &Path, file: &Arc<ParsedFile>, _: Files<'_>) -> Vec<Occurrence> {
-        let Some(document) = file.document().filter(|_| !self.is_attachment(path)) else {
-            return Vec::new();
-        };
+        let Some(document) = file.document() else { return Vec::new() };
+        if self.is_attachment(path) {
+            return presentation::occurrences(document);
+        }
         let errors: Vec<_> = file.errors().cloned().collect();
         symbols::occurrences(&file.text, &decode(document, &errors, &mut Vec::new()))
     }
@@ -54,6 +55,16 @@ impl Symbols for Rootform {
         attribute: &str,
         files: Files<'_>,
     ) -> Vec<String> {
+        let roots: &[&str] = match (block_type, attribute) {
+            ("member", "via") => &["source", "member"],
+            (_, "via") => &["source", "provider"],
+            ("match", "where") => &["source"],
+            ("match", "by") => &["target"],
+            _ => &[],
+        };
+        if !roots.is_empty() {
+            return roots.iter().map(ToString::to_string).collect();
+        }
         let (kinds, is_qualified) = expected_kinds(block_type, attribute);
         let members = |root: &Path| self.members(root, files);
         let sources = match &files.get::<RootOf>(parent(path)).0 {

@@ -243,9 +243,10 @@ fn policies_are_checked_against_available_dialects() {
 
 #[test]
 fn names_after_a_missing_brace_are_not_unknown() {
-    let lost = "concept \"x\" {\n  description = \"a\"\n\nconcept \"y\" {}\n\ndialect \"d\" {\n  version = \"0.1.0\"\n}\n";
+    let lost =
+        format!("concept \"x\" {{\n  description = \"a\"\n\nconcept \"y\" {{}}\n\n{DIALECT}");
     let user = rule("r", "as = concept.y");
-    assert_eq!(check(&[lost, &user]), NONE);
+    assert_eq!(check(&[&lost, &user]), NONE);
 }
 
 #[test]

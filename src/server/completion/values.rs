@@ -1,13 +1,15 @@
 //! Completion in values: constants, keys and attributes of objects, references, and functions.
 
 use super::{Choice, is_word};
+use crate::analysis::editor::Header;
 use crate::schema::bundle::literal;
 use crate::schema::types::Type;
 use crate::schema::{Attribute, Item, Value};
 use crate::server::hover::abridged;
+use crate::server::loops::Loops;
 use crate::server::place::Place;
 use crate::syntax::token::TokenKind as T;
-use crate::types::Signature;
+use crate::types::{self, Signature};
 use gen_lsp_types::CompletionItemKind as Kind;
 
 /// Returns the offset from which the text is replaced, and what can replace it in the value of
@@ -37,6 +39,14 @@ pub(super) fn choices(
     }
     // References are replaced as a whole.
     let start = opened.text[..word].trim_end_matches(|c| is_word(c) || c == '.').len();
+    let is_called = opened.text[cursor.offset..].starts_with('(');
+    let call = |name: &str, label: &str| function(name, label, has_snippets && !is_called);
+    let of_plugins =
+        || editor.plugin_functions(cursor).into_iter().map(|found| call(&found.name, &found.label));
+    if opened.text[..start].ends_with("::") {
+        let start = opened.text[..start].trim_end_matches(|c| is_word(c) || c == ':').len();
+        return (start, of_plugins().collect());
+    }
     let mut choices: Vec<Choice> =
         constants.map(|value| Choice::plain(value, Kind::EnumMember)).collect();
     let reference = |name| Choice::plain(name, Kind::Reference);
@@ -44,22 +54,44 @@ pub(super) fn choices(
         choices.extend(values.into_iter().map(reference));
         return (start, choices);
     }
-    if let Some(fields) = fields(place, word) {
+    let loops = Loops::at(place.syntax, cursor.offset);
+    if let Some(fields) = fields(place, &loops, word) {
         return (word, fields);
     }
+    let variables = loops.names(cursor.offset).chain(iterators(place)).filter(|_| start == word);
+    choices.extend(variables.map(|name| Choice::plain(name, Kind::Variable)));
     let block = cursor.blocks.last().map_or("", |block| &block.block_type);
     choices.extend(
         opened.project.references_for(&opened.path, block, attribute).into_iter().map(reference),
     );
     if let Some(functions) = editor.functions(cursor).filter(|_| start == word) {
+        let words = editor.roots(cursor).into_iter().chain(["false", "null", "true"]);
+        let is_new = |word: &&str| choices.iter().all(|choice| choice.label != *word);
+        let words: Vec<_> =
+            words.filter(is_new).map(|word| Choice::plain(word, Kind::Keyword)).collect();
+        choices.extend(words);
         let mut all: Vec<&Signature> = functions.all().collect();
         all.sort_by_key(|signature| signature.name);
-        let is_called = opened.text[cursor.offset..].starts_with('(');
-        choices.extend(
-            all.into_iter().map(|signature| function(signature, has_snippets && !is_called)),
-        );
+        choices.extend(all.into_iter().map(|signature| call(signature.name, signature.label)));
+        choices.extend(of_plugins());
     }
     (start, choices)
+}
+
+/// Returns the iterators of the `dynamic` blocks whose `content` is around the cursor.
+fn iterators<'a>(place: &'a Place<'_>) -> Vec<&'a str> {
+    let Place { syntax, cursor, .. } = place;
+    let indexes = syntax.blocks_around(cursor.offset);
+    let iterator = |(index, pair): (usize, &'a [Header])| {
+        if pair[0].block_type != "dynamic" || pair[1].block_type != "content" {
+            return None;
+        }
+        let named = syntax.value(Some(index), "iterator").and_then(<[_]>::first);
+        named
+            .map(|name| name.text(syntax.text))
+            .or_else(|| pair[0].labels.first().map(String::as_str))
+    };
+    indexes.into_iter().zip(cursor.blocks.windows(2)).filter_map(iterator).collect()
 }
 
 /// Returns the values that a schema allows, if there are few.
@@ -101,7 +133,7 @@ fn keys(place: &Place<'_>, declared: &Attribute) -> Option<Vec<Choice>> {
 }
 
 /// Returns the attributes of the value before the dot that ends at `word`.
-fn fields(place: &Place<'_>, word: usize) -> Option<Vec<Choice>> {
+fn fields(place: &Place<'_>, loops: &Loops<'_>, word: usize) -> Option<Vec<Choice>> {
     let (dot, before) =
         place.syntax.before(word).split_last().filter(|(token, _)| token.kind == T::Dot)?;
     let mut start = dot.span.start;
@@ -118,7 +150,7 @@ fn fields(place: &Place<'_>, word: usize) -> Option<Vec<Choice>> {
     }
     // After a splat, attributes are those of an element.
     let source = place.syntax.text[start as usize..dot.span.start as usize].replace("[*]", "[0]");
-    let of = place.editor.type_of(&place.cursor, &source)?;
+    let of = type_of(place, loops, source)?;
     let fields = of.fields()?.iter().filter(|field| hcl_edit::Ident::try_new(&*field.name).is_ok());
     let choices = fields.map(|field| Choice {
         detail: Some(abridged(&field.of.to_string())),
@@ -127,11 +159,25 @@ fn fields(place: &Place<'_>, word: usize) -> Option<Vec<Choice>> {
     Some(choices.collect())
 }
 
-fn function(signature: &Signature, is_snippet: bool) -> Choice {
+/// Returns the type that the expression `source` has at the cursor, where it can use the variables of loops.
+fn type_of(place: &Place<'_>, loops: &Loops<'_>, mut source: String) -> Option<types::Type> {
+    let Place { editor, cursor, syntax, .. } = place;
+    let mut words = source.split(|c| !is_word(c));
+    if !words.any(|word| loops.names(cursor.offset).any(|name| name == word)) {
+        return editor.type_of(cursor, &source);
+    }
+    for outer in loops.around(cursor.offset).rev() {
+        source = format!("[{} : {source}]", &syntax.text[outer.head.range()]);
+    }
+    let first = |list: types::Type| list.parts().next().cloned().unwrap_or_else(|| list.element());
+    Some(loops.around(cursor.offset).fold(editor.type_of(cursor, &source)?, |list, _| first(list)))
+}
+
+fn function(name: &str, label: &str, is_snippet: bool) -> Choice {
     Choice {
-        text: [signature.name, if is_snippet { "($0)" } else { "" }].concat(),
+        text: [name, if is_snippet { "($0)" } else { "" }].concat(),
         is_snippet,
-        detail: Some(signature.label.to_owned()),
-        ..Choice::plain(signature.name, Kind::Function)
+        detail: Some(label.to_owned()),
+        ..Choice::plain(name, Kind::Function)
     }
 }

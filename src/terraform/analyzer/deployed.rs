@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 /// Returns a module with the files of all units that run it, or `None` if Terragrunt does not affect
 /// it. Searches the repository.
-pub(super) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Module> {
+pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Module> {
     let directory = &module.directory;
     let deployments = orchestrator(files).deployments_of(directory, files);
     let beside = orchestrator(files).deployment_in(directory, files);

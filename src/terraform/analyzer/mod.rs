@@ -7,6 +7,8 @@ mod opentofu;
 mod queries;
 mod shared;
 
+pub(super) use deployed::with_added_files;
+
 use super::deployment::orchestrator;
 use super::editor::owning_module;
 use super::grammar;
@@ -81,10 +83,7 @@ impl Analyzer for Terraform {
 
     fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<Use> {
         let module = files.get::<Module>(unit);
-        providers::usage(
-            deployed::with_added_files(&module, files).as_ref().unwrap_or(&module),
-            files,
-        )
+        providers::usage(with_added_files(&module, files).as_ref().unwrap_or(&module), files)
     }
 
     fn grammar(&self, path: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {

@@ -11,13 +11,13 @@ mod values;
 pub(crate) use occurrences::occurrences;
 pub(crate) use rename::{UseSearch, Verdict};
 
-use super::analyzer::Terraform;
+use super::analyzer::{Terraform, with_added_files};
 use super::grammar;
 use super::model::{
     Declaration, Module, Role, Sources, SymbolKind, module_directory, module_paths,
 };
 use super::typing::{self, Position};
-use crate::analysis::editor::{Cursor, Editor, Header};
+use crate::analysis::editor::{Cursor, Editor, Header, PluginFunction};
 use crate::db::Files;
 use crate::schema::rules::AttributeRules;
 use crate::schema::{self, Attribute, Item, Value};
@@ -77,6 +77,7 @@ impl Editor for Terraform {
         }
         let words: &[&str] = match (&cursor.block_types()[..], attribute) {
             (["locals"], _) => return None,
+            ([.., "module"], "source") => return cursor.directories(),
             ([], _) | (["variable"], "default") => &[],
             (["variable" | "output"], "type") => &TYPES,
             ([_], "depends_on") => return addresses(cursor, &[Resource, Data, Ephemeral, Module]),
@@ -92,8 +93,25 @@ impl Editor for Terraform {
         Some(words.iter().map(ToString::to_string).collect())
     }
 
+    fn roots(&self, cursor: &Cursor<'_>) -> Vec<&'static str> {
+        let types = cursor.block_types();
+        let mut roots = vec!["path", "terraform"];
+        if let ["action" | "data" | "ephemeral" | "import" | "module" | "resource", ..] = types[..]
+        {
+            roots.extend(["count", "each"]);
+        }
+        if let [.., "connection" | "postcondition" | "provisioner"] = types[..] {
+            roots.push("self");
+        }
+        roots
+    }
+
     fn functions(&self, cursor: &Cursor<'_>) -> Option<&'static Functions> {
         (Role::of_file(&cursor.path) != Role::Values).then(|| &*typing::FUNCTIONS)
+    }
+
+    fn plugin_functions(&self, cursor: &Cursor<'_>) -> Vec<PluginFunction> {
+        providers::functions(cursor)
     }
 
     fn type_at(&self, cursor: &Cursor<'_>) -> Option<(Span, Type)> {
@@ -130,7 +148,13 @@ impl Editor for Terraform {
 }
 
 fn module_of(cursor: &Cursor<'_>) -> Arc<Module> {
-    cursor.files.get(module_directory(&cursor.path))
+    whole_module(&cursor.path, cursor.files)
+}
+
+/// Returns the module of the file at `path`, with the files that Terragrunt adds to it.
+fn whole_module(path: &Path, files: Files<'_>) -> Arc<Module> {
+    let own = files.get::<Module>(module_directory(path));
+    with_added_files(&own, files).map_or(own, Arc::new)
 }
 
 fn position(cursor: &Cursor<'_>, module: &Module) -> Option<Position> {

@@ -1,7 +1,7 @@
 //! What editors show of the schemas of providers.
 
 use super::module_of;
-use crate::analysis::editor::{Cursor, Header};
+use crate::analysis::editor::{Cursor, Header, PluginFunction};
 use crate::providers::{Kind, Member, Provider, flag};
 use crate::schema::Item;
 use crate::span::Span;
@@ -107,6 +107,25 @@ pub(super) fn labels(cursor: &Cursor<'_>, header: &Header) -> Option<Vec<String>
     types.sort();
     types.dedup();
     Some(types)
+}
+
+/// Returns the functions of the providers that the module requires.
+pub(super) fn functions(cursor: &Cursor<'_>) -> Vec<PluginFunction> {
+    let module = module_of(cursor);
+    let mut providers = Providers::new(&module, cursor.files);
+    let mut all = Vec::new();
+    for local in module.requirements.declared.keys() {
+        let Some(provider) = providers.get(local) else { continue };
+        let names = provider.names(Kind::Function).into_iter();
+        for function in names.filter_map(|name| provider.get(Kind::Function, name)) {
+            let name = format!("provider::{local}::{}", function.name);
+            let parameters: Vec<&str> =
+                function.members().iter().skip(1).map(|member| &*member.name).collect();
+            all.push(PluginFunction { label: format!("{name}({})", parameters.join(", ")), name });
+        }
+    }
+    all.sort_by(|a, b| a.name.cmp(&b.name));
+    all
 }
 
 /// Returns what `ignore_changes` can contain.

@@ -1,6 +1,6 @@
 //! Symbols of Terraform modules.
 
-use super::{moved, occurrences, rename};
+use super::{moved, occurrences, rename, whole_module};
 use crate::analysis::symbols::{Rename, Symbols, check_identifier};
 use crate::db::{Files, ParsedFile};
 use crate::symbol::{Occurrence, Symbol};
@@ -74,7 +74,7 @@ impl Symbols for Terraform {
     }
 
     fn references(&self, path: &Path, _: &str, _: &str, files: Files<'_>) -> Vec<String> {
-        let module = files.get::<Module>(module_directory(path));
+        let module = whole_module(path, files);
         let mut addresses = BTreeSet::new();
         for declaration in &module.declarations {
             let address = &declaration.symbol.address;

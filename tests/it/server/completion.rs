@@ -4,7 +4,7 @@ use super::client::Client;
 use serde_json::{Value, json};
 
 /// Returns the proposals at `|` in the text, and removes it.
-fn complete(client: &mut Client, name: &str, text: &str) -> Vec<Value> {
+pub(super) fn complete(client: &mut Client, name: &str, text: &str) -> Vec<Value> {
     let at = text.find('|').expect("a cursor");
     let text = text.replace('|', "");
     client.open(name, &text);
@@ -13,7 +13,7 @@ fn complete(client: &mut Client, name: &str, text: &str) -> Vec<Value> {
     client.request("textDocument/completion", params).as_array().cloned().unwrap_or_default()
 }
 
-fn labels(found: &[Value]) -> Vec<&str> {
+pub(super) fn labels(found: &[Value]) -> Vec<&str> {
     found.iter().map(|found| found["label"].as_str().unwrap()).collect()
 }
 

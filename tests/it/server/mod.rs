@@ -4,6 +4,7 @@ pub(crate) mod client;
 mod completion;
 mod diagnostics;
 mod fixes;
+mod half_written;
 mod navigation;
 mod neovim;
 mod properties;

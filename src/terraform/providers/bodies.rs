@@ -22,7 +22,7 @@ const LIFECYCLE: [&str; 4] =
     ["create_before_destroy", "ignore_changes", "prevent_destroy", "replace_triggered_by"];
 
 /// Returns the names that the language defines in the body of a block.
-fn meta_arguments(kind: Kind) -> &'static [&'static str] {
+pub(crate) fn meta_arguments(kind: Kind) -> &'static [&'static str] {
     match kind {
         Kind::Configuration => &[
             "alias",

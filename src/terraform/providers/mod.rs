@@ -14,6 +14,7 @@ mod usage;
 mod versions;
 
 pub(super) use bindings::{Bindings, Bound, Matches};
+pub(crate) use bodies::meta_arguments;
 pub(super) use functions::check_call;
 pub(crate) use lock_file::{LOCK_FILE, Locks};
 pub(super) use origin::Origin;

@@ -6,11 +6,11 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::{
     attribute_group, conflicting_attributes, missing_attribute, missing_companion, too_many_blocks,
 };
-use crate::providers::{Member, Rules, flag};
+use crate::providers::{Kind, Member, Rules, flag};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Dynamic, Node};
 use crate::terraform::model::{Declaration, callers};
-use crate::terraform::providers::Origin;
+use crate::terraform::providers::{Origin, meta_arguments};
 use crate::types::{Certainty, Scope, infer_constant};
 use std::sync::Arc;
 
@@ -48,6 +48,17 @@ impl<'m> Body<'_, 'm> {
 
     fn may_have(&self, name: &str) -> bool {
         self.item(name).is_some() || self.has_dynamic(name)
+    }
+
+    /// Checks whether it has a name that the schema lacks. That can be a typo for what seems to be missing,
+    /// or an alternative of a later version.
+    fn has_unknown_item(&self) -> bool {
+        let written = self.items.iter().filter(|item| !item.is("dynamic")).map(|item| item.name());
+        let mut names =
+            written.chain(self.dynamic.iter().map(|dynamic| dynamic.label.text.clone()));
+        names.any(|name| {
+            self.member.get(&name).is_none() && !meta_arguments(Kind::Resource).contains(&&*name)
+        })
     }
 }
 
@@ -169,7 +180,7 @@ impl<'m> Checker<'m> {
             }
         }
         for partner in &rules.requires {
-            if self.presence(body, partner) != Presence::Absent {
+            if self.presence(body, partner) != Presence::Absent || body.has_unknown_item() {
                 continue;
             }
             let certainty = match self.presence(body, name) {
@@ -219,7 +230,9 @@ impl<'m> Checker<'m> {
         }
         let presences: Vec<Presence> =
             written.iter().map(|name| self.presence(body, name)).collect();
-        if presences.iter().all(|presence| *presence == Presence::Absent) {
+        if presences.iter().all(|presence| *presence == Presence::Absent)
+            && !body.has_unknown_item()
+        {
             let diagnostic = attribute_group::missing(body.header, group, Some(&body.member.name));
             let certainty =
                 if written.is_empty() { Certainty::Always } else { Certainty::Evaluated };

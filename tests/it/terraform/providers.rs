@@ -114,6 +114,17 @@ fn a_value_that_only_one_of_two_releases_rejects_is_accepted() {
 }
 
 #[test]
+fn an_unknown_argument_may_be_the_missing_one_of_a_group() {
+    let instance = |argument| {
+        format!(
+            "resource \"aws_instance\" \"a\" {{\n  instance_type = \"t3.micro\"\n  {argument}\n}}\n"
+        )
+    };
+    assert_eq!(levels(&pinned("6.46.0", &instance("count = 1")), &[]), "1e");
+    assert_eq!(levels(&pinned("6.46.0", &instance("amy = \"a\"")), &[]), "3e");
+}
+
+#[test]
 fn an_id_can_only_be_set_where_the_provider_takes_it() {
     let text = "resource \"aws_vpc\" \"a\" { id = \"vpc-1\" }\ndata \"aws_vpc\" \"a\" { id = \"vpc-1\" }\n";
     assert_eq!(levels(&pinned("6.46.0", text), &[]), "1e");

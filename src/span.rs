@@ -54,6 +54,11 @@ impl Span {
         Self { start: self.start.min(other.start), end: self.end.max(other.end) }
     }
 
+    /// Checks whether a cursor at `offset` is in the span or at its end.
+    pub(crate) fn reaches(self, offset: usize) -> bool {
+        self.covers(Self::at(offset))
+    }
+
     /// Checks whether the byte at `offset` is in the span.
     pub(crate) fn contains(self, offset: usize) -> bool {
         self.range().contains(&offset)

@@ -165,9 +165,7 @@ impl<'t> Loops<'t> {
 
     /// Returns the loops whose variables can be used at `offset`, from the outside to the inside.
     pub(super) fn around(&self, offset: usize) -> impl DoubleEndedIterator<Item = &Loop> {
-        self.all
-            .iter()
-            .filter(move |own| own.scope != Span::default() && own.scope.contains(offset))
+        self.all.iter().filter(move |own| own.scope != Span::default() && own.scope.reaches(offset))
     }
 
     /// Returns the names that can be used at `offset`, starting with those of the innermost loop.
@@ -186,7 +184,7 @@ impl<'t> Loops<'t> {
 
     /// Returns the definition and the uses of the variable whose name is at `offset`.
     pub(super) fn occurrences(&self, offset: usize) -> Option<Vec<Occurrence>> {
-        let is_here = |name: &Span| name.contains(offset);
+        let is_here = |name: &Span| name.reaches(offset);
         let defined = self.all.iter().flat_map(|own| &own.variables).copied().find(is_here);
         let variable =
             defined.or_else(|| self.resolve(self.roots.iter().copied().find(is_here)?))?;

@@ -29,7 +29,7 @@ fn find<'s>(session: &'s mut Session, params: &TextDocumentPositionParams) -> Op
     let opened = session.checked(&params.text_document)?;
     let offset = opened.positions.offset(params.position);
     let (here, files) = if let Some(occurrences) = loop_variable(&opened, offset) {
-        let here = occurrences.iter().find(|found| found.name.contains(offset))?.clone();
+        let here = occurrences.iter().find(|found| found.name.reaches(offset))?.clone();
         let file = FileOccurrences {
             path: opened.path.clone(),
             text: opened.text.to_owned(),

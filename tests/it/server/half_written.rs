@@ -26,6 +26,7 @@ fn variables_of_loops_are_proposed_in_their_scope() {
         &[
             ("locals {\n  a = [for user in var.users : |", "user", "mail"),
             ("locals {\n  a = { for at, user in var.users : at => user.| }\n}\n", "mail", "user"),
+            ("locals {\n  a = [for user in var.users : user.|]\n}\n", "mail", "user"),
             ("locals {\n  a = [for one in [] : [for two in |", "one", "two"),
             ("locals {\n  a = concat([for old in [] : old], [for two in [] : |", "two", "old"),
             ("locals {\n  a = \"%{ for user in var.users }${|}%{ endfor }\"\n}\n", "user", "mail"),

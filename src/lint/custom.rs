@@ -5,11 +5,12 @@ use crate::analysis::custom::{BlockPattern, Condition, CustomLint};
 use crate::config::{ConfigError, FILE_NAME, LintFile, LoadedConfig};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
+use crate::eval::{Constant, Value, evaluate};
 use crate::languages::{self, FileType};
 use crate::messages::{invalid_label, invalid_value};
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{BodyId, Schema};
-use crate::span::Name;
+use crate::span::{Name, Span};
 use crate::syntax::document::{Document, Node};
 use crate::terraform::typing::FUNCTIONS;
 use crate::text::listed;
@@ -61,6 +62,11 @@ impl CustomLints {
                 parsed.diagnostics.iter().filter(|found| super::is_error(found)).cloned().collect();
             if let Some(document) = parsed.valid_document() {
                 found.extend(lints.add(document));
+            }
+            // A comment in the first line would hide all lints.
+            if let Some(at) = text.find('\r').filter(|_| !text.contains('\n')) {
+                let message = "lines must end with LF or CRLF, found CR";
+                lints.errors.push(ConfigError::new(path, text, Span::at(at), message));
             }
             found.sort_by_key(|found| found.span);
             lints.errors.extend(found.into_iter().map(|found| ConfigError {
@@ -139,11 +145,12 @@ impl Reader {
 
     fn text(&mut self, block: Node<'_>, name: &str) -> Option<String> {
         let attribute = block.attribute(name)?;
-        let text = infer_constant(attribute).of.as_str().map(|text| text.trim_end().to_owned());
-        if text.is_none() {
+        let value = attribute.tree().map(|tree| evaluate(tree.expression(), tree.source()));
+        let Some(Constant::Known(Value::String(text))) = value else {
             self.reject(attribute, "a constant string");
-        }
-        text
+            return None;
+        };
+        Some(text.replace('\r', "").trim_end().to_owned())
     }
 
     /// Returns the elements of a constant list of strings, if `parse` accepts all of them.

@@ -1,6 +1,7 @@
 //! The level of each lint in a run. Settings are applied in order, so later ones take precedence.
 
 use super::{Declaration, Group};
+use crate::analysis::custom::CustomLint;
 use crate::diagnostic::{Diagnostic, Level, Severity};
 use crate::lints;
 use std::fmt;
@@ -83,7 +84,7 @@ impl Levels {
         }
         let group = Group::from_name(name);
         let is_lint = Declaration::named(name).is_some() || self.of_custom(name).is_some();
-        if !is_lint && group.is_none() && !MANY.contains(&name) {
+        if !is_lint && group.is_none() && !MANY.contains(&name) && name != CustomLint::GROUP {
             return Err(LevelError::Unknown(name.to_owned()));
         }
         for levels in [&mut self.built_in, &mut self.of_warnings] {
@@ -99,7 +100,9 @@ impl Levels {
             }
         }
         for (custom, current) in &mut self.custom {
-            if name == *custom || name == "all" || (name == "warnings" && *current == Level::Warn) {
+            if [*custom, CustomLint::GROUP, "all"].contains(&name)
+                || (name == "warnings" && *current == Level::Warn)
+            {
                 *current = level;
             }
         }

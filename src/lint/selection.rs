@@ -1,6 +1,7 @@
 //! The lints that `--select` and `--ignore` choose.
 
 use super::{Declaration, Group, Level, LevelError, Levels, LintSet};
+use crate::analysis::custom::CustomLint;
 use crate::lints;
 
 /// The lints to run. The default is all.
@@ -49,12 +50,14 @@ impl Selection {
 
     /// Checks whether a name is that of a built-in lint, a group, or `all`.
     pub(crate) fn is_known(name: &str) -> bool {
-        name == "all" || Group::from_name(name).is_some() || Declaration::named(name).is_some()
+        ["all", CustomLint::GROUP].contains(&name)
+            || Group::from_name(name).is_some()
+            || Declaration::named(name).is_some()
     }
 
     fn set(&mut self, name: &str, run: bool) {
         let group = Group::from_name(name);
-        if name == "all" {
+        if ["all", CustomLint::GROUP].contains(&name) {
             self.lacks_custom = !run;
         }
         let before = self.run;

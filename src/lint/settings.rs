@@ -73,7 +73,11 @@ impl LintOverrides {
             |lint: &&&Arc<CustomLint>| is_on(lint.name) || !config.settings.overrides.is_empty();
         let passes = Passes {
             custom: selected.iter().filter(may_be_on).copied().cloned().collect(),
-            custom_names: custom.iter().map(|lint| lint.name).collect(),
+            custom_names: custom
+                .iter()
+                .map(|lint| lint.name)
+                .chain(custom.first().map(|_| CustomLint::GROUP))
+                .collect(),
             ..reported.passes(Options::of(config, &path))
         };
         Settings { levels, reported, passes: Arc::new(passes) }
@@ -123,7 +127,7 @@ pub(crate) fn check_config(config: &LoadedConfig) -> Vec<ConfigError> {
     if !custom.errors.is_empty() {
         return custom.errors;
     }
-    let custom_names = || custom.all.iter().map(|lint| lint.name);
+    let custom_names = || custom.all.iter().map(|lint| lint.name).chain([CustomLint::GROUP]);
     let known: Vec<&str> =
         known_names().chain(lints::renamed::former()).chain(custom_names()).collect();
     let fixed: Vec<&str> =

@@ -56,6 +56,11 @@ pub(crate) trait Scope {
         false
     }
 
+    /// Checks whether only the values after an apply matter, and not how early the tool knows them.
+    fn is_applied(&self) -> bool {
+        false
+    }
+
     /// Receives the type of each expression, and of each traversal up to one of its steps. In a
     /// loop, a span can have several types.
     fn observe(&mut self, _span: Span, _of: &Type) {}

@@ -8,11 +8,11 @@ const UNTIDY: &str = "a=b.0\n";
 fn format_and_diagnostics_are_reported_in_one_run() {
     let dir = TestDir::new(&[("a.hcl", UNTIDY), ("b.hcl", "a = 1\n"), ("c.hcl", "a = (\n")]);
     let check = dir.rf(&["check", "--format", "concise"]).status(1).out;
-    let lint = dir.rf(&["lint", "--format", "concise"]).status(1).out;
+    let linted = dir.rf(&["lint", "--format", "concise"]).status(1).out;
     let (unformatted, others): (Vec<_>, Vec<_>) =
         check.lines().partition(|line| line.contains("error[unformatted-file]"));
     assert!(matches!(unformatted[..], [line] if line.starts_with("a.hcl:1:")), "{check}");
-    assert_eq!(others, Vec::from_iter(lint.lines()));
+    assert_eq!(others, linted.lines().collect::<Vec<_>>());
     for format in ["text", "json", "sarif", "github", "gitlab", "junit", "checkstyle"] {
         let run = dir.rf(&["check", "--format", format, "a.hcl"]).status(1);
         assert!(run.out.contains("unformatted-file"), "{format}");

@@ -88,6 +88,17 @@ fn only_known_results_are_reported() {
         ("self.tags.owner != \"\"", "tags = { a = 1 }", true),
         ("startswith(self.name, \"shop-\")", "name = \"shop-${var.v}\"", false),
         ("startswith(self.name, \"shop-\")", "name = \"${var.v}-shop\"", false),
+        ("lookup(coalesce(self.tags, {}), \"owner\", \"\") != \"\"", "", true),
+        (
+            "lookup(coalesce(self.tags, {}), \"owner\", \"\") != \"\"",
+            "tags = { a = \"${var.v}a\" }",
+            true,
+        ),
+        ("lookup(self.tags, \"owner\", null) != null", "tags = { a = var.v }", true),
+        ("lookup(self.tags, \"owner\", null) != null", "tags = { owner = var.v }", false),
+        ("contains(try(keys(self.tags), []), \"owner\")", "tags = { a = var.v }", true),
+        ("self.fifo_queue == true", "fifo_queue = \"true\"", false),
+        ("self.name", "name = \"a\"", true),
         ("labels[1] != \"a\"", "", true),
         ("length(self.lifecycle) > 0", "", true),
         ("length(self.lifecycle) > 0", "lifecycle {}", false),
@@ -122,6 +133,7 @@ fn name_works_like_that_of_a_built_in_lint() {
     let dir = with_lint("resource", "self.tags != null", &[("main.tf", UNTAGGED)]);
     let has_own = |args: &[&str]| dir.rf(&[&["lint"], args].concat()).out.contains("[own]");
     assert!(has_own(&[]) && !has_own(&["-A", "own"]) && !has_own(&["--ignore", "own"]));
+    assert!(has_own(&["--select", "custom"]) && !has_own(&["-A", "custom"]));
     dir.rf(&["lint", "-D", "own"]).status(1);
     dir.rf(&["lint", "-D", "owm"]).status(2).err_holds(&["`own`"]);
     assert!(dir.rf(&["explain", "own"]).status(0).out.contains("Why."));
@@ -129,13 +141,32 @@ fn name_works_like_that_of_a_built_in_lint() {
         dir.rf(&["lints"]).out.lines().any(|line| line.split_whitespace().next() == Some("own"))
     );
 
-    dir.write("main.tf", format!("# rf-lint: allow(own) old\n{UNTAGGED}"));
-    assert!(!dir.rf(&["lint"]).out.contains("own"));
+    for name in ["own", "custom"] {
+        dir.write("main.tf", format!("# rf-lint: allow({name}) old\n{UNTAGGED}"));
+        assert!(!dir.rf(&["lint"]).status(0).out.contains("[own]"));
+    }
     dir.write("main.tf", UNTAGGED);
     dir.write("rf-lint.toml", format!("{CONFIG}[lints]\nown = \"deny\"\n"));
     dir.rf(&["lint"]).status(1);
     dir.rf(&["lint", "--write-baseline"]).status(0);
     assert!(!has_own(&[]) && has_own(&["--no-baseline"]));
+}
+
+#[test]
+fn failing_condition_is_explained() {
+    let dir = with_lint("resource", "self.tags.owner != \"\"", &[("main.tf", UNTAGGED)]);
+    assert!(dir.rf(&["lint"]).out.contains("the condition fails: "));
+}
+
+#[test]
+fn line_endings_do_not_turn_lints_off() {
+    let dir = with_lint("resource", "false", &[("main.tf", UNTAGGED)]);
+    let text = "# Ours.\n".to_owned()
+        + &dir.read("team.lint.hcl").replace("\"Why.\"", "<<-E\n  Why.\n  E");
+    dir.write("team.lint.hcl", text.replace('\n', "\r\n"));
+    assert_eq!(lines(&dir, "own"), [1]);
+    dir.write("team.lint.hcl", text.replace('\n', "\r"));
+    dir.rf(&["lint"]).status(2).err_holds(&["found CR"]);
 }
 
 #[test]

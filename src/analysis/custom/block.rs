@@ -4,7 +4,7 @@ use super::Values;
 use crate::providers::{Member, flag};
 use crate::schema::{BodyId, Labels, Schema};
 use crate::syntax::document::Node;
-use crate::types::{Collection, Field, Type};
+use crate::types::{Collection, Field, Type, convert};
 
 /// Maximum depth of nested blocks whose values are known.
 const MAX_DEPTH: usize = 16;
@@ -27,6 +27,13 @@ struct BlockType<'a> {
 impl<'a> BlockSchema<'a> {
     pub(crate) const fn of(grammar: Option<(&'a Schema, BodyId)>) -> Self {
         Self { grammar, member: None }
+    }
+
+    /// Returns the value of an argument as its provider gets it, such as a number for `"22"`.
+    fn converted(self, name: &str, value: Type) -> Type {
+        let member =
+            self.member.and_then(|member| member.get(name)).filter(|_| value.is_primitive());
+        member.and_then(|member| convert(&value, &member.constraint()).ok()).unwrap_or(value)
     }
 
     fn block_type(self, name: &str) -> Option<BlockType<'a>> {
@@ -112,7 +119,7 @@ impl<'a> Objects<'_, 'a> {
             None => Type::NULL,
             // In JSON, only a schema tells a block from an object.
             Some(item) if !item.is_block() || (item.is_json() && !is_block_type) => {
-                self.values.value_of(*item)
+                block.schema.converted(name, self.values.value_of(*item))
             }
             Some(_) if depth == MAX_DEPTH => Type::UNKNOWN,
             Some(_) => {

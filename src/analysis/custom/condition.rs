@@ -57,22 +57,35 @@ impl Condition {
         self.items.as_ref().is_none_or(|names| names.iter().any(|name| item.is(name)))
     }
 
-    /// Checks whether it is false or fails for a block, whatever the unknown values are.
-    pub(super) fn is_violated<'a>(
+    /// Returns how a block violates it, if it does so whatever the unknown values are.
+    pub(super) fn violation<'a>(
         &self,
         block: &KnownBlock<'a>,
         labels: &[Name<'_>],
         values: &mut dyn Values<'a>,
-    ) -> bool {
+    ) -> Option<Violation> {
         let objects = Objects { values, names: &self.attributes };
         let mut scope = OneBlock { functions: self.functions, block, labels, objects };
         let Inferred { of, problems } =
             infer(&mut scope, &self.expression, &self.source, &|span| span);
-        let is_false = || convert(&of, &Type::BOOL).is_ok_and(|of| of.as_bool() == Some(false));
-        problems.iter().any(|problem| problem.certainty > Certainty::Possible)
-            || of.is_null()
-            || is_false()
+        if let Some(problem) =
+            problems.into_iter().find(|problem| problem.certainty > Certainty::Possible)
+        {
+            return Some(Violation::Fails(problem.diagnostic.message));
+        }
+        match convert(&of, &Type::BOOL) {
+            Ok(result) if !result.is_null() => {
+                (result.as_bool() == Some(false)).then_some(Violation::IsFalse)
+            }
+            _ => Some(Violation::Fails("its result is neither `true` nor `false`".to_owned())),
+        }
     }
+}
+
+pub(super) enum Violation {
+    IsFalse,
+    /// With the reason.
+    Fails(String),
 }
 
 /// Returns the name in `self.NAME` or `self["NAME"]`.
@@ -106,6 +119,10 @@ impl Scope for OneBlock<'_, '_> {
     }
 
     fn is_planning(&self) -> bool {
+        true
+    }
+
+    fn is_applied(&self) -> bool {
         true
     }
 }

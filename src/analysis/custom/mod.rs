@@ -12,6 +12,7 @@ use crate::diagnostic::{Diagnostic, FileDiagnostic, Level};
 use crate::span::Name;
 use crate::syntax::document::{Items, Node};
 use crate::types::{NoScope, Type, infer_attribute, may_equal};
+use condition::Violation;
 use std::sync::Arc;
 
 pub(crate) struct CustomLint {
@@ -47,7 +48,7 @@ fn part_matches(part: &str, name: &str) -> bool {
 }
 
 impl CustomLint {
-    /// The name of their group in reports.
+    /// The name of their group.
     pub(crate) const GROUP: &str = "custom";
 
     pub(crate) fn applies_to(&self, language: &str) -> bool {
@@ -168,9 +169,14 @@ fn check<'a>(
     here.dedup_by_key(|candidate| candidate.lint.name);
     for Candidate { lint, .. } in here {
         let mut read = block.items.iter().copied().filter(|item| lint.condition.reads(*item));
-        if values.are_new(&mut read) && lint.condition.is_violated(block, &labels, values) {
+        if values.are_new(&mut read)
+            && let Some(violation) = lint.condition.violation(block, &labels, values)
+        {
             let mut diagnostic = Diagnostic::new(lint.name, block.node.header(), &lint.message);
             diagnostic.help.clone_from(&lint.help);
+            if let Violation::Fails(reason) = violation {
+                diagnostic.label = format!("the condition fails: {reason}");
+            }
             report(FileDiagnostic { file: block.node.file, diagnostic });
         }
     }

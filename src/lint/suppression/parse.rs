@@ -3,6 +3,7 @@
 //!
 //! `rf-lint: schema(path)` is accepted too; its path is read by [`crate::schema`].
 
+use crate::analysis::custom::CustomLint;
 use crate::diagnostic::Diagnostic;
 use crate::lint::{Declaration, Group};
 use crate::lints;
@@ -26,7 +27,7 @@ pub(super) enum Target {
     Group(Group),
     /// The lints of a rule of `tflint`.
     Rule(&'static str),
-    /// The custom lint with this name.
+    /// The custom lint with this name, or all if it is that of their group.
     Custom(&'static str),
 }
 
@@ -50,6 +51,7 @@ impl Target {
     /// Checks whether it refers to the lint with this name, and that can be allowed.
     pub(super) fn covers(self, name: &str) -> bool {
         match self {
+            Self::Custom(CustomLint::GROUP) => Declaration::named(name).is_none(),
             Self::Custom(own) => own == name,
             _ => Declaration::named(name).is_some_and(|lint| self.covers_built_in(lint)),
         }

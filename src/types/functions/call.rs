@@ -138,6 +138,14 @@ impl<'a> Inference<'a> {
         {
             budget.spend_on_pattern(source, || Pattern::get(source).steps());
         }
+        if let ("lookup", [map, key, default @ ..]) = (signature.rule, &arguments[..])
+            && self.scope.is_applied()
+            && map.is_present()
+            && let Some((name, _)) = key.as_str().zip(map.fields())
+            && let Some(found) = map.field(name).or(default.first())
+        {
+            return found.clone();
+        }
         let are_constant = arguments.iter().all(Type::is_constant);
         // The tool does not look at a call with an argument of unknown type.
         let is_skipped = arguments.iter().any(Type::is_unknown);
@@ -189,6 +197,7 @@ impl<'a> Inference<'a> {
         let succeeds = match self.problems[start..].iter().map(|problem| problem.certainty).max() {
             Some(Certainty::Always) => Some(false),
             None if self.unknowns == unknowns => Some(true),
+            None if self.scope.is_applied() && value.is_constant() => Some(true),
             _ => None,
         };
         self.limit(start, Reach::Guarded);

@@ -201,6 +201,13 @@ fn coalesce(values: &[Type]) -> Outcome {
     else {
         return invalid(0, "all arguments are `null` or empty");
     };
+    // `null` without a type does not convert the only other argument.
+    if of.is_unknown()
+        && first.is_present()
+        && values.iter().filter(|value| !value.is_null()).count() == 1
+    {
+        return Ok(Some(first.clone()));
+    }
     let is_known = first.is_present() && !of.is_open();
     Ok(is_known.then(|| convert(first, &of).ok()).flatten().or(Some(of)))
 }

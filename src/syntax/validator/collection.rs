@@ -42,6 +42,12 @@ impl<E: Events> Checker<'_, E> {
             return Ok(State::After);
         }
         let key = self.at;
+        if self.item_begins_at_margin(key) && self.margin_is_top_level() {
+            // Recovery starts at the end of the previous line, so that it finds this block.
+            self.at -= 1;
+            let brace = self.stack.last().map_or(0, |open| open.token);
+            return Err(self.never_closed(brace));
+        }
         self.turn_into(Frame::ObjectKey);
         let state = self.operand()?;
         self.spelled_out_key(key);

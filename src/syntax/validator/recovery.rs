@@ -138,7 +138,7 @@ impl<E: Events> Checker<'_, E> {
 
     /// Whether an item that is not indented is at the top level. It is if all open blocks but the
     /// outermost are indented.
-    fn margin_is_top_level(&self) -> bool {
+    pub(super) fn margin_is_top_level(&self) -> bool {
         self.stack.iter().filter(|o| o.frame == Frame::Block).skip(1).all(|open| {
             let start = self.tokens[open.token].span.start as usize;
             let line = self.text[..start].rfind('\n').map_or(0, |n| n + 1);
@@ -148,7 +148,7 @@ impl<E: Events> Checker<'_, E> {
 
     /// Whether the line that starts with token `at` is not indented and starts with the header of a
     /// block: a name, labels, a brace.
-    fn item_begins_at_margin(&self, at: usize) -> bool {
+    pub(super) fn item_begins_at_margin(&self, at: usize) -> bool {
         let Some(first) = self.tokens.get(at) else { return false };
         let start = first.span.start as usize;
         if first.kind != T::Identifier

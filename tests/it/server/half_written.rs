@@ -69,6 +69,7 @@ fn definitions_directories_and_functions_are_proposed() {
         "live/main.tf",
         &[
             ("output \"a\" {\n  value = var.|\n\nvariable \"below\" {}\n", "var.below", "a"),
+            ("locals {\n  a = f({\n    b = var.b|\n\nvariable \"below\" {}\n", "var.below", "a"),
             ("output \"a\" {\n  value = var.|\n}\n", "var.made", "a"),
             ("module \"a\" {\n  source = \"../modules/|\"\n}\n", "network", "live"),
             ("output \"a\" {\n  value = provider::aws::|\n}\n", "provider::aws::arn_parse", "a"),

@@ -97,7 +97,9 @@ pub(super) enum Command {
     /// Check, document, infer or bundle schemas
     #[command(after_long_help = format!("{SCHEMA_EXAMPLES}\n\n{STATUSES}"))]
     Schema(SchemaArgs),
-    /// Create an rf-lint.toml with all settings and their defaults, or one that extends that above
+    /// Create an rf-lint.toml with all settings and their defaults
+    ///
+    /// Below another configuration, the new file only extends that one.
     Init(InitArgs),
     /// Start the language server for editors
     ///

@@ -8,6 +8,6 @@ declare_lint! {
     name: "attribute-group",
     group: Schema,
     summary: "body with none or too many attributes of a group",
-    languages: [Terraform, WithSchema],
+    languages: [Terraform, Packer, WithSchema],
     reported_for: File,
 }

@@ -124,9 +124,15 @@ fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnosti
         if (language.is_placeholder)(&text[span_of(inner).range()]) {
             continue;
         }
-        // `terraform fmt` removes these interpolations too.
-        let is_safe = is_string(inner) || language.semantics == Semantics::Terraform;
         let is_reference = inner.get(1).is_some_and(|token| token.kind == T::Dot);
+        let keeps_value = match language.name {
+            // A bare name is unknown to Packer, so another program replaces it.
+            "packer" => inner.len() > 1,
+            "bake" => true,
+            // `terraform fmt` removes these interpolations too.
+            _ => language.semantics == Semantics::Terraform,
+        };
+        let is_safe = is_string(inner) || keeps_value;
         let is_safe = is_safe && (is_reference || !may_index_key(&tokens[at - 1 + length..]));
         let safety = if is_safe { Safety::Safe } else { Safety::Unsafe };
         out.push(diagnostic(text, value, Place::Other, safety));

@@ -72,3 +72,8 @@ pub(crate) fn optional_arguments(span: Span) -> Diagnostic {
 pub(crate) fn computed_default(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "the default of an attribute cannot use references or functions")
 }
+
+pub(crate) fn no_optional(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "this language has no optional attributes")
+        .help("remove `optional`, and set the attribute to `null` where it has no value")
+}

@@ -8,6 +8,6 @@ declare_lint! {
     name: "out-of-bounds",
     group: Schema,
     summary: "value outside the `min` and `max` in the schema",
-    languages: [Terraform, Nomad, WithSchema],
+    languages: [Terraform, Nomad, Packer, Terragrunt, WithSchema],
     reported_for: File,
 }

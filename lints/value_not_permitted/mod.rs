@@ -8,7 +8,7 @@ declare_lint! {
     name: "value-not-permitted",
     group: Schema,
     summary: "value that is not in the `enum` list of the schema",
-    languages: [Terraform, Nomad, Terragrunt, WithSchema],
+    languages: [Terraform, Nomad, Packer, Terragrunt, WithSchema],
     fix: Unsafe,
     reported_for: File,
 }

@@ -1,6 +1,8 @@
 //! Build definitions of Docker Bake. With `-f`, any file of the repository can add names.
 
+mod matrix;
 mod others;
+mod platforms;
 mod targets;
 mod user_functions;
 
@@ -111,6 +113,7 @@ impl Rules for Bake {
                 _ => {}
             }
         }
+        targets::check_inheritance(checker);
         for id in 0..checker.names.definitions.len() {
             let reason = why_name_is_fixed(checker, checker.defining(id));
             let definition = &mut checker.names.definitions[id];

@@ -1,8 +1,9 @@
-//! Targets and groups: their names, matrices and references to each other.
+//! Targets and groups: their names and their references to each other.
 
-use super::{BAKE, TARGET};
+use super::{BAKE, TARGET, matrix, platforms};
+use crate::analysis::cycles::find_cycles;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::messages::{invalid_label, missing_companion, unknown_attribute, wrong_type};
+use crate::messages::{invalid_label, reference_cycle, unknown_attribute};
 use crate::schema::match_body::names;
 use crate::span::Span;
 use crate::table_checker::{Checker, Item, WrittenString, failure, has_placeholder, named_step};
@@ -11,21 +12,27 @@ use crate::types::{Problem, Reference, Type};
 /// Attributes whose elements are strings or objects.
 const LISTS: [&str; 7] = ["attest", "cache-from", "cache-to", "output", "policy", "secret", "ssh"];
 
+pub(super) const NAME_RULE: &str = "only letters, digits, `_` and `-`";
+
+pub(super) fn is_valid_name(name: &str) -> bool {
+    name.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '-'))
+}
+
 /// Checks a `target` or a `group` block.
 pub(super) fn check<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
-    let is_valid = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
     if let Some(label) = block.labels().first()
-        && !label.text.chars().all(is_valid)
+        && !is_valid_name(&label.text)
         && !has_placeholder(&label.text)
     {
-        let reason = "only letters, digits, `_` and `-` are allowed";
+        let reason = &format!("{NAME_RULE} are allowed");
         checker.report_structure(block, invalid_label::invalid_name(label, block.name(), reason));
     }
-    check_matrix(checker, block);
+    matrix::check(checker, block);
     for attribute in block.children().filter(|item| item.rules.is_some()) {
         match attribute.name() {
             "targets" | "inherits" => check_names(checker, attribute, ""),
             "contexts" => check_names(checker, attribute, "target:"),
+            "platforms" => platforms::check(checker, attribute),
             name if LISTS.contains(&name) => {
                 checker.expect_kind(attribute, Type::is_sequence, "a list");
             }
@@ -34,27 +41,25 @@ pub(super) fn check<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
     }
 }
 
-fn check_matrix<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
-    let name = block.attribute("name");
-    let Some(matrix) = block.attribute("matrix") else {
-        if let Some(name) = name {
-            checker.report_structure(
-                name,
-                missing_companion::missing(name.key().span, "name", "matrix"),
+/// Reports the cycles of `inherits`, which Bake breaks at a place that depends on the requested target.
+pub(super) fn check_inheritance(checker: &mut Checker<'_>) {
+    let mut parents = vec![Vec::new(); checker.names.definitions.len()];
+    for (id, own) in parents.iter_mut().enumerate() {
+        let Some(inherits) = checker.defining(id).attribute("inherits") else { continue };
+        for WrittenString { text, span } in checker.strings(inherits) {
+            own.extend(
+                text.and_then(|name| checker.definition(&TARGET, &name, inherits.file))
+                    .map(|id| (id, span)),
             );
         }
-        return;
-    };
-    checker.expect_kind(matrix, Type::is_keyed, "an object");
-    for field in checker.type_of(matrix).fields().unwrap_or_default() {
-        let diagnostic = if field.of.is_primitive() {
-            wrong_type::mismatch(matrix.span(), &field.name, &field.of.instead_of("a list"), None)
-        } else if name.is_none() && field.of.length() > Some(1) {
-            missing_companion::missing(matrix.key().span, "matrix", "name")
-        } else {
-            continue;
-        };
-        checker.report_structure(matrix, diagnostic);
+    }
+    for cycle in find_cycles(0..parents.len(), |id| parents[id].iter().copied()) {
+        let address = |id: &usize| checker.names.definitions[*id].mention.address();
+        let addresses: Vec<_> = cycle.vertices.iter().map(address).collect();
+        checker.report(
+            checker.defining(cycle.vertices[0]),
+            reference_cycle::cycle(cycle.edge, &addresses).warning(),
+        );
     }
 }
 

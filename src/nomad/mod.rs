@@ -107,6 +107,7 @@ impl Rules for Nomad {
     fn check(&self, checker: &mut Checker<'_>) {
         checker.check_duplicates(false);
         checker.require_sentences();
+        checker.reject_optional();
         for group in checker.unit.select("job.group") {
             groups::check(checker, group);
         }

@@ -1,6 +1,6 @@
 //! The sources that builds and their steps name.
 
-use super::SOURCE;
+use super::{SOURCE, components};
 use crate::messages::{conflicting_attributes, missing_attribute};
 use crate::table_checker::{Checker, Item, WrittenString, unknown_name};
 
@@ -22,6 +22,7 @@ pub(super) fn check<'a>(checker: &mut Checker<'a>, build: Item<'a>) {
     }
     for step in STEPS.iter().flat_map(|path| build.select(path)) {
         check_filters(checker, step, sources.as_deref());
+        components::check(checker, step);
     }
 }
 
@@ -87,5 +88,16 @@ fn check_filters<'a>(checker: &mut Checker<'a>, step: Item<'a>, sources: Option<
                 );
             }
         }
+    }
+}
+
+/// Checks the name of a bucket in HCP Packer.
+pub(super) fn check_bucket<'a>(checker: &mut Checker<'a>, attribute: Item<'a>) {
+    let is_valid = |name: &str| {
+        (3..=36).contains(&name.len())
+            && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
+    };
+    if checker.type_of(attribute).as_str().is_some_and(|name| !name.is_empty() && !is_valid(name)) {
+        checker.report_invalid(attribute, "3 to 36 letters, digits and `-`");
     }
 }

@@ -1,6 +1,7 @@
 //! Templates of Packer.
 
 mod builds;
+mod components;
 mod requirements;
 mod values;
 
@@ -10,6 +11,7 @@ use crate::languages::Family;
 use crate::messages::{
     duplicate_definition, invalid_label, non_constant_value, unknown_function, unknown_symbol,
 };
+use crate::schema::Body;
 use crate::schema::built_in::BuiltIn;
 use crate::span::Span;
 use crate::table_checker::{
@@ -109,6 +111,10 @@ impl Rules for Packer {
         true
     }
 
+    fn body_by_label(&self, block_type: &str, label: &str) -> Option<&'static Body> {
+        components::settings(block_type, label)
+    }
+
     fn base<'a>(&self, attribute: Item<'a>) -> Option<&'a Path> {
         Some(parent(attribute.path()))
     }
@@ -130,6 +136,17 @@ impl Rules for Packer {
         for build in builds.into_iter().filter(|build| build.is_block) {
             builds::check(checker, build);
         }
+        for block in
+            checker.unit.top_level().filter(|item| matches!(item.name(), "data" | "source"))
+        {
+            components::check(checker, block);
+        }
+        for path in ["hcp_packer_registry.bucket_name", "build.hcp_packer_registry.bucket_name"] {
+            for attribute in checker.unit.select(path) {
+                builds::check_bucket(checker, attribute);
+            }
+        }
+        checker.reject_optional();
         requirements::check(checker);
         if files_with_builds.is_empty() {
             // These files are parts that a script puts together.

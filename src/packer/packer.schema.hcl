@@ -78,6 +78,7 @@ body {
 
   block_header "hcp_packer_registry" {
     description = "Where metadata of the build is published."
+    max_items   = 1
     id          = "hcp_packer_registry"
     body {
       attribute "bucket_name" {
@@ -87,6 +88,7 @@ body {
       attribute "description" {
         description = "Purpose of the bucket."
         type        = string
+        max         = 255
       }
       attribute "labels" {
         deprecated = "use `bucket_labels` instead"
@@ -124,6 +126,7 @@ body {
       }
       block_header "hcp_packer_registry" {
         description = "Where metadata of the build is published."
+        max_items   = 1
         ref         = block_header.hcp_packer_registry
       }
       block_header "source" {

@@ -1,9 +1,13 @@
 //! The versions and plugins that a template requires.
 
-use crate::messages::{invalid_version, missing_attribute};
+use crate::diagnostic::Diagnostic;
+use crate::messages::{invalid_value, invalid_version, missing_attribute, unknown_attribute};
 use crate::table_checker::{Checker, Item, has_placeholder};
 use crate::types::Type;
 use crate::version::Constraint;
+
+/// The attributes of a required plugin.
+const KEYS: [&str; 2] = ["source", "version"];
 
 pub(super) fn check(checker: &mut Checker<'_>) {
     for version in checker.unit.select("packer.required_version") {
@@ -14,19 +18,48 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     {
         checker.expect_kind(plugin, Type::is_keyed, "an object");
         let of = checker.type_of(plugin);
-        if of.fields().is_some() && of.field("source").is_none() {
-            let missing = missing_attribute::missing(
-                plugin.key().span,
-                "source",
-                Some(plugin.name()),
-                "source = …",
-            );
-            checker.report_structure(plugin, missing);
+        if of.fields().is_some() {
+            check_keys(checker, plugin, &of);
+        }
+        let source =
+            of.field("source").and_then(Type::as_str).filter(|text| !has_placeholder(text));
+        if let Some(expected) = source.and_then(fault_of_source) {
+            checker.report(plugin, invalid_value::expected(plugin.span(), "source", expected));
         }
         let version =
             of.field("version").and_then(Type::as_str).filter(|text| !has_placeholder(text));
         if let Some(Err(clause)) = version.map(Constraint::parse) {
             checker.report(plugin, invalid_version::invalid(plugin.span(), clause));
+        } else if let Some(version) = version.filter(|text| text.contains('-')) {
+            checker.report(plugin, invalid_version::prerelease(plugin.span(), version));
         }
+    }
+}
+
+fn check_keys<'a>(checker: &mut Checker<'a>, plugin: Item<'a>, of: &Type) {
+    let unknown = of.names().into_iter().find(|name| !KEYS.contains(name));
+    let diagnostic = match (unknown, KEYS.iter().find(|key| of.field(key).is_none())) {
+        (Some(name), _) => unknown_attribute::of_object(plugin.span(), name, &KEYS),
+        (None, Some(key)) => missing_attribute::missing(
+            plugin.key().span,
+            key,
+            Some(plugin.name()),
+            &format!("{key} = …"),
+        ),
+        (None, None) => return,
+    };
+    checker.report_structure(plugin, Diagnostic { fix: None, ..diagnostic });
+}
+
+/// Returns what the source of a plugin should be, if Packer rejects it.
+fn fault_of_source(source: &str) -> Option<&'static str> {
+    let parts: Vec<&str> = source.split('/').collect();
+    if parts.len() < 3 || parts.contains(&"") {
+        Some("an address such as `github.com/hashicorp/qemu`")
+    } else {
+        parts
+            .last()?
+            .starts_with("packer-")
+            .then_some("an address without the prefix `packer-plugin-`")
     }
 }

@@ -5,7 +5,7 @@ use crate::diagnostic::Severity;
 use crate::messages::unknown_argument;
 use crate::syntax::document::Node;
 use crate::table_checker::{Checker, Mention, VARIABLE, mismatches};
-use crate::types::{NoScope, Type, infer_attribute};
+use crate::types::{NoScope, Type, convert, infer_attribute};
 use std::path::Path;
 
 fn stem_ends_with(path: &Path, end: &str) -> bool {
@@ -52,7 +52,15 @@ pub(super) fn check(checker: &mut Checker<'_>, file: usize) {
                 let target = declared.map_or(Type::UNKNOWN, |declared| checker.type_of(declared));
                 let of = infer_attribute(&mut NoScope, attribute)
                     .map_or(Type::UNKNOWN, |inferred| inferred.of);
-                let found = mismatches(document, name, value, &of, &target).into_iter();
+                let mut found = mismatches(document, name, value, &of, &target);
+                if let Ok(given) = convert(&of, &target) {
+                    found.extend(checker.validate(
+                        checker.defining(id),
+                        &given,
+                        attribute.value_span(),
+                    ));
+                }
+                let found = found.into_iter();
                 checker.report_in(
                     file,
                     found.map(|found| found.at_most(Severity::error_if(is_loaded))),

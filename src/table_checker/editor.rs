@@ -3,7 +3,7 @@
 use super::analyzer::{analysis, tool_of};
 use super::names::Definition;
 use super::{Names, TableAnalyzer, named_step};
-use crate::analysis::editor::{Cursor, Editor};
+use crate::analysis::editor::{Cursor, Editor, Header};
 use crate::schema::Item;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
@@ -28,9 +28,16 @@ impl Scope for DefinedNames<'_> {
 }
 
 impl Editor for TableAnalyzer {
-    /// Returns the items in the `content` of a `dynamic` block. The grammar has all others.
+    /// Returns the items that depend on a label, and those in the `content` of a `dynamic` block. The grammar
+    /// has all others.
     fn items(&self, cursor: &Cursor<'_>) -> Vec<Item> {
-        let (schema, root) = tool_of(&cursor.path, cursor.files).schema.root();
+        let tool = tool_of(&cursor.path, cursor.files);
+        let by_label =
+            |block: &Header| tool.rules.body_by_label(&block.block_type, block.labels.first()?);
+        if let Some(body) = cursor.blocks.last().and_then(by_label) {
+            return body.items.clone();
+        }
+        let (schema, root) = tool.schema.root();
         let block_types = cursor.generated_block_types();
         if block_types.len() == cursor.blocks.len() {
             return Vec::new();

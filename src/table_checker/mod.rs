@@ -85,6 +85,11 @@ pub(crate) trait Rules: Sync {
         self.describes(path, file)
     }
 
+    /// Returns what a block can have in addition to its body in the schema, given its first label.
+    fn body_by_label(&self, _block_type: &str, _label: &str) -> Option<&'static Body> {
+        None
+    }
+
     /// Resolves a reference in an attribute like [`crate::types::Scope::resolve`], or leaves it to the
     /// kinds of names.
     fn resolve<'a>(

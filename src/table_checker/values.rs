@@ -156,13 +156,16 @@ impl<'a> Checker<'a> {
 
     /// Reports the parts of an attribute that do not fit `target`.
     pub(crate) fn expect(&mut self, attribute: Item<'a>, target: &Type) {
-        let of = self.type_of(attribute);
-        let Some(value) = attribute.value() else { return };
-        for diagnostic in
-            mismatches(attribute.node.document(), attribute.name(), value, &of, target)
-        {
+        for diagnostic in self.mismatches(attribute, target) {
             self.report_structure(attribute, diagnostic);
         }
+    }
+
+    /// Returns the diagnostics for the parts of an attribute that do not fit `target`.
+    pub(crate) fn mismatches(&mut self, attribute: Item<'a>, target: &Type) -> Vec<Diagnostic> {
+        let of = self.type_of(attribute);
+        let Some(value) = attribute.value() else { return Vec::new() };
+        mismatches(attribute.node.document(), attribute.name(), value, &of, target)
     }
 
     /// Reports an attribute whose type is known and fails `test`. `noun` describes the expected type.

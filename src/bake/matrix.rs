@@ -1,0 +1,91 @@
+//! The matrix of a target, and the names that it produces.
+
+use super::BAKE;
+use super::targets::{NAME_RULE, is_valid_name};
+use crate::messages::{invalid_value, missing_companion, wrong_type};
+use crate::table_checker::{Checker, Item};
+use crate::types::{
+    Field, Functions, Problem, Reference, Scope, Type, infer_attribute, known_parts,
+};
+use foldhash::HashSet;
+
+/// Maximum number of combinations whose names are checked.
+const MAX_COMBINATIONS: usize = 256;
+
+/// One value for each key of a matrix.
+#[derive(Clone, Default)]
+struct Combination<'a>(Vec<(&'a str, &'a Type)>);
+
+impl Scope for Combination<'_> {
+    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+        let found = self.0.iter().find(|(key, _)| *key == reference.root);
+        (found.map_or(Type::UNKNOWN, |(_, value)| (*value).clone()), 0)
+    }
+
+    fn functions(&self) -> Option<&'static Functions> {
+        Some(&BAKE.functions)
+    }
+}
+
+pub(super) fn check<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
+    let name = block.attribute("name");
+    let Some(matrix) = block.attribute("matrix") else {
+        if let Some(name) = name {
+            checker.report_structure(
+                name,
+                missing_companion::missing(name.key().span, "name", "matrix"),
+            );
+        }
+        return;
+    };
+    checker.expect_kind(matrix, Type::is_keyed, "an object");
+    let of = checker.type_of(matrix);
+    for field in of.fields().unwrap_or_default() {
+        let diagnostic = if field.of.is_primitive() {
+            wrong_type::mismatch(matrix.span(), &field.name, &field.of.instead_of("a list"), None)
+        } else if name.is_none() && field.of.length() > Some(1) {
+            missing_companion::missing(matrix.key().span, "matrix", "name")
+        } else {
+            continue;
+        };
+        checker.report_structure(matrix, diagnostic);
+    }
+    if let Some((name, all)) = name.zip(of.fields().and_then(combinations))
+        && let Some(expected) = fault_of_names(name, all)
+    {
+        checker.report(name, invalid_value::expected(name.span(), "name", &expected));
+    }
+}
+
+/// Returns `None` if the lists of the matrix are not known, or too long.
+fn combinations(keys: &[Field]) -> Option<Vec<Combination<'_>>> {
+    keys.iter().try_fold(vec![Combination::default()], |earlier, key| {
+        let values =
+            key.of.items().filter(|values| values.len() * earlier.len() <= MAX_COMBINATIONS)?;
+        let mut all = Vec::new();
+        for Combination(others) in &earlier {
+            all.extend(
+                values
+                    .iter()
+                    .map(|value| Combination([&others[..], &[(&*key.name, value)]].concat())),
+            );
+        }
+        Some(all)
+    })
+}
+
+/// Returns what the attribute `name` should be, if one of its values is invalid or repeats.
+fn fault_of_names(name: Item<'_>, combinations: Vec<Combination<'_>>) -> Option<String> {
+    let mut seen = HashSet::default();
+    for mut combination in combinations {
+        let value = infer_attribute(&mut combination, name.node)?.of;
+        if !value.text().is_none_or(|text| known_parts(text).all(is_valid_name)) {
+            let found = value.as_str().map(|text| format!(", found `{text}`")).unwrap_or_default();
+            return Some(format!("{NAME_RULE}{found}"));
+        }
+        if let Some(text) = value.as_str().filter(|text| !seen.insert((*text).to_owned())) {
+            return Some(format!("another name for each combination, found `{text}` twice"));
+        }
+    }
+    None
+}

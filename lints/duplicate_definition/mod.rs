@@ -11,7 +11,7 @@ declare_lint! {
     name: "duplicate-definition",
     group: Correctness,
     summary: "definition with the same name as another one",
-    languages: [Rootform, Terraform, Nomad, Packer],
+    languages: [Rootform, Terraform, Nomad, Packer, Terragrunt],
     codes: ["DUPLICATE_ID"],
     reported_for: Unit,
     passes: [ModulePass(in_module)],

@@ -8,6 +8,6 @@ declare_lint! {
     name: "missing-file",
     group: Suspicious,
     summary: "function that reads a file that does not exist",
-    languages: [Terraform, Packer],
+    languages: [Terraform, Packer, Terragrunt],
     reported_for: Unit,
 }

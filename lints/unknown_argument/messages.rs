@@ -15,3 +15,9 @@ pub(crate) fn ignored(span: Span, name: &str, suggestion: Option<&str>) -> Diagn
         None => diagnostic.help("define the variable or remove the value"),
     }
 }
+
+/// Reports a value that a stack passes, and that the copy reads under a `similar` name.
+pub(crate) fn of_stack(span: Span, name: &str, similar: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("the source does not read the value `{}`", spelled(name)))
+        .fix(Fix::rename(span, similar))
+}

@@ -96,7 +96,11 @@ pub(super) fn language_of(path: &Path, files: Files<'_>) -> &'static str {
     }
 }
 
-/// Returns the file that readers of the unit in `directory` start with, in any language.
-pub(crate) fn main_file(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
-    ALL.iter().find_map(|analyzer| analyzer.editor().main_file(directory, files))
+/// Returns the file that readers of the unit in `directory` start with. The language of the file at `from` is
+/// preferred.
+pub(crate) fn main_file(from: &Path, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
+    of(from, files)
+        .iter()
+        .chain(ALL)
+        .find_map(|analyzer| analyzer.editor().main_file(directory, files))
 }

@@ -242,9 +242,9 @@ impl Project {
         (editor.unwrap_or(&Basic), Cursor { path, offset, blocks, files })
     }
 
-    /// Returns the file that readers of the unit in `directory` start with.
-    pub(crate) fn main_file(&self, directory: &Path) -> Option<PathBuf> {
-        main_file(&self.key(directory), self.workspace.files())
+    /// Returns the file that readers of the unit in `directory` start with, if they come from the file at `from`.
+    pub(crate) fn main_file(&self, from: &Path, directory: &Path) -> Option<PathBuf> {
+        main_file(&self.key(from), &self.key(directory), self.workspace.files())
     }
 
     /// Returns the path of the schema that the file at `path` refers to, and the span of the

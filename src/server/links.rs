@@ -1,4 +1,4 @@
-//! Links to other files: schemas, and the sources of local modules.
+//! Links to other files: schemas, and the sources of local modules and units.
 
 use super::session::{Opened, Session};
 use super::syntax::Syntax;
@@ -51,7 +51,7 @@ fn find(opened: &Opened<'_>) -> Vec<(Span, PathBuf)> {
         let Some((source, span)) = syntax.string(Some(module), "source") else { continue };
         if source.starts_with('.') {
             let module = absolute(directory, Path::new(&*source));
-            links.extend(opened.project.main_file(&module).map(|path| (span, path)));
+            links.extend(opened.project.main_file(&opened.path, &module).map(|path| (span, path)));
         }
     }
     links

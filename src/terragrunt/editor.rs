@@ -1,8 +1,10 @@
 //! What editors know of configurations, besides what the tables say.
 
 use super::checks::{imported_locals, outputs};
+use super::components::{Component, ReadValues};
 use super::symbols::module_names;
-use super::{TERRAGRUNT, Terragrunt, Unit, rename};
+use super::unit::config_in;
+use super::{STACK, STACK_FILE, TERRAGRUNT, Terragrunt, Unit, rename};
 use crate::analysis::editor::{Cursor, Editor};
 use crate::analysis::symbols::{Rename, Symbols};
 use crate::db::{Files, ParsedFile, parent};
@@ -69,9 +71,29 @@ fn typed_inputs(cursor: &Cursor<'_>) -> Option<Item> {
     Some(Item::Attribute(inputs))
 }
 
+/// Returns the attribute `values` of the block of a stack at the cursor, with the names that its copy reads.
+fn typed_values(cursor: &Cursor<'_>) -> Option<Item> {
+    let Cursor { path, files, .. } = cursor;
+    let [header] = &cursor.blocks[..] else { return None };
+    let file = files.get::<ParsedFile>(path);
+    let begun = Component::all(path, file.document()?)
+        .filter(|own| (own.block.header().start as usize) < cursor.offset);
+    let read =
+        ReadValues::of(&begun.max_by_key(|own| own.block.header())?.configuration(*files)?, *files);
+    let field = |name: &String| schema::types::Field {
+        name: name.clone(),
+        of: schema::types::Type::default(),
+        optional: !read.required.contains(name),
+    };
+    let mut values =
+        STACK.body(STACK.top_level().block(&header.block_type)?.body).attribute("values")?.clone();
+    values.rules.as_mut()?.of = schema::types::Type::Object(read.all.iter().map(field).collect());
+    Some(Item::Attribute(values))
+}
+
 impl Editor for Terragrunt {
     fn items(&self, cursor: &Cursor<'_>) -> Vec<Item> {
-        Vec::from_iter(typed_inputs(cursor))
+        Vec::from_iter(typed_inputs(cursor).or_else(|| typed_values(cursor)))
     }
 
     fn values(&self, cursor: &Cursor<'_>, attribute: &str) -> Option<Vec<String>> {
@@ -96,6 +118,10 @@ impl Editor for Terragrunt {
         let locals =
             |root, name| Some(imported_locals(&cursor.path, root, name, cursor.files)?.locals);
         let special = match source.split('.').collect::<Vec<_>>()[..] {
+            ["values"] => {
+                let read = ReadValues::of(&cursor.path, cursor.files).all;
+                Some(object(&read.iter().map(String::as_str).collect::<Vec<_>>(), &Type::UNKNOWN))
+            }
             ["dependency", _] => with_attributes(&["outputs"]),
             ["feature", _] => with_attributes(&["value"]),
             ["dependency", label, "outputs"] => outputs(&cursor.path, label, cursor.files),
@@ -106,5 +132,9 @@ impl Editor for Terragrunt {
             _ => None,
         };
         special.or_else(|| TableAnalyzer.type_of(cursor, source))
+    }
+
+    fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
+        files.file(directory, STACK_FILE).or_else(|| config_in(directory, files))
     }
 }

@@ -3,6 +3,7 @@
 
 mod analyzer;
 mod checks;
+mod components;
 mod editor;
 mod known_inputs;
 mod orchestrator;

@@ -1,5 +1,6 @@
 //! Which configurations include or read which others.
 
+use super::components::Component;
 use super::texts::{Budget, Scope, Texts, UNKNOWN, tree_of, unknown};
 use super::unit::config_in;
 use super::{STACK_FILE, Stacks, Unit, Units};
@@ -21,6 +22,8 @@ pub(super) const READ_CONFIG: &str = "read_terragrunt_config";
 pub(super) struct Reads {
     pub(super) known: Vec<Read>,
     vague: Vec<VagueRead>,
+    /// The files that the units read which the stack generates. Not all of their readers are known.
+    of_generated_units: Vec<PathBuf>,
 }
 
 #[derive(PartialEq, Eq)]
@@ -107,8 +110,38 @@ impl Derived for Reads {
             .clone()
             .into_iter()
             .chain(files.file(directory, STACK_FILE));
-        let mut left: Vec<_> =
-            own.map(|file| Evaluated { file, unit: directory.to_owned() }).collect();
+        let mut reads = Self::of(
+            own.map(|file| Evaluated { file, unit: directory.to_owned() }).collect(),
+            files,
+        );
+        if let Some(stack) = files.file(directory, STACK_FILE) {
+            let known = Self::of(generated_configs(&stack, files), files).known;
+            reads.of_generated_units = known.into_iter().map(|read| read.file).collect();
+        }
+        reads
+    }
+}
+
+/// Returns the configurations of the units that a stack generates, as far as they are in the repository.
+fn generated_configs(stack: &Path, files: Files<'_>) -> Vec<Evaluated> {
+    let parsed = files.get::<ParsedFile>(stack);
+    // By convention, all units include this, also those with a remote source.
+    let root =
+        files.ancestors(parent(stack)).find_map(|directory| files.file(directory, "root.hcl"));
+    let mut all = Vec::new();
+    for component in
+        parsed.document().into_iter().flat_map(|document| Component::all(stack, document))
+    {
+        let unit = component.destination(files);
+        let configs = component.configuration(files).into_iter().chain(root.clone());
+        all.extend(configs.map(|file| Evaluated { file, unit: unit.clone() }));
+    }
+    all
+}
+
+impl Reads {
+    /// Returns what some configurations read, also through each other.
+    fn of(mut left: Vec<Evaluated>, files: Files<'_>) -> Self {
         let mut reads = Self::default();
         let mut seen = HashSet::default();
         let budget = Budget::default();
@@ -129,9 +162,7 @@ impl Derived for Reads {
         }
         reads
     }
-}
 
-impl Reads {
     /// Records that the file of `scope` reads `path`. Returns the configuration there, if it is found.
     fn add(&mut self, path: &str, scope: Scope<'_>) -> Option<PathBuf> {
         let reader = scope.file.to_owned();
@@ -161,6 +192,8 @@ pub(crate) struct Readers {
     known: HashMap<PathBuf, BTreeSet<PathBuf>>,
     /// The readers of files that were not found, by the ends of their names.
     vague: HashMap<String, BTreeSet<PathBuf>>,
+    /// See [`Reads::of_generated_units`].
+    of_generated_units: HashSet<PathBuf>,
 }
 
 impl Derived for Readers {
@@ -184,6 +217,7 @@ impl Derived for Readers {
             for Read { file, reader } in &reads.known {
                 all.known.entry(file.clone()).or_default().insert(reader.clone());
             }
+            all.of_generated_units.extend(reads.of_generated_units.iter().cloned());
             for VagueRead { end_of_name, reader } in &reads.vague {
                 all.vague.entry(end_of_name.clone()).or_default().insert(reader.clone());
             }
@@ -203,7 +237,13 @@ impl Readers {
     }
 
     pub(crate) fn is_used(&self, path: &Path) -> bool {
-        self.is_included(path) || self.known.contains_key(path)
+        self.is_included(path)
+            || self.known.contains_key(path)
+            || self.is_read_by_generated_units(path)
+    }
+
+    pub(super) fn is_read_by_generated_units(&self, path: &Path) -> bool {
+        self.of_generated_units.contains(path)
     }
 
     /// Returns the units as a part of which the file at `path` is evaluated.

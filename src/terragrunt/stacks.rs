@@ -1,5 +1,6 @@
 //! The directories that the stacks of a repository copy and create.
 
+use super::components::Component;
 use super::texts::{Budget, Scope, UNKNOWN};
 use super::unit::SourcePath;
 use crate::db::{Derived, Files, ParsedFile, parent};
@@ -61,8 +62,7 @@ impl Stacks {
         let parsed = files.get::<ParsedFile>(file);
         let Some(document) = parsed.document() else { return };
         let directory = parent(file);
-        let items = document.top_level();
-        for block in items.blocks("unit", 1).chain(items.blocks("stack", 1)) {
+        for Component { block, .. } in Component::all(file, document) {
             let budget = Budget::default();
             let scope = Scope::new(file, directory, &budget, files);
             let texts = |name| {

@@ -250,7 +250,10 @@ fn a_stack_only_excuses_the_paths_that_it_copies_or_creates() {
     ] {
         let stack = format!("unit \"a\" {{\n{block}\n}}\n");
         assert_eq!(
-            diagnostics(&[unit, ("live/terragrunt.stack.hcl", &stack)], &[]).len(),
+            diagnostics(&[unit, ("live/terragrunt.stack.hcl", &stack)], &[])
+                .iter()
+                .filter(|found| found.starts_with(unit.0))
+                .count(),
             errors,
             "{block}"
         );

@@ -2,9 +2,10 @@
 
 use super::DEPENDENCY;
 use super::inputs::UnitModule;
+use super::judge::requires_1_0;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::messages::unknown_attribute;
+use crate::messages::{unknown_attribute, unknown_symbol};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::table_checker::{Checker, Item, NamedStep, failure, named_step, unknown_name};
@@ -100,7 +101,12 @@ pub(super) fn check_reference<'a>(
     let block = checker.defining(id);
     let mistake = match (part.name, named_step(reference, 2)) {
         ("outputs", Some(output)) => check_output(checker, attribute, block, output),
-        ("outputs" | "inputs", _) => None,
+        ("outputs", None) => None,
+        ("inputs", _) => {
+            let help = "Terragrunt 1.0 cannot read the inputs of a dependency; use an output";
+            let severity = Severity::error_if(requires_1_0(attribute.path(), checker.files));
+            Some(unknown_symbol::unavailable(part.span, "inputs", help).at_most(severity))
+        }
         _ if !block.select("expansion").is_empty() => None,
         _ => Some(unknown_attribute::of_object(part.span, part.name, &["outputs"])),
     };

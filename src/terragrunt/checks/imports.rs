@@ -154,7 +154,10 @@ impl Derived for Exported {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let readers = Readers::around(path, files);
         let is_shared = own_unit(path, files).is_none() && !path.ends_with(STACK_FILE);
-        if (is_shared && !readers.is_used(path)) || files.aliases(path).len() > 1 {
+        if (is_shared && !readers.is_used(path))
+            || readers.is_read_by_generated_units(path)
+            || files.aliases(path).len() > 1
+        {
             return Self::All;
         }
         let mut names = HashSet::default();

@@ -79,7 +79,7 @@ impl Derived for UnitModule {
 pub(crate) fn unchecked_inputs(path: &Path, files: Files<'_>) -> Option<&'static str> {
     let unit = files.get::<Unit>(parent(path));
     let reason = if files.file_type(path).is_json {
-        "the content of `terragrunt.hcl.json` is not checked"
+        "the inputs in `terragrunt.hcl.json` are not compared with the module"
     } else if unit.module().is_none() {
         "the source of the unit is not one local module"
     } else if files.get::<UnitModule>(&unit.directory).outputs.is_none() {

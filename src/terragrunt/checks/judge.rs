@@ -67,7 +67,7 @@ fn may_get_path_from_merge(block: Item<'_>, missing: &Diagnostic, files: Files<'
 }
 
 /// Checks whether the configuration at `path` excludes the versions of Terragrunt before 1.0.
-fn requires_1_0(path: &Path, files: Files<'_>) -> bool {
+pub(super) fn requires_1_0(path: &Path, files: Files<'_>) -> bool {
     let configs = own_unit(path, files).map_or(vec![path.to_owned()], |unit| unit.configs.clone());
     let old_versions = configs.iter().find_map(|path| {
         let file = files.get::<ParsedFile>(path);

@@ -6,7 +6,9 @@ mod fixes;
 mod imports;
 mod inputs;
 mod judge;
+mod merging;
 mod paths;
+mod stack;
 
 pub(super) use dependencies::{Dependencies, outputs};
 pub(super) use imports::imported_locals;
@@ -17,7 +19,7 @@ use super::{Readers, STACK_FILE, Unit};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Severity;
 use crate::languages::Family;
-use crate::messages::{unknown_block, unknown_symbol};
+use crate::messages::{invalid_label, unknown_block, unknown_symbol};
 use crate::schema::built_in::BuiltIn;
 use crate::table_checker::{
     Call, Checker, Definer, Item, Judge, Kind, LOCAL, Rules, Tool, failure, functions, object,
@@ -46,6 +48,9 @@ const FEATURE: Kind = Kind {
     ..Kind::block("feature", &[Definer::label("feature")])
 };
 
+/// The names that a reference in a stack can start with in some version, besides `local`.
+const STACK_ROOTS: [&str; 5] = ["count", "each", "stack", "unit", "values"];
+
 const fn tool(
     language: &'static str,
     schema: &'static str,
@@ -72,7 +77,8 @@ struct TerragruntRules;
 
 impl Rules for TerragruntRules {
     fn describes(&self, path: &Path, file: &ParsedFile) -> bool {
-        !file.file_type.is_json && !path.ends_with("terragrunt.values.hcl")
+        (!file.file_type.is_json || path.ends_with("terragrunt.hcl.json"))
+            && !path.ends_with("terragrunt.values.hcl")
     }
 
     fn resolve<'a>(
@@ -84,12 +90,26 @@ impl Rules for TerragruntRules {
     ) -> Option<(Type, usize)> {
         let path = attribute.path();
         match reference.root {
+            "local" if attribute.is_in("include") && !path.ends_with(STACK_FILE) => {
+                checker.resolve(&LOCAL, attribute, reference, &mut Vec::new());
+                let reason = "includes are evaluated before local values";
+                problems.push(failure(unknown_symbol::unavailable(
+                    reference.span,
+                    "local",
+                    reason,
+                )));
+            }
             "local" => {
                 imports::check_imported_local(checker, attribute, reference, problems);
                 return None;
             }
-            // Stacks and the files that they generate have further names.
-            _ if path.ends_with(STACK_FILE) => {}
+            root if path.ends_with(STACK_FILE) => {
+                // The files that a stack generates have the names of a unit.
+                let is_generated = attribute.ancestors().any(|block| block.name() == "autoinclude");
+                if !is_generated && !STACK_ROOTS.contains(&root) {
+                    return None;
+                }
+            }
             "values" => {
                 return Some((imports::values(path, checker.files).unwrap_or(Type::UNKNOWN), 0));
             }
@@ -171,16 +191,28 @@ impl Rules for TerragruntRules {
                 _ => {}
             }
         }
+        if path.ends_with(STACK_FILE) {
+            stack::check(checker);
+        }
         paths::check(checker);
         if let Some(unit) = own.filter(|_| checker.unit.is_complete) {
             cycles::check(checker, &unit);
             inputs::check(checker, &unit);
+            merging::check(checker, &unit);
         }
     }
 
     fn judge<'a>(&self, checker: &Checker<'a>) -> Judge<'a> {
         let files = checker.files;
+        let is_json = checker.unit.parsed[0].file_type.is_json;
         Box::new(move |item, found| match item {
+            // In JSON, the attributes of an `include` without a label look like labels.
+            _ if is_json
+                && (found.lint == invalid_label::NAME
+                    || item.is_some_and(|item| item.top().name() == "include")) =>
+            {
+                None
+            }
             Some(item) => judge::judge(item, found, files),
             None => Some(found),
         })

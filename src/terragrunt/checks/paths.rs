@@ -2,7 +2,7 @@
 
 use crate::db::{Files, Listing, parent};
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::messages::invalid_source;
+use crate::messages::{invalid_source, missing_file};
 use crate::source::absolute;
 use crate::table_checker::{Call, Checker, Item};
 use crate::terragrunt::readers::{READ_CONFIG, is_template, own_unit, runs_in_place};
@@ -16,7 +16,7 @@ const PATH_ATTRIBUTES: [&str; 4] =
     ["include.path", "dependencies.paths", "dependency.config_path", "terraform.source"];
 
 /// Checks whether nothing is at a path, and nothing suggests that it is created later.
-fn is_missing(unit: &Path, path: &str, files: Files<'_>) -> bool {
+pub(super) fn is_missing(unit: &Path, path: &str, files: Files<'_>) -> bool {
     let whole = absolute(unit, path.as_ref());
     // A submodule that is not checked out is an empty directory.
     let is_in_submodule = || {
@@ -32,7 +32,7 @@ fn is_missing(unit: &Path, path: &str, files: Files<'_>) -> bool {
 }
 
 /// Checks whether the file at `path` is in a Git repository. The root of any other is a guess.
-fn has_certain_root(path: &Path, files: Files<'_>) -> bool {
+pub(super) fn has_certain_root(path: &Path, files: Files<'_>) -> bool {
     files.is_git_root(&files.repository(parent(path)))
 }
 
@@ -43,7 +43,9 @@ fn last_name(path: &str) -> &str {
 /// Checks a call that fails without a file, in the own configuration of a unit.
 pub(super) fn check_call(call: Call<'_, '_>, files: Files<'_>) -> Option<Diagnostic> {
     let is_search = call.function() == "find_in_parent_folders";
-    if !is_search && call.function() != READ_CONFIG {
+    let is_text =
+        matches!(call.function(), "file" | "filebase64" | "sops_decrypt_file" | "templatefile");
+    if !is_search && !is_text && call.function() != READ_CONFIG {
         return None;
     }
     let path = call.attribute.path();
@@ -52,11 +54,17 @@ pub(super) fn check_call(call: Call<'_, '_>, files: Files<'_>) -> Option<Diagnos
     // The second argument is the fallback for a missing file.
     let name = match arguments.len() {
         0 if is_search => "terragrunt.hcl".to_owned(),
-        1 => certain_text(arguments.get(0)?, path, unit, files)?,
+        count if count == 1 || is_text => certain_text(arguments.get(0)?, path, unit, files)?,
         _ => return None,
     };
     let found = if is_search {
         check_search(call, unit, &name, files)
+    } else if is_text {
+        // Secrets and keys are often kept outside of the repository, or written by a script.
+        let is_in_repository = !name.starts_with('~')
+            && absolute(unit, name.as_ref()).starts_with(files.repository(unit));
+        (is_in_repository && is_missing(unit, &name, files))
+            .then(|| missing_file::missing(call.span, last_name(&name)).warning())
     } else {
         let severity = || Severity::error_if(has_certain_root(path, files));
         is_missing(unit, &name, files)

@@ -171,6 +171,7 @@ body {
             description = "Program and its arguments."
             type        = list(string)
             required    = true
+            min         = 1
           }
           attribute "working_dir" {
             description = "Directory in which it runs."
@@ -208,6 +209,7 @@ body {
             description = "Program and its arguments."
             type        = list(string)
             required    = true
+            min         = 1
           }
           attribute "working_dir" {
             description = "Directory in which it runs."
@@ -366,7 +368,10 @@ body {
     description = "Flag that the command line can set."
     label_names = ["name"]
     body {
-      attribute "default" { description = "Value if none is given." }
+      attribute "default" {
+        description = "Value if none is given."
+        required    = true
+      }
     }
   }
 

@@ -103,3 +103,26 @@ fn rename_reaches_the_presentation() {
     let client = rename(&files, "new", |_| ()).unwrap();
     assert_eq!(client.dir.read("presentation.json"), shown.replace("OLD", "new"));
 }
+
+#[test]
+fn stack_leads_to_its_units_and_their_values() {
+    let mut client = Client::new(&[
+        ("unit/terragrunt.hcl", "inputs = { a = values.size }\n"),
+        ("unit/main.tf", ""),
+    ]);
+    let stack = "live/terragrunt.stack.hcl";
+    let text = "unit \"a\" {\n  source = \"../unit\"\n  values = { | }\n}\n";
+    assert_proposed(&mut client, stack, &[(text, "size", "a")]);
+    let target = client.request("textDocument/definition", client.at(stack, "\"../", "unit"));
+    assert!(target.to_string().contains("unit/terragrunt.hcl"), "{target}");
+}
+
+#[test]
+fn settings_of_the_steps_of_packer_are_proposed() {
+    let text = "build {\n  provisioner \"shell\" {\n    |\n  }\n}\n";
+    assert_proposed(
+        &mut Client::new(&[]),
+        "a.pkr.hcl",
+        &[(text, "inline", "destination"), (text, "only", "output")],
+    );
+}

@@ -23,6 +23,7 @@ use std::collections::BTreeSet;
 
 pub(crate) const NOMAD: &str = include_str!("nomad.txt");
 pub(crate) const PACKER: &str = include_str!("packer.txt");
+pub(crate) const STACK: &str = include_str!("stack.txt");
 pub(crate) const BAKE: &str = include_str!("bake.txt");
 pub(crate) const TERRAGRUNT: &str = include_str!("terragrunt.txt");
 
@@ -73,7 +74,7 @@ fn reported(dir: &TestDir, args: &[&str]) -> Vec<String> {
 }
 
 fn all_cases() -> Vec<Case> {
-    [NOMAD, PACKER, BAKE, TERRAGRUNT].into_iter().flat_map(cases).collect()
+    [NOMAD, PACKER, BAKE, TERRAGRUNT, STACK].into_iter().flat_map(cases).collect()
 }
 
 #[test]

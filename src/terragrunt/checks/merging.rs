@@ -1,0 +1,61 @@
+//! The blocks of a unit that clash with those of the files that it includes.
+
+use crate::db::{Files, ParsedFile};
+use crate::diagnostic::{Location, RelatedFile};
+use crate::messages::duplicate_definition;
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::table_checker::{Checker, Item};
+use crate::terragrunt::Unit;
+use crate::terragrunt::texts::{Budget, Scope};
+use foldhash::HashMap;
+use std::path::{Path, PathBuf};
+
+/// Reports the `generate` blocks with a name that an included file has too, unless one replaces the other.
+pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
+    let files = checker.files;
+    let includes = checker.unit.select("include");
+    let own = checker.unit.select("generate");
+    if own.is_empty() && includes.len() < 2 {
+        return;
+    }
+    // The place of each name in the unit's own file: its label, or the `include` that adds it.
+    let labels = own.iter().flat_map(|block| block.labels());
+    let mut places: HashMap<String, Span> =
+        labels.map(|label| (label.text.to_string(), label.span)).collect();
+    for include in includes {
+        let Some(path) = shallowly_merged(checker, include, unit) else { continue };
+        for (name, span) in generated_names(&path, files) {
+            let Some(place) = places.insert(name.clone(), include.span()) else { continue };
+            let other = Location { file: Some(files.get::<RelatedFile>(&path)), span };
+            let help = "rename one, or add `merge_strategy = \"deep\"` to the `include`";
+            checker.report(
+                include,
+                duplicate_definition::duplicate(place, "generated file", &name, other).help(help),
+            );
+        }
+    }
+}
+
+/// Returns the file of an `include` block, if it is merged in the default way.
+fn shallowly_merged<'a>(
+    checker: &mut Checker<'a>,
+    include: Item<'a>,
+    unit: &Unit,
+) -> Option<PathBuf> {
+    let strategy = include.attribute("merge_strategy").map(|strategy| checker.type_of(strategy));
+    let path = include
+        .attribute("path")
+        .filter(|_| strategy.is_none_or(|name| name.as_str() == Some("shallow")))?;
+    Scope::new(include.path(), &unit.directory, &Budget::default(), checker.files)
+        .file_of(path.node)
+}
+
+fn generated_names(path: &Path, files: Files<'_>) -> Vec<(String, Span)> {
+    let file = files.get::<ParsedFile>(path);
+    let blocks = file
+        .valid_document()
+        .into_iter()
+        .flat_map(|document| document.top_level().blocks("generate", 1));
+    blocks.filter_map(Node::label).map(|label| (label.text.into_owned(), label.span)).collect()
+}

@@ -1,0 +1,134 @@
+//! The `unit` and `stack` blocks of a stack: their sources, paths and values.
+
+use super::paths::{has_certain_root, is_missing};
+use crate::db::parent;
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::messages::{
+    duplicate_definition, invalid_source, invalid_value, missing_argument, unknown_argument,
+};
+use crate::source::absolute;
+use crate::span::Span;
+use crate::table_checker::{Checker, Item};
+use crate::terragrunt::components::{Component, ReadValues};
+use crate::terragrunt::readers::is_template;
+use crate::types::Type;
+use foldhash::HashMap;
+use std::path::Path;
+
+/// The span of each path so far, by the type of its block and its text.
+type Paths<'a> = HashMap<(&'a str, String), Span>;
+
+pub(super) fn check(checker: &mut Checker<'_>) {
+    let mut paths = Paths::default();
+    for block in checker.unit.top_level() {
+        if !block.is_block || !matches!(block.name(), "unit" | "stack") {
+            continue;
+        }
+        if let Some(values) = block.attribute("values") {
+            checker.expect_kind(values, Type::is_keyed, "an object");
+        }
+        // It may not be generated, or several times.
+        if block.children().any(|item| matches!(item.name(), "enabled" | "expansion")) {
+            continue;
+        }
+        let component = Component { block: block.node, stack: block.path() };
+        check_path(checker, block, component, &mut paths);
+        check_source(checker, block, component);
+        if let Some(copied) = component.configuration(checker.files) {
+            check_values(checker, block, &copied);
+        }
+    }
+}
+
+fn check_path<'a>(
+    checker: &mut Checker<'a>,
+    block: Item<'a>,
+    component: Component<'_>,
+    earlier: &mut Paths<'a>,
+) {
+    let Some(attribute) = block.attribute("path") else { return };
+    let inferred = checker.type_of(attribute).as_str().map(str::to_owned);
+    let Some(path) = inferred.or_else(|| component.text("path", checker.files)) else { return };
+    let stack = parent(block.path());
+    if path.is_empty()
+        || !absolute(stack, path.as_ref()).starts_with(stack)
+        || path.starts_with('/')
+    {
+        checker.report_invalid(attribute, "a relative path below the stack");
+    } else if let Some(first) = earlier.insert((block.name(), path.clone()), attribute.span()) {
+        checker.report(
+            attribute,
+            duplicate_definition::duplicate(attribute.span(), "path", &path, first),
+        );
+    }
+}
+
+fn check_source<'a>(checker: &mut Checker<'a>, block: Item<'a>, component: Component<'_>) {
+    let files = checker.files;
+    let Some(attribute) = block.attribute("source") else { return };
+    if checker.type_of(attribute).as_str() == Some("") {
+        return checker.report_invalid(attribute, "a directory or an address");
+    }
+    let Some(source) = component.local_source(files) else { return };
+    let stack = parent(block.path());
+    let lacks = |name: &str| is_missing(stack, &format!("{source}/{name}"), files);
+    let name = component.file_name();
+    let diagnostic = if is_missing(stack, &source, files) {
+        invalid_source::not_found(
+            attribute.span(),
+            source.trim_end_matches('/').rsplit('/').next().unwrap_or_default(),
+        )
+    } else if lacks(name)
+        && lacks(&format!("{name}.json"))
+        && ["no_validation", "no_dot_terragrunt_stack"]
+            .iter()
+            .all(|name| block.attribute(name).is_none())
+    {
+        invalid_value::expected(attribute.span(), "source", &format!("a directory with `{name}`"))
+    } else {
+        return;
+    };
+    if !is_template(block.path(), files) {
+        // A computed path can depend on where the repository starts.
+        let severity = Severity::error_if(
+            attribute.node.literal().is_some() && has_certain_root(block.path(), files),
+        );
+        checker.report(attribute, diagnostic.at_most(severity));
+    }
+}
+
+/// Compares the values of a block with those that the `copied` configuration reads.
+fn check_values<'a>(checker: &mut Checker<'a>, block: Item<'a>, copied: &Path) {
+    let attribute = block.attribute("values");
+    let given = attribute.map_or(Type::object([]), |attribute| checker.type_of(attribute));
+    let has_own_values = attribute.is_none()
+        && checker.files.file(parent(copied), "terragrunt.values.hcl").is_some();
+    // An included part can replace what reads a value.
+    if given.fields().is_none() || has_own_values || !block.select("autoinclude").is_empty() {
+        return;
+    }
+    let read = ReadValues::of(copied, checker.files);
+    let mut missing: Vec<&str> = read
+        .required
+        .iter()
+        .map(String::as_str)
+        .filter(|name| given.field(name).is_none())
+        .collect();
+    let mut found: Vec<Diagnostic> = Vec::new();
+    // Other files can read values too, so only a typo is reported.
+    for (key, _) in attribute.and_then(|attribute| attribute.node.entries()).unwrap_or_default() {
+        let unset = read.all.iter().map(String::as_str).filter(|name| given.field(name).is_none());
+        if !read.all.contains(&*key.text)
+            && let Some(similar) = checker.searches.similar_name(&key.text, unset)
+        {
+            let unknown = unknown_argument::of_stack(key.span, &key.text, similar);
+            found.push(unknown.at_most(Severity::error_if(missing.contains(&similar))));
+            missing.retain(|name| *name != similar);
+        }
+    }
+    if !missing.is_empty() {
+        let span = attribute.map_or(block.span(), |attribute| attribute.key().span);
+        found.push(missing_argument::missing(span, "value", &missing));
+    }
+    checker.report_in(block.file, found);
+}

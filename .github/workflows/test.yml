@@ -18,7 +18,10 @@ jobs:
   linux:
     runs-on: ubuntu-24.04
     # `.ci/run` installs packages of Debian.
-    container: rust:1.95.0-bookworm
+    container:
+      image: rust:1.95.0-bookworm
+      # The long tests write 390 MB to /dev/shm, which has 64 MB by default.
+      options: --shm-size=1g
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5

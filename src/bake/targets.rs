@@ -41,7 +41,7 @@ pub(super) fn check<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
     }
 }
 
-/// Reports the cycles of `inherits`, which Bake breaks at a place that depends on the requested target.
+/// Reports the cycles of `inherits`, which Bake accepts.
 pub(super) fn check_inheritance(checker: &mut Checker<'_>) {
     let mut parents = vec![Vec::new(); checker.names.definitions.len()];
     for (id, own) in parents.iter_mut().enumerate() {

@@ -2,6 +2,7 @@
 //! part of its Terraform module.
 
 use super::checks::{Dependencies, unchecked_inputs};
+use super::components::copied_configurations;
 use super::readers::Reads;
 use super::{Readers, TERRAGRUNT, Unit};
 use crate::analysis::editor::Editor;
@@ -49,6 +50,7 @@ impl Analyzer for Terragrunt {
         let own = parent(unit);
         let mut all: Vec<_> =
             files.get::<Reads>(own).known.iter().map(|read| read.file.clone()).collect();
+        all.extend(copied_configurations(unit, files).into_iter().flatten());
         let dependencies = files.get::<Dependencies>(own);
         for directory in
             dependencies.all.iter().map(|dependency| &*dependency.directory).chain([own])
@@ -78,6 +80,10 @@ impl Analyzer for Terragrunt {
 
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
         let mut report = TableAnalyzer.check(unit, files);
+        if copied_configurations(unit, files).contains(&None) {
+            let reason = "a source of the stack is not in the repository";
+            report.omissions.add(OmissionKind::ModuleCall, reason, None);
+        }
         if files.get::<Unit>(parent(unit)).is_configured_by(unit) {
             attach_broken_lock_file(parent(unit), files, &mut report);
             if let Some(reason) = unchecked_inputs(unit, files) {

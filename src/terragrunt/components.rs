@@ -5,6 +5,7 @@ use super::texts::{certain_text, tree_of};
 use crate::db::{Files, ParsedFile, parent};
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::{keys, unwrapped};
+use foldhash::HashSet;
 use hcl_edit::expr::{
     BinaryOp, Conditional, Expression, ForExpr, FuncCall, Traversal, TraversalOperator,
 };
@@ -14,9 +15,6 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 const VALUES: &str = "values";
-
-/// Maximum depth of nested stacks that values are followed through.
-const MAX_DEPTH: usize = 4;
 
 /// A `unit` or a `stack` block.
 #[derive(Clone, Copy)]
@@ -59,11 +57,19 @@ impl<'a> Component<'a> {
         )
     }
 
-    /// Returns a directory that is at or next to the place of its copy.
+    /// Returns the directory of its copy, or a sibling of it if the path is not known.
     pub(super) fn destination(self, files: Files<'_>) -> PathBuf {
         let path = self.text("path", files).unwrap_or_else(|| "unit".to_owned());
         parent(self.stack).join(".terragrunt-stack").join(path)
     }
+}
+
+/// Returns the local configuration that each block of a stack copies, if it has one. Empty unless `path` is a stack.
+pub(super) fn copied_configurations(path: &Path, files: Files<'_>) -> Vec<Option<PathBuf>> {
+    let file = files.get::<ParsedFile>(path);
+    let document = file.document().filter(|_| path.ends_with(STACK_FILE));
+    let all = document.into_iter().flat_map(|document| Component::all(path, document));
+    all.map(|component| component.configuration(files)).collect()
 }
 
 /// The names after `values.` in a configuration or a stack.
@@ -78,28 +84,30 @@ pub(super) struct ReadValues {
 
 impl ReadValues {
     pub(super) fn of(path: &Path, files: Files<'_>) -> Self {
-        Self::through_stacks(path, MAX_DEPTH, files)
+        Self::through_stacks(path, &mut HashSet::default(), files)
     }
 
-    fn through_stacks(path: &Path, depth: usize, files: Files<'_>) -> Self {
+    /// Each file is only read once, since stacks can name each other.
+    fn through_stacks(path: &Path, seen: &mut HashSet<PathBuf>, files: Files<'_>) -> Self {
         let mut read = Self::default();
         let file = files.get::<ParsedFile>(path);
         let Some(document) = file.document() else { return read };
         let may_read = |item: &Node<'_>| item.text(item.extent()).contains(VALUES);
         let mut left: Vec<_> = document.top_level().iter().filter(may_read).collect();
         while let Some(item) = left.pop() {
-            // This is evaluated in the copy, which has other values.
+            // An `autoinclude` is evaluated in the copy, which has other values.
             if item.is_block() && !item.is("autoinclude") {
                 left.extend(item.items().iter().filter(may_read));
             } else if let Some(tree) = tree_of(item).filter(|_| !item.is_block()) {
                 read.visit_expr(tree.expression());
             }
         }
-        for component in Component::all(path, document).filter(|_| depth > 0) {
+        for component in Component::all(path, document) {
             if let Some(added) = component.block.attribute(VALUES).and_then(keys_besides_all_values)
                 && let Some(copied) = component.configuration(files)
+                && seen.insert(copied.clone())
             {
-                let inner = Self::through_stacks(&copied, depth - 1, files);
+                let inner = Self::through_stacks(&copied, seen, files);
                 let is_certain = ["enabled", "autoinclude"]
                     .iter()
                     .all(|name| component.block.items().find(name).is_none());

@@ -22,7 +22,7 @@ pub(super) const READ_CONFIG: &str = "read_terragrunt_config";
 pub(super) struct Reads {
     pub(super) known: Vec<Read>,
     vague: Vec<VagueRead>,
-    /// The files that the units read which the stack generates. Not all of their readers are known.
+    /// The files that the generated units of the stack read. Not all of their readers are known.
     of_generated_units: Vec<PathBuf>,
 }
 
@@ -125,7 +125,7 @@ impl Derived for Reads {
 /// Returns the configurations of the units that a stack generates, as far as they are in the repository.
 fn generated_configs(stack: &Path, files: Files<'_>) -> Vec<Evaluated> {
     let parsed = files.get::<ParsedFile>(stack);
-    // By convention, all units include this, also those with a remote source.
+    // By convention, every unit includes it, even one with a remote source.
     let root =
         files.ancestors(parent(stack)).find_map(|directory| files.file(directory, "root.hcl"));
     let mut all = Vec::new();

@@ -1,6 +1,8 @@
 //! Tests of custom lints, also of those in the manual.
 
 use crate::program::TestDir;
+use crate::server::client::Client;
+use serde_json::json;
 
 const MANUAL: &str = include_str!("../../docs/custom-lints.md");
 const CONFIG: &str = "custom-lints = [\"team.lint.hcl\"]\n";
@@ -187,4 +189,17 @@ fn mistakes_in_a_lint_are_errors_of_the_configuration() {
     dir.rf(&["lint"]).status(2).err_holds(&["has a lint or a group with this name"]);
     std::fs::remove_file(dir.path("team.lint.hcl")).unwrap();
     dir.rf(&["lint"]).status(2).err_holds(&["team.lint.hcl", "--> rf-lint.toml:1"]);
+}
+
+#[test]
+fn editor_shows_a_custom_lint_until_a_change_to_it_is_saved() {
+    let lint = "lint \"own\" {\nblocks = [\"b\"]\ncondition = false\nmessage = \"no\"\n}\n";
+    let mut client = Client::new(&[("rf-lint.toml", CONFIG), ("team.lint.hcl", lint)]);
+    client.open("a.hcl", "b {}\n");
+    assert_eq!(client.lints("a.hcl"), ["own"]);
+    client.open_file("team.lint.hcl");
+    client.dir.write("team.lint.hcl", lint.replace("false", "true"));
+    let saved = json!({"changes": [{"uri": client.uri("team.lint.hcl"), "type": 2}]});
+    client.notify("workspace/didChangeWatchedFiles", saved);
+    assert_eq!(client.lints("a.hcl"), [""; 0]);
 }

@@ -338,3 +338,21 @@ fn the_lint_hooks_run_for_data_files() {
         assert!(!pattern.is_match("nginx.conf"));
     }
 }
+
+#[test]
+fn values_of_a_stack_are_checked_when_its_unit_changes_or_listed_as_not_checked() {
+    let stack =
+        |source: &str| format!("unit \"a\" {{\n  source = \"{source}\"\n  path = \"a\"\n}}\n");
+    let dir = TestDir::new(&[
+        ("unit/terragrunt.hcl", "inputs = { a = values.size }\n"),
+        ("live/terragrunt.stack.hcl", &stack("../unit")),
+        ("remote/terragrunt.stack.hcl", &stack("git::https://example.com/a.git")),
+    ]);
+    assert!(
+        dir.rf(&["lint", "--affected", "unit/terragrunt.hcl"]).status(1).out.contains("`size`")
+    );
+    for (path, is_listed) in [("live", false), ("remote", true)] {
+        let out = dir.rf(&["lint", "--format", "json", path]).out;
+        assert_eq!(out.contains("a source of the stack"), is_listed, "{out}");
+    }
+}

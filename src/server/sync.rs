@@ -18,8 +18,10 @@ use std::time::{Duration, Instant};
 const FREE_POLL: Duration = Duration::from_micros(500);
 
 /// Files other than those of the languages whose changes affect diagnostics.
-const OTHERS: [&str; 7] = [
+const OTHERS: [&str; 8] = [
     config::FILE_NAME,
+    // An extended configuration can have any name.
+    "*.toml",
     baseline::FILE_NAME,
     ".gitignore",
     ".ignore",

@@ -197,8 +197,9 @@ fn editor_shows_a_custom_lint_until_a_change_to_it_is_saved() {
     let mut client = Client::new(&[("rf-lint.toml", CONFIG), ("team.lint.hcl", lint)]);
     client.open("a.hcl", "b {}\n");
     assert_eq!(client.lints("a.hcl"), ["own"]);
-    client.open_file("team.lint.hcl");
-    client.dir.write("team.lint.hcl", lint.replace("false", "true"));
+    let changed = lint.replace("false", "true");
+    client.open("team.lint.hcl", &changed);
+    client.dir.write("team.lint.hcl", changed);
     let saved = json!({"changes": [{"uri": client.uri("team.lint.hcl"), "type": 2}]});
     client.notify("workspace/didChangeWatchedFiles", saved);
     assert_eq!(client.lints("a.hcl"), [""; 0]);

@@ -9,6 +9,10 @@
 //! The other public modules are parts of the engine. Their items keep working, but new abilities only
 //! appear in [`project`].
 
+#![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
+// Much of the engine is only used by the command line and the server.
+#![cfg_attr(target_family = "wasm", allow(dead_code, unused_imports))]
+
 // Lets code that is shared with integration tests refer to the crate by its name.
 #[cfg(test)]
 extern crate self as rf_lint;
@@ -24,6 +28,7 @@ mod manual {}
 mod analysis;
 mod bake;
 mod baseline;
+#[cfg(not(target_family = "wasm"))]
 pub mod cli;
 mod compat;
 pub mod config;
@@ -40,11 +45,14 @@ mod nomad;
 mod omission;
 mod packer;
 mod path;
+#[cfg(target_family = "wasm")]
+mod playground;
 pub mod project;
 mod providers;
 pub mod report;
 pub mod rootform;
 pub mod schema;
+#[cfg(not(target_family = "wasm"))]
 pub mod server;
 pub mod source;
 pub mod span;

@@ -1,5 +1,7 @@
 //! The `rf` program: runs the command line and returns its exit status.
 
+#![forbid(unsafe_code)]
+
 use std::process::ExitCode;
 
 /// The default allocator is slow for many small allocations in several threads.

@@ -30,6 +30,23 @@ impl Borrow<OsStr> for SharedPath {
     }
 }
 
+/// Returns the current directory, which is empty if it is not known. A browser has none, so its files are
+/// in a fixed one.
+pub(crate) fn current_directory() -> PathBuf {
+    if cfg!(target_family = "wasm") {
+        return PathBuf::from("/project");
+    }
+    std::env::current_dir().unwrap_or_default()
+}
+
+/// Returns `path` as an absolute path, which is empty if the [`current_directory`] is not known.
+pub(crate) fn in_current_directory(path: &Path) -> PathBuf {
+    if cfg!(target_family = "wasm") {
+        return absolute(&current_directory(), path);
+    }
+    std::path::absolute(path).unwrap_or_default()
+}
+
 /// Returns `path`, which is relative to the directory `current`, as an absolute path without `.`
 /// and `..`. Symlinks are not resolved.
 pub fn absolute(current: &Path, path: &Path) -> PathBuf {

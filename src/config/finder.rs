@@ -4,6 +4,7 @@
 
 use super::loaded::{Check, Loader};
 use super::{Config, ConfigError, FILE_NAME, Globs, LoadedConfig};
+use crate::path::current_directory;
 use crate::source::{Documents, ReadError, ReadErrorKind, Source, absolute};
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeMap;
@@ -60,7 +61,7 @@ impl ConfigFinder {
     ) -> Self {
         let mut finder = Self {
             // Without a current directory, only files with an absolute path have a configuration.
-            current: std::env::current_dir().unwrap_or_default(),
+            current: current_directory(),
             documents,
             fixed: None,
             check,

@@ -8,6 +8,7 @@ use crate::config::{Config, ConfigError, FILE_NAME, LoadedConfig};
 use crate::db::{Derived, Files};
 use crate::lint::{self, Declaration, Level, LevelError, Levels, LintSet, Selection, known_names};
 use crate::lints;
+use crate::path::in_current_directory;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -47,7 +48,7 @@ impl LintOverrides {
 
     /// Returns the settings of the file at `path`, whose configuration is `config`.
     fn settings(&self, config: &Config, custom: &[Arc<CustomLint>], path: &Path) -> Settings {
-        let path = std::path::absolute(path).unwrap_or_default();
+        let path = in_current_directory(path);
         let selected: Vec<_> =
             custom.iter().filter(|lint| self.selects_custom(lint.name)).collect();
         let mut levels =

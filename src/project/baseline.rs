@@ -131,7 +131,9 @@ impl Project {
             }
         }
         let found = self.map(&self.files, |file| {
-            file.diagnostics(self.is_on_disk()).map(|found| keys(file, &found)).unwrap_or_default()
+            file.diagnostics(self.has_whole_units())
+                .map(|found| keys(file, &found))
+                .unwrap_or_default()
         });
         // A syntax error stops some checks in the whole unit.
         let broken = self.files.iter().zip(&found).filter(|(_, found)| found.contains(&None));

@@ -45,7 +45,7 @@ impl Project {
 
     /// Returns the diagnostics of a file that are not in a baseline.
     pub(super) fn new_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
-        let mut found = file.diagnostics(self.is_on_disk())?;
+        let mut found = file.diagnostics(self.has_whole_units())?;
         self.baselines.hide(file, &mut found);
         found.diagnostics.extend(file.unformatted().map(|found| (Level::Deny, found.clone())));
         Some(found)
@@ -174,6 +174,10 @@ impl Project {
     /// Returns the dialects that contain requested files, with their directories.
     pub fn dialect_roots(&self) -> Vec<(PathBuf, Arc<Root>)> {
         crate::rootform::analyzer::dialects(self.workspace.files())
+    }
+
+    pub(super) fn has_whole_units(&self) -> bool {
+        self.workspace.storage != Storage::Excerpt
     }
 
     pub(super) fn is_on_disk(&self) -> bool {

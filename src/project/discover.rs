@@ -115,7 +115,15 @@ pub(super) fn is_skipped(path: &Path, config: &Config) -> bool {
 
 /// Returns the type of the file at `path`, if it has a language that the configuration selects.
 pub(super) fn selected_type(path: &Path, config: &Config) -> Option<FileType> {
-    let read = || Some(Source::read(path).ok()?.text);
+    selected_type_with(path, config, || Some(Source::read(path).ok()?.text))
+}
+
+/// Like [`selected_type`], for a file whose text `read` returns.
+pub(super) fn selected_type_with(
+    path: &Path,
+    config: &Config,
+    read: impl Fn() -> Option<String> + Copy,
+) -> Option<FileType> {
     let file_type = FileType::recognize(path).or_else(|| {
         let found = needs_content(path).then(|| FileType::HCL.with_text(read));
         found.filter(|found| *found != FileType::HCL)

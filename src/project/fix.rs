@@ -151,7 +151,7 @@ impl Project {
     fn next_round(&self, selected: Selected<'_>) -> Vec<Round> {
         let Selected { allowed, file: only, lint, is_migration } = selected;
         let next = |at: usize, file: &File| {
-            let found = file.diagnostics(self.is_on_disk())?;
+            let found = file.diagnostics(self.has_whole_units())?;
             let found = found.diagnostics.iter().map(|(_, diagnostic)| diagnostic);
             let found = found.filter(|found| lint.is_none_or(|lint| lint == found.lint));
             let text = file.text()?;

@@ -53,6 +53,40 @@ impl Project {
         Self::empty(&[], overrides.into()).with_texts(texts.into_iter().collect(), Storage::Memory)
     }
 
+    /// Opens texts as all that is in the current directory. The requested files are those that a search would find.
+    #[cfg(target_family = "wasm")]
+    pub(crate) fn in_directory(
+        texts: &[(PathBuf, &str)],
+        options: RunOptions,
+    ) -> Result<Self, Vec<ConfigError>> {
+        let mut project = Self::empty(&[], options);
+        project.workspace.storage = Storage::Memory;
+        let here = crate::path::current_directory();
+        project.walked = vec![(PathBuf::from("."), here.clone())];
+        for (path, text) in texts {
+            project.set_text(path, Some(text));
+        }
+        for (path, text) in texts {
+            let finder = &project.workspace.finder;
+            let absolute = finder.absolute(path);
+            let config = finder.for_file(path);
+            let is_hidden = path.iter().any(|name| name.as_encoded_bytes().starts_with(b"."));
+            let is_source = config.takes(config.for_globs(&absolute))
+                || discover::selected_type_with(path, &config, || Some((*text).to_owned()))
+                    .is_some();
+            if is_source && !is_hidden && !finder.excludes(&absolute) {
+                let entry = FileEntry { named: false, ..project.entry(path.clone()) };
+                project.add(entry, Purpose::Requested);
+            }
+        }
+        // A single file is usually an excerpt of a source root, and needs no manifest.
+        if project.files.len() > 1 {
+            project.workspace.named_directories = vec![here];
+        }
+        project.check_config()?;
+        Ok(project)
+    }
+
     /// Reads standard input as the text of the file at `path`. Without a path, the content determines
     /// the language.
     pub fn open_stdin(path: Option<&Path>, overrides: Overrides) -> Result<Stdin, OpenError> {

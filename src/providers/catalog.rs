@@ -105,7 +105,7 @@ pub(crate) struct Catalog {
 impl Derived for Catalog {
     /// `directory` is that of the configuration, which is empty for the defaults.
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let config = directory.is_absolute().then(|| files.config(&directory.join(FILE_NAME)));
+        let config = directory.has_root().then(|| files.config(&directory.join(FILE_NAME)));
         let settings = &config.unwrap_or_default().more;
         let default = Options::default();
         let options = files.option().unwrap_or(&default);

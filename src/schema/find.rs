@@ -12,6 +12,7 @@ use crate::config::Config;
 use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Semantics};
 use crate::messages::{invalid_schema, unresolved_schema};
+use crate::path::{current_directory, in_current_directory};
 use crate::source::raw_bytes::encode;
 use crate::source::{Documents, is_url};
 use crate::span::Span;
@@ -66,15 +67,15 @@ impl Schemas {
 
     /// Checks whether the file at `path` was loaded as a schema or imported by one.
     pub fn has_loaded(&self, path: &Path) -> bool {
-        let absolute = |path: &Path| std::path::absolute(path).unwrap_or_default();
-        let path = absolute(path);
+        let path = in_current_directory(path);
         let loaded = self.loaded.lock().unwrap_or_else(PoisonError::into_inner);
         loaded.iter().any(|((document, _), entry)| {
             let files = match entry.get() {
                 Some(Entry::Loaded { loaded, .. }) => &loaded.schema.files[..],
                 _ => &[],
             };
-            absolute(document) == path || files.iter().any(|file| absolute(&file.path) == path)
+            in_current_directory(document) == path
+                || files.iter().any(|file| in_current_directory(&file.path) == path)
         })
     }
 
@@ -223,7 +224,7 @@ impl Subject<'_> {
             .filter(|_| self.file_type.semantics() != Semantics::Rootform);
         let mut rules = Vec::new();
         if run.is_none() && !self.config.settings.schemas.is_empty() {
-            let path = std::path::absolute(self.path).unwrap_or_default();
+            let path = in_current_directory(self.path);
             rules.extend(self.config.schemas_for(&path).map(|path| shown(&path.value)));
         }
         let local = |path: PathBuf| match path.to_str() {
@@ -353,6 +354,5 @@ fn own_faults(loaded: &Loaded) -> Checked {
 
 /// Returns the absolute `path` as displayed: relative if it is inside of the current directory.
 fn shown(path: &Path) -> PathBuf {
-    let current = std::env::current_dir().unwrap_or_default();
-    path.strip_prefix(&current).map_or_else(|_| path.to_owned(), Path::to_owned)
+    path.strip_prefix(current_directory()).map_or_else(|_| path.to_owned(), Path::to_owned)
 }

@@ -2,6 +2,7 @@
 //! written yet.
 
 use super::{ReadError, Source, absolute};
+use crate::path::current_directory;
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, PoisonError, RwLock};
@@ -16,7 +17,7 @@ pub struct Documents {
 
 impl Default for Documents {
     fn default() -> Self {
-        Self { current: std::env::current_dir().unwrap_or_default(), texts: RwLock::default() }
+        Self { current: current_directory(), texts: RwLock::default() }
     }
 }
 

@@ -264,6 +264,8 @@ impl ReadError {
                 ReadErrorKind::Dangling
             }
             io::ErrorKind::NotFound | io::ErrorKind::NotADirectory => ReadErrorKind::NotFound,
+            // A browser has no disk.
+            io::ErrorKind::Unsupported if cfg!(target_family = "wasm") => ReadErrorKind::NotFound,
             io::ErrorKind::IsADirectory => ReadErrorKind::Directory,
             io::ErrorKind::PermissionDenied => ReadErrorKind::PermissionDenied,
             _ => ReadErrorKind::Io(error),

@@ -45,7 +45,7 @@ impl<'a> Component<'a> {
     }
 
     pub(super) fn local_source(self, files: Files<'_>) -> Option<String> {
-        let is_local = |source: &String| source.starts_with('.') || Path::new(source).is_absolute();
+        let is_local = |source: &String| source.starts_with('.') || Path::new(source).has_root();
         self.text("source", files).filter(|source| is_local(source) && !source.contains('?'))
     }
 

@@ -121,9 +121,8 @@ impl<'a> SourcePath<'a> {
             .trim_start_matches("git::")
             .trim_start_matches("file://");
         let first = source.split('/').next().unwrap_or_default();
-        let is_remote = !Path::new(source).is_absolute()
-            && !first.starts_with('.')
-            && first.contains([':', '.']);
+        let is_remote =
+            !Path::new(source).has_root() && !first.starts_with('.') && first.contains([':', '.']);
         if !is_remote {
             return Some(Self { is_remote, path: source });
         }

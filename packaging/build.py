@@ -18,12 +18,15 @@ import tempfile
 import tomllib
 from pathlib import Path
 
+from notices import notices
+
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent
 OUT = ROOT / "target/packages"
 CRATE = tomllib.loads((ROOT / "Cargo.toml").read_text())["package"]
 LICENSES = sorted(ROOT.glob("LICENSE-*"))
 DOCUMENTS = [HERE / "README.md", *LICENSES]
+NOTICES = HERE / "NOTICES.txt"
 
 # The targets of Rust, with the names that Node.js has for their system and processor.
 PLATFORMS = {
@@ -45,10 +48,12 @@ def run(name: str, *args: str | Path, static: bool = False) -> str:
     return done.stdout.decode()
 
 
-def pack_npm(program: Path, fields: dict[str, object]) -> None:
+def pack_npm(files: list[Path], fields: dict[str, object]) -> None:
     shared = {key: CRATE[key] for key in ("version", "description", "license", "keywords")}
+    if "repository" in CRATE:
+        shared["repository"] = {"type": "git", "url": f"git+{CRATE['repository']}.git"}
     with tempfile.TemporaryDirectory() as directory:
-        for path in [program, *DOCUMENTS]:
+        for path in files:
             shutil.copy(path, directory)
         Path(directory, "package.json").write_text(json.dumps(fields | shared, indent=2) + "\n")
         run("npm", "pack", "--loglevel=warn", "--pack-destination", OUT, directory)
@@ -59,6 +64,7 @@ def build_wheel(target: str, cargo_args: list[str]) -> None:
     # A wheel can only take licenses from the directory of its pyproject.toml.
     for path in LICENSES:
         shutil.copy(path, HERE)
+    NOTICES.write_bytes(notices(target).encode())
     # zig links against an old glibc, whatever this machine has.
     portable = ["--zig", "--compatibility", "manylinux2014"] if system == "linux" else []
     run("maturin", "build", "--out", OUT, *portable, *cargo_args, static=system == "win32")
@@ -69,10 +75,12 @@ def build_binary(target: str, cargo_args: list[str]) -> None:
     cargo_args = [*cargo_args, "--message-format=json-render-diagnostics"]
     messages = map(json.loads, run("cargo", "build", *cargo_args, static=system != "darwin").splitlines())
     (program,) = (Path(message["executable"]) for message in messages if message.get("executable"))
+    NOTICES.write_bytes(notices(target, has_glibc=system == "linux").encode())
+    files = [program, *DOCUMENTS, NOTICES]
     with tarfile.open(OUT / f"rf-{system}-{cpu}.tar.gz", "w:gz") as archive:
-        for path in [program, *DOCUMENTS]:
+        for path in files:
             archive.add(path, path.name, filter=owned_by_root)
-    pack_npm(program, {"name": f"rf-hcl-{system}-{cpu}", "os": [system], "cpu": [cpu], "preferUnplugged": True})
+    pack_npm(files, {"name": f"rf-hcl-{system}-{cpu}", "os": [system], "cpu": [cpu], "preferUnplugged": True})
 
 
 def owned_by_root(entry: tarfile.TarInfo) -> tarfile.TarInfo:
@@ -89,7 +97,7 @@ def build_common() -> None:
     if not platforms:
         sys.exit(f"error: {OUT} contains no npm package with the program; build `binary` first")
     launcher = {"bin": {"rf": "rf.js"}, "engines": {"node": ">=18"}, "optionalDependencies": platforms}
-    pack_npm(HERE / "npm/rf.js", {"name": "rf-hcl", **launcher})
+    pack_npm([HERE / "npm/rf.js", *DOCUMENTS], {"name": "rf-hcl", **launcher})
     (OUT / "source-hash.txt").write_text(run("bash", "./source-hash"), newline="\n")
     files = sorted(path for path in OUT.iterdir() if path.name != "SHA256SUMS")
     lines = (f"{hashlib.sha256(path.read_bytes()).hexdigest()}  {path.name}\n" for path in files)

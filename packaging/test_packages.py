@@ -4,6 +4,7 @@ import functools
 import http.server
 import json
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -98,6 +99,26 @@ def test_npm():
     for path in OUT.glob("*.tgz"):
         with tarfile.open(path) as package:
             assert "scripts" not in json.load(package.extractfile("package/package.json"))
+
+
+def test_packages_with_the_program_have_the_notices():
+    with zipfile.ZipFile(WHEEL) as wheel:
+        (name,) = (name for name in wheel.namelist() if name.endswith("/NOTICES.txt"))
+        texts = {WHEEL: wheel.read(name).decode()}
+    for path in {ARCHIVE, *OUT.glob("*.tgz")} - {LAUNCHER}:
+        with tarfile.open(path) as package:
+            (name,) = (name for name in package.getnames() if name.endswith("NOTICES.txt"))
+            texts[path] = package.extractfile(name).read().decode()
+    for path, text in texts.items():
+        for piece in ["\nhcl-edit ", "\nlibmimalloc-sys ", "Permission is hereby granted", "MPL-2.0", "cfn-lint"]:
+            assert piece in text, (path.name, piece)
+        assert "\nproptest " not in text
+        assert ("GNU C Library" in text) == (sys.platform == "linux" and path != WHEEL)
+
+
+def test_notices_name_all_built_in_providers():
+    names = [line.split()[0] for line in (ROOT / "src/providers/releases.txt").read_text().splitlines()]
+    assert set(names) <= set(re.findall(r"\w+", (ROOT / "src/NOTICES.txt").read_text()))
 
 
 def test_npm_launcher_names_the_missing_package():

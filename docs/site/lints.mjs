@@ -42,11 +42,19 @@ function badges({ level, group, fix, scope }) {
     ${fix && `<span class="fix">${fix} fix</span>`} <small>Languages: ${scope}</small></p>`;
 }
 
-/** @param {Lint} lint */
-export function lintPage(lint) {
+/**
+ * @param {Lint} lint
+ * @param {boolean} hasPlayground
+ */
+export function lintPage(lint, hasPlayground) {
   // Only the program knows the defaults of options.
   const options = rf("explain", lint.name).split("\n## Options\n")[1];
-  const text = lint.page.split("\n## Options\n")[0].replace("\n", `\n\n${badges(lint)}\n`);
+  let text = lint.page.split("\n## Options\n")[0].replace("\n", `\n\n${badges(lint)}\n`);
+  if (hasPlayground) {
+    // mdBook drops the query of a link in Markdown.
+    const link = `<a href="../../docs/playground.html?example=${lint.name}">Try it in the playground</a>`;
+    text = text.replace(/\n## Example\n.*?(?=\n## )/s, (section) => `${section}\n${link}\n`);
+  }
   return `${text}\n## Options\n${options}\n[All lints](../../docs/lints.md)\n`;
 }
 

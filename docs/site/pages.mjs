@@ -1,13 +1,24 @@
 // Writes the sources of the book to the given directory. Pages keep the paths that they have in the
 // repository, so that the same links work in both places.
 
-import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path/posix";
 import { lintList, lintPage, readLints } from "./lints.mjs";
+import { TITLES } from "./playground/examples.mjs";
 
 /** @type {Map<string, string>} */
 const pages = new Map();
 const lints = readLints();
+const hasPlayground = existsSync(join(process.argv[2], "playground"));
+
+/** @param {string} text */
+function playgroundPage(text) {
+  const place = /<!-- playground -->.*<!-- \/playground -->/s;
+  if (!hasPlayground) return text.replace(place, "**This site was built without the playground.**");
+  const options = Object.entries(TITLES).map(([name, title]) => `<option value="${name}">${title}</option>`);
+  const html = readFileSync("docs/site/playground/page.html", "utf8").replace("<!-- examples -->", options.join(""));
+  return `${text.replace(place, () => html)}\n[Licenses of the code and data in the playground](../playground/NOTICES.txt)\n`;
+}
 
 const summary = readFileSync("docs/site/SUMMARY.md", "utf8").replace(/\]\((.+)\)/g, (_, link) => {
   const path = join("docs/site", link);
@@ -17,11 +28,11 @@ const summary = readFileSync("docs/site/SUMMARY.md", "utf8").replace(/\]\((.+)\)
     text = text.replace(/<!-- lints -->.*/s, () => lintList(lints));
     entry += lints.map((lint) => `\n  - [${lint.name}](${lint.path})`).join("");
   }
-  pages.set(path, text);
+  pages.set(path, path === "docs/playground.md" ? playgroundPage(text) : text);
   return entry;
 });
 pages.set("SUMMARY.md", summary);
-for (const lint of lints) pages.set(lint.path, lintPage(lint));
+for (const lint of lints) pages.set(lint.path, lintPage(lint, hasPlayground));
 
 for (const name of readdirSync("docs", { recursive: true, encoding: "utf8" })) {
   if (name.endsWith(".md") && !name.startsWith("site/") && !pages.has(`docs/${name}`)) {

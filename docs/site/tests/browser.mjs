@@ -1,51 +1,13 @@
-// Uses the built site in headless Chromium, which is CHROMIUM or `chromium` on PATH.
+// Uses the pages of the built site in headless Chromium.
 
 import assert from "node:assert/strict";
-import { execSync } from "node:child_process";
-import { once } from "node:events";
 import { readFile, readdir } from "node:fs/promises";
-import { createServer } from "node:http";
 import { extname } from "node:path";
-import { after, test } from "node:test";
-import { chromium } from "playwright-core";
+import { ROOT, base } from "../chromium.mjs";
+import { visit } from "./support/visit.mjs";
 
-const ROOT = new URL("../../../", import.meta.url);
-const TYPES = { ".html": "text/html", ".css": "text/css", ".js": "text/javascript" };
 const LIST = "docs/lints.html";
 const total = (await readdir(new URL("lints", ROOT))).filter((name) => !extname(name)).length;
-
-const browser = await chromium.launch({
-  executablePath: process.env.CHROMIUM ?? execSync("command -v chromium", { encoding: "utf8" }).trim(),
-  args: ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"],
-});
-const server = createServer((request, response) => {
-  const path = new URL(request.url, base).pathname;
-  readFile(new URL(`target${path}`, ROOT)).then(
-    (body) => response.writeHead(200, { "content-type": TYPES[extname(path)] ?? "text/plain" }).end(body),
-    () => response.writeHead(404).end(),
-  );
-});
-await once(server.listen(0, "127.0.0.1").unref(), "listening");
-const base = `http://127.0.0.1:${server.address().port}/site/`;
-after(() => browser.close());
-
-/** Adds a test that also fails on errors in scripts, missing files and requests that leave the site. */
-function visit(name, path, check, options = {}) {
-  test(name, async () => {
-    const page = await browser.newPage(options);
-    const problems = [];
-    page.on("pageerror", (error) => problems.push(error.message));
-    page.on("response", (response) => response.ok() || problems.push(response.url()));
-    await page.route((url) => !url.href.startsWith(base), (route) => {
-      problems.push(route.request().url());
-      return route.abort();
-    });
-    await page.goto(base + path);
-    await check(page);
-    await page.close();
-    assert.deepEqual(problems, []);
-  });
-}
 
 const shown = (page) => page.locator("#lint-list a:visible").allTextContents();
 

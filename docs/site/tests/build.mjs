@@ -18,8 +18,18 @@ function buildWith(context, page, text) {
   }
   cpSync(join(ROOT, "docs"), join(copy, "docs"), { recursive: true, filter: (path) => !path.endsWith("node_modules") });
   writeFileSync(join(copy, "docs", page), text, { flag: "a" });
-  return { copy, ...spawnSync(join(copy, "docs/site/build"), { encoding: "utf8" }) };
+  const withoutRust = { ...process.env, RUSTC: "false" };
+  return { copy, ...spawnSync(join(copy, "docs/site/build"), { encoding: "utf8", env: withoutRust }) };
 }
+
+test("without the WebAssembly target, the site is built without the playground and says so", (context) => {
+  const { copy, status, stderr } = buildWith(context, "files.md", "");
+  assert.match(stderr, /without the playground, which needs the Rust target wasm32-unknown-unknown/);
+  assert.equal(status, 0);
+  const read = (path) => readFileSync(join(copy, "target/site", path), "utf8");
+  assert.match(read("docs/playground.html"), /This site was built without the playground/);
+  assert.doesNotMatch(read("lints/wrong_type/page.html"), /Try it in the playground/);
+});
 
 test("a page that is not listed fails the build", (context) => {
   const { status, stderr } = buildWith(context, "new.md", "# New\n");

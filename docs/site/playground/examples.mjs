@@ -1,0 +1,106 @@
+// The examples of the playground: the directories in `examples/`, and one for each lint.
+
+/** @import { Lint } from "../lints.mjs" */
+/** @import { Answer, File } from "./src/protocol.mjs" */
+import { readFileSync, readdirSync, statSync } from "node:fs";
+import { basename, dirname, join } from "node:path/posix";
+
+/** @typedef {(files: File[]) => Answer} Check */
+
+const CONFIG = "rf-lint.toml";
+const EMPTY_CONFIG = '[lints]\n# Levels are "allow", "warn" and "deny".\n# pedantic = "warn"\n';
+
+/** The titles of the directories in `examples/`, in the order of the menu. */
+export const TITLES = {
+  terraform: "Terraform and OpenTofu",
+  terragrunt: "Terragrunt",
+  nomad: "Nomad",
+  packer: "Packer",
+  bake: "Docker Bake",
+  rootform: "Rootform",
+  schema: "Any HCL, with a schema",
+  "custom-lints": "Custom lints",
+};
+
+/**
+ * Reads a file, or all files in a directory.
+ * @param {string} path
+ * @returns {File[]}
+ */
+function readFiles(path) {
+  if (statSync(path).isFile()) return [{ name: basename(path), text: readFileSync(path, "utf8") }];
+  const names = readdirSync(path, { recursive: true, encoding: "utf8" }).sort();
+  const isFile = (/** @type {string} */ name) => statSync(join(path, name)).isFile();
+  return names.filter(isFile).map((name) => ({ name, text: readFileSync(join(path, name), "utf8") }));
+}
+
+/**
+ * Returns the fixtures of a lint whose names start with `kind`, each with the schemas that it names.
+ * @param {Lint} lint
+ * @param {string} kind
+ * @returns {{name: string, files: File[]}[]}
+ */
+export function readFixtures(lint, kind) {
+  const folder = dirname(lint.path);
+  const entries = readdirSync(folder).sort();
+  const schemas = entries.filter((name) => /\.schema\.hcl(\.json)?$/.test(name));
+  return entries.filter((name) => name.startsWith(kind) && !name.endsWith(".expect")).map((name) => {
+    const files = readFiles(join(folder, name));
+    // The loop also visits the schemas that it adds, which can import others.
+    for (const { text } of files) {
+      const named = schemas.filter((schema) => text.includes(schema) && files.every((file) => file.name !== schema));
+      files.push(...named.flatMap((schema) => readFiles(join(folder, schema))));
+    }
+    return { name, files };
+  });
+}
+
+/**
+ * Returns the files with a configuration at the end, in which the lint is enabled.
+ * @param {File[]} files
+ * @param {Lint} [lint]
+ * @returns {File[]}
+ */
+export function withConfig(files, lint) {
+  let text = files.find(({ name }) => name === CONFIG)?.text ?? EMPTY_CONFIG;
+  if (lint?.level === "allow" && !text.includes(`${lint.name} =`)) {
+    const table = `[lints]\n${lint.name} = "warn"\n`;
+    text = text.includes("[lints]\n") ? text.replace("[lints]\n", table) : `${text}\n${table}`;
+  }
+  return [...files.filter(({ name }) => name !== CONFIG), { name: CONFIG, text }];
+}
+
+/**
+ * Returns files of which the lint reports the first, with the fewest other problems and the least text.
+ * The code on its page can be an excerpt, so it is tried in the place of each file of the fixtures.
+ * @param {Lint} lint
+ * @param {Check} check
+ */
+function exampleOf(lint, check) {
+  const code = lint.page.split("\n## Example\n")[1].split("\n## ")[0].match(/^```\w+\n(.*?)^```/ms)?.[1];
+  const candidates = readFixtures(lint, "bad").flatMap(({ files }) =>
+    files.flatMap((first) => {
+      const others = files.filter((file) => file !== first);
+      return [code ?? first.text, first.text].map((text) => withConfig([{ ...first, text }, ...others], lint));
+    }),
+  );
+  const rated = candidates.flatMap((files) => {
+    const { problems } = check(files);
+    if (!problems.some((problem) => problem.lint === lint.name && problem.file === files[0].name)) return [];
+    const unrelated = problems.filter((problem) => problem.lint !== lint.name).length;
+    return [{ files, unrelated, isJson: Number(files[0].name.endsWith(".json")), length: JSON.stringify(files).length }];
+  });
+  if (rated.length === 0) throw new Error(`no fixture of ${lint.name} is reported in the playground`);
+  return rated.sort((a, b) => a.unrelated - b.unrelated || a.isJson - b.isJson || a.length - b.length)[0].files;
+}
+
+/**
+ * Returns the files of all examples by their names.
+ * @param {Lint[]} lints
+ * @param {Check} check
+ * @returns {Record<string, File[]>}
+ */
+export function readExamples(lints, check) {
+  const inMenu = Object.keys(TITLES).map((name) => [name, withConfig(readFiles(`docs/site/playground/examples/${name}`))]);
+  return Object.fromEntries([...inMenu, ...lints.map((lint) => [lint.name, exampleOf(lint, check)])]);
+}

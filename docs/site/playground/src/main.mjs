@@ -1,0 +1,171 @@
+// Connects the editor, the engine and the controls of the playground.
+
+/** @import { Action, Answer } from "./protocol.mjs" */
+/** @import { Handlers } from "./results.mjs" */
+import { Client } from "./client.mjs";
+import { part } from "./dom.mjs";
+import { Editor } from "./editor.mjs";
+import { goToExample, isNewAnchor, readLocation, remember, share } from "./location.mjs";
+import { showDiff, showProblems, toDiagnostic } from "./results.mjs";
+import { Tabs } from "./tabs.mjs";
+
+/** Browsers limit how often a page can change its history. */
+const REMEMBER_DELAY_MS = 400;
+
+const root = part("root", HTMLElement);
+const exampleMenu = part("example", HTMLSelectElement);
+const client = new Client();
+const editor = new Editor(part("editor", HTMLElement), onChange);
+const tabs = new Tabs(editor, show);
+
+/** Counts the changes of the files. */
+let revision = 0;
+/** @type {{revision: number, answer: Answer} | undefined} */
+let lastCheck;
+let isChecking = false;
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let rememberTimer;
+
+/** @type {Handlers} */
+const handlers = {
+  goTo({ file, from }) {
+    if (!editor.names.includes(file)) return;
+    show(file);
+    editor.focus(from);
+  },
+  fix(problem) {
+    const index = currentAnswer()?.problems.indexOf(problem) ?? -1;
+    if (index < 0) return;
+    handlers.goTo(problem);
+    apply({ kind: "fix", problem: index }, "This fix changes nothing.");
+  },
+};
+
+/** Returns the result of the last check, unless the files have changed since. */
+const currentAnswer = () => (lastCheck?.revision === revision ? lastCheck.answer : undefined);
+
+/** @param {string} message */
+function tell(message) {
+  part("message", HTMLElement).textContent = message;
+}
+
+/** @param {string} name */
+function show(name) {
+  editor.show(name);
+  render();
+}
+
+function render() {
+  tabs.render(lastCheck?.answer.problems ?? []);
+  const answer = currentAnswer();
+  if (!answer) return;
+  const inShownFile = answer.problems.filter(({ file }) => file === editor.shownName);
+  editor.underline(inShownFile.map((problem) => toDiagnostic(problem, handlers)));
+  showDiff(answer.sources.find(({ name }) => name === editor.shownName));
+}
+
+function onChange() {
+  tell("");
+  exampleMenu.value = "";
+  clearTimeout(rememberTimer);
+  rememberTimer = setTimeout(rememberNow, REMEMBER_DELAY_MS);
+  check();
+}
+
+function rememberNow() {
+  if (rememberTimer !== undefined) remember(editor.files);
+  cancelRemembering();
+}
+
+function cancelRemembering() {
+  clearTimeout(rememberTimer);
+  rememberTimer = undefined;
+}
+
+/**
+ * Returns the answer for the current files, or nothing if the engine has failed.
+ * @param {Action} action
+ */
+async function ask(action) {
+  try {
+    return await client.ask({ files: editor.files, action });
+  } catch (error) {
+    const reason = /** @type {Error} */ (error).message;
+    tell(`The engine has stopped: ${reason}. Your files are kept, and it restarts with your next change.`);
+    return undefined;
+  }
+}
+
+/** Checks the files after a change. Changes during a check lead to one more. */
+async function check() {
+  revision += 1;
+  render();
+  if (isChecking) return;
+  isChecking = true;
+  root.ariaBusy = "true";
+  let checked;
+  let answer;
+  while (checked !== revision) {
+    checked = revision;
+    answer = await ask({ kind: "check" });
+  }
+  isChecking = false;
+  root.ariaBusy = "false";
+  const failure = { changes: [], problems: [], sources: [], omissions: ["all files: the engine has stopped"] };
+  lastCheck = { revision, answer: answer ?? failure };
+  showProblems(lastCheck.answer, handlers);
+  render();
+}
+
+/**
+ * @param {Action} action
+ * @param {string} ifUnchanged The message if the action changes nothing.
+ */
+async function apply(action, ifUnchanged) {
+  const before = revision;
+  const answer = await ask(action);
+  if (!answer) return;
+  if (revision !== before) return tell("The files have changed in the meantime. Try again.");
+  for (const file of answer.changes) editor.setText(file);
+  if (answer.changes.length === 0) tell(ifUnchanged);
+}
+
+async function open() {
+  cancelRemembering();
+  const { files, example, error } = await readLocation();
+  editor.open(files);
+  root.hidden = false;
+  exampleMenu.value = example ?? "";
+  // The examples of lints are not in the menu.
+  exampleMenu.value ||= "";
+  tell(error ?? "");
+  check();
+}
+
+async function copyLink() {
+  try {
+    rememberNow();
+    const link = await share(editor.files);
+    const isCopied = await navigator.clipboard?.writeText(link).then(() => true, () => false);
+    tell(isCopied ? "The link is copied. It contains all files." : "The link is in the address bar.");
+  } catch (error) {
+    tell(/** @type {Error} */ (error).message);
+  }
+}
+
+exampleMenu.onchange = () => {
+  rememberNow();
+  goToExample(exampleMenu.value);
+  open();
+};
+part("format", HTMLButtonElement).onclick = () => apply({ kind: "format" }, "There is nothing to format.");
+part("fix-all", HTMLButtonElement).onclick = () => {
+  const isUnsafe = part("unsafe", HTMLInputElement).checked;
+  apply({ kind: "fix-all", isUnsafe }, `There are no ${isUnsafe ? "" : "safe "}fixes.`);
+};
+part("share", HTMLButtonElement).onclick = copyLink;
+// mdBook uses letters and arrows as shortcuts.
+root.addEventListener("keydown", (event) => event.stopPropagation());
+addEventListener("popstate", () => (isNewAnchor() ? remember(editor.files) : open()));
+addEventListener("beforeunload", rememberNow);
+open();

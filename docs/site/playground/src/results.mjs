@@ -1,0 +1,114 @@
+// Shows the problems and the canonical form.
+
+/** @import { Answer, Problem, Source } from "./protocol.mjs" */
+/** @import { Diagnostic } from "@codemirror/lint" */
+import { element, part, withCode } from "./dom.mjs";
+
+/** Longer lists make typing slow. */
+const MAX_LISTED_PROBLEMS = 200;
+const MAX_DIFF_LINES = 2000;
+
+/**
+ * @typedef {object} Handlers
+ * @property {(problem: Problem) => void} goTo
+ * @property {(problem: Problem) => void} fix
+ */
+
+/** @param {NonNullable<Problem["fix"]>} fix */
+const fixLabel = ({ title, isUnsafe }) => `${isUnsafe ? "Unsafe fix" : "Fix"}: ${title}`;
+
+/**
+ * @param {number} count
+ * @param {string} noun
+ */
+const counted = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
+
+/**
+ * @param {Problem} problem
+ * @param {Handlers} handlers
+ * @returns {Diagnostic}
+ */
+export function toDiagnostic(problem, handlers) {
+  const { from, to, level, lint, message, fix } = problem;
+  return {
+    from,
+    to,
+    severity: level,
+    source: lint ?? undefined,
+    message,
+    renderMessage: () => element("span", {}, ...withCode(message)),
+    actions: fix ? [{ name: fixLabel(fix), apply: () => handlers.fix(problem) }] : [],
+  };
+}
+
+/**
+ * @param {Answer} answer
+ * @param {Handlers} handlers
+ */
+export function showProblems({ problems, sources, omissions }, handlers) {
+  const summary = summarize(problems, sources.length);
+  const status = part("summary", HTMLElement);
+  // Screen readers repeat a status whenever it is set.
+  if (status.textContent !== summary) status.textContent = summary;
+
+  const items = problems.slice(0, MAX_LISTED_PROBLEMS).map((problem) => problemItem(problem, handlers));
+  const notes = omissions.map((omission) => `Not checked: ${omission}`);
+  if (problems.length > items.length) notes.unshift(`Only the first ${items.length} problems are listed.`);
+  const noteItems = notes.map((note) => element("li", { className: "note" }, ...withCode(note)));
+  part("problems", HTMLElement).replaceChildren(...items, ...noteItems);
+}
+
+/**
+ * @param {Problem[]} problems
+ * @param {number} files
+ */
+function summarize(problems, files) {
+  const checked = `Checked ${counted(files, "file")}`;
+  if (problems.length === 0) return files === 0 ? checked : `${checked}: no problems found`;
+  const errors = problems.filter(({ level }) => level === "error").length;
+  return `${checked}: ${counted(errors, "error")}, ${counted(problems.length - errors, "warning")}`;
+}
+
+/**
+ * @param {Problem} problem
+ * @param {Handlers} handlers
+ */
+function problemItem(problem, handlers) {
+  const { file, line, level, lint, hasPage, message, help, fix } = problem;
+  const page = `../lints/${lint?.replaceAll("-", "_")}/page.html`;
+  const heading = element(
+    "p",
+    { className: "heading" },
+    element("strong", {}, level),
+    element("button", { className: "place", onclick: () => handlers.goTo(problem) }, `${file}:${line}`),
+    hasPage ? element("a", { href: page, target: "_blank" }, lint ?? "") : (lint ?? ""),
+  );
+  const item = element("li", { className: `level-${level}` }, heading, element("p", {}, ...withCode(message)));
+  if (help) item.append(element("p", { className: "note" }, ...withCode(`help: ${help}`)));
+  if (fix) item.append(element("button", { onclick: () => handlers.fix(problem) }, ...withCode(fixLabel(fix))));
+  return item;
+}
+
+/** @param {Source | undefined} source The shown file, if it was checked. */
+export function showDiff(source) {
+  const lines = source?.diff ? source.diff.replace(/\n$/, "").split("\n") : [];
+  const rows = lines.slice(0, MAX_DIFF_LINES).map((line) => {
+    const tag = line.startsWith("+") ? "ins" : line.startsWith("-") ? "del" : "span";
+    return element(tag, {}, line);
+  });
+  const diff = part("diff", HTMLElement);
+  diff.replaceChildren(...rows);
+  diff.hidden = rows.length === 0;
+  part("diff-note", HTMLElement).textContent = diffNote(source, lines.length);
+}
+
+/**
+ * @param {Source | undefined} source
+ * @param {number} lines
+ */
+function diffNote(source, lines) {
+  if (!source) return "This file is not formatted or checked as HCL.";
+  if (source.diff === null) return "This file cannot be formatted.";
+  if (lines === 0) return "This file is formatted.";
+  return lines > MAX_DIFF_LINES ? `The first ${MAX_DIFF_LINES} lines of the changes:` : "Format would change this:";
+}

@@ -1,0 +1,127 @@
+// Compares the WebAssembly build of the playground with the program.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { gzipSync } from "node:zlib";
+import { readLints } from "../lints.mjs";
+import { TITLES, readFixtures, withConfig } from "../playground/examples.mjs";
+import { startEngine } from "../playground/src/engine.mjs";
+import { fromFragment, toFragment } from "../playground/src/link.mjs";
+
+process.chdir(fileURLToPath(new URL("../../../", import.meta.url)));
+const BUILT = "target/site/playground";
+const code = readFileSync(join(BUILT, "engine.wasm"));
+const examples = JSON.parse(readFileSync(join(BUILT, "examples.json"), "utf8"));
+const engine = await startEngine(code);
+const lints = readLints();
+const check = (files) => engine({ files, action: { kind: "check" } });
+
+/** Runs the program on the files. Returns its output and the files that it has changed. */
+function runProgram(files, ...args) {
+  const root = mkdtempSync(join(tmpdir(), "rf-engine-"));
+  mkdirSync(join(root, ".git"));
+  for (const { name, text } of files) {
+    mkdirSync(dirname(join(root, name)), { recursive: true });
+    writeFileSync(join(root, name), text);
+  }
+  const paths = check(files).sources.length > 1 ? ["."] : [];
+  const { stdout } = spawnSync(process.env.RF ?? "rf", [...args, ...paths], { cwd: root, encoding: "utf8", maxBuffer: Infinity });
+  const after = files.map(({ name }) => ({ name, text: readFileSync(join(root, name), "utf8") }));
+  rmSync(root, { recursive: true });
+  return { stdout, changes: after.filter(({ text }, index) => text !== files[index].text) };
+}
+
+function problemsOfProgram(files) {
+  const { diagnostics } = JSON.parse(runProgram(files, "lint", "--format", "json").stdout);
+  return diagnostics.map(({ path, span, level, lint, message, help, fix }) => {
+    const bytes = Buffer.from(files.find(({ name }) => name === path).text);
+    const [from, to] = [span.start, span.end].map(({ offset }) => bytes.subarray(0, offset).toString().length);
+    const quickFix = fix && { title: fix.message, isUnsafe: fix.safety === "unsafe" };
+    return { file: path, from, to, line: span.start.line, level, lint, message, help, fix: quickFix };
+  });
+}
+
+function assertSameAsProgram(name, files) {
+  const sorted = (items) => items.map((item) => JSON.stringify(item)).sort();
+  const problems = check(files).problems.map((problem) => ({ ...problem, hasPage: undefined }));
+  assert.deepEqual(sorted(problems), sorted(problemsOfProgram(files)), name);
+  for (const [action, ...args] of [
+    [{ kind: "format" }, "fmt"],
+    [{ kind: "fix-all", isUnsafe: true }, "lint", "--fix", "--unsafe-fixes"],
+  ]) {
+    assert.deepEqual(sorted(engine({ files, action }).changes), sorted(runProgram(files, ...args).changes), name);
+  }
+}
+
+test("the fixtures of all lints have the diagnostics, fixes and format of the program", (context) => {
+  const differences = [];
+  let count = 0;
+  for (const lint of lints) {
+    for (const { name, files } of [...readFixtures(lint, "bad"), ...readFixtures(lint, "good")]) {
+      count += 1;
+      try {
+        assertSameAsProgram(undefined, withConfig(files, lint));
+      } catch (error) {
+        differences.push(`${lint.name}/${name}: ${error.message}`);
+      }
+    }
+  }
+  context.diagnostic(`compared ${count} fixtures`);
+  assert.ok(differences.length === 0, differences.join("\n"));
+});
+
+test("the examples of the menu have errors, and the results of the program", () => {
+  for (const name of Object.keys(TITLES)) {
+    assertSameAsProgram(name, examples[name]);
+    assert.ok(check(examples[name]).problems.some(({ lint, level }) => lint && level === "error"), name);
+  }
+});
+
+test("the example of each lint shows that lint in its first file, and can be shared", async () => {
+  for (const { name } of lints) {
+    const files = examples[name];
+    assert.ok(check(files).problems.some(({ lint, file }) => lint === name && file === files[0].name), name);
+    assert.deepEqual(await fromFragment(await toFragment(files)), files);
+  }
+});
+
+test("positions are right after a byte order mark, wide characters and CRLF", () => {
+  const text = '\uFEFF# é\r\noutput "a" {\r\n  value = ["😀語", var.missing]\r\n}\r\n';
+  const files = [{ name: "main.tf", text }];
+  assertSameAsProgram("wide", files);
+  const { from, to, line } = check(files).problems.find(({ lint }) => lint === "unknown-symbol");
+  assert.deepEqual([text.slice(from, to), line], ["var.missing", 3]);
+});
+
+test("an error in the configuration is a problem of that file, and nothing else is checked", () => {
+  const text = '[lints]\nwrong-typ = "allow"\n';
+  const { problems, sources, omissions } = check([{ name: "a.hcl", text: "a =" }, { name: "rf-lint.toml", text }]);
+  assert.deepEqual(problems.map(({ file, from, to }) => [file, text.slice(from, to)]), [["rf-lint.toml", "wrong-typ"]]);
+  assert.deepEqual([sources, omissions], [[], ["all files: the configuration has errors"]]);
+});
+
+test("deep nesting does not overflow the stack", () => {
+  for (const depth of [50, 100, 250, 1000, 100_000]) {
+    for (const [open, close] of [["[", "]"], ["upper(", ")"], ['"${', '}"'], ["{ a = ", " }"]]) {
+      const text = `output "a" {\n  value = ${open.repeat(depth)}var.missing${close.repeat(depth)}\n}\n`;
+      assertSameAsProgram(`${depth} times ${open}`, [{ name: "main.tf", text }]);
+    }
+  }
+});
+
+test("a panic becomes an error with its message", async () => {
+  const doomed = await startEngine(code);
+  assert.throws(() => doomed({ files: [], action: { kind: "unknown" } }), /panicked at .*unknown variant/s);
+});
+
+test("the download has at most 6 MB, even with the data of the providers", (context) => {
+  const sizes = readdirSync(BUILT).map((name) => gzipSync(readFileSync(join(BUILT, name))).length);
+  const total = sizes.reduce((sum, size) => sum + size);
+  context.diagnostic(`${total} bytes with gzip`);
+  assert.ok(total <= 6_000_000);
+});

@@ -1,0 +1,193 @@
+// Uses the playground in headless Chromium.
+
+import assert from "node:assert/strict";
+import { deflateRawSync } from "node:zlib";
+import { base } from "../chromium.mjs";
+import { visit } from "./support/visit.mjs";
+
+const PAGE = "docs/playground.html";
+const linkTo = (content) => `${PAGE}#files=${deflateRawSync(JSON.stringify(content)).toString("base64url")}`;
+const withMain = (text) => linkTo([{ name: "main.tf", text }]);
+
+const button = (page, name) => page.locator("main").getByRole("button", { name });
+const editor = (page) => page.getByRole("textbox", { name: /^Text of/ });
+const shownText = async (page) => (await page.locator(".cm-line").allTextContents()).join("\n");
+const tabNames = async (page) => (await page.getByRole("tab").allTextContents()).map((tab) => tab.split(" ")[0]);
+const expectStatus = (page, text) => page.locator("[aria-busy=false]").getByRole("status").getByText(text).waitFor();
+const expectMessage = (page, text) => page.getByRole("alert").getByText(text).waitFor();
+
+async function typeAtEnd(page, text) {
+  await editor(page).press("Control+End");
+  await page.keyboard.type(text);
+}
+
+visit("a typed mistake is underlined and fixed, and the file is formatted", withMain(""), async (page) => {
+  await expectStatus(page, "no problems found");
+  await typeAtEnd(page, 'variable "region" { type = string }\noutput "where" {\nvalue=var.regoin');
+  await page.locator(".cm-lintRange-error", { hasText: "regoin" }).waitFor();
+  await button(page, "Unsafe fix: did you mean region?").click();
+  await expectStatus(page, "no problems found");
+  assert.deepEqual(await page.locator("ins").allTextContents(), ["+  value = var.region"]);
+
+  await button(page, "Format").click();
+  await page.getByText("This file is formatted.").waitFor();
+  assert.equal(await shownText(page), 'variable "region" { type = string }\noutput "where" {\n  value = var.region\n}');
+  await editor(page).press("Control+z");
+  assert.match(await shownText(page), /value=var.region/);
+});
+
+visit("fix all changes every file, and applies unsafe fixes only on request", linkTo([
+  { name: "a.tf", text: 'output "a" {\n  value = var.nmae\n}\n' },
+  { name: "b.tf", text: 'variable "name" { type = string }\n\noutput "b" {\n  value = "${var.name}"\n}\n' },
+]), async (page) => {
+  await expectStatus(page, "1 error, 1 warning");
+  await button(page, "Fix all").click();
+  await expectStatus(page, "1 error, 0 warnings");
+  await button(page, "Fix all").click();
+  await expectMessage(page, "There are no safe fixes.");
+  await page.getByLabel("with unsafe fixes").check();
+  await button(page, "Fix all").click();
+  await expectStatus(page, "no problems found");
+});
+
+visit("a link carries the files, and only after the `#`", PAGE, async (page) => {
+  await expectStatus(page, "Checked 3 files");
+  const requests = [];
+  page.context().on("request", (request) => request.url().includes("/favicon") || requests.push(request.url()));
+  await typeAtEnd(page, "# grüße 😀");
+  await button(page, "Copy link").click();
+  await expectMessage(page, "The link is copied.");
+  assert.deepEqual(requests, []);
+  const link = await page.evaluate("navigator.clipboard.readText()");
+  assert.ok(link.startsWith(`${base}${PAGE}#files=`));
+  const text = await shownText(page);
+
+  await page.goto("about:blank");
+  await page.goto(link);
+  await expectStatus(page, "Checked 3 files");
+  assert.equal(await shownText(page), text);
+  assert.deepEqual(await tabNames(page), ["main.tf", "variables.tf", "versions.tf", "rf-lint.toml"]);
+}, { permissions: ["clipboard-read", "clipboard-write"] });
+
+visit("a link of the first version opens", `${PAGE}#files=i65WykvMTVWyUkrUy0jOUdJRKkmtKAFxFWwVDGPylGpjAQ`, async (page) => {
+  await expectStatus(page, "Checked 1 file");
+  assert.equal(await shownText(page), "a = 1\n");
+});
+
+visit("a broken or huge link gets a message and the first example", PAGE, async (page) => {
+  const named = (...names) => linkTo(names.map((name) => ({ name, text: "" })));
+  for (const [link, message] of [
+    [withMain("a = 1\n".repeat(50)).slice(0, -5), "This link is broken."],
+    [`${PAGE}#files=%%%`, "This link is broken."],
+    [linkTo({ name: "a.tf" }), "This link is broken."],
+    [linkTo([null]), "This link is broken."],
+    [withMain(" ".repeat(100_000_000)), "at most 1 MB"],
+    [named("../a.tf"), "Expected a relative path"],
+    [named("a.tf", "a.tf"), "Another file has this name."],
+    [named("a", "a/b.tf"), "A file and a directory"],
+    [named(...Array.from({ length: 51 }, (_, index) => `${index}.tf`)), "at most 50 files"],
+    [`${PAGE}?example=constructor`, "does not exist"],
+  ]) {
+    await page.goto("about:blank");
+    await page.goto(base + link);
+    await expectMessage(page, message);
+    assert.match(await shownText(page), /aws_sqs_queue/);
+  }
+});
+
+const MARKUP = "<img src=x onerror=alert(1)>";
+visit("markup in names, messages and diffs stays text", linkTo([
+  { name: `${MARKUP}.tf`, text: `locals {\na={ "${MARKUP}" = 1, "${MARKUP}" = 2 }\n}\n` },
+]), async (page) => {
+  await page.locator("#playground-problems code", { hasText: MARKUP }).waitFor();
+  await editor(page).press("F8");
+  await page.locator(".cm-lintRange").last().hover();
+  await page.locator(".cm-tooltip").waitFor();
+  assert.match(await page.locator("ins").textContent(), /<img/);
+  assert.equal(await page.locator("main img[src]").count(), 0);
+});
+
+/** A module of WebAssembly with a memory and the functions of the engine, of which `rf_answer` traps. */
+function trappingEngine() {
+  const sized = (bytes) => [bytes.length, ...bytes];
+  const section = (id, entries) => [id, ...sized([entries.length, ...entries.flat()])];
+  const exported = (name, kind, index) => [...sized([...Buffer.from(name)]), kind, index];
+  const functions = ["rf_answer", "rf_reserve", "rf_buffer_address", "rf_buffer_length"];
+  const [unreachable, constant, end] = [0x00, 0x41, 0x0b];
+  const bodies = [[unreachable], [constant, 0], [constant, 0], [constant, 0xff, 0x1f]];
+  return Buffer.from([
+    ...[0, 0x61, 0x73, 0x6d, 1, 0, 0, 0],
+    ...section(1, [[0x60, 0, 1, 0x7f]]),
+    ...section(3, functions.map(() => [0])),
+    ...section(5, [[0, 1]]),
+    ...section(7, [exported("memory", 2, 0), ...functions.map((name, index) => exported(name, 0, index))]),
+    ...section(10, bodies.map((body) => sized([0, ...body, end]))),
+  ]);
+}
+
+visit("after a panic, the files stay and the worker restarts", "index.html", async (page) => {
+  await page.context().route("**/engine.wasm", (route) => route.fulfill({ body: trappingEngine() }), { times: 1 });
+  await page.goto(base + withMain("a = "));
+  await expectMessage(page, "The engine has stopped");
+  await page.getByText("Not checked: all files").waitFor();
+  await typeAtEnd(page, "1");
+  await expectStatus(page, "Checked 1 file");
+  assert.equal(await shownText(page), "a = 1");
+});
+
+visit("the page of a lint opens its example, which links back", "lints/legacy_lookup/page.html", async (page) => {
+  await page.getByRole("link", { name: "Try it in the playground" }).click();
+  const link = page.locator("#playground-problems").getByRole("link", { name: "legacy-lookup" }).first();
+  assert.equal(await link.evaluate(({ href }) => href), `${base}lints/legacy_lookup/page.html`);
+});
+
+visit("edits survive an anchor, another example, Back and Reload", PAGE, async (page) => {
+  await typeAtEnd(page, "# mine");
+  await page.locator("h1 a").click();
+  await page.getByLabel("Example").selectOption("Custom lints");
+  await page.locator("#playground-problems").getByText("required-tags").waitFor();
+  assert.equal(await page.getByRole("link", { name: "required-tags" }).count(), 0);
+  await page.goBack();
+  await page.locator(".cm-line", { hasText: "# mine" }).waitFor();
+  await typeAtEnd(page, " too");
+  await page.reload();
+  await page.locator(".cm-line", { hasText: "# mine too" }).waitFor();
+  assert.equal(page.url(), base + PAGE);
+});
+
+visit("the keyboard reaches the tabs, the files and the fixes", linkTo([
+  { name: "main.tf", text: "" },
+  { name: "b.tf", text: 'output "b" {\n  value = "${path.root}"\n}\n' },
+]), async (page) => {
+  const press = async (...keys) => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  await expectStatus(page, "1 warning");
+  await button(page, "Copy link").focus();
+  await press("Tab", "ArrowRight");
+  assert.match(await shownText(page), /output "b"/);
+
+  await press("Tab", "Tab", "Enter");
+  await page.keyboard.type("b.tf\n");
+  assert.ok(await page.getByRole("dialog").isVisible());
+  await press("Home");
+  await page.keyboard.type("sub/\n");
+  await expectStatus(page, "Checked 3 files");
+  await press("Tab", "Enter", "Control+a");
+  await page.keyboard.type("c.tf\n");
+  assert.deepEqual(await tabNames(page), ["main.tf", "b.tf", "c.tf"]);
+  page.once("dialog", (dialog) => dialog.accept());
+  await press("Tab", "Enter");
+  await expectStatus(page, "Checked 2 files");
+
+  await press("Tab", "Tab", "Tab", "Enter");
+  await expectStatus(page, "no problems found");
+  assert.match(await shownText(page), /value = path.root/);
+});
+
+visit("the playground fits a narrow screen, and follows the dark theme", PAGE, async (page) => {
+  await expectStatus(page, "Checked 3 files");
+  assert.equal(await page.locator("main").evaluate((main) => main.scrollWidth - main.clientWidth), 0);
+  const color = await page.evaluate('getComputedStyle(document.querySelector(".tok-string")).color');
+  assert.equal(color, "rgb(152, 208, 127)");
+}, { viewport: { width: 400, height: 800 }, colorScheme: "dark" });

@@ -32,7 +32,7 @@ runs:
 
     - id: cache
       if: steps.download.outputs.compile == 'true'
-      uses: actions/cache@v4
+      uses: actions/cache@v6
       with:
         path: ${{ runner.temp }}/rf
         key: rf-${{ runner.os }}-${{ runner.arch }}-${{ steps.download.outputs.hash }}

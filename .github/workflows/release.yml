@@ -25,11 +25,13 @@ jobs:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - name: Compare the tag with the version
         if: github.event_name == 'push'
         run: grep -xF "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
-      - uses: actions/setup-python@v6
+      - name: Check the repository in the packages, which npm compares with this one
+        run: grep -xF "repository = \"$GITHUB_SERVER_URL/$GITHUB_REPOSITORY\"" Cargo.toml
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.13"
       - run: pip install -r packaging/requirements.txt
@@ -42,7 +44,7 @@ jobs:
           tar -xzf target/packages/rf-linux-*.tar.gz -C target/image
           docker build --tag rf --file packaging/Dockerfile target/image
           docker run --rm --volume "$PWD:/src" rf lint samples/rootform
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: platform-${{ matrix.runner }}
           path: |
@@ -50,7 +52,8 @@ jobs:
             target/packages/*.tar.gz
             target/packages/rf-hcl-*-*-*.tgz
 
-  # One job per registry, so that one that has failed can run again alone.
+  # One job per registry, so that one that has failed can run again alone. The registries trust this
+  # workflow, so there are no stored tokens.
   publish:
     if: github.event_name == 'push'
     needs: [test, build]
@@ -64,10 +67,10 @@ jobs:
       contents: write
       id-token: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           pattern: platform-*
           merge-multiple: true
@@ -88,20 +91,30 @@ jobs:
         with:
           skip-existing: true
 
+      # Trusted publishing needs npm 11.5.1 or later, which comes with Node.js 24.
+      - if: matrix.to == 'npm'
+        uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          package-manager-cache: false
       - if: matrix.to == 'npm'
         working-directory: target/packages
-        env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
         run: |
-          registry=$(npm config get registry)
-          npm config set "${registry#https:}:_authToken" "$NPM_TOKEN"
           version=${GITHUB_REF_NAME#v}
           # The launcher is last, since it depends on the others.
           for file in rf-hcl-*-"$version".tgz "rf-hcl-$version.tgz"; do
             [ -n "$(npm view --silent "${file%-*}@$version" version)" ] || npm publish "./$file"
           done
 
+      # The first version of the crate is published by hand.
       - if: matrix.to == 'crates'
+        id: crate
+        working-directory: ${{ runner.temp }}
+        run: cargo info "rf-lint@${GITHUB_REF_NAME#v}" || echo 'is-new=true' >> "$GITHUB_OUTPUT"
+      - if: steps.crate.outputs.is-new
+        id: crates-io
+        uses: rust-lang/crates-io-auth-action@v1
+      - if: steps.crate.outputs.is-new
         env:
-          CARGO_REGISTRY_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN }}
+          CARGO_REGISTRY_TOKEN: ${{ steps.crates-io.outputs.token }}
         run: cargo publish --locked

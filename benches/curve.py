@@ -84,23 +84,7 @@ def table(rows):
             if of == name:
                 lines.append(f"| {name} | {count:,} | {size / 1e6:.1f} MB | {seconds * 1000:,.0f} ms "
                              f"| {seconds / count * 1e6:.1f} µs | {most / 1e6:.0f} MB |")
-    return lines + ["", *larger(rows)]
-
-
-def larger(rows):
-    """What a hundred times the largest tree would cost, if the last stretch of each curve goes on."""
-    lines = []
-    for _, name, _ in COMMANDS:
-        own = [row for row in rows if row[0] == name]
-        if len(own) < 2:
-            continue
-        (_, fewer, _, _, less), (_, files, _, seconds, most) = own[-2:]
-        growth = max(0, most - less) / (files - fewer)
-        lines.append(f"- {name}, {100 * files:,} files: {seconds * 100:,.0f} s, and "
-                     f"{(most + growth * 99 * files) / 1e6:,.0f} MB of memory")
-    if not lines:
-        return []
-    return ["Estimate for 100 times as many files, if time and memory continue to increase at the same rate:", "", *lines]
+    return lines
 
 
 def main():

@@ -24,6 +24,8 @@ Json = dict[str, Any]
 PER_RUN = 60  # Mistakes that one run of `validate` judges.
 NOT_CODE = re.compile(r'"(?:\\.|\$\{[^}]*\}|[^"\\\n])*"|(?:#|//)[^\n]*|/\*.*?\*/|<<-?(\w+)\n.*?\n\s*\1\b', re.DOTALL)
 HEADER = re.compile(r'(resource|data)\s+"(\w+)"\s+"[\w-]+"\s*\{[^}]*$')
+# The other rules of the default preset are about style, or about unused or deprecated names.
+TFLINT_MISTAKES = ("terraform_empty_list_equality", "terraform_map_duplicate_keys")
 SAMPLES = {"string": '"example"', "number": "1", "bool": "true"}
 
 
@@ -161,12 +163,17 @@ def possible_mistakes(files: dict[str, str], schemas: Json, rng: random.Random) 
     return sorted(mistakes, key=turns.__getitem__)
 
 
-def judge(terraform: Terraform, module: Path, files: dict[str, str], mistakes: list[Mistake]) -> list[list[str]]:
-    """Returns the errors of `validate` for each mistake. Each changed resource is in a file of its own."""
+def plant(files: dict[str, str], mistakes: list[Mistake]) -> dict[str, str]:
+    """Returns a new file for each mistake, with the changed resource under a new name."""
     planted = {}
     for number, mistake in enumerate(mistakes):
         text = "\n".join(mistake.apply(files[mistake.file].split("\n"), mistake.resource))
         planted[f"planted_{number}.tf"] = re.sub(r'"\s*\{', f'_planted_{number}" {{', text, count=1) + "\n"
+    return planted
+
+
+def judge(terraform: Terraform, module: Path, files: dict[str, str], planted: dict[str, str]) -> list[list[str]]:
+    """Returns the errors of `validate` for each planted file."""
     errors: dict[str, list[str]] = {name: [] for name in planted}
     for found in terraform.ask("validate", module, files | planted)["diagnostics"]:
         if found["severity"] == "error":
@@ -175,6 +182,16 @@ def judge(terraform: Terraform, module: Path, files: dict[str, str], mistakes: l
                 raise SystemExit(f"{module.name}: error outside the planted resources: {message}")
             errors[found["range"]["filename"]].append(message)
     return list(errors.values())
+
+
+def tflint_files(module: Path, files: dict[str, str], scratch: Path) -> set[str]:
+    """Returns the files in which the bundled rules of `tflint` report a mistake."""
+    command = ["tflint", "--config", os.devnull, "--format", "json"]
+    run = subprocess.run(command, check=False, cwd=write_copy(module, files, scratch / "tflint"), capture_output=True)
+    answer = json.loads(run.stdout)
+    if answer["errors"]:
+        raise SystemExit(f"{module.name}: `tflint` stopped: {answer['errors'][0]['message']}")
+    return {found["range"]["filename"] for found in answer["issues"] if found["rule"]["name"] in TFLINT_MISTAKES}
 
 
 def new_reports(before: list[Json], after: list[Json], mistake: Mistake) -> list[Json]:
@@ -189,9 +206,14 @@ def new_reports(before: list[Json], after: list[Json], mistake: Mistake) -> list
     return [found for found in inside(after, growth) if found["message"] not in known]
 
 
-def measure(program: Path, terraform: Terraform, module: Path, schemas: Json, seed: int, turn: int) -> Iterator[str]:
-    """Plants the next mistakes in a module, and prints disagreements. Yields `KIND:OUTCOME` for each mistake."""
-    files, rng = read(module), random.Random(f"{seed} {module.name}")
+def measure(
+    options: argparse.Namespace, terraform: Terraform, module: Path, schemas: Json, turn: int
+) -> Iterator[tuple[str, str, bool]]:
+    """Plants the next mistakes in a module, and prints disagreements.
+
+    Yields the kind and the outcome of each mistake, and whether both `validate` and `tflint` report it."""
+    program = options.program.resolve()
+    files, rng = read(module), random.Random(f"{options.seed} {module.name}")
     if not terraform.ask("validate", module, files)["valid"]:
         raise SystemExit(f"{module.name}: `terraform validate` rejects the unchanged module")
     before = lint(program, module, files, terraform.scratch)
@@ -199,7 +221,9 @@ def measure(program: Path, terraform: Terraform, module: Path, schemas: Json, se
         if found["level"] == "error" and turn == 0:
             print(f"false: {module.name}/{found['path']}:{found['span']['start']['line']}: {describe(found)}")
     mistakes = possible_mistakes(files, schemas, rng)[turn * PER_RUN : (turn + 1) * PER_RUN]
-    for mistake, rejections in zip(mistakes, judge(terraform, module, files, mistakes), strict=True):
+    planted = plant(files, mistakes)
+    reported = tflint_files(module, files | planted, terraform.scratch) if options.tflint else set()
+    for mistake, name, rejections in zip(mistakes, planted, judge(terraform, module, files, planted), strict=True):
         lines = files[mistake.file].split("\n")
         changed = files | {mistake.file: "\n".join(mistake.apply(lines, range(len(lines))))}
         reports = new_reports(before, lint(program, module, changed, terraform.scratch), mistake)
@@ -213,7 +237,7 @@ def measure(program: Path, terraform: Terraform, module: Path, schemas: Json, se
             shown = [f"+ {line}" for line in mistake.replacement[:1]] or [f"- {lines[mistake.lines.start]}"]
             for line in shown + [f"validate: {text}" for text in rejections] + [f"rf: {describe(r)}" for r in reports]:
                 print("    " + re.sub(r"a{40,}", lambda run: f"<{len(run.group())} times a>", line))
-        yield f"{mistake.kind}:{outcome}"
+        yield mistake.kind, outcome, bool(rejections) and name in reported
 
 
 def describe(found: Json) -> str:
@@ -245,11 +269,13 @@ def main() -> None:
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--count", type=int, default=500, help="the least number of rejected mistakes")
     parser.add_argument("--cache", type=Path, help="keeps answers of terraform; empty it when terraform changes")
+    parser.add_argument("--tflint", action="store_true", help="also count the rejected mistakes that tflint reports")
     options = parser.parse_args()
     providers: dict[str, list[Path]] = {}
     for module in options.modules:
         providers.setdefault(provider_of(read(module)), []).append(module)
     totals: dict[str, Counter[str]] = {}
+    found_by_tflint = 0
     with tempfile.TemporaryDirectory() as scratch:
         terraform = Terraform(options.plugins.resolve(), options.cache or Path(scratch), Path(scratch))
         terraform.cache.mkdir(parents=True, exist_ok=True)
@@ -261,12 +287,14 @@ def main() -> None:
             while rejected(total) * len(providers) < options.count and total.total() > planted:
                 planted = total.total()
                 for module in modules:
-                    for result in measure(options.program.resolve(), terraform, module, schemas, options.seed, turn):
-                        kind, outcome = result.split(":")
+                    for kind, outcome, is_found_by_tflint in measure(options, terraform, module, schemas, turn):
+                        found_by_tflint += is_found_by_tflint
                         for name in (f"provider {provider}", f"change: {kind}", "total"):
                             totals.setdefault(name, Counter())[outcome] += 1
                 turn += 1
     print_totals(totals)
+    if options.tflint:
+        print(f"\ntflint reports {found_by_tflint} of the {rejected(totals['total'])} rejected mistakes")
 
 
 if __name__ == "__main__":

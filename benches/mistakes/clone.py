@@ -58,6 +58,12 @@ class Clone:
         callers = reachable({module}, {(called, caller) for caller, called in calls})
         return {name for name in reachable(callers, calls) if not name.startswith("..")}
 
+    def root_callers(self, commit: str, module: str) -> set[str]:
+        """Returns the direct and indirect callers of a module that are not called themselves."""
+        calls = self.calls(commit)
+        callers = reachable({module}, {(called, caller) for caller, called in calls})
+        return callers - {module} - {called for _, called in calls}
+
     def export(self, commit: str, directories: Iterable[str], root: Path) -> None:
         """Writes files and the targets of their symlinks. Those that a partial clone lacks are empty."""
         listing = self.text("ls-tree", "-rz", commit, "--", *directories)

@@ -1,4 +1,4 @@
-"""Prepares the copy of a commit for a current `terraform` or `tflint` without a network. Every line keeps its number."""
+"""Prepares the copy of a commit for current tools without a network. Every line keeps its number."""
 
 import re
 from pathlib import Path
@@ -62,7 +62,7 @@ def hide_workspace(root: Path) -> None:
 
 
 def prepare(root: Path) -> None:
-    """Removes lock files and settings that need a certain version of Terraform, and replaces remote modules with stubs."""
+    """Removes lock files and settings that need a certain Terraform, and replaces remote modules with stubs."""
     for lock in list(root.rglob(".terraform.lock.hcl")):
         lock.unlink()
     texts = {path: path.read_text() for path in root.rglob("*.tf") if path.is_file()}

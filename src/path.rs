@@ -50,7 +50,8 @@ pub(crate) fn in_current_directory(path: &Path) -> PathBuf {
 /// Returns `path`, which is relative to the directory `current`, as an absolute path without `.`
 /// and `..`. Symlinks are not resolved.
 pub fn absolute(current: &Path, path: &Path) -> PathBuf {
-    if is_plain(path) {
+    // Paths are compared as text, so both separators of Windows have to become the same.
+    if !cfg!(windows) && is_plain(path) {
         // `join` allocates twice.
         let mut joined =
             PathBuf::with_capacity(current.as_os_str().len() + path.as_os_str().len() + 1);

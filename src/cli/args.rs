@@ -63,7 +63,7 @@ Initialization options:
 
 /// A formatter and linter for HCL.
 #[derive(Parser, Debug)]
-#[command(name = "rf", version, after_help = STATUSES, max_term_width = 100)]
+#[command(name = "rf", bin_name = "rf", version, after_help = STATUSES, max_term_width = 100)]
 pub(super) struct Cli {
     /// The command to run
     #[command(subcommand)]

@@ -92,6 +92,8 @@ fn diff(paths: [&Path; 2], old: &str, new: &str, style: DiffStyle) -> String {
 /// Returns the name of a file as `git diff` writes it: quoted and escaped if necessary, and with a
 /// tab at the end if `patch` would otherwise end the name at a space.
 fn header_name(path: &Path) -> String {
+    let with_slashes = cfg!(windows).then(|| path.to_string_lossy().replace('\\', "/"));
+    let path = with_slashes.as_ref().map_or(path, Path::new);
     match path.to_str().filter(|name| !is_unsafe(name) && !name.contains(['"', '\\'])) {
         Some(name) if name.contains(' ') => format!("{name}\t"),
         Some(name) => name.to_owned(),

@@ -10,7 +10,7 @@ use crate::source::Source;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, HashMap};
 use std::ffi::{OsStr, OsString};
-use std::path::{Component, Path, PathBuf};
+use std::path::{Component, Path, PathBuf, is_separator};
 use std::sync::Arc;
 use std::{fs, io};
 
@@ -148,12 +148,12 @@ pub(super) fn discover_with(
     search.finish(may_leave)
 }
 
-/// Compares paths byte by byte, with `/` before all other bytes. This keeps the files of a
+/// Compares paths byte by byte, with separators before all other bytes. This keeps the files of a
 /// directory together, before those of directories whose names start with its name.
 pub fn by_path(a: &Path, b: &Path) -> Ordering {
     let a = a.as_os_str().as_encoded_bytes();
     let b = b.as_os_str().as_encoded_bytes();
-    let rank = |byte: u8| if byte == b'/' { 0 } else { u16::from(byte) + 1 };
+    let rank = |byte: u8| if is_separator(byte.into()) { 0 } else { u16::from(byte) + 1 };
     // Paths often have a long common start, which is skipped in words.
     let words = a.as_chunks::<8>().0.iter().zip(b.as_chunks::<8>().0);
     let same = 8 * words.take_while(|(a, b)| a == b).count();
@@ -382,7 +382,9 @@ mod tests {
 
     #[test]
     fn paths_are_shown_without_redundant_parts() {
-        let shown = |path: &str| clean(Path::new(path)).display().to_string();
+        let shown = |path: &str| {
+            clean(Path::new(path)).display().to_string().replace(std::path::MAIN_SEPARATOR, "/")
+        };
         assert_eq!(shown("./a//b/./c/"), "a/b/c");
         assert_eq!(shown("../a/../b"), "../a/../b");
         assert_eq!(shown("./"), ".");

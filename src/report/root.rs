@@ -51,7 +51,7 @@ impl Root {
         }
         let path = clean(&self.here.join(shown));
         let text = encoded(&joined(&path));
-        if path.is_relative() {
+        if !path.has_root() {
             return Uri { text, relative: true };
         }
         let slash = if text.starts_with('/') { "" } else { "/" };

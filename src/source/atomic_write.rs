@@ -106,7 +106,8 @@ fn resolve(path: &Path) -> Result<PathBuf, ReplaceErrorKind> {
 
 /// A file that will be replaced. It is locked until this is dropped.
 struct Locked {
-    _file: File,
+    /// Windows cannot replace a file that is open.
+    _file: Option<File>,
     metadata: Metadata,
 }
 
@@ -133,7 +134,7 @@ fn writable(path: &Path) -> Result<Locked, ReplaceErrorKind> {
         return Err(ReplaceErrorKind::HardLinked(links(&metadata)));
     }
     lock(&file)?;
-    Ok(Locked { _file: file, metadata })
+    Ok(Locked { _file: cfg!(unix).then_some(file), metadata })
 }
 
 /// Locks `file` until it is closed. Succeeds if the file system does not support locks.

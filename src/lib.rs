@@ -1,4 +1,4 @@
-//! The engine of `rf`, a formatter and linter for Rootform sources and any HCL.
+//! The engine of `rf`, a formatter and linter for Terraform, Rootform and any other HCL.
 //!
 //! A program that checks, fixes or formats files needs only these modules:
 //!

@@ -41,7 +41,8 @@ fn walk_at(dir: &TempDir, at: &[&str], force: bool, finder: &ConfigFinder) -> Ve
     let paths: Vec<_> = at.iter().map(|at| dir.path().join(at)).collect();
     let found = discover(&paths, &options);
     assert!(found.problems.is_empty(), "{:?}", found.problems);
-    let below = |path: &Path| path.strip_prefix(dir.path()).unwrap().display().to_string();
+    let below =
+        |path: &Path| path.strip_prefix(dir.path()).unwrap().to_string_lossy().replace('\\', "/");
     found.files.iter().map(|file| below(&file.path)).collect()
 }
 
@@ -178,5 +179,8 @@ fn paths_are_made_absolute_without_resolving_symlinks() {
     let finder = nearest();
     let here = std::env::current_dir().unwrap();
     assert_eq!(finder.absolute(Path::new("./a/../b")), here.join("b"));
-    assert_eq!(finder.absolute(Path::new("/a//./b/../../../c")), Path::new("/c"));
+    assert_eq!(
+        finder.absolute(Path::new("/a//./b/../../../c")),
+        std::path::absolute("/c").unwrap()
+    );
 }

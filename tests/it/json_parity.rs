@@ -189,7 +189,7 @@ fn fixtures_have_the_same_diagnostics_in_json() {
         }
         for fixture in below(&folder) {
             let shown = fixture.strip_prefix(&lints).unwrap().display().to_string();
-            if NATIVE_ONLY.iter().all(|(name, _)| *name != shown) {
+            if NATIVE_ONLY.iter().all(|(name, _)| Path::new(name) != Path::new(&shown)) {
                 seen.extend(check(&sources(&fixture), &shown));
             }
         }

@@ -4,7 +4,7 @@
 //! `CONTRIBUTING.md` explains the names of fixtures.
 
 use crate::fuzz::comments::lasting_comments;
-use crate::program::command;
+use crate::program::{command, with_slashes};
 use crate::snapshot::assert_snapshot;
 use rf_lint::languages::{FileType, Semantics};
 use rf_lint::lint::{FixKind, Level, Lint};
@@ -99,7 +99,9 @@ impl Fixture {
         if self.lint.group.default_level() == Level::Allow {
             command.args(["-W", self.lint.name]);
         }
-        let out = command.args(flags).arg(&self.name).output().expect("the program runs");
+        let mut out = command.args(flags).arg(&self.name).output().expect("the program runs");
+        out.stdout = with_slashes(&out.stdout, dir).into();
+        out.stderr = with_slashes(&out.stderr, dir).into();
         let said = String::from_utf8_lossy(&out.stderr);
         assert!(matches!(out.status.code(), Some(0 | 1)), "{said}");
         out
@@ -115,7 +117,7 @@ impl Fixture {
             let start = &diagnostic["span"]["start"];
             let place = format!("{}:{}", start["line"], start["column"]);
             let path = diagnostic["path"].as_str().unwrap();
-            let path = path.strip_prefix(&self.name).unwrap().trim_start_matches(['/', '\\']);
+            let path = path.strip_prefix(&self.name).unwrap().trim_start_matches('/');
             let place = if path.is_empty() { place } else { format!("{path}:{place}") };
             let text = |name: &str| diagnostic[name].as_str().map(str::to_owned);
             Found { place, lint: text("lint").unwrap(), code: text("code") }

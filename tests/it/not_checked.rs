@@ -10,8 +10,7 @@ fn report(dir: &TestDir, args: &[&str]) -> Value {
 
 /// Returns the values of `keys` in each entry of a list, separated by spaces.
 fn lines(list: &Value, keys: &[&str]) -> Vec<String> {
-    let text =
-        |value: &Value| value.as_str().map_or(value.to_string(), |text| text.replace('\\', "/"));
+    let text = |value: &Value| value.as_str().map_or(value.to_string(), str::to_owned);
     let line =
         |entry: &Value| keys.iter().map(|key| text(&entry[key])).collect::<Vec<_>>().join(" ");
     list.as_array().unwrap().iter().map(line).collect()

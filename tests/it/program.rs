@@ -1,10 +1,12 @@
 //! Runs `rf` in a temporary directory.
 
+use regex::{Captures, Regex};
 use std::ffi::OsStr;
 use std::fs;
 use std::io::Write;
-use std::path::{Path, PathBuf};
+use std::path::{MAIN_SEPARATOR_STR, Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::sync::LazyLock;
 use tempfile::TempDir;
 
 /// Temporary directory in which `rf` runs.
@@ -12,7 +14,7 @@ pub(crate) struct TestDir {
     dir: TempDir,
 }
 
-/// Result of a run.
+/// Result of a run. Its relative paths have `/` on all systems.
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) struct Run {
     pub(crate) status: Option<i32>,
@@ -52,7 +54,7 @@ impl Run {
 impl TestDir {
     /// Creates a repository with these files.
     pub(crate) fn new(files: &[(&str, &str)]) -> Self {
-        let dir = Self { dir: tempfile::tempdir().expect("there is room for a directory") };
+        let dir = Self { dir: temporary_directory() };
         // The search for a configuration stops at the root of a repository.
         fs::create_dir(dir.path(".git")).expect("the directory is new");
         for (name, text) in files {
@@ -69,7 +71,7 @@ impl TestDir {
     }
 
     pub(crate) fn path(&self, name: &str) -> PathBuf {
-        self.dir.path().join(name)
+        self.dir.path().join(name.replace('/', MAIN_SEPARATOR_STR))
     }
 
     pub(crate) fn write(&self, name: &str, text: impl AsRef<[u8]>) {
@@ -105,7 +107,7 @@ impl TestDir {
         let line = format!("stty cols 100; NO_COLOR=1 '{}' {args}", env!("CARGO_BIN_EXE_rf"));
         let mut script = clean_command("script");
         script.args(["-qc", &line, "/dev/null"]).current_dir(self.dir.path());
-        let Some(output) = script.output().ok().filter(|_| cfg!(target_os = "linux")) else {
+        let Some(Ok(output)) = cfg!(target_os = "linux").then(|| script.output()) else {
             println!("skipped: the `script` of Linux is not installed");
             return None;
         };
@@ -116,6 +118,34 @@ impl TestDir {
     pub(crate) fn pipe(&self, args: &[&str], input: impl AsRef<[u8]>) -> Run {
         finish(&mut self.command(args), input.as_ref())
     }
+}
+
+/// Creates a directory whose path is the one that a program in it sees. On macOS, the usual one has a symlink.
+pub(crate) fn temporary_directory() -> TempDir {
+    let parent = std::env::temp_dir();
+    // On Windows, a canonical path has a prefix that the current directory lacks.
+    let parent = if cfg!(unix) { parent.canonicalize().expect("it exists") } else { parent };
+    tempfile::tempdir_in(parent).expect("there is room for a directory")
+}
+
+/// Replaces the separators of Windows in the paths that are relative to `dir`, also in JSON.
+pub(crate) fn with_slashes(output: &[u8], dir: &Path) -> String {
+    static WORD_WITH_BACKSLASH: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r"(?:[\w./{}-]+\\{1,2})+[\w.{}-]*").expect("a valid pattern"));
+    let output = str::from_utf8(output).expect("it is UTF-8");
+    if !cfg!(windows) {
+        return output.to_owned();
+    }
+    let replace = |found: &Captures<'_>| {
+        let path = found[0].replace(r"\\", "/").replace('\\', "/");
+        let (parent, _) = path.rsplit_once('/').expect("it had a backslash");
+        // The dot in `.\n` is not a directory.
+        let has_name = parent.contains(char::is_alphanumeric);
+        let exists = if has_name { dir.join(parent).is_dir() } else { dir.join(&path).exists() };
+        let is_path = exists && !path.ends_with('/');
+        if is_path { path } else { found[0].to_owned() }
+    };
+    WORD_WITH_BACKSLASH.replace_all(output, replace).into_owned()
 }
 
 /// Returns a command without the environment variables that change what `rf` reads or prints.
@@ -157,10 +187,11 @@ pub(crate) fn finish(command: &mut Command, input: &[u8]) -> Run {
     });
     let output = child.wait_with_output().expect("the program ends");
     writer.join().expect("the input is written or refused");
+    let dir = command.get_current_dir().unwrap_or(Path::new("."));
     Run {
         status: output.status.code(),
-        out: String::from_utf8(output.stdout).expect("it is UTF-8"),
-        err: without_summary(str::from_utf8(&output.stderr).expect("it is UTF-8")),
+        out: with_slashes(&output.stdout, dir),
+        err: without_summary(&with_slashes(&output.stderr, dir)),
     }
 }
 

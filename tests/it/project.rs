@@ -45,3 +45,13 @@ fn changed_schema_applies_to_the_files_that_use_it() {
     project.set_text(&path, None);
     assert_eq!(lints(&mut project), [""; 0]);
 }
+
+#[test]
+fn unused_suppression_of_a_module_lint_is_reported_in_memory() {
+    let text = "# rf-lint: allow(unknown-symbol)\noutput \"a\" {\n  value = 1\n}\n";
+    let files = [("main.tf".into(), text.to_owned())];
+    let mut project = Project::in_memory(files, Overrides::default()).unwrap();
+    project.check();
+    let found = project.diagnostics().flat_map(|file| file.diagnostics);
+    assert_eq!(found.map(|(_, found)| found.lint).collect::<Vec<_>>(), ["unused-allow"]);
+}

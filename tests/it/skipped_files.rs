@@ -10,7 +10,7 @@ fn diagnostics(dir: &TestDir, args: &[&str]) -> Vec<String> {
     let line = |found: &Value| {
         let [path, level, lint, message] =
             ["path", "level", "lint", "message"].map(|key| found[key].as_str().unwrap());
-        format!("{} {level}[{lint}] {message}", path.replace('\\', "/"))
+        format!("{path} {level}[{lint}] {message}")
     };
     report["diagnostics"].as_array().unwrap().iter().map(line).collect()
 }

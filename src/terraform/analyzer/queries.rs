@@ -146,7 +146,6 @@ mod tests {
     use crate::analysis::{UnitContext, UnitFile, UnitPass};
     use crate::diagnostic::Diagnostic;
     use crate::project::{Overrides, Project};
-    use std::path::Path;
 
     const MODULE: &str = r#"
         variable "zones" { type = list(string) }
@@ -171,11 +170,12 @@ mod tests {
 
     #[test]
     fn a_pass_gets_blocks_values_types_and_schemas() {
-        let path = Path::new("/memory/main.tf");
+        let directory = std::path::absolute("/memory").unwrap();
+        let path = &*directory.join("main.tf");
         let project =
             Project::in_memory([(path.into(), MODULE.into())], Overrides::default()).unwrap();
         let files = project.workspace().files();
-        let module = files.get::<Module>(Path::new("/memory"));
+        let module = files.get::<Module>(&directory);
         let sources = Sources::new(&module, files);
         let file = UnitFile { index: 0, path, document: sources.valid_document(0).unwrap() };
         let queries = Queries::new(&module, &sources, files);

@@ -1,17 +1,25 @@
 //! A client of the language server that runs in the same process.
 
 use crate::program::TestDir;
+use gen_lsp_types::Uri;
 use lsp_server::{Connection, Message, Notification, Request, RequestId};
 use rf_lint::edit::{Edit, apply};
 use rf_lint::server::serve;
 use rf_lint::span::Span;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use std::path::Path;
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
 /// Time after which a missing message is an error.
 const TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Returns the URI of an absolute path, without a `/` at its end.
+pub(crate) fn uri_of(path: &Path) -> String {
+    let uri = Uri::from_file_path(path).expect("the path is absolute");
+    uri.as_str().trim_end_matches('/').to_owned()
+}
 
 /// Client that keeps the texts of the open documents and the diagnostics of all files.
 pub(crate) struct Client {
@@ -73,7 +81,7 @@ impl Client {
     }
 
     pub(crate) fn uri(&self, name: &str) -> String {
-        format!("file://{}", self.dir.path(name).display()).trim_end_matches('/').to_owned()
+        uri_of(&self.dir.path(name))
     }
 
     pub(crate) fn name(&self, uri: &str) -> String {

@@ -153,7 +153,7 @@ fn fresh(client: &Client, dir: &Path) -> Vec<(String, String, Value)> {
     project.check();
     let mut all = Vec::new();
     for file in project.diagnostics() {
-        let name = file.path.strip_prefix(dir).unwrap().to_string_lossy().into_owned();
+        let name = file.path.strip_prefix(dir).unwrap().to_string_lossy().replace('\\', "/");
         all.extend(file.diagnostics.iter().map(|(_, found)| {
             let start = client.position(file.text, found.span.start as usize);
             (name.clone(), found.lint.to_owned(), start)

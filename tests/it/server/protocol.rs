@@ -1,6 +1,6 @@
 //! Tests of the protocol: start and end, options, order of messages, and positions.
 
-use super::client::Client;
+use super::client::{Client, uri_of};
 use crate::program::{TestDir, command};
 use lsp_server::Message;
 use serde_json::{Value, json};
@@ -118,7 +118,7 @@ fn the_program_speaks_over_standard_input_and_output() {
         let text = message.to_string();
         write!(input, "Content-Length: {}\r\n\r\n{text}", text.len()).unwrap();
     };
-    let uri = format!("file://{}/a.hcl", dir.path().display());
+    let uri = uri_of(&dir.path().join("a.hcl"));
     send(
         json!({"jsonrpc": "2.0", "id": 1, "method": "initialize", "params": {"capabilities": {}}}),
     );

@@ -162,7 +162,8 @@ pub(crate) fn rename(
     let mut params = client.at(path, &text[..text.find("OLD").unwrap()], "old");
     params["newName"] = name.into();
     let id = client.send("textDocument/rename", params);
-    let edit = client.response(id).map_err(|error| error["message"].to_string())?;
+    let edit =
+        client.response(id).map_err(|error| error["message"].as_str().unwrap().to_owned())?;
     for (uri, edits) in edit["changes"].as_object().unwrap() {
         let path = client.name(uri);
         client.open_file(&path);
@@ -276,7 +277,7 @@ fn unsafe_renames_are_refused_with_the_place() {
         ),
     ];
     for (files, expected) in cases {
-        let error = rename(files, "new", |_| ()).err().unwrap_or_default();
+        let error = rename(files, "new", |_| ()).err().unwrap_or_default().replace('\\', "/");
         assert!(error.contains(expected), "{expected}: {error}");
     }
     assert!(rename(&[VARIABLE], "count", |_| ()).err().unwrap().contains("reserved"));

@@ -54,7 +54,7 @@ fn hover_shows_the_values_in_scenarios() {
         ),
     ] {
         let found = ask(&mut client, "hover", "a.tf", text);
-        let shown = found["contents"]["value"].as_str().unwrap_or_default();
+        let shown = found["contents"]["value"].as_str().unwrap_or_default().replace('\\', "/");
         assert!(shown.contains(expected) && !shown.contains("hunter2"), "{text}: {found}");
     }
 }

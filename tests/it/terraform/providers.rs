@@ -225,7 +225,7 @@ fn a_range_has_errors_exactly_if_it_ends_within_one_built_in_major() {
         let range = format!(">= {}.{}, <= {}.{}", low.0, low.1, high.0, high.1);
         dir.write(&format!("m{at}/main.tf"), PROBE.to_owned() + &requiring("aws", &range));
     }
-    let out = lint(&dir, &[]).replace('\\', "/");
+    let out = lint(&dir, &[]);
     for (at, (low, high)) in ranges.enumerate() {
         let is_known = low.0 == high.0 && high <= (6, 46);
         let has_error = out.contains(&format!("m{at}/main.tf:2:3: error"));

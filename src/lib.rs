@@ -12,6 +12,11 @@
 #![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
 // Much of the engine is only used by the command line and the server.
 #![cfg_attr(target_family = "wasm", allow(dead_code, unused_imports))]
+// Types are smaller with 32 bits, which changes what these lints say.
+#![cfg_attr(
+    target_family = "wasm",
+    allow(clippy::unnecessary_box_returns, unfulfilled_lint_expectations)
+)]
 
 // Lets code that is shared with integration tests refer to the crate by its name.
 #[cfg(test)]

@@ -192,11 +192,16 @@ fn diff(file: &Path, formatted: &[FormatOutcome]) -> Option<String> {
 fn omissions(project: &Project) -> Vec<String> {
     let mut sentences = Vec::new();
     for (path, omission) in project.omissions() {
-        let subject = match &omission.names[..] {
-            [] => format!("`{}`", path.display()),
-            names => format!("`{}`", names.join("`, `")),
+        let place = if path == Path::new(".") {
+            "this directory".to_owned()
+        } else {
+            format!("`{}`", path.display())
         };
-        sentences.push(format!("{subject}: {}", omission.reason));
+        let names = match &omission.names[..] {
+            [] => String::new(),
+            names => format!(" (`{}`)", names.join("`, `")),
+        };
+        sentences.push(format!("{place}{names}: {}", omission.reason));
     }
     sentences
 }

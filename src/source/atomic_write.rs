@@ -151,6 +151,7 @@ fn lock(file: &File) -> Result<(), ReplaceErrorKind> {
 
 /// On other systems, a lock would prevent this process from reading and renaming the file.
 #[cfg(not(unix))]
+#[expect(clippy::unnecessary_wraps, reason = "it can fail on Unix")]
 fn lock(_: &File) -> Result<(), ReplaceErrorKind> {
     Ok(())
 }
@@ -221,6 +222,7 @@ fn keep_owner(file: &File, metadata: &Metadata) -> Result<(), ReplaceErrorKind> 
 }
 
 #[cfg(not(unix))]
+#[expect(clippy::unnecessary_wraps, reason = "it can fail on Unix")]
 fn keep_owner(_: &File, _: &Metadata) -> Result<(), ReplaceErrorKind> {
     Ok(())
 }

@@ -96,6 +96,7 @@ fn is_linked(file: &File) -> io::Result<bool> {
 }
 
 #[cfg(not(unix))]
+#[expect(clippy::unnecessary_wraps, reason = "it can fail on Unix")]
 fn is_linked(_: &File) -> io::Result<bool> {
     Ok(true)
 }

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { deflateRawSync } from "node:zlib";
 import { base } from "../chromium.mjs";
+import { fromFragment } from "../playground/src/link.mjs";
 import { visit } from "./support/visit.mjs";
 
 const PAGE = "docs/playground.html";
@@ -30,7 +31,7 @@ visit("a typed mistake is underlined and fixed, and the file is formatted", with
   assert.deepEqual(await page.locator("ins").allTextContents(), ["+  value = var.region"]);
 
   await button(page, "Format").click();
-  await page.getByText("This file is formatted.").waitFor();
+  await page.getByText("Format would change nothing").waitFor();
   assert.equal(await shownText(page), 'variable "region" { type = string }\noutput "where" {\n  value = var.region\n}');
   await editor(page).press("Control+z");
   assert.match(await shownText(page), /value=var.region/);
@@ -83,7 +84,7 @@ visit("a broken or huge link gets a message and the first example", PAGE, async 
     [linkTo([null]), "This link is broken."],
     [withMain(" ".repeat(100_000_000)), "at most 1 MB"],
     [named("../a.tf"), "Expected a relative path"],
-    [named("a.tf", "a.tf"), "Another file has this name."],
+    [named("a.tf", "a.tf"), "Another file is named a.tf."],
     [named("a", "a/b.tf"), "A file and a directory"],
     [named(...Array.from({ length: 51 }, (_, index) => `${index}.tf`)), "at most 50 files"],
     [`${PAGE}?example=constructor`, "does not exist"],
@@ -144,15 +145,49 @@ visit("the page of a lint opens its example, which links back", "lints/legacy_lo
 visit("edits survive an anchor, another example, Back and Reload", PAGE, async (page) => {
   await typeAtEnd(page, "# mine");
   await page.locator("h1 a").click();
+  await page.getByLabel("Example").selectOption("Nomad");
+  await expectMessage(page, "returns to your files");
   await page.getByLabel("Example").selectOption("Custom lints");
   await page.locator("#playground-problems").getByText("required-tags").waitFor();
   assert.equal(await page.getByRole("link", { name: "required-tags" }).count(), 0);
   await page.goBack();
   await page.locator(".cm-line", { hasText: "# mine" }).waitFor();
-  await typeAtEnd(page, " too");
+  await editor(page).press("Control+End");
+  await page.keyboard.insertText(" too");
   await page.reload();
   await page.locator(".cm-line", { hasText: "# mine too" }).waitFor();
   assert.equal(page.url(), base + PAGE);
+  await page.goto(`${base}index.html`);
+  await page.goto(base + PAGE);
+  await page.locator(".cm-line", { hasText: "# mine too" }).waitFor();
+});
+
+visit("a file with CRLF keeps it while it is edited and fixed", withMain('output "a" {\r\n  value = [\r\n  ]\r\n}\r\n'), async (page) => {
+  await page.locator(".cm-line").nth(1).click();
+  await page.keyboard.type("\npath.rot,");
+  await expectStatus(page, "1 error, 0 warnings");
+  assert.match(await page.locator(".cm-lintRange-error").allTextContents().then((parts) => parts.join("")), /^(path\.)?rot$/);
+  await button(page, "did you mean root?").click();
+  await expectStatus(page, "no problems found");
+  await button(page, "Copy link").click();
+  await expectMessage(page, "The link");
+  const [{ text }] = await fromFragment(new URL(page.url()).hash);
+  assert.match(text, /^output "a" {\r\n {2}value = \[\r\n *path.root,\r\n {2}]\r\n}\r\n$/);
+});
+
+visit("Format says which files it cannot format", linkTo([
+  { name: "a.hcl", text: "a=1\n" },
+  { name: "b.hcl", text: "a = {" },
+  { name: "rf-lint.toml", text: "[lints" },
+]), async (page) => {
+  await button(page, "Format").click();
+  await expectMessage(page, "No file could be checked.");
+  await page.getByRole("tab", { name: "rf-lint.toml" }).click();
+  await typeAtEnd(page, "]");
+  await button(page, "Format").click();
+  await expectMessage(page, "Cannot format b.hcl.");
+  await page.getByRole("tab", { name: "a.hcl" }).click();
+  assert.equal(await shownText(page), "a = 1\n");
 });
 
 visit("the keyboard reaches the tabs, the files and the fixes", linkTo([

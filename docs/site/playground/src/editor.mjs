@@ -2,6 +2,7 @@
 
 /** @import { File } from "./protocol.mjs" */
 /** @import { Diagnostic } from "@codemirror/lint" */
+/** @import { Text } from "@codemirror/state" */
 import { closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, isolateHistory } from "@codemirror/commands";
 import { json } from "@codemirror/lang-json";
@@ -28,9 +29,7 @@ const EXTENSIONS = [
     ...historyKeymap,
     { key: "F8", run: nextDiagnostic, shift: previousDiagnostic },
   ]),
-  // The carriage returns of a link stay in the text, since lints report them. Those of the clipboard do not.
-  EditorState.lineSeparator.of("\n"),
-  EditorView.clipboardInputFilter.of((text) => text.replaceAll("\r\n", "\n")),
+  EditorView.clipboardInputFilter.of((text, state) => text.replace(/\r?\n/g, state.lineBreak)),
 ];
 
 /** @param {string} name */
@@ -39,10 +38,17 @@ function language(name) {
   return name.endsWith(".toml") ? StreamLanguage.define(toml) : hcl();
 }
 
+/**
+ * Returns what separates the lines of a text. If it has both endings, its carriage returns stay as characters.
+ * @param {string} text
+ */
+const lineBreakOf = (text) => (text.includes("\r\n") && !/(?<!\r)\n/.test(text) ? "\r\n" : "\n");
+
 /** @param {File} file */
 function newState({ name, text }) {
   const label = EditorView.contentAttributes.of({ "aria-label": `Text of ${name}` });
-  return EditorState.create({ doc: text, extensions: [EXTENSIONS, language(name), label] });
+  const lineBreak = EditorState.lineSeparator.of(lineBreakOf(text));
+  return EditorState.create({ doc: text, extensions: [EXTENSIONS, language(name), label, lineBreak] });
 }
 
 export class Editor {
@@ -70,7 +76,7 @@ export class Editor {
 
   /** @returns {File[]} */
   get files() {
-    return this.#files.map(({ name, state }) => ({ name, text: state.doc.toString() }));
+    return this.#files.map(({ name, state }) => ({ name, text: state.sliceDoc() }));
   }
 
   get names() {
@@ -110,7 +116,7 @@ export class Editor {
 
   /** @param {string} name */
   renameShown(name) {
-    this.#files[this.#shown] = { name, state: newState({ name, text: this.#view.state.doc.toString() }) };
+    this.#files[this.#shown] = { name, state: newState({ name, text: this.#view.state.sliceDoc() }) };
     this.show(name);
     this.#onChange();
   }
@@ -128,40 +134,54 @@ export class Editor {
   setText({ name, text }) {
     const index = this.names.indexOf(name);
     const file = this.#files[index];
-    const change = { changes: difference(file.state.doc.toString(), text), annotations: isolateHistory.of("full") };
-    if (index === this.#shown) {
-      this.#view.dispatch(change);
+    if (file.state.lineBreak === "\r\n" && lineBreakOf(text) === "\n") {
+      // A state cannot change its line break.
+      file.state = newState({ name, text });
     } else {
-      file.state = file.state.update(change).state;
-      this.#onChange();
+      const changes = difference(file.state.doc, file.state.toText(text));
+      const change = file.state.update({ changes, annotations: isolateHistory.of("full") });
+      if (index === this.#shown) return this.#view.dispatch(change);
+      file.state = change.state;
     }
+    if (index === this.#shown) this.#showAt(index);
+    this.#onChange();
   }
 
-  /** @param {Diagnostic[]} diagnostics Those of the shown file. */
+  /** @param {Diagnostic[]} diagnostics Those of the shown file, with offsets in its text. */
   underline(diagnostics) {
-    this.#view.dispatch(setDiagnostics(this.#view.state, diagnostics));
+    const placed = diagnostics.map((found) => ({ ...found, from: this.#position(found.from), to: this.#position(found.to) }));
+    this.#view.dispatch(setDiagnostics(this.#view.state, placed));
   }
 
-  /** @param {number} [offset] Moves the cursor there. */
-  focus(offset) {
-    if (offset !== undefined) {
-      const anchor = Math.min(offset, this.#view.state.doc.length);
-      this.#view.dispatch({ selection: { anchor }, scrollIntoView: true });
-    }
+  /** @param {number} offset */
+  moveCursor(offset) {
+    this.#view.dispatch({ selection: { anchor: this.#position(offset) }, scrollIntoView: true });
     this.#view.focus();
+  }
+
+  /**
+   * Converts an offset in the shown text to a position of CodeMirror, for which every line break has one character.
+   * @param {number} offset
+   */
+  #position(offset) {
+    const { state } = this.#view;
+    const position = state.lineBreak === "\n" ? offset : state.toText(state.sliceDoc().slice(0, offset)).length;
+    return Math.min(position, state.doc.length);
   }
 }
 
 /**
- * Returns the change between the common start and the common end of two texts.
- * @param {string} before
- * @param {string} after
+ * Returns the change between the common start and the common end of two documents.
+ * @param {Text} oldDocument
+ * @param {Text} newDocument
  */
-function difference(before, after) {
+function difference(oldDocument, newDocument) {
+  const before = oldDocument.toString();
+  const after = newDocument.toString();
   const shorter = Math.min(before.length, after.length);
   let start = 0;
   while (start < shorter && before[start] === after[start]) start += 1;
   let end = 0;
   while (start + end < shorter && before.at(-1 - end) === after.at(-1 - end)) end += 1;
-  return { from: start, to: before.length - end, insert: after.slice(start, after.length - end) };
+  return { from: start, to: before.length - end, insert: newDocument.slice(start, after.length - end) };
 }

@@ -1,10 +1,11 @@
-// Which files the page shows. Edited files are in the entry of the browser's history, so that they survive
-// Reload and Back without being part of the address.
+// Which files the page shows. Edited files are a draft in the storage of the browser's tab. The entry of
+// the history names its draft, so that edits survive Reload and Back without being part of the address.
 
 /** @import { File } from "./protocol.mjs" */
 import { PREFIX, fromFragment, toFragment } from "./link.mjs";
 
 const DEFAULT_EXAMPLE = "terraform";
+const LAST_DRAFT = "rf-playground-last-draft";
 
 /**
  * @typedef {object} Opened
@@ -15,7 +16,9 @@ const DEFAULT_EXAMPLE = "terraform";
 
 /** @returns {Promise<Opened>} */
 export async function readLocation() {
-  if (history.state?.files) return { files: history.state.files };
+  const isPlainAddress = !location.search && !location.hash.startsWith(PREFIX);
+  const draft = isPlainAddress && readDraft();
+  if (draft) return { files: draft };
   try {
     if (location.hash.startsWith(PREFIX)) return { files: await fromFragment(location.hash) };
     return await readExample(new URLSearchParams(location.search).get("example") ?? DEFAULT_EXAMPLE);
@@ -23,6 +26,17 @@ export async function readLocation() {
     const empty = { files: [{ name: "main.tf", text: "" }] };
     const fallback = await readExample(DEFAULT_EXAMPLE).catch(() => empty);
     return { ...fallback, error: /** @type {Error} */ (error).message };
+  }
+}
+
+/** @returns {File[] | null} */
+function readDraft() {
+  try {
+    const key = history.state?.draft ?? sessionStorage.getItem(LAST_DRAFT);
+    return JSON.parse(sessionStorage.getItem(key) ?? "null");
+  } catch {
+    // The user has turned off the storage.
+    return null;
   }
 }
 
@@ -44,14 +58,31 @@ export function isNewAnchor() {
   return !history.state && location.hash !== "" && !location.hash.startsWith(PREFIX);
 }
 
-/** @param {File[]} files */
+/**
+ * Stores the files as the draft of the current entry of the history. Returns whether that was possible.
+ * @param {File[]} files
+ */
 export function remember(files) {
-  history.replaceState({ files }, "", location.pathname);
+  if (!history.state?.draft) history.replaceState({ draft: `rf-playground-${Date.now()}` }, "", location.pathname);
+  try {
+    sessionStorage.setItem(history.state.draft, JSON.stringify(files));
+    sessionStorage.setItem(LAST_DRAFT, history.state.draft);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
-/** @param {string} name */
-export function goToExample(name) {
-  history.pushState(null, "", `${location.pathname}?example=${name}`);
+/**
+ * Changes the address to that of an example. Returns whether one step back leads to files of the user.
+ * @param {string} name
+ * @param {boolean} isExampleShown
+ */
+export function goToExample(name, isExampleShown) {
+  const address = `${location.pathname}?example=${name}`;
+  if (isExampleShown) history.replaceState(history.state, "", address);
+  else history.pushState({ followsOwnFiles: true }, "", address);
+  return Boolean(history.state?.followsOwnFiles);
 }
 
 /**

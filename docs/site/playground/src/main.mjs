@@ -9,9 +9,6 @@ import { goToExample, isNewAnchor, readLocation, remember, share } from "./locat
 import { showDiff, showProblems, toDiagnostic } from "./results.mjs";
 import { Tabs } from "./tabs.mjs";
 
-/** Browsers limit how often a page can change its history. */
-const REMEMBER_DELAY_MS = 400;
-
 const root = part("root", HTMLElement);
 const exampleMenu = part("example", HTMLSelectElement);
 const client = new Client();
@@ -23,15 +20,14 @@ let revision = 0;
 /** @type {{revision: number, answer: Answer} | undefined} */
 let lastCheck;
 let isChecking = false;
-/** @type {ReturnType<typeof setTimeout> | undefined} */
-let rememberTimer;
+let isExampleShown = false;
 
 /** @type {Handlers} */
 const handlers = {
   goTo({ file, from }) {
     if (!editor.names.includes(file)) return;
     show(file);
-    editor.focus(from);
+    editor.moveCursor(from);
   },
   fix(problem) {
     const index = currentAnswer()?.problems.indexOf(problem) ?? -1;
@@ -61,25 +57,14 @@ function render() {
   if (!answer) return;
   const inShownFile = answer.problems.filter(({ file }) => file === editor.shownName);
   editor.underline(inShownFile.map((problem) => toDiagnostic(problem, handlers)));
-  showDiff(answer.sources.find(({ name }) => name === editor.shownName));
+  showDiff(answer.sources, editor.shownName);
 }
 
 function onChange() {
-  tell("");
+  tell(remember(editor.files) ? "" : "The browser cannot store your files. Copy the link before you leave.");
+  isExampleShown = false;
   exampleMenu.value = "";
-  clearTimeout(rememberTimer);
-  rememberTimer = setTimeout(rememberNow, REMEMBER_DELAY_MS);
   check();
-}
-
-function rememberNow() {
-  if (rememberTimer !== undefined) remember(editor.files);
-  cancelRemembering();
-}
-
-function cancelRemembering() {
-  clearTimeout(rememberTimer);
-  rememberTimer = undefined;
 }
 
 /**
@@ -127,24 +112,27 @@ async function apply(action, ifUnchanged) {
   if (!answer) return;
   if (revision !== before) return tell("The files have changed in the meantime. Try again.");
   for (const file of answer.changes) editor.setText(file);
-  if (answer.changes.length === 0) tell(ifUnchanged);
+  const unformatted = answer.sources.filter(({ diff }) => diff === null).map(({ name }) => name);
+  if (answer.sources.length === 0) tell("No file could be checked.");
+  else if (action.kind === "format" && unformatted.length > 0) tell(`Cannot format ${unformatted.join(", ")}.`);
+  else if (answer.changes.length === 0) tell(ifUnchanged);
 }
 
-async function open() {
-  cancelRemembering();
+/** @param {string} [message] */
+async function open(message) {
   const { files, example, error } = await readLocation();
   editor.open(files);
   root.hidden = false;
   exampleMenu.value = example ?? "";
   // The examples of lints are not in the menu.
   exampleMenu.value ||= "";
-  tell(error ?? "");
+  isExampleShown = example !== undefined;
+  tell(error ?? message ?? "");
   check();
 }
 
 async function copyLink() {
   try {
-    rememberNow();
     const link = await share(editor.files);
     const isCopied = await navigator.clipboard?.writeText(link).then(() => true, () => false);
     tell(isCopied ? "The link is copied. It contains all files." : "The link is in the address bar.");
@@ -154,9 +142,8 @@ async function copyLink() {
 }
 
 exampleMenu.onchange = () => {
-  rememberNow();
-  goToExample(exampleMenu.value);
-  open();
+  const followsOwnFiles = goToExample(exampleMenu.value, isExampleShown);
+  open(followsOwnFiles ? "The Back button of the browser returns to your files." : "");
 };
 part("format", HTMLButtonElement).onclick = () => apply({ kind: "format" }, "There is nothing to format.");
 part("fix-all", HTMLButtonElement).onclick = () => {
@@ -167,5 +154,4 @@ part("share", HTMLButtonElement).onclick = copyLink;
 // mdBook uses letters and arrows as shortcuts.
 root.addEventListener("keydown", (event) => event.stopPropagation());
 addEventListener("popstate", () => (isNewAnchor() ? remember(editor.files) : open()));
-addEventListener("beforeunload", rememberNow);
 open();

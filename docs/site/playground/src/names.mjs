@@ -14,7 +14,7 @@ export function nameError(name, others) {
   if (others.length >= MAX_FILES) return `There can be at most ${MAX_FILES} files.`;
   if (name.length > MAX_NAME_LENGTH) return `A name can have at most ${MAX_NAME_LENGTH} characters.`;
   if (!name.split("/").every(isPlainPart)) return "Expected a relative path, such as modules/network/main.tf.";
-  if (others.includes(name)) return "Another file has this name.";
+  if (others.includes(name)) return `Another file is named ${name}.`;
   if (others.some(overlaps)) return "A file and a directory cannot have the same name.";
   return undefined;
 }

@@ -37,7 +37,7 @@ export function toDiagnostic(problem, handlers) {
     source: lint ?? undefined,
     message,
     renderMessage: () => element("span", {}, ...withCode(message)),
-    actions: fix ? [{ name: fixLabel(fix), apply: () => handlers.fix(problem) }] : [],
+    actions: fix ? [{ name: fixLabel(fix).replaceAll("`", ""), apply: () => handlers.fix(problem) }] : [],
   };
 }
 
@@ -89,8 +89,12 @@ function problemItem(problem, handlers) {
   return item;
 }
 
-/** @param {Source | undefined} source The shown file, if it was checked. */
-export function showDiff(source) {
+/**
+ * @param {Source[]} sources
+ * @param {string} shownName
+ */
+export function showDiff(sources, shownName) {
+  const source = sources.find(({ name }) => name === shownName);
   const lines = source?.diff ? source.diff.replace(/\n$/, "").split("\n") : [];
   const rows = lines.slice(0, MAX_DIFF_LINES).map((line) => {
     const tag = line.startsWith("+") ? "ins" : line.startsWith("-") ? "del" : "span";
@@ -99,7 +103,7 @@ export function showDiff(source) {
   const diff = part("diff", HTMLElement);
   diff.replaceChildren(...rows);
   diff.hidden = rows.length === 0;
-  part("diff-note", HTMLElement).textContent = diffNote(source, lines.length);
+  part("diff-note", HTMLElement).textContent = sources.length > 0 ? diffNote(source, lines.length) : "";
 }
 
 /**
@@ -109,6 +113,6 @@ export function showDiff(source) {
 function diffNote(source, lines) {
   if (!source) return "This file is not formatted or checked as HCL.";
   if (source.diff === null) return "This file cannot be formatted.";
-  if (lines === 0) return "This file is formatted.";
+  if (lines === 0) return "Format would change nothing in this file.";
   return lines > MAX_DIFF_LINES ? `The first ${MAX_DIFF_LINES} lines of the changes:` : "Format would change this:";
 }

@@ -40,7 +40,9 @@ export class Tabs {
       const state = { role: "tab", ariaSelected: String(isShown), tabIndex: isShown ? 0 : -1 };
       return element("button", { ...state, onclick: () => this.#onShow(name) }, name, ...badge);
     });
+    const { scrollTop } = this.#list;
     this.#list.replaceChildren(...tabs);
+    this.#list.scrollTop = scrollTop;
     if (hadFocus) tabs[names.indexOf(shownName)].focus();
     this.#deleteButton.disabled = names.length === 1;
   }

@@ -30,7 +30,6 @@ extern "C" fn rf_buffer_length() -> usize {
 extern "C" fn rf_answer() {
     std::panic::set_hook(Box::new(|panic| BUFFER.set(panic.to_string().into_bytes())));
     let request = serde_json::from_slice(&BUFFER.take()).expect("the request is valid");
-    BUFFER.set(
-        serde_json::to_vec(&super::answer(&request)).expect("the answer only has strings as keys"),
-    );
+    let answer = super::answer(&request);
+    BUFFER.set(serde_json::to_vec(&answer).expect("the answer only has strings as keys"));
 }

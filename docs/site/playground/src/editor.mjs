@@ -149,7 +149,9 @@ export class Editor {
 
   /** @param {Diagnostic[]} diagnostics Those of the shown file, with offsets in its text. */
   underline(diagnostics) {
-    const placed = diagnostics.map((found) => ({ ...found, from: this.#position(found.from), to: this.#position(found.to) }));
+    const placed = diagnostics.map(({ from, to, ...rest }) => {
+      return { from: this.#position(from), to: this.#position(to), ...rest };
+    });
     this.#view.dispatch(setDiagnostics(this.#view.state, placed));
   }
 

@@ -190,7 +190,8 @@ mod tests {
             ("été.hcl", "été.hcl"),
             ("a b.hcl", "a b.hcl\t"),
             ("a\nb c.hcl", r#""a\nb c.hcl""#),
-            ("a\t\"\\\u{1b}\u{7f}é", r#""a\t\"\\\033\177é""#),
+            ("a\t\"\u{1b}\u{7f}é", r#""a\t\"\033\177é""#),
+            (r"a\b", if cfg!(windows) { "a/b" } else { r#""a\\b""# }),
         ] {
             assert_eq!(header_name(Path::new(name)), header);
         }

@@ -37,6 +37,23 @@ visit("a typed mistake is underlined and fixed, and the file is formatted", with
   assert.match(await shownText(page), /value=var.region/);
 });
 
+visit("the tooltip of a problem applies its fix", withMain('output "a" {\n  value = path.rot\n}\n'), async (page) => {
+  await page.locator(".cm-lintRange-error").last().hover();
+  await page.locator(".cm-tooltip").getByRole("button", { name: "did you mean root?" }).click();
+  await expectStatus(page, "no problems found");
+  assert.match(await shownText(page), /value = path.root\n/);
+});
+
+visit("a late answer does not overwrite what was typed since", "index.html", async (page) => {
+  const download = new Promise((resolve) => page.context().route("**/engine.wasm", resolve));
+  await page.goto(base + withMain("a=1"));
+  await button(page, "Format").click();
+  await typeAtEnd(page, "23");
+  await (await download).continue();
+  await expectMessage(page, "The files have changed in the meantime.");
+  assert.equal(await shownText(page), "a=123");
+});
+
 visit("fix all changes every file, and applies unsafe fixes only on request", linkTo([
   { name: "a.tf", text: 'output "a" {\n  value = var.nmae\n}\n' },
   { name: "b.tf", text: 'variable "name" { type = string }\n\noutput "b" {\n  value = "${var.name}"\n}\n' },

@@ -3,6 +3,7 @@
 
 mod body;
 mod obstacles;
+mod order;
 mod values;
 
 use crate::diagnostic::FileDiagnostic;

@@ -1,7 +1,8 @@
 //! What else in a module can make the result of a migration differ.
 
 use super::Setting;
-use crate::providers::migrations::{Companion, Destination};
+use super::order::Dependents;
+use crate::providers::migrations::{Companion, Destination, NeededBy};
 use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
 use crate::terraform::fix_pass::FixContext;
@@ -25,6 +26,7 @@ pub(super) struct Obstacles<'a> {
     links: HashMap<&'static str, Links>,
     /// Whether anything in or next to the module selects an attribute with this name.
     selected: HashMap<&'static str, bool>,
+    dependents: Dependents<'a>,
 }
 
 impl<'a> Obstacles<'a> {
@@ -35,7 +37,13 @@ impl<'a> Obstacles<'a> {
                 references.entry(&*reference.symbol.address).or_default().push((file, reference));
             }
         }
-        Self { context, references, links: HashMap::default(), selected: HashMap::default() }
+        Self {
+            context,
+            references,
+            links: HashMap::default(),
+            selected: HashMap::default(),
+            dependents: Dependents::new(context),
+        }
     }
 
     pub(super) fn prevent(&mut self, setting: &Setting<'_>) -> bool {
@@ -52,6 +60,8 @@ impl<'a> Obstacles<'a> {
             || is_ignored(block, name)
             || self.allows_older_provider(setting)
             || self.has_companion(setting)
+            || self.is_named_by_user(setting)
+            || self.dependents.may_need(setting)
             || [name].iter().chain(migration.derived).any(|name| self.may_be_read(setting, name))
     }
 
@@ -80,13 +90,28 @@ impl<'a> Obstacles<'a> {
         let mut types = [&companion.resource_type].into_iter().chain(setting.migration.not_with);
         context.module.symbol(&address).is_some()
             || self.references.contains_key(&*address)
-            || types.any(|&resource_type| {
-                let find = || Links::of(Companion { resource_type, ..companion }, context);
-                self.links
-                    .entry(resource_type)
-                    .or_insert_with(find)
-                    .may_include(setting, companion.link)
+            || types.any(|resource_type| {
+                self.may_be_linked(setting, Companion { resource_type, ..companion })
             })
+    }
+
+    /// Checks whether a resource that needs the setting may be for this resource without referring to it.
+    fn is_named_by_user(&mut self, setting: &Setting<'_>) -> bool {
+        let (NeededBy::Some { types, .. }, Destination::Resource(companion)) =
+            (setting.migration.needed_by, setting.migration.destination)
+        else {
+            return false;
+        };
+        types.iter().any(|resource_type| {
+            self.may_be_linked(setting, Companion { resource_type, ..companion })
+        })
+    }
+
+    /// Checks whether a resource of the type of `companion` may belong to the resource of `setting`.
+    fn may_be_linked(&mut self, setting: &Setting<'_>, companion: Companion) -> bool {
+        let find = || Links::of(companion, self.context);
+        let links = self.links.entry(companion.resource_type).or_insert_with(find);
+        links.may_include(setting, companion.link)
     }
 
     /// Checks whether an expression may read the attribute `name` of the resource.
@@ -205,7 +230,7 @@ impl Links {
 }
 
 /// Returns the address of the resource or the module call of which `value` is an attribute.
-fn address_in(value: &Expression, module: &Module) -> Option<String> {
+pub(super) fn address_in(value: &Expression, module: &Module) -> Option<String> {
     let traversal = value.as_traversal()?;
     let TraversalOperator::GetAttr(name) = traversal.operators.first()?.value() else {
         return None;

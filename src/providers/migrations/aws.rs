@@ -1,7 +1,7 @@
 //! The migrations of the provider `hashicorp/aws`.
 
 use super::Conversion::{Any, Date, Document, Keys, Literal, NotEmpty, NotNull, Switch, Url};
-use super::{Body, Companion, Destination, Item, Migration};
+use super::{Body, Companion, Destination, Item, Migration, NeededBy};
 
 pub(super) const MIGRATIONS: &[Migration] = &[
     Migration {
@@ -12,16 +12,27 @@ pub(super) const MIGRATIONS: &[Migration] = &[
         derived: &[],
         not_beside: &["domain"],
         not_with: &[],
+        needed_by: NeededBy::Nothing,
     },
     // New buckets refuse all ACLs.
     Migration {
         destination: Destination::Nowhere(of_bucket("aws_s3_bucket_acl")),
         ..bucket("aws_s3_bucket_acl", Item::argument("acl", Literal { old: "private", new: "" }))
     },
-    // Replication can only be set up after versioning.
+    // Replication can only be set up after versioning, also on the side of its destination.
     Migration {
         not_beside: &["replication_configuration"],
         not_with: &["aws_s3_bucket_replication_configuration"],
+        needed_by: NeededBy::Some {
+            blocks: &["replication_configuration"],
+            types: &[
+                "aws_s3_bucket_object",
+                "aws_s3_bucket_object_lock_configuration",
+                "aws_s3_bucket_replication_configuration",
+                "aws_s3_object",
+                "aws_s3_object_copy",
+            ],
+        },
         ..bucket(
             "aws_s3_bucket_versioning",
             Item::block("versioning", &VERSIONING).to("versioning_configuration"),
@@ -34,17 +45,27 @@ pub(super) const MIGRATIONS: &[Migration] = &[
             Item::block("website", &WEBSITE).unwrapped(),
         )
     },
-    bucket(
-        "aws_s3_bucket_server_side_encryption_configuration",
-        Item::block("server_side_encryption_configuration", &ENCRYPTION).unwrapped(),
-    ),
+    Migration {
+        needed_by: NeededBy::Some {
+            blocks: &[],
+            types: &["aws_s3_bucket_object", "aws_s3_object", "aws_s3_object_copy"],
+        },
+        ..bucket(
+            "aws_s3_bucket_server_side_encryption_configuration",
+            Item::block("server_side_encryption_configuration", &ENCRYPTION).unwrapped(),
+        )
+    },
     bucket("aws_s3_bucket_logging", Item::block("logging", &LOGGING).unwrapped()),
     bucket("aws_s3_bucket_cors_configuration", Item::block("cors_rule", &CORS_RULE)),
     bucket(
         "aws_s3_bucket_lifecycle_configuration",
         Item::block("lifecycle_rule", &LIFECYCLE_RULE).to("rule"),
     ),
-    bucket("aws_s3_bucket_policy", Item::argument("policy", Document)),
+    // Services such as CloudTrail test whether they may write to a bucket.
+    Migration {
+        needed_by: NeededBy::Dependents,
+        ..bucket("aws_s3_bucket_policy", Item::argument("policy", Document))
+    },
     bucket(
         "aws_s3_bucket_accelerate_configuration",
         Item::argument("acceleration_status", NotEmpty).to("status"),
@@ -69,6 +90,7 @@ const fn bucket(new_type: &'static str, setting: Item) -> Migration {
         derived: &[],
         not_beside: &[],
         not_with: &[],
+        needed_by: NeededBy::Nothing,
     }
 }
 

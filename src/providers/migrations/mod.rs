@@ -19,6 +19,22 @@ pub(crate) struct Migration {
     pub(crate) not_beside: &'static [&'static str],
     /// Types of other resources that prevent it if they belong to the resource.
     pub(crate) not_with: &'static [&'static str],
+    pub(crate) needed_by: NeededBy,
+}
+
+/// The resources that need a setting when they are created. A new resource with the setting is created
+/// later than the old one, so they could come first.
+#[derive(Clone, Copy)]
+pub(crate) enum NeededBy {
+    Nothing,
+    /// Any that depends on the resource, and is not one of its settings.
+    Dependents,
+    /// Those of these types or with such blocks, and those that can do anything: provisioners and calls of
+    /// modules.
+    Some {
+        types: &'static [&'static str],
+        blocks: &'static [&'static str],
+    },
 }
 
 #[derive(Clone, Copy)]

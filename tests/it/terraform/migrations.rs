@@ -263,3 +263,53 @@ fn merge_switch_becomes_a_strategy_unless_there_is_one() {
         &[(path, &(dependency(switch) + include)), ("root.hcl", &dependency(strategy))],
     );
 }
+
+#[test]
+fn settings_stay_if_a_later_resource_needs_them() {
+    const POLICY: &str = "policy = local.document";
+    const ENCRYPTION: &str = "server_side_encryption_configuration {\nrule {\n\
+        apply_server_side_encryption_by_default {\nsse_algorithm = \"AES256\"\n}\n}\n}";
+    let resource = |of: &str, body: &str| format!("resource \"{of}\" \"r\" {{\n{body}\n}}\n");
+
+    let trail = resource("aws_cloudtrail", "depends_on = [aws_s3_bucket.b]");
+    let through_local = resource("aws_cloudtrail", "s3_bucket_name = local.name")
+        + "locals {\nname = aws_s3_bucket.b.id\n}\n";
+    let own_setting = resource("aws_s3_bucket_public_access_block", "bucket = aws_s3_bucket.b.id");
+    let logging =
+        resource("aws_s3_bucket_logging", "bucket = \"other\"\ntarget_bucket = aws_s3_bucket.b.id");
+    let object = resource("aws_s3_object", "bucket = aws_s3_bucket.b.id");
+    let object_anywhere = resource("aws_s3_object", "bucket = var.any");
+    let upload =
+        resource("terraform_data", "input = aws_s3_bucket.b.id\nprovisioner \"local-exec\" {}");
+    let call = "module \"m\" {\nsource = \"a/b/c\"\nbucket = aws_s3_bucket.b.id\n}\n";
+    let output = "output \"o\" {\nvalue = aws_s3_bucket.b.arn\n}\n";
+
+    for (setting, other, moves) in [
+        (POLICY, &*trail, false),
+        (POLICY, &through_local, false),
+        (POLICY, &logging, false),
+        (POLICY, call, false),
+        (POLICY, &own_setting, true),
+        (POLICY, output, true),
+        (VERSIONING, &object, false),
+        (VERSIONING, &object_anywhere, false),
+        (VERSIONING, &upload, false),
+        (VERSIONING, &trail, true),
+        (ENCRYPTION, &object, false),
+        (ENCRYPTION, &own_setting, true),
+        (WEBSITE, &object, true),
+    ] {
+        let result = migrated(setting, other);
+        assert_eq!(result.contains("resource \"aws_s3_bucket_"), moves, "{other}{result}");
+    }
+}
+
+#[test]
+fn a_policy_stays_if_a_caller_can_use_the_bucket() {
+    let module =
+        bucket("policy = jsonencode({})") + "output \"o\" {\nvalue = aws_s3_bucket.b.id\n}\n";
+    assert_no_fix(
+        LINTS,
+        &[("m/main.tf", &module), ("main.tf", "module \"m\" {\nsource = \"./m\"\n}\n")],
+    );
+}

@@ -4,6 +4,7 @@ use super::patterns::{GroupNames, Pattern};
 use super::rule::{Failure, Outcome, invalid, list, whole};
 use crate::types::partial::{MAX_LENGTH, known_parts};
 use crate::types::value::{Collection, Field, Type};
+use foldhash::HashSet;
 use regex::Captures;
 
 /// Maximum length in bytes of a text that is matched with a pattern.
@@ -51,7 +52,10 @@ fn evaluate(rule: &str, texts: &[&str]) -> Option<Type> {
         ("upper", [text]) if text.is_ascii() => Type::string(text.to_ascii_uppercase()),
         ("trimspace", [text]) => Type::string(text.trim()),
         ("chomp", [text]) => Type::string(text.trim_end_matches(['\r', '\n'])),
-        ("trim", [text, set]) => Type::string(text.trim_matches(|c| set.contains(c))),
+        ("trim", [text, set]) => {
+            let characters: HashSet<char> = set.chars().collect();
+            Type::string(text.trim_matches(|character| characters.contains(&character)))
+        }
         ("trimprefix", [text, part]) => Type::string(text.strip_prefix(part).unwrap_or(text)),
         ("trimsuffix", [text, part]) => Type::string(text.strip_suffix(part).unwrap_or(text)),
         ("startswith", [text, part]) => Type::bool(text.starts_with(part)),

@@ -2,7 +2,7 @@
 //! diagnostics, [`crate::lint`] assigns their levels, and [`crate::report`] prints them.
 
 use crate::edit::{Edit, Fix};
-use crate::span::Span;
+use crate::span::{Span, merged};
 use crate::text::on_one_line;
 use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
@@ -176,10 +176,9 @@ impl RelatedFile {
     }
 
     /// Sets the spans of sensitive values, unless they were set before.
-    pub fn hide(&self, mut spans: Vec<Span>) {
-        spans.sort_unstable();
+    pub fn hide(&self, spans: Vec<Span>) {
         // If they were set before, it was from the same text.
-        let _ = self.hidden.set(spans);
+        let _ = self.hidden.set(merged(spans));
     }
 
     /// Returns the spans of sensitive values, in order.

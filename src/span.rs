@@ -75,6 +75,26 @@ impl Span {
     }
 }
 
+/// Sorts spans, and joins those that overlap.
+pub(crate) fn merged(mut spans: Vec<Span>) -> Vec<Span> {
+    spans.sort_unstable();
+    spans.dedup_by(|next, previous| {
+        let overlaps = next.start < previous.end;
+        if overlaps {
+            previous.end = previous.end.max(next.end);
+        }
+        overlaps
+    });
+    spans
+}
+
+/// Returns those of [`merged`] spans that overlap `span`, or contain it if it is empty.
+pub(crate) fn overlapping(spans: &[Span], span: Span) -> &[Span] {
+    let first = spans.partition_point(|other| other.end <= span.start);
+    let end = spans.partition_point(|other| other.start < span.end.max(span.start + 1));
+    &spans[first..end.max(first)]
+}
+
 impl From<Range<usize>> for Span {
     fn from(range: Range<usize>) -> Self {
         Self::new(range.start, range.end)

@@ -56,7 +56,11 @@ fn check(context: &TypedContext<'_>) {
             for action in statement.get(key).map(Part::elements).unwrap_or_default() {
                 let resources = statement.get("Resource").filter(|_| key == "Action");
                 if let Some(diagnostic) = judge(action, resources) {
-                    context.report(action.place.file, diagnostic);
+                    context.report_in_policy(
+                        action.place,
+                        action.text().unwrap_or_default(),
+                        diagnostic,
+                    );
                 }
             }
         }

@@ -80,6 +80,12 @@ impl Checker<'_> {
         self.context.report(place.file, Diagnostic::new(NAME, place.span, message).help(help));
     }
 
+    /// Like [`Self::report`], for a mistake in a `text` of the policy.
+    fn report_text(&self, place: Place, text: &str, message: String, help: String) {
+        let diagnostic = Diagnostic::new(NAME, place.span, message).help(help);
+        self.context.report_in_policy(place, text, diagnostic);
+    }
+
     /// Reports a `word` that is not one of the `known` ones. `noun` says what it is.
     fn expect(&self, place: Place, noun: &str, word: &str, known: &[&str]) {
         if known.contains(&word) {
@@ -90,7 +96,7 @@ impl Checker<'_> {
             None if known.len() < OPERATORS.len() => format!("use {}", listed(known, "or")),
             None => "use an operator such as `StringEquals`".to_owned(),
         };
-        self.report(place, format!("unknown {noun} {}", place.quote(word)), help);
+        self.report_text(place, word, format!("unknown {noun} {}", place.quote(word)), help);
     }
 
     fn check(&self) {
@@ -121,14 +127,16 @@ impl Checker<'_> {
 
     fn check_sid(&self, place: Place, sid: &str, is_new: bool) {
         if !is_new {
-            self.report(
+            self.report_text(
                 place,
+                sid,
                 format!("another statement has the `Sid` {}", place.quote(sid)),
                 "rename one of them".to_owned(),
             );
         } else if !sid.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
-            self.report(
+            self.report_text(
                 place,
+                sid,
                 format!("invalid `Sid` {}", place.quote(sid)),
                 "use only letters and digits".to_owned(),
             );
@@ -141,6 +149,7 @@ impl Checker<'_> {
         }
         if let Some(effect) = statement.get("Effect")
             && let Some(text) = effect.constant()
+            && !self.is_other_case_of_effect(text)
         {
             self.expect(effect.place, "effect", text, &EFFECTS);
         }
@@ -152,6 +161,12 @@ impl Checker<'_> {
                 self.expect(entry.place, "condition operator", operator, &OPERATORS);
             }
         }
+    }
+
+    /// Checks for an effect such as `allow`, which IAM accepts in a trust policy.
+    fn is_other_case_of_effect(&self, text: &str) -> bool {
+        self.policy.kind == Some(Kind::Trust)
+            && EFFECTS.iter().any(|effect| effect.eq_ignore_ascii_case(text))
     }
 
     fn check_lists(&self, statement: &Part) {
@@ -168,8 +183,9 @@ impl Checker<'_> {
                     && let Some(reason) =
                         arns::mistake(text, self.policy.kind == Some(Kind::Identity))
                 {
-                    self.report(
+                    self.report_text(
                         element.place,
+                        text,
                         format!("invalid ARN {}", element.place.quote(text)),
                         reason,
                     );
@@ -189,8 +205,9 @@ impl Checker<'_> {
             {
                 let message =
                     format!("the principal {} has a wildcard", identifier.place.quote(text));
-                self.report(
+                self.report_text(
                     identifier.place,
+                    text,
                     message,
                     "use `*` alone, with a condition on `aws:PrincipalArn`".to_owned(),
                 );

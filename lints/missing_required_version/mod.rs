@@ -18,11 +18,13 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     let module = context.module;
-    if !module.is_complete || module.files.iter().any(|file| !file.required_versions.is_empty()) {
+    if !module.is_complete || has_constraint(module) {
         return;
     }
+
     let places = places_of_tflint(module);
-    let (first, noun) = if context.options.text("modules") == "all" {
+    let checks_all = context.options.text("modules") == "all";
+    let (first, noun) = if checks_all {
         (places.first().copied(), "module")
     } else {
         (
@@ -31,6 +33,11 @@ fn check(context: &ModuleContext<'_>) {
         )
     };
     let Some((file, span)) = first else { return };
+    // A called module can have a `provider` block too.
+    if !checks_all && context.all_roots(&has_constraint) {
+        return;
+    }
+
     let texts = |file| context.related(file);
     let mut comments = TflintComments::new(&texts);
     if !places.iter().any(|(file, span)| comments.suppress(NAME, *file, *span)) {
@@ -38,6 +45,10 @@ fn check(context: &ModuleContext<'_>) {
             .help("add `required_version = \">= …\"` to the `terraform` block");
         context.report(file, diagnostic);
     }
+}
+
+fn has_constraint(module: &Module) -> bool {
+    module.files.iter().any(|file| !file.required_versions.is_empty())
 }
 
 /// Returns where `tflint` reports the module: at a `terraform` block, or else at the start of the main file.

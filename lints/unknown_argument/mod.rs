@@ -7,7 +7,7 @@ use crate::edit::Fix;
 use crate::lint::declare_lint;
 use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::Budget;
-use crate::terraform::model::{Absence, Module, Place, SymbolKind};
+use crate::terraform::model::{Absence, Module, Place, Purpose, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
@@ -36,6 +36,9 @@ fn check(context: &ModuleContext<'_>) {
         }
     }
     for (index, file) in module.files.iter().enumerate() {
+        if file.values.is_empty() || module.purpose_of(file) == Purpose::BackendSettings {
+            continue;
+        }
         for value in &file.values {
             let message = || format!("unknown variable `{}`", value.name.name);
             if let Some(diagnostic) = unknown(module, &value.name, message, &mut budget) {

@@ -1,9 +1,10 @@
 //! `unpinned-provider`: a Terraform provider in use without a version constraint.
 
+use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
 use crate::lint::{TflintComments, declare_lint};
 use crate::span::Span;
-use crate::terraform::model::{Reference, SymbolKind};
+use crate::terraform::model::{Module, Reference, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::file_contains;
 use foldhash::HashSet;
@@ -14,6 +15,7 @@ declare_lint! {
     group: Style,
     summary: "provider without a version constraint in `required_providers`",
     languages: [Terraform],
+    options: [OptionEntry::one_of("modules", &["root", "all"], "the modules that need a constraint")],
     passes: [ModulePass(check)],
 }
 
@@ -39,7 +41,18 @@ fn check(context: &ModuleContext<'_>) {
             .filter(|(_, provider)| provider.is_pinned())
             .map(|(_, provider)| &*provider.name.name),
     );
+
+    let is_pinned_by_roots = |name: &str| {
+        let address = module.requirements.address(name);
+        let pins = |root: &Module| {
+            root.requirements.demands.iter().any(|demand| demand.address == address)
+        };
+        context.options.text("modules") != "all" && context.all_roots(&pins)
+    };
     let report = |file: usize, name: &str, span: Span, help: String| {
+        if is_pinned_by_roots(name) {
+            return;
+        }
         let message = format!("no version constraint for provider `{name}`");
         context.report(file, Diagnostic::new(NAME, span, message).help(help));
     };

@@ -1,5 +1,7 @@
 //! `unused-definition`: a definition that is not used in its source root or module.
 
+mod comments;
+mod effects;
 pub(crate) mod messages;
 mod removal;
 mod terraform;

@@ -17,7 +17,7 @@ pub use options::Options;
 pub(crate) use pass::{
     BuiltInLint, CountsErrors, DocumentPass, EnabledPass, FallbackPass, Pass, Passes, TextPass,
 };
-pub(crate) use report::{FileReport, MemberReport, Summary, UnitReport};
+pub(crate) use report::{FileReport, MemberReport, Summary, UnitReport, WithoutValues};
 pub(crate) use unit_pass::{Resource, TypedUnit, UnitContext, UnitFile, UnitPass};
 
 use crate::db::{Files, ParsedFile};
@@ -25,6 +25,7 @@ use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
 use crate::providers::Use;
 use crate::schema::{BodyId, Schema};
+use crate::span::Span;
 use crate::syntax::document::Document;
 use std::any::Any;
 use std::path::{Path, PathBuf};
@@ -82,6 +83,11 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
     /// Returns the schema of the language and the top level of the file at `path`, for editors.
     fn grammar(&self, _path: &Path, _files: Files<'_>) -> Option<(&'static Schema, BodyId)> {
         None
+    }
+
+    /// Returns the spans of the values in a file that its language keeps secret, in any order.
+    fn secrets(&self, _path: &Path, _files: Files<'_>) -> Vec<Span> {
+        Vec::new()
     }
 
     /// Returns the providers that a unit uses.

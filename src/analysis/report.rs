@@ -55,6 +55,22 @@ impl Derived for RelatedFile {
     }
 }
 
+/// A file for a diagnostic to refer to, in which all values are hidden.
+pub(crate) struct WithoutValues(pub(crate) Arc<RelatedFile>);
+
+impl Derived for WithoutValues {
+    fn is_temporary(&self) -> bool {
+        true
+    }
+
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let file = files.get::<ParsedFile>(path);
+        let related = RelatedFile::new(files.shown(path), &*file.text);
+        related.hide(file.value_spans());
+        Self(Arc::new(related))
+    }
+}
+
 /// The result of checking a unit.
 #[derive(Default)]
 pub(crate) struct UnitReport {
@@ -74,8 +90,6 @@ pub(crate) struct MemberReport {
     pub(crate) diagnostics: Vec<Diagnostic>,
     /// The assumptions of its diagnostics that do not hold.
     pub(crate) refuted: Assumptions,
-    /// The spans of the sensitive values that the file does not show on its own.
-    pub(crate) sensitive: Vec<Span>,
 }
 
 /// The report of the analyzer `A`. A directory can be a unit of several analyzers.
@@ -104,9 +118,7 @@ impl UnitReport {
     }
 
     pub(crate) fn set_member(&mut self, path: &Path, member: MemberReport) {
-        let is_empty = member.diagnostics.is_empty()
-            && member.sensitive.is_empty()
-            && member.refuted == Assumptions::NONE;
+        let is_empty = member.diagnostics.is_empty() && member.refuted == Assumptions::NONE;
         if !is_empty {
             self.members.insert(path.into(), member);
         }

@@ -1,7 +1,7 @@
 //! Files outside of a directory's Bake files that can be combined with them.
 
 use super::BAKE;
-use crate::db::{Derived, Files, ParsedFile, parent};
+use crate::db::{Derived, Files, ParsedFile, SMALL_FILE, parent};
 use crate::languages::FileType;
 use crate::syntax::token::TokenKind;
 use foldhash::HashMap;
@@ -18,8 +18,9 @@ pub(crate) fn is_default_file(path: &Path) -> bool {
 
 /// Checks whether a Compose file in `directory` may have a service that becomes this target.
 pub(crate) fn is_service(directory: &Path, name: &str, files: Files<'_>) -> bool {
-    let mut texts =
-        COMPOSE_FILES.iter().filter_map(|file| files.text(&files.file(directory, file)?));
+    let mut texts = COMPOSE_FILES
+        .iter()
+        .filter_map(|file| files.text_up_to(&files.file(directory, file)?, SMALL_FILE));
     texts.any(|text| {
         let mut keys =
             text.split(':').filter_map(|before| before.rsplit([' ', '\n', '{', ',']).next());

@@ -43,7 +43,7 @@ impl Key {
                 return None;
             }
             let Span { start, end } = found.span;
-            let secret = sensitive.iter().find(|secret| secret.end > start);
+            let secret = sensitive.get(sensitive.partition_point(|secret| secret.end <= start));
             let visible = secret.map_or(u32::MAX, |secret| secret.start);
             let names = match document {
                 Some(Document::Native { tokens, outline, .. }) => {

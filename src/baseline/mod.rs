@@ -92,9 +92,12 @@ fn can_move(lint: &str) -> bool {
 /// known, and the known keys that remain.
 ///
 /// One of the hashes can differ, since the formatter changes sources and releases change messages.
-pub(crate) fn pair<'k>(known: &'k [Key], found: &[Option<Key>]) -> (Vec<bool>, Vec<&'k Key>) {
+pub(crate) fn pair<'k>(
+    known: impl IntoIterator<Item = &'k Key>,
+    found: &[Option<Key>],
+) -> (Vec<bool>, Vec<&'k Key>) {
     let mut is_known = vec![false; found.len()];
-    let mut remaining: Vec<&Key> = known.iter().collect();
+    let mut remaining: Vec<&Key> = known.into_iter().collect();
     let passes: [fn(&Key) -> [&str; 4]; 4] = [
         |key| [&key.lint, &key.item, &key.source, &key.message],
         |key| [&key.lint, &key.item, &key.source, ""],

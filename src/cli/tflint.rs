@@ -149,12 +149,19 @@ impl Settings {
 
 /// Returns the lines of `[lints]`.
 fn lints(settings: &mut Settings) -> String {
-    let names_version = settings.0.contains_key("rule.terraform_required_version.enabled");
+    // `tflint` checks every module by itself. That is kept if its configuration asks for the rule by name.
+    let mut for_all_modules = vec![
+        ("terraform_required_providers", unpinned_provider::NAME),
+        ("terraform_required_version", missing_required_version::NAME),
+    ];
+    for_all_modules.retain(|(rule, _)| settings.0.contains_key(&*format!("rule.{rule}.enabled")));
+
     let enabled = enabled_rules(settings);
     let mut options = options(settings, &enabled);
-    if names_version && enabled.contains("terraform_required_version") {
-        options.push((missing_required_version::NAME, "modules", "all".to_owned()));
+    for (_, lint) in for_all_modules.iter().filter(|(rule, _)| enabled.contains(rule)) {
+        options.push((lint, "modules", "all".to_owned()));
     }
+
     let mut levels = BTreeMap::new();
     for (rule, lint) in rules() {
         levels.entry(lint.name).or_insert((false, lint.group.default_level())).0 |=

@@ -216,6 +216,10 @@ impl ModuleQueries for ViewQueries<'_, '_> {
         Some(Arc::new((self.local)(&call.source()?.local_path()?)?.to_model()))
     }
 
+    fn all_roots(&self, _: &dyn Fn(&model::Module) -> bool) -> bool {
+        false
+    }
+
     fn text(&self, file: usize) -> Arc<str> {
         self.related(file).text.as_str().into()
     }

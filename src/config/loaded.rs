@@ -2,12 +2,16 @@
 
 use super::decode::{Decoded, decode};
 use super::{Config, ConfigError, Globs, Located, MoreSettings, Style};
-use crate::source::{Documents, ReadError, Source};
+use crate::source::text::LineIndex;
+use crate::source::{Documents, ReadError, Source, absolute, is_outside, repository_of};
 use std::fs;
 use std::ops::Deref;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+
+/// Maximum number of configurations that extend each other.
+const MAX_CHAIN: usize = 100;
 
 /// Everything that applies to the files of a configuration.
 #[derive(Default)]
@@ -30,6 +34,8 @@ pub(crate) struct LintFile {
     /// The path, as it is shown.
     pub(crate) path: PathBuf,
     pub(crate) text: Arc<str>,
+    /// Whether it is [outside](is_outside) of the repository, and so is not quoted.
+    pub(crate) is_outside: bool,
 }
 
 impl Deref for LoadedConfig {
@@ -78,6 +84,8 @@ pub(super) struct Loader<'a> {
     current: &'a Path,
     documents: &'a Documents,
     check: &'a Check,
+    /// The root of the repository of the first configuration.
+    root: PathBuf,
     /// The configurations that are being loaded, without symlinks.
     chain: Vec<PathBuf>,
     inputs: Vec<PathBuf>,
@@ -90,6 +98,7 @@ impl<'a> Loader<'a> {
             current,
             documents,
             check,
+            root: PathBuf::new(),
             chain: Vec::new(),
             inputs: Vec::new(),
             errors: Vec::new(),
@@ -98,9 +107,25 @@ impl<'a> Loader<'a> {
 
     /// Loads the configuration at the absolute `path`. If it cannot be decoded, the defaults are returned.
     pub(super) fn load(mut self, path: &Path, source: Source) -> (LoadedConfig, Vec<ConfigError>) {
+        repository_of(path, self.current).clone_into(&mut self.root);
         let loaded = self.configuration(path, source).unwrap_or_default();
-        let Self { inputs, errors, .. } = self;
-        (LoadedConfig { inputs, is_invalid: !errors.is_empty(), ..loaded }, errors)
+
+        let mut errors: Vec<_> = self.errors.iter().map(|error| self.redacted(error)).collect();
+        errors.dedup();
+        (LoadedConfig { inputs: self.inputs, is_invalid: !errors.is_empty(), ..loaded }, errors)
+    }
+
+    /// Returns an error without anything from its file, if that must not be quoted.
+    fn redacted(&self, error: &ConfigError) -> ConfigError {
+        if !is_outside(&absolute(self.current, &error.path), &self.root) {
+            return error.clone();
+        }
+
+        let line = error.span.map(|span| LineIndex::new(&error.text).position(span.start).line);
+        let place = line.map(|line| format!(" in line {line}")).unwrap_or_default();
+        let message = format!("`{}` has an error{place}", error.path.display());
+        ConfigError::unreadable(&error.path, message)
+            .help("a file outside of the repository or in `.git` is not quoted; copy it into the repository to see the error")
     }
 
     fn configuration(&mut self, path: &Path, source: Source) -> Option<LoadedConfig> {
@@ -120,8 +145,9 @@ impl<'a> Loader<'a> {
             loaded.lint_files = base.lint_files;
         }
         for path in &decoded.custom_lints {
+            let is_outside = is_outside(&path.value, &self.root);
             let Source { path, text } = self.read(&config, path)?;
-            let file = LintFile { path, text: text.into() };
+            let file = LintFile { path, text: text.into(), is_outside };
             if !loaded.lint_files.contains(&file) {
                 loaded.lint_files.push(file);
             }
@@ -144,6 +170,12 @@ impl<'a> Loader<'a> {
             self.errors.push(error.help("remove `extend` from one of the files in the cycle"));
             return None;
         }
+        if self.chain.len() == MAX_CHAIN {
+            let message = format!("at most {MAX_CHAIN} configurations can extend each other");
+            self.errors.push(config.error(path.span, message));
+            return None;
+        }
+
         let source = self.read(config, path)?;
         self.configuration(&path.value, source).filter(|_| self.errors.is_empty())
     }

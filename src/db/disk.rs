@@ -2,7 +2,7 @@
 
 use super::cache::lock;
 use super::{Derived, Files, Storage, parent};
-use crate::languages::FileType;
+use crate::languages::{FileType, may_run_terraform};
 use crate::source::{ReadError, Source, absolute};
 use crate::text::file_contains;
 use std::cell::Cell;
@@ -11,12 +11,19 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 
-/// The subdirectories and HCL files of a directory, and files such as `main.tf.j2`. Hidden ones are left
-/// out.
+/// Maximum size in bytes of a file that is only read for what it says about HCL files, such as a script.
+pub(crate) const SMALL_FILE: usize = 1 << 20;
+
+/// The contents of a directory.
 #[derive(Default, PartialEq, Eq)]
 pub(crate) struct Listing {
-    /// The entries, sorted by name.
+    /// The subdirectories and HCL files, and files such as `main.tf.j2`, sorted by name. Hidden ones are
+    /// left out.
     pub(crate) entries: Vec<Entry>,
+    /// The same for hidden ones.
+    pub(crate) hidden: Vec<Entry>,
+    /// The other regular files that [may run Terraform](may_run_terraform), sorted by name.
+    pub(crate) scripts: Vec<PathBuf>,
     /// Whether the directory exists and cannot be read.
     pub(crate) is_unreadable: bool,
     /// Whether it is another repository or belongs to a build tool or package manager.
@@ -59,6 +66,13 @@ impl Entry {
         Self { path, kind, file_type, target }
     }
 
+    fn is_script(&self) -> bool {
+        self.kind == EntryKind::File
+            && self.file_type.is_none()
+            && self.target.is_none()
+            && may_run_terraform(&self.path)
+    }
+
     /// Checks whether it is a file whose name is that of an HCL file with a further extension.
     pub(crate) fn is_derived_name(&self) -> bool {
         self.kind == EntryKind::File
@@ -88,6 +102,8 @@ impl Derived for Listing {
             }
         }
         if !added.is_empty() {
+            let is_script = |entry: &&Entry| entry.is_script();
+            listing.scripts.extend(added.iter().filter(is_script).map(|entry| entry.path.clone()));
             listing.entries.extend(added);
             listing.sort();
         }
@@ -110,24 +126,32 @@ impl Listing {
             let (name, Ok(kind)) = (entry.file_name(), entry.file_type()) else { continue };
             let bytes = name.as_encoded_bytes();
             self.is_foreign |= matches!(bytes, b".git" | b"CACHEDIR.TAG" | b"pyvenv.cfg");
-            if bytes.starts_with(b".") {
-                continue;
-            }
+
             let path = absolute(directory, name.as_ref());
             let entry = match kind.is_symlink().then(|| files.follow(&path)).flatten() {
                 Some((target, kind)) => Entry::new(path, kind, Some(target)),
                 None => Entry::new(path, EntryKind::of(kind), None),
             };
+            if entry.is_script() {
+                self.scripts.push(entry.path.clone());
+            }
+
             let is_directory = kind.is_dir() || (kind.is_symlink() && entry.path.is_dir());
             if is_directory || entry.file_type.is_some() || entry.is_derived_name() {
-                self.entries.push(entry);
+                let all =
+                    if bytes.starts_with(b".") { &mut self.hidden } else { &mut self.entries };
+                all.push(entry);
             }
         }
         self.sort();
     }
 
     fn sort(&mut self) {
-        self.entries.sort_unstable_by(|a, b| a.path.as_os_str().cmp(b.path.as_os_str()));
+        let by_path = |a: &Entry, b: &Entry| a.path.as_os_str().cmp(b.path.as_os_str());
+        self.entries.sort_unstable_by(by_path);
+        self.hidden.sort_unstable_by(by_path);
+        self.scripts.sort_unstable_by(|a, b| a.as_os_str().cmp(b.as_os_str()));
+        self.scripts.dedup();
     }
 
     fn position(&self, path: &Path) -> Option<usize> {
@@ -136,6 +160,11 @@ impl Listing {
 
     pub(crate) fn entry(&self, path: &Path) -> Option<&Entry> {
         self.position(path).map(|at| &self.entries[at])
+    }
+
+    /// Like [`Self::entry`], but also finds a hidden one.
+    pub(super) fn any_entry(&self, path: &Path) -> Option<&Entry> {
+        self.entry(path).or_else(|| self.hidden.iter().find(|entry| entry.path == path))
     }
 }
 
@@ -165,7 +194,7 @@ impl Derived for Text {
             return found(text);
         }
         let listing = files.get::<Listing>(parent(path));
-        let entry = listing.entry(path);
+        let entry = listing.any_entry(path);
         let target = entry.and_then(|entry| entry.target.as_ref());
         if let Some(text) = target.and_then(|target| files.text(target)) {
             return found(Some(text));
@@ -198,10 +227,45 @@ impl Text {
     }
 }
 
+/// The size of a file in bytes, if it exists. Every change of the file discards what was computed from it.
+pub(super) struct Size(Option<u64>);
+
+impl Derived for Size {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        if let Some(text) = files.workspace.documents.get(path) {
+            return Self(Some(text.len() as u64));
+        }
+        if files.storage() != Storage::Disk {
+            return Self(None);
+        }
+
+        files.watch(path);
+        Self(fs::metadata(path).ok().map(|metadata| metadata.len()))
+    }
+}
+
 impl Files<'_> {
     /// Returns the text of a file. `path` has to come from a [`Listing`] or from [`Files::file`].
     pub(crate) fn text(self, path: &Path) -> Option<Arc<str>> {
         self.get::<Text>(path).text.clone()
+    }
+
+    /// Like [`Self::text`], but does not read a file with more than `limit` bytes.
+    pub(crate) fn text_up_to(self, path: &Path, limit: usize) -> Option<Arc<str>> {
+        if self.has_at_most(path, limit) { self.text(path) } else { None }
+    }
+
+    /// Returns the text of one of the [`Listing::scripts`] if it is small. The text is not kept.
+    pub(crate) fn script(self, path: &Path) -> Option<String> {
+        if !self.has_at_most(path, SMALL_FILE) {
+            return None;
+        }
+        let source = self.workspace.documents.read_regular(path, String::new()).ok()?;
+        Some(source.text)
+    }
+
+    fn has_at_most(self, path: &Path, limit: usize) -> bool {
+        self.get::<Size>(path).0.is_some_and(|size| size <= limit as u64)
     }
 
     /// Checks whether a file can contain `word`, without parsing it. JSON can escape any character.

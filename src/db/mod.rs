@@ -7,6 +7,7 @@
 
 mod cache;
 mod disk;
+mod ignored;
 mod parsed;
 mod repository;
 #[cfg(test)]
@@ -14,7 +15,7 @@ mod tests;
 mod watch;
 
 pub(crate) use cache::Derived;
-pub(crate) use disk::{Entry, EntryKind, Listing, Text};
+pub(crate) use disk::{Entry, EntryKind, Listing, SMALL_FILE, Text};
 pub(crate) use parsed::ParsedFile;
 pub(crate) use repository::Tree;
 pub(crate) use watch::Stamps;
@@ -24,6 +25,7 @@ use crate::path::{SharedPath, split_plain};
 use crate::schema::find::Schemas;
 use crate::source::Documents;
 use cache::{Cache, Node};
+use disk::Size;
 use foldhash::HashMap;
 use indexmap::IndexMap;
 use repository::{RepositoryRoot, Resolved};
@@ -163,6 +165,7 @@ impl Workspace {
         }
         self.documents.set(path, text);
         self.outdate::<Text>(path);
+        self.outdate::<Size>(path);
         if text.is_some() {
             self.set_exists(path, true);
         } else if !self.files().is_named(path) {
@@ -178,7 +181,8 @@ impl Workspace {
         let changed: foldhash::HashSet<&Path> = paths.iter().map(PathBuf::as_path).collect();
         let above: foldhash::HashSet<&Path> = paths.iter().flat_map(|p| p.ancestors()).collect();
         let nodes = self.cache.filter(|node| {
-            let is_status = node.is::<Resolved>() || node.is::<RepositoryRoot>();
+            let is_status =
+                node.is::<Resolved>() || node.is::<RepositoryRoot>() || node.is::<Size>();
             (is_status || node.is::<Listing>() || node.is::<Text>())
                 && (above.contains(node.path())
                     || node.path().ancestors().any(|path| changed.contains(path)))
@@ -229,6 +233,11 @@ impl<'a> Files<'a> {
     /// Checks whether the configuration excludes the file or directory at `path`.
     pub(crate) fn is_excluded(self, path: &Path) -> bool {
         self.workspace.finder.excludes(path)
+    }
+
+    /// Returns the absolute path of a file that is [shown](Self::shown) as `path`.
+    pub(crate) fn absolute(self, path: &Path) -> PathBuf {
+        self.workspace.finder.absolute(path)
     }
 
     /// Returns `path` as it is shown.

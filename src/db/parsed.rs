@@ -4,7 +4,10 @@ use super::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
 use crate::messages::{nesting_too_deep, syntax_error};
+use crate::schema::recover;
+use crate::span::Span;
 use crate::syntax::document::Document;
+use crate::syntax::named_values::named_values;
 use crate::syntax::native::Reader;
 use crate::syntax::{conflict, json};
 use crate::types::TemplateFile;
@@ -47,7 +50,7 @@ impl Derived for ParsedFile {
 
 impl Derived for TemplateFile {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        Self::new(files.text(path))
+        Self::new(files.text_up_to(path, Self::MAX_SIZE))
     }
 }
 
@@ -114,6 +117,14 @@ impl ParsedFile {
     /// Checks whether its syntax errors are merge conflicts. It then contains two versions at once.
     pub(crate) fn has_conflict(&self) -> bool {
         self.errors().next().is_some() && !conflict::find(&self.text).is_empty()
+    }
+
+    /// Returns the spans of all values, in order. After a syntax error, it is everything that may be one.
+    pub(crate) fn value_spans(&self) -> Vec<Span> {
+        match self.valid_document() {
+            Some(_) => named_values(&self.text, |_| true).iter().map(|value| value.span).collect(),
+            None => recover::values(&self.text, self.file_type.is_json),
+        }
     }
 
     /// Returns the attributes and blocks if all of them could be read.

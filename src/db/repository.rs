@@ -5,10 +5,13 @@ use crate::languages::FileType;
 use crate::source::{Source, absolute};
 use foldhash::HashMap;
 use ignore::WalkBuilder;
-use ignore::gitignore::GitignoreBuilder;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+
+/// The directories whose files belong to other projects.
+const DIRECTORIES_OF_TOOLS: [&str; 5] =
+    [".git", ".terraform", ".terragrunt-cache", ".terragrunt-stack", "node_modules"];
 
 /// The nearest directory with a `.git` at or above a directory.
 #[derive(PartialEq, Eq)]
@@ -128,29 +131,34 @@ impl Files<'_> {
         self.get::<RepositoryRoot>(directory).0.as_deref() == Some(directory)
     }
 
-    /// Checks whether the configuration or an ignore file of the repository skips `directory`.
-    pub(crate) fn is_skipped(self, directory: &Path) -> bool {
-        let root = self.repository(directory);
-        let mut above = directory.ancestors().skip(1).take_while(|above| above.starts_with(&root));
-        let verdict = above.find_map(|above| {
-            let mut rules = GitignoreBuilder::new(above);
-            for text in [".gitignore", ".ignore"]
-                .iter()
-                .filter_map(|name| self.text(&self.file(above, name)?))
-            {
-                // As in git, invalid lines have no effect.
-                text.lines().for_each(|line| drop(rules.add_line(None, line)));
-            }
-            let rules = rules.build().ok()?;
-            let found = rules.matched_path_or_any_parents(directory, true);
-            (!found.is_none()).then(|| found.is_ignore())
-        });
-        verdict == Some(true) || self.is_excluded(directory)
-    }
-
     /// Searches the repository that contains `directory`. Only call it if a result depends on it.
     pub(crate) fn tree(self, directory: &Path) -> Arc<Tree> {
         self.get(&self.repository(directory))
+    }
+
+    /// Returns the [scripts](Listing::scripts) of the repository that contains `directory`. Unlike
+    /// [`Self::tree`], this also searches hidden directories, such as `.github`.
+    pub(crate) fn scripts(self, directory: &Path) -> Vec<PathBuf> {
+        let root = self.repository(directory);
+        let mut scripts = Vec::new();
+        let mut left = vec![root.clone()];
+        while let Some(directory) = left.pop() {
+            let listing = self.get::<Listing>(&directory);
+            if listing.is_foreign && directory != root {
+                continue;
+            }
+            scripts.extend_from_slice(&listing.scripts);
+
+            for entry in listing.entries.iter().chain(&listing.hidden) {
+                let is_searched = entry.kind == EntryKind::Directory
+                    && entry.target.is_none()
+                    && !DIRECTORIES_OF_TOOLS.iter().any(|name| entry.path.ends_with(name));
+                if is_searched {
+                    left.push(entry.path.clone());
+                }
+            }
+        }
+        scripts
     }
 
     /// Returns all paths of the file at `path`: the one without symlinks, then the symlinks to it.

@@ -1,4 +1,4 @@
-//! Detection of changes on the disk, for editors that do not report them.
+//! What was read from the disk, and the detection of its changes.
 
 use super::cache::lock;
 use super::{Files, Workspace};
@@ -21,6 +21,10 @@ pub(crate) struct Stamps(Mutex<HashMap<PathBuf, Stamp>>);
 
 fn stamp(path: &Path) -> Stamp {
     let metadata = fs::metadata(path).ok()?;
+    // Git changes its directory with every command.
+    if path.ends_with(".git") {
+        return Some((SystemTime::UNIX_EPOCH, 0));
+    }
     Some((metadata.modified().ok()?, metadata.len()))
 }
 
@@ -45,6 +49,28 @@ impl Files<'_> {
 }
 
 impl Workspace {
+    /// Checks whether the file or directory at `path` was read, or was looked for.
+    pub(crate) fn is_watched(&self, path: &Path) -> bool {
+        self.stamps.as_ref().is_some_and(|Stamps(stamps)| lock(stamps).contains_key(path))
+    }
+
+    /// Checks whether the entries of `directory` were read. Those of `.git` change all the time, and only
+    /// matter if they are watched themselves.
+    pub(crate) fn is_watched_directory(&self, directory: &Path) -> bool {
+        self.is_watched(directory) && !directory.ends_with(".git")
+    }
+
+    /// Records that the changes of these paths are known, so that [`Self::poll`] does not report them again.
+    pub(crate) fn renew_stamps(&self, changed: &[PathBuf]) {
+        let Some(Stamps(stamps)) = &self.stamps else { return };
+        let mut stamps = lock(stamps);
+        for path in changed {
+            if let Some(known) = stamps.get_mut(path) {
+                *known = stamp(path);
+            }
+        }
+    }
+
     /// Returns the files and directories that have changed since they were read, or since the last
     /// call.
     pub(crate) fn poll(&self) -> Vec<PathBuf> {

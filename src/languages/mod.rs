@@ -9,11 +9,13 @@ mod nomad;
 mod packer;
 mod rootform;
 mod schema;
+mod scripts;
 mod terraform;
 mod terragrunt;
 mod unrelated;
 
 pub(crate) use content::{UNNAMED, is_template, name_of_stdin, needs_content};
+pub(crate) use scripts::may_run_terraform;
 pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_environment, is_script};
 
 use crate::syntax::json;

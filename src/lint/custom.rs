@@ -56,12 +56,12 @@ impl CustomLints {
 
     pub(crate) fn read(config: &LoadedConfig) -> Self {
         let mut lints = Self::default();
-        for LintFile { path, text } in &config.lint_files {
+        for LintFile { path, text, is_outside } in &config.lint_files {
             let parsed = ParsedFile::new(Arc::clone(text), FileType::HCL);
             let mut found: Vec<_> =
                 parsed.diagnostics.iter().filter(|found| super::is_error(found)).cloned().collect();
             if let Some(document) = parsed.valid_document() {
-                found.extend(lints.add(document));
+                found.extend(lints.add(document, !is_outside));
             }
             // A comment in the first line would hide all lints.
             if let Some(at) = text.find('\r').filter(|_| !text.contains('\n')) {
@@ -77,12 +77,13 @@ impl CustomLints {
         lints
     }
 
-    /// Adds the lints in a file, and returns its mistakes.
-    pub(super) fn add(&mut self, document: Document<'_>) -> Vec<Diagnostic> {
+    /// Adds the lints in a file, and returns its mistakes. `is_quoted` says whether their pages show them.
+    pub(super) fn add(&mut self, document: Document<'_>, is_quoted: bool) -> Vec<Diagnostic> {
         let mut reader = Reader { errors: GRAMMAR.check(document, &|_, _| {}) };
         for block in document.top_level().blocks("lint", 1) {
-            let lint = reader.lint(block, &self.all);
-            self.all.extend(lint.map(Arc::new));
+            let Some(mut lint) = reader.lint(block, &self.all) else { continue };
+            lint.source.take_if(|_| !is_quoted);
+            self.all.push(Arc::new(lint));
         }
         reader.errors
     }
@@ -114,7 +115,7 @@ impl Reader {
             condition,
             message: message?,
             help,
-            source: block.text(block.extent()).replace('\r', "").trim_end().to_owned(),
+            source: Some(block.text(block.extent()).replace('\r', "").trim_end().to_owned()),
         })
     }
 

@@ -92,7 +92,7 @@ impl FileChecker<'_> {
                 add_from_schema(&mut report.diagnostics, checked.diagnostics);
                 grammar_path = Some(subject.path).filter(|_| !checked.has_schema);
                 if grammar_path.and_then(custom::grammar_of).is_some() {
-                    report.diagnostics.extend(CustomLints::default().add(document));
+                    report.diagnostics.extend(CustomLints::default().add(document, true));
                 }
             }
         } else if let Some(subject) = self.subject {

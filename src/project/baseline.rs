@@ -8,6 +8,7 @@ use crate::db::{ParsedFile, parent};
 use crate::lint::settings::Settings;
 use crate::source::temp_file::write_whole;
 use crate::source::{Source, sentence};
+use crate::span::Span;
 use crate::syntax::document::Document;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
@@ -35,15 +36,41 @@ impl Baselines {
     /// Removes the known diagnostics of a file.
     pub(super) fn hide(&self, file: &File, found: &mut FileDiagnostics<'_>) {
         if let Some((_, _, known @ [_, ..])) = self.of(file) {
-            let mut is_known = pair(known, &keys(file, found)).0.into_iter();
+            let mut is_known =
+                recognize(known, &keys(file, found, found.sensitive), file, found).0.into_iter();
             found.diagnostics.retain(|_| is_known.next() != Some(true));
         }
     }
 }
 
-fn keys(file: &File, found: &FileDiagnostics<'_>) -> Vec<Option<Key>> {
+/// Like [`pair`], for the diagnostics of a file with their keys.
+///
+/// A key ends before the first secret. An entry from before a value was secret still has the whole source.
+fn recognize<'k>(
+    known: &'k [Key],
+    found_keys: &[Option<Key>],
+    file: &File,
+    found: &FileDiagnostics<'_>,
+) -> (Vec<bool>, Vec<&'k Key>) {
+    let (mut is_known, remaining) = pair(known, found_keys);
+    if remaining.is_empty() || found.sensitive.is_empty() {
+        return (is_known, remaining);
+    }
+
+    let mut whole_keys = keys(file, found, &[]);
+    for (key, is_known) in whole_keys.iter_mut().zip(&is_known) {
+        key.take_if(|_| *is_known);
+    }
+    let (was_known, remaining) = pair(remaining, &whole_keys);
+    for (is_known, was_known) in is_known.iter_mut().zip(was_known) {
+        *is_known |= was_known;
+    }
+    (is_known, remaining)
+}
+
+fn keys(file: &File, found: &FileDiagnostics<'_>, secrets: &[Span]) -> Vec<Option<Key>> {
     let keys = |document: Option<Document<'_>>| {
-        Key::all(&found.diagnostics, found.text, document, found.sensitive)
+        Key::all(&found.diagnostics, found.text, document, secrets)
     };
     // Stored entries have no item if the units of their language do not read the syntax.
     match file.checked().map(|checked| &checked.linted).filter(|linted| linted.needs_syntax()) {
@@ -131,15 +158,19 @@ impl Project {
             }
         }
         let found = self.map(&self.files, |file| {
-            file.diagnostics(self.has_whole_units())
-                .map(|found| keys(file, &found))
-                .unwrap_or_default()
+            let known = self.baselines.of(file).map_or(&[][..], |(_, _, known)| known);
+            let Some(found) = self.redacted_diagnostics(file) else {
+                return (Vec::new(), Vec::from_iter(known));
+            };
+            let found_keys = keys(file, &found, found.sensitive);
+            let (_, remaining) = recognize(known, &found_keys, file, &found);
+            (found_keys, remaining)
         });
         // A syntax error stops some checks in the whole unit.
-        let broken = self.files.iter().zip(&found).filter(|(_, found)| found.contains(&None));
+        let broken = self.files.iter().zip(&found).filter(|(_, (found, _))| found.contains(&None));
         let broken: BTreeSet<_> =
             broken.map(|(file, _)| file.unit().unwrap_or(&file.key)).collect();
-        for (file, found) in self.files.iter().zip(found) {
+        for (file, (found, remaining)) in self.files.iter().zip(found) {
             let Some((root, name, known)) = self.baselines.of(file) else { continue };
             let is_skipped = matches!(file.state, State::Skipped(_));
             if file.checked().is_none() && !is_skipped {
@@ -150,7 +181,6 @@ impl Project {
                 && !is_skipped
                 && self.workspace.files().text(&file.key).is_some()
                 && !broken.contains(file.unit().unwrap_or(&file.key));
-            let remaining = pair(known, &found).1;
             result.hidden += known.len() - remaining.len();
             let settings = Settings::of(&file.key, &file.entry.config, self.workspace.files());
             let (fixed, kept): (Vec<_>, Vec<_>) =

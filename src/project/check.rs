@@ -4,11 +4,13 @@ use super::checked::CheckedFile;
 use super::discover::{FileEntry, LeavesOut, by_path, discover};
 use super::file::{File, FileDiagnostics, Purpose, State};
 use super::schedule::Outcome;
+use super::secrets::{Redactor, Secrets, seen_from};
 use super::{Problem, Project, analyzers};
 use crate::analysis::UnitReport;
 use crate::db::{Storage, Text, parent};
 use crate::lint::Level;
 use crate::rootform::root::Root;
+use crate::span::Span;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -45,10 +47,31 @@ impl Project {
 
     /// Returns the diagnostics of a file that are not in a baseline.
     pub(super) fn new_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
-        let mut found = file.diagnostics(self.has_whole_units())?;
+        let mut found = self.redacted_diagnostics(file)?;
         self.baselines.hide(file, &mut found);
         found.diagnostics.extend(file.unformatted().map(|found| (Level::Deny, found.clone())));
         Some(found)
+    }
+
+    /// Returns all diagnostics of a file, without its secrets.
+    pub(super) fn redacted_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
+        let mut found = file.diagnostics(self.has_whole_units())?;
+        let files = self.workspace.files();
+        let mut redactor = Redactor::new(&file.key, found.text, found.sensitive, files);
+        for (_, diagnostic) in &mut found.diagnostics {
+            redactor.redact(diagnostic);
+        }
+        Some(found)
+    }
+
+    /// Returns the spans of the secrets in the current text of a file, in order.
+    pub(super) fn secrets(&self, file: &File) -> Vec<Span> {
+        self.workspace.files().get::<Secrets>(&file.key).0.clone()
+    }
+
+    /// Returns the spans of the secrets in the file at `path`, for an answer about the one at `subject`.
+    pub(crate) fn secrets_seen_from(&self, subject: &Path, path: &Path, text: &str) -> Vec<Span> {
+        seen_from(&self.key(subject), &self.key(path), text, self.workspace.files())
     }
 
     /// Checks the files that the changes since the last check affect.

@@ -3,6 +3,7 @@
 use super::RunOptions;
 use super::format::unformatted;
 use super::not_hcl::{Candidate, Cause};
+use super::secrets::Secrets;
 use crate::analysis::custom::{BlockSchema, CustomCheck, Recorded};
 use crate::analysis::{Analyzer, FileReport, Summary, UnitReport};
 use crate::db::{Derived, Files, ParsedFile, Text};
@@ -11,10 +12,12 @@ use crate::languages::Semantics;
 use crate::lint::settings::Settings;
 use crate::lint::{Directives, check_file, is_error};
 use crate::messages::syntax_error;
+use crate::omission::Omissions;
 use crate::schema::find::Subject;
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::syntax::document::Document;
+use crate::types::StepBudget;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -23,7 +26,8 @@ pub(crate) struct Linted {
     pub(crate) report: Arc<FileReport>,
     /// The diagnostic if the format is checked, and is not right.
     pub(crate) unformatted: Option<Box<Diagnostic>>,
-
+    /// What was not checked, besides the omissions of its unit.
+    pub(crate) omissions: Omissions,
     pub(crate) directives: Arc<Directives>,
     pub(crate) settings: Arc<Settings>,
     /// Whether its syntax errors are merge conflicts.
@@ -60,14 +64,20 @@ impl Derived for SingleCheck {
             } else {
                 check_file(parsed, Some(&subject), analyzer, &settings.passes)
             };
+            let budget = || StepBudget::for_size(parsed.text.len()).into();
+            let mut omissions = Omissions::default();
             if !is_attachment
                 && !analyzer.is_some_and(Analyzer::runs_custom_lints)
-                && let Some(custom) =
-                    CustomCheck::new(&settings.passes.custom, parsed.file_type.language.name)
+                && let Some(custom) = CustomCheck::new(
+                    &settings.passes.custom,
+                    parsed.file_type.language.name,
+                    budget,
+                )
                 && let Some(document) = parsed.valid_document()
             {
                 let grammar = analyzer.and_then(|analyzer| analyzer.grammar(path, files));
                 report.diagnostics.extend(check_literals(&custom, document, &subject, grammar));
+                custom.add_omission(&mut omissions);
             }
             let checks_format = files.option::<RunOptions>().is_some_and(|run| run.checks_format);
             let unformatted = (checks_format && !is_attachment)
@@ -79,6 +89,7 @@ impl Derived for SingleCheck {
             let linted = Linted {
                 report: Arc::new(report),
                 unformatted,
+                omissions,
                 directives,
                 settings,
                 has_conflict,
@@ -125,7 +136,9 @@ pub(crate) struct CheckedFile {
     pub(crate) refuted: Assumptions,
     /// Whether it has suppressions that other units with this file may need.
     pub(crate) is_shared: bool,
-    /// The spans of sensitive values, in order.
+    /// Whether it has diagnostics, or suppressions that may be reported.
+    pub(crate) may_be_reported: bool,
+    /// The spans of its secrets, if it may be reported.
     pub(crate) sensitive: Vec<Span>,
     /// Why it should be skipped, and its diagnostics dropped.
     pub(crate) skip_cause: Option<Cause>,
@@ -150,13 +163,16 @@ impl Derived for CheckedFile {
             from_unit.retain(|found| found.lint == syntax_error::NAME);
         }
         let refuted = member.map_or(Assumptions::NONE, |member| member.refuted);
-        let mut sensitive = linted.report.sensitive.clone();
-        sensitive.extend(member.iter().flat_map(|member| &member.sensitive));
-        sensitive.sort_unstable();
+        let may_be_reported = !linted.report.diagnostics.is_empty()
+            || !linted.directives.is_empty()
+            || linted.unformatted.is_some()
+            || !from_unit.is_empty();
+        let sensitive =
+            if may_be_reported { files.get::<Secrets>(path).0.clone() } else { Vec::new() };
         let is_shared =
             unit.is_some() && !linted.directives.is_empty() && files.aliases(path).len() > 1;
         let skip_cause = skip_cause(path, &linted.report, &from_unit, files);
-        Self { linted, unit, from_unit, refuted, is_shared, sensitive, skip_cause }
+        Self { linted, unit, from_unit, refuted, is_shared, may_be_reported, sensitive, skip_cause }
     }
 }
 

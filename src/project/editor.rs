@@ -10,7 +10,7 @@ use super::{Overrides, Project, analyzers};
 use crate::analysis::Analyzer;
 use crate::analysis::editor::{Basic, Cursor, Editor, Header};
 use crate::config::{ConfigChoice, ConfigError, ConfigFinder, FILE_NAME, FmtSettings, Style};
-use crate::db::{Stamps, Tree};
+use crate::db::{Stamps, Tree, parent};
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Safety};
 use crate::fmt::{Formatted, Formatter};
@@ -91,8 +91,22 @@ impl Project {
             .any(|config| config.inputs.iter().any(|input| input == path))
     }
 
+    /// Checks whether a change of the file or directory at `path` can change a result. If it is new or
+    /// removed, it also does if its directory was read.
+    pub(crate) fn may_depend_on(&self, path: &Path, is_new_or_removed: bool) -> bool {
+        let is_read = |path: &Path| {
+            self.workspace.is_watched(path)
+                || (is_new_or_removed && self.workspace.is_watched_directory(parent(path)))
+        };
+        is_read(path) || is_read(&self.key(path)) || self.workspace.schemas.may_depend_on(path)
+    }
+
     /// Returns the files and directories of a folder that have changed on the disk since the last call.
     pub(crate) fn changed_on_disk(&self) -> Vec<PathBuf> {
+        let files = self.workspace.files();
+        for schema in self.workspace.schemas.loaded_paths() {
+            files.watch(&schema);
+        }
         self.workspace.poll()
     }
 
@@ -117,6 +131,7 @@ impl Project {
     pub(crate) fn refresh(&mut self, changed: &[PathBuf]) {
         let has_changed_input = changed.iter().any(|path| self.is_configured_by(path));
         let changed: Vec<PathBuf> = changed.iter().map(|path| self.key(path)).collect();
+        self.workspace.renew_stamps(&changed);
         let affects_all = |path: &PathBuf| {
             path.ends_with(FILE_NAME)
                 || self.options.overrides.config == ConfigChoice::File(path.clone())

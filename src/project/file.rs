@@ -6,7 +6,9 @@ use super::skipped::Skip;
 use crate::config::Style;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::lint::{Filter, Level, add_from_unit, is_error};
-use crate::messages::{invalid_index, invalid_repetition, skipped_file, wrong_type};
+use crate::messages::{
+    invalid_index, invalid_repetition, skipped_file, unknown_attribute, wrong_type,
+};
 use crate::path::SharedPath;
 use crate::schema::find::{Schemas, Subject};
 use crate::span::Span;
@@ -87,11 +89,6 @@ impl File {
         Some(&self.checked()?.unit.as_ref()?.unit)
     }
 
-    /// Returns the spans of sensitive values, in order.
-    pub(super) fn sensitive(&self) -> &[Span] {
-        self.checked().map_or(&[], |checked| &checked.sensitive)
-    }
-
     /// Returns the diagnostic if the format of a requested file was checked, and is not right.
     pub(super) fn unformatted(&self) -> Option<&Diagnostic> {
         self.checked().filter(|_| self.is_requested())?.linted.unformatted.as_deref()
@@ -99,19 +96,13 @@ impl File {
 
     pub(super) fn may_have_diagnostics(&self) -> bool {
         match &self.state {
-            State::Checked(checked) => {
-                let Linted { report, directives, .. } = &*checked.linted;
-                !(report.diagnostics.is_empty()
-                    && directives.is_empty()
-                    && checked.from_unit.is_empty()
-                    && self.unformatted().is_none())
-            }
+            State::Checked(checked) => checked.may_be_reported,
             State::Skipped(_) => true,
             State::Unchecked | State::Failed => false,
         }
     }
 
-    /// Returns the diagnostics to report, if there may be any.
+    /// Returns the diagnostics, if there may be any. They can contain secrets, so they are only for fixes.
     ///
     /// `with_unit` is whether the whole unit was checked. If not, unused suppressions of lints that
     /// check units are not reported.
@@ -166,13 +157,18 @@ impl File {
         })
     }
 
-    /// Returns the number of values whose type is wrong for some inputs or versions.
-    pub(super) fn type_warnings(&self) -> usize {
-        let lints = [invalid_index::NAME, invalid_repetition::NAME, wrong_type::NAME];
+    /// Returns the lint of each value whose type is wrong for some inputs or versions.
+    pub(super) fn type_warnings(&self) -> impl Iterator<Item = &'static str> {
+        const LINTS: [&str; 4] = [
+            invalid_index::NAME,
+            invalid_repetition::NAME,
+            unknown_attribute::NAME,
+            wrong_type::NAME,
+        ];
+
         let found = self.checked().into_iter().flat_map(|checked| &checked.from_unit);
-        found
-            .filter(|found| found.severity() == Severity::Warning && lints.contains(&found.lint))
-            .count()
+        let warnings = found.filter(|found| found.severity() == Severity::Warning);
+        warnings.map(|found| found.lint).filter(|lint| LINTS.contains(lint))
     }
 
     /// Returns the errors of the check of the unit in this file.

@@ -6,8 +6,6 @@ use crate::analysis::CountsErrors;
 use crate::edit::Safety;
 use crate::fmt::{Formatted, Formatter};
 use crate::lint::fix::apply_fixes;
-use crate::source::Source;
-use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::source::text::strip_bom;
 use crate::span::Span;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
@@ -94,6 +92,11 @@ impl Project {
             }
             self.check();
             let worse = before.worse(&Errors::of(&self.files), &rounds, &self.files);
+            if !originals.is_empty() {
+                // These fixes may only be right because of those in other files before them.
+                let units = rounds.iter().filter_map(|round| self.files[round.file].unit());
+                self.interdependent.extend(units.map(Path::to_owned));
+            }
             for (round, is_worse) in rounds.into_iter().zip(&worse) {
                 let Round { file, before, lints, .. } = round;
                 if *is_worse && !selected.is_migration {
@@ -112,7 +115,7 @@ impl Project {
         let change = |(file, (before, fixes)): (usize, (Text, usize))| {
             let path = self.files[file].entry.path.clone();
             let text = self.workspace.documents.get(&path)?.to_string();
-            let sensitive = self.files[file].sensitive().to_vec();
+            let sensitive = self.secrets(&self.files[file]);
             let is_changed = text != before.text;
             is_changed.then_some(Change { path, fixes, before, after: Text { text, sensitive } })
         };
@@ -125,21 +128,6 @@ impl Project {
             self.workspace.set_option(CountsErrors { is_set: true });
             self.workspace.outdate::<CountsErrors>(Path::new(""));
         }
-    }
-
-    /// Writes the files that [`Project::fix`] has changed. Files that cannot be written are removed
-    /// from `fixes`, and their text is read from the disk again.
-    pub fn write(&mut self, fixes: &mut Fixes) -> Vec<ReplaceError> {
-        let replacer = Replacer::default();
-        let mut errors = Vec::new();
-        fixes.changes.retain(|Change { path, before, after, .. }| {
-            let source = Source { path: path.clone(), text: before.text.clone() };
-            let Err(error) = replacer.replace(&source, &after.text) else { return true };
-            self.set_text(path, None);
-            errors.push(error);
-            false
-        });
-        errors
     }
 
     fn change(&mut self, file: usize, text: &str) {
@@ -156,7 +144,7 @@ impl Project {
             let found = found.filter(|found| lint.is_none_or(|lint| lint == found.lint));
             let text = file.text()?;
             let fixed = apply_fixes(text, found, allowed)?;
-            let before = Text { text: text.to_owned(), sensitive: file.sensitive().to_vec() };
+            let before = Text { text: text.to_owned(), sensitive: self.secrets(file) };
             let after = formatted(file, (!is_migration).then_some(text), fixed.text);
             (after != text).then_some(Round { file: at, before, after, lints: fixed.lints })
         };
@@ -194,14 +182,22 @@ fn suspects(lints: &BTreeMap<(&'static str, Safety), usize>) -> BTreeSet<&'stati
     if found.is_empty() { names(&[Safety::Safe]) } else { found }
 }
 
+type CountsByRoot = HashMap<(PathBuf, &'static str), usize>;
+
+/// Returns the roots that have more diagnostics of any lint `after` a round of fixes.
+fn with_more<'a>(before: &CountsByRoot, after: &'a CountsByRoot) -> HashSet<&'a Path> {
+    let more = after.iter().filter(|(key, count)| Some(*count) > before.get(key));
+    more.map(|((root, _), _)| root.as_path()).collect()
+}
+
 /// Numbers of errors, for finding out whether fixes caused any.
 struct Errors {
     /// The errors that each file has on its own.
     files: Vec<usize>,
     /// The errors that depend on the whole source root, by root and lint.
-    roots: HashMap<(PathBuf, &'static str), usize>,
-    /// The warnings about wrong types, by root. A similar name can have another type.
-    type_warnings: HashMap<PathBuf, usize>,
+    roots: CountsByRoot,
+    /// The warnings about wrong types, by root and lint. A similar name can have another type.
+    type_warnings: CountsByRoot,
 }
 
 impl Errors {
@@ -209,10 +205,10 @@ impl Errors {
         let mut roots = HashMap::new();
         let mut type_warnings = HashMap::new();
         for file in files {
-            if let Some(root) = file.unit()
-                && let count @ 1.. = file.type_warnings()
-            {
-                *type_warnings.entry(root.to_owned()).or_default() += count;
+            if let Some(root) = file.unit() {
+                for lint in file.type_warnings() {
+                    *type_warnings.entry((root.to_owned(), lint)).or_default() += 1;
+                }
             }
             for error in file.unit_errors() {
                 *roots
@@ -229,15 +225,11 @@ impl Errors {
 
     /// Checks for each of `rounds` whether it has to be undone. `after` are the errors after them.
     fn worse(&self, after: &Self, rounds: &[Round], files: &[File]) -> Vec<bool> {
-        let before = |key| self.roots.get(key).copied().unwrap_or(0);
-        let worse = after.roots.iter().filter(|(key, count)| **count > before(key));
-        let worse: HashSet<_> = worse.map(|((root, _), _)| root.as_path()).collect();
+        let worse = with_more(&self.roots, &after.roots);
+        let with_wrong_types = with_more(&self.type_warnings, &after.type_warnings);
         let has_wrong_guess = |round: &Round| {
-            let count = |errors: &Self| {
-                files[round.file].unit().and_then(|root| errors.type_warnings.get(root)).copied()
-            };
             round.lints.keys().any(|(_, safety)| *safety == Safety::Unsafe)
-                && count(after) > count(self)
+                && files[round.file].unit().is_some_and(|root| with_wrong_types.contains(root))
         };
         let is_worse = |round: &Round| {
             files[round.file].checked().is_none()

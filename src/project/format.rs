@@ -4,6 +4,7 @@ use super::discover::by_path;
 use super::discovery_error::ProblemKind;
 use super::file::{File, Purpose, State};
 use super::not_hcl::{Candidate, Cause};
+use super::secrets::Redactor;
 use super::skipped::{Skip, SkippedFile};
 use super::{Change, Fixes, Problem, Project, Text};
 use crate::config::Style;
@@ -14,7 +15,6 @@ use crate::fmt::{Formatted, Formatter};
 use crate::languages::{FileType, Form};
 use crate::lint::{Directives, LintSet, Options, check_file};
 use crate::report::unformatted;
-use crate::schema::redact::hide;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::span::Span;
@@ -120,7 +120,7 @@ impl Project {
         let changes = self.map(&wanted, |file| {
             let text = file.text()?;
             let formatted = self.formatted_text(&file.entry.path, text, None)?;
-            let before = Text { text: text.to_owned(), sensitive: file.sensitive().to_vec() };
+            let before = Text { text: text.to_owned(), sensitive: self.secrets(file) };
             let after = Text { text: formatted, sensitive: Vec::new() };
             Some(Change { path: file.entry.path.clone(), fixes: 0, before, after })
         });
@@ -141,8 +141,8 @@ impl Project {
             is_same_file
         });
         for change in &mut fixes.changes {
-            let sensitive = self.position(&change.path).map(|at| self.files[at].sensitive());
-            change.after.sensitive = sensitive.unwrap_or_default().to_vec();
+            let sensitive = self.position(&change.path).map(|at| self.secrets(&self.files[at]));
+            change.after.sensitive = sensitive.unwrap_or_default();
         }
         paths
     }
@@ -236,14 +236,19 @@ impl Project {
             },
             Formatted::Rejected(failure) => FormatOutcome::Rejected(path, failure),
             Formatted::Invalid(mut errors) => {
-                let text = with_places(source.text.clone());
-                hide(&mut errors, &text.sensitive);
+                let text = Text { text: source.text.clone(), sensitive: self.secrets(file) };
+                let files = self.workspace.files();
+                let mut redactor = Redactor::new(&file.key, &text.text, &text.sensitive, files);
+                for error in &mut errors {
+                    redactor.redact(error);
+                }
                 FormatOutcome::Invalid { path, text, errors }
             }
         })
     }
 
-    /// Returns the spans of sensitive values in `text`, the text of `file`.
+    /// Returns the spans of the values in `text` that the schema of `file` calls sensitive. A diff only hides
+    /// these, so that it can be applied like one of `terraform fmt`.
     fn sensitive(&self, file: &File, text: &str) -> Vec<Span> {
         let subject = file.subject(&self.workspace.schemas);
         let parsed = ParsedFile::new(text.into(), subject.file_type);

@@ -23,11 +23,13 @@ mod options;
 mod providers;
 mod schedule;
 pub mod schemas;
+mod secrets;
 mod settings;
 mod skipped;
 mod symbols;
 mod unrelated;
 mod walk;
+mod write;
 
 pub use crate::lint::settings::LintOverrides;
 pub use discovery_error::Problem;
@@ -83,6 +85,8 @@ pub struct Project {
     walked: Vec<(PathBuf, PathBuf)>,
     /// The keys of the named files, if the paths are those of a change. Some of them are not in `files`.
     changed: Option<Vec<PathBuf>>,
+    /// The units in which a fix may depend on earlier ones in other files.
+    interdependent: BTreeSet<PathBuf>,
     problems: Vec<Problem>,
     root_problems: Vec<Problem>,
     progress: Arc<AtomicU64>,

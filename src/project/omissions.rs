@@ -15,6 +15,10 @@ impl Project {
         let mut all = Vec::new();
         let mut seen = HashSet::default();
         for file in self.files.iter().filter(|file| file.is_requested()) {
+            let own =
+                file.checked().into_iter().flat_map(|checked| checked.linted.omissions.iter());
+            all.extend(own.map(|omission| (file.entry.path.clone(), omission.clone())));
+
             if let State::Skipped(skip) = file.state {
                 let reason = format!("it {}", skip.cause);
                 let omission = Omission { kind: OmissionKind::File, reason, names: Arc::default() };

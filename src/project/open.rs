@@ -6,6 +6,7 @@ use super::{OpenError, Overrides, Problem, Project, RunOptions, Stdin};
 use crate::config::{self, ConfigError, Style};
 use crate::db::{EntryKind, Request, Storage, Workspace, parent};
 use crate::languages::{FileType, UNNAMED, is_template, name_of_stdin};
+use std::collections::BTreeSet;
 
 use crate::path::SharedPath;
 use crate::rootform::analyzer::is_confined;
@@ -180,6 +181,7 @@ impl Project {
             opened_as: Default::default(),
             walked: Vec::new(),
             changed: None,
+            interdependent: BTreeSet::new(),
             problems: Vec::new(),
             baselines: super::baseline::Baselines::default(),
             root_problems: Vec::new(),

@@ -3,15 +3,17 @@
 pub(crate) use super::analyzers::schema_documents;
 
 use super::RunOptions;
+use super::secrets::hide_outside_files;
 use super::{OpenError, Problem};
 use crate::diagnostic::Diagnostic;
 use crate::fmt::{Formatted, Formatter, canonical};
 use crate::languages::FileType;
+use crate::path::{current_directory, in_current_directory};
 
 use crate::schema::find::Schemas;
 use crate::schema::infer::SampleBody;
 use crate::schema::load::{Loaded, Options, load};
-use crate::source::{Documents, Source};
+use crate::source::{Documents, Source, repository_of};
 use crate::syntax::document::Document;
 use crate::syntax::json;
 use crate::syntax::native::Reader;
@@ -44,7 +46,13 @@ impl SchemaDocument {
     /// Returns the errors in the document itself, without those in imported documents.
     pub fn errors(&self) -> Vec<Diagnostic> {
         let own = self.loaded.faults.iter().filter(|(file, _)| *file == 0);
-        own.map(|(_, diagnostic)| diagnostic.clone()).collect()
+        let mut errors: Vec<Diagnostic> = own.map(|(_, diagnostic)| diagnostic.clone()).collect();
+
+        let (path, current) = (in_current_directory(&self.source.path), current_directory());
+        for error in &mut errors {
+            hide_outside_files(error, repository_of(&path, &current));
+        }
+        errors
     }
 }
 

@@ -5,6 +5,7 @@ use super::store::Release;
 use super::{Fit, Provider, address, builtin};
 use crate::config::FILE_NAME;
 use crate::db::{Derived, Files, Text};
+use crate::source::is_outside;
 use crate::version::{Constraint, Version};
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -71,7 +72,13 @@ impl fmt::Display for NoSchema {
 }
 
 /// The providers in an export, or why it cannot be read.
-struct Export(Result<Vec<Arc<Provider>>, String>);
+struct Export(Result<Vec<Arc<Provider>>, ExportError>);
+
+struct ExportError {
+    message: String,
+    /// What is wrong with the content, which it can quote.
+    details: Option<String>,
+}
 
 impl Derived for Export {
     fn derive(path: &Path, files: Files<'_>) -> Self {
@@ -79,11 +86,17 @@ impl Derived for Export {
         let shown = files.shown(path).display();
         let Some(text) = &read.text else {
             let reason = read.take_error().map(|error| error.to_string());
-            return Self(Err(reason.unwrap_or_else(|| format!("cannot read `{shown}`"))));
+            let message = reason.unwrap_or_else(|| format!("cannot read `{shown}`"));
+            return Self(Err(ExportError { message, details: None }));
         };
         let mut writer = Writer::new();
         let bytes = writer.add(text, "", None).and_then(|()| writer.finish()).map_err(|reason| {
-            format!("`{shown}` is not the output of `terraform providers schema -json`: {reason}")
+            ExportError {
+                message: format!(
+                    "`{shown}` is not the output of `terraform providers schema -json`"
+                ),
+                details: Some(reason),
+            }
         });
         let provider = |release: Release| {
             let label = format!("{} in {shown}", release.address());
@@ -114,7 +127,14 @@ impl Derived for Catalog {
         for path in settings.provider_schemas.iter().chain(&options.exports) {
             match &files.get::<Export>(path).0 {
                 Ok(providers) => fixed.extend_from_slice(providers),
-                Err(reason) => error = Some(reason.clone()),
+                Err(ExportError { message, details }) => {
+                    let is_quoted = options.exports.contains(path)
+                        || !is_outside(path, &files.repository(directory));
+                    error = Some(match details.as_ref().filter(|_| is_quoted) {
+                        Some(details) => format!("{message}: {details}"),
+                        None => message.clone(),
+                    });
+                }
             }
         }
         for Upgrade { address, version } in &options.upgrades {

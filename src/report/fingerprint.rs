@@ -5,7 +5,7 @@
 use super::redact::masked_part;
 use crate::diagnostic::Diagnostic;
 use crate::source::text::LineIndex;
-use crate::span::Span;
+use crate::span::{Span, overlapping};
 use std::borrow::Cow;
 use std::collections::HashMap;
 
@@ -58,7 +58,7 @@ impl<'t> Fingerprints<'t> {
         while !self.text.is_char_boundary(end) {
             end += 1;
         }
-        masked_part(self.text, self.hidden, start..end)
+        masked_part(self.text, overlapping(self.hidden, Span::new(start, end)), start..end)
     }
 }
 

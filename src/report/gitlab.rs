@@ -17,7 +17,7 @@ pub(super) fn end(any: bool) -> String {
 /// Appends the diagnostics of `report`. `first` is whether none were written before.
 pub(super) fn render(report: &FileReport<'_>, root: &Root, first: bool, out: &mut String) {
     let index = LineIndex::new(report.text);
-    let mut fingerprints = Fingerprints::new((report.text, report.hidden), &index);
+    let mut fingerprints = Fingerprints::new((report.text, &report.hidden), &index);
     let path = root.path(report.path);
     for (at, (level, diagnostic)) in report.diagnostics().iter().enumerate() {
         out.push_str(if first && at == 0 { "\n" } else { ",\n" });

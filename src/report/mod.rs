@@ -44,7 +44,7 @@ use crate::diagnostic::Diagnostic;
 use crate::lint::{Declaration, Group, Level};
 use crate::omission::Omission;
 use crate::source::raw_bytes::Escapes;
-use crate::span::Span;
+use crate::span::{Span, merged};
 
 use std::borrow::Cow;
 use std::collections::HashSet;
@@ -76,7 +76,7 @@ pub struct FileReport<'a> {
     /// The diagnostics with their levels, in order. None has [`Level::Allow`].
     diagnostics: Vec<(Level, Diagnostic)>,
     /// The spans of sensitive values, in order.
-    hidden: &'a [Span],
+    hidden: Vec<Span>,
     /// Whether the file was checked. If not, there is no text to show.
     is_checked: bool,
 }
@@ -97,13 +97,13 @@ impl<'a> FileReport<'a> {
             };
             key(a).cmp(&key(b)).then_with(|| a.message.cmp(&b.message))
         });
-        Self { path, text, diagnostics, hidden: &[], is_checked: true }
+        Self { path, text, diagnostics, hidden: Vec::new(), is_checked: true }
     }
 
     /// Sets the spans of sensitive values, which must be in order.
     #[must_use]
     pub fn hiding(self, hidden: &'a [Span]) -> Self {
-        Self { hidden, ..self }
+        Self { hidden: merged(hidden.to_vec()), ..self }
     }
 
     /// Returns the diagnostics with their levels, in order.

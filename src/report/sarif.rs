@@ -38,8 +38,8 @@ pub(super) fn end(any: bool) -> String {
 pub(super) fn render(report: &FileReport<'_>, root: &Root, first: bool, out: &mut String) {
     let index = LineIndex::new(report.text);
     let lines = RelatedLines::new(report);
-    let mut fingerprints = Fingerprints::new((report.text, report.hidden), &index);
-    let hashes = LineHashes::new(&masked(report.text, report.hidden));
+    let mut fingerprints = Fingerprints::new((report.text, &report.hidden), &index);
+    let hashes = LineHashes::new(&masked(report.text, &report.hidden));
     let file = File {
         text: report.text,
         index: &index,

@@ -5,7 +5,7 @@
 use super::escape::{ELLIPSIS, Shown, is_plain, shown};
 use crate::diagnostic::HIDDEN;
 use crate::source::text::LineIndex;
-use crate::span::Span;
+use crate::span::{Span, overlapping};
 use std::ops::Range;
 
 /// Maximum number of lines in a marked span. Only the first line of longer spans is marked.
@@ -135,8 +135,8 @@ fn push_window(
     excerpt: &mut Excerpt,
 ) {
     let whole = &text[window.clone()];
-    let has_secret = hidden.iter().any(|span| span.overlaps(Span::from(window.clone())));
-    if is_plain(whole) && !has_secret {
+    let hidden = overlapping(hidden, Span::from(window.clone()));
+    if is_plain(whole) && hidden.is_empty() {
         let begin = excerpt.source.len();
         let moved = |at: usize| window.contains(&at).then(|| begin + (at - window.start));
         for (mark, range) in marks.iter().zip(&mut excerpt.ranges) {

@@ -52,7 +52,7 @@ fn one(
 
     let severity = if level == Level::Deny { Severity::ERROR } else { Severity::WARNING };
     let mut snippets =
-        origins.snippets(report.path, (report.text, report.hidden), index, &spots, true);
+        origins.snippets(report.path, (report.text, &report.hidden), index, &spots, true);
     for ((file, spots), index) in elsewhere.iter().zip(&others) {
         let path = file.path.to_string_lossy();
         snippets.extend(origins.snippets(&path, (&file.text, file.hidden()), index, spots, false));
@@ -71,7 +71,7 @@ fn one(
     if let Some(fix) = &diagnostic.fix {
         let words = suggestion::words(fix);
         if let Some(picture) =
-            suggestion::picture(fix, (report.text, report.hidden), index, origins.source_width())
+            suggestion::picture(fix, (report.text, &report.hidden), index, origins.source_width())
         {
             let words = escape::wrapped(&words, style.width.saturating_sub("help: ".len()));
             fixed = Some(Severity::HELP.secondary_title(words).element(picture));

@@ -67,16 +67,22 @@ impl Schemas {
 
     /// Checks whether the file at `path` was loaded as a schema or imported by one.
     pub fn has_loaded(&self, path: &Path) -> bool {
-        let path = in_current_directory(path);
+        self.loaded_paths().contains(&in_current_directory(path))
+    }
+
+    /// Returns the absolute paths of the documents that were loaded or imported, or that were missing.
+    pub(crate) fn loaded_paths(&self) -> Vec<PathBuf> {
         let loaded = self.loaded.lock().unwrap_or_else(PoisonError::into_inner);
-        loaded.iter().any(|((document, _), entry)| {
-            let files = match entry.get() {
-                Some(Entry::Loaded { loaded, .. }) => &loaded.schema.files[..],
-                _ => &[],
-            };
-            in_current_directory(document) == path
-                || files.iter().any(|file| in_current_directory(&file.path) == path)
-        })
+        let mut paths = Vec::new();
+        for ((document, _), entry) in loaded.iter() {
+            paths.push(in_current_directory(document));
+            if let Some(Entry::Loaded { loaded, .. }) = entry.get() {
+                paths.extend(
+                    loaded.schema.files.iter().map(|file| in_current_directory(&file.path)),
+                );
+            }
+        }
+        paths
     }
 
     /// Checks whether the file at `path` was loaded, or can be a document that was missing.

@@ -2,7 +2,7 @@
 //! messages are redacted afterwards. Source excerpts are redacted by [`crate::report`].
 
 use crate::diagnostic::{Diagnostic, HIDDEN};
-use crate::span::Span;
+use crate::span::{Span, overlapping};
 
 /// Removes the `sensitive` values of a text from the messages of its `diagnostics`, and removes
 /// fixes that contain them.
@@ -10,7 +10,7 @@ pub fn hide(diagnostics: &mut [Diagnostic], sensitive: &[Span]) {
     for diagnostic in diagnostics {
         for related in &mut diagnostic.related {
             let hidden = related.file.as_ref().map_or(&[][..], |file| file.hidden());
-            if hidden.iter().any(|secret| overlap(related.span, *secret)) {
+            if !overlapping(hidden, related.span).is_empty() {
                 related.message = without_source(&related.message);
             }
         }
@@ -58,7 +58,7 @@ fn overlap(span: Span, other: Span) -> bool {
 
 /// Replaces the source code between backticks in a message. Source code can contain backticks, so
 /// everything between the first and the last one is replaced.
-fn without_source(text: &str) -> String {
+pub(crate) fn without_source(text: &str) -> String {
     match (text.find('`'), text.rfind('`')) {
         (Some(first), Some(last)) if first < last => {
             format!("{}{HIDDEN}{}", &text[..first], &text[last + 1..])

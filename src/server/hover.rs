@@ -12,6 +12,7 @@ use crate::schema::{Attribute, Block, Item, Value};
 use crate::span::Span;
 use crate::syntax::document::ValueRef;
 use crate::syntax::literal::span_of;
+use crate::types::{Marks, Type};
 use gen_lsp_types::{Contents, Hover, HoverParams, MarkupContent, MarkupKind};
 
 pub(super) fn hover(session: &mut Session, params: &HoverParams) -> Option<Hover> {
@@ -21,7 +22,7 @@ pub(super) fn hover(session: &mut Session, params: &HoverParams) -> Option<Hover
     let syntax = Syntax::of(&opened);
     let place = Place::new(&opened, &syntax, offset);
     let typed = place.editor.type_at(&place.cursor).filter(|(_, of)| !of.is_unknown());
-    let typed = typed.map(|(span, of)| (abridged(&of.to_string()), span));
+    let typed = typed.map(|(span, of)| (type_name(&of), span));
     let found = symbol(&opened, offset, typed.as_ref().map(|(of, _)| &**of))
         .or_else(|| lint_page(&opened, &syntax, offset))
         .or_else(|| declared(&place))
@@ -44,6 +45,16 @@ pub(super) fn abridged(text: &str) -> String {
         .map_or(text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }
 
+/// Returns a type without the keys of a secret value.
+fn type_name(of: &Type) -> String {
+    let is_secret = of.all_marks().has(Marks::HIDDEN);
+    match of {
+        _ if is_secret && of.is_keyed() => "object".to_owned(),
+        _ if is_secret && of.is_sequence() => "list".to_owned(),
+        _ => abridged(&of.to_string()),
+    }
+}
+
 fn code(text: &str) -> String {
     format!("```hcl\n{text}\n```")
 }
@@ -60,12 +71,17 @@ fn symbol(opened: &Opened<'_>, offset: usize, inferred: Option<&str>) -> Option<
     let files = opened.project.occurrences(&opened.path, &here.symbol)?;
     let definitions = files.iter().flat_map(|file| {
         let spans = file.occurrences.iter().filter_map(|found| found.role.definition());
-        spans.map(|span| &file.text[span.range()])
+        spans.map(move |span| (file, span))
     });
-    let mut definitions: Vec<&str> = definitions.collect();
     // The definition itself, and not an emission that only names the symbol.
-    definitions.sort_by_key(|text| !text.contains("description"));
-    let definition = Syntax::new(definitions.first()?);
+    let (file, extent) =
+        definitions.min_by_key(|(file, span)| !file.text[span.range()].contains("description"))?;
+    let definition = Syntax::new(&file.text[extent.range()]);
+
+    let secrets = opened.project.secrets_seen_from(&opened.path, &file.path, &file.text);
+    let is_secret =
+        |span: Span| secrets.iter().any(|secret| secret.overlaps(span.shifted(extent.start)));
+
     let first = definition.items(None).next()?;
     let item = definition.item(first);
     // An attribute is shown with its value.
@@ -76,9 +92,16 @@ fn symbol(opened: &Opened<'_>, offset: usize, inferred: Option<&str>) -> Option<
     let property = |name| {
         written(name).filter(|_| here.symbol.type_name.is_none() && written("source").is_none())
     };
-    let is_sensitive = written("sensitive").is_some_and(|value| value != "false");
-    let default = property("default").map(|default| if is_sensitive { HIDDEN } else { default });
-    let mut lines = vec![definition.text[shown.range()].to_owned()];
+    let has_secret_default = written("sensitive").is_some_and(|value| value != "false")
+        || value("default").is_some_and(|default| is_secret(span_of(default)));
+    let default =
+        property("default").map(|default| if has_secret_default { HIDDEN } else { default });
+
+    let mut lines = vec![if !item.is_block() && is_secret(shown) {
+        format!("{} = {HIDDEN}", definition.name(item))
+    } else {
+        definition.text[shown.range()].to_owned()
+    }];
     for (name, text) in [("type", inferred.or(property("type"))), ("default", default)] {
         lines.extend(text.map(|text| format!("{name}: {}", abridged(text))));
     }

@@ -1,8 +1,7 @@
 //! Notifications about documents, files and folders.
 
 use super::positions::Positions;
-use super::session::{Document, Session, file_path};
-use crate::{baseline, config, languages};
+use super::session::{Document, Folder, Session, file_path};
 use gen_lsp_types::{
     DidChangeTextDocumentParams, DidChangeWatchedFilesParams,
     DidChangeWatchedFilesRegistrationOptions, DidChangeWorkspaceFoldersParams,
@@ -17,34 +16,15 @@ use std::time::{Duration, Instant};
 /// A search for changes that takes less time can be repeated at once.
 const FREE_POLL: Duration = Duration::from_micros(500);
 
-/// Files other than those of the languages whose changes affect diagnostics.
-const OTHERS: [&str; 8] = [
-    config::FILE_NAME,
-    // An extended configuration can have any name.
-    "*.toml",
-    baseline::FILE_NAME,
-    ".gitignore",
-    ".ignore",
-    "presentation.json",
-    "*.tftpl",
-    "*.tpl",
-];
-
-/// Asks the client to report changed files.
+/// Asks the client to report all changed files. Templates, scripts and exports can have any name.
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "all parameters are passed like this")]
 pub(super) fn watch(session: &mut Session, _: &InitializedParams) {
     if !session.client.watches_files {
         return;
     }
-    let languages = languages::ALL.iter();
-    let names = languages.flat_map(|language| language.files.iter().chain(language.json_files));
-    let watcher = |name: &&str| FileSystemWatcher {
-        glob_pattern: GlobPattern::Pattern(format!("**/{name}")),
-        kind: None,
-    };
-    let options = DidChangeWatchedFilesRegistrationOptions {
-        watchers: names.chain(&OTHERS).map(watcher).collect(),
-    };
+    let all =
+        FileSystemWatcher { glob_pattern: GlobPattern::Pattern("**/*".to_owned()), kind: None };
+    let options = DidChangeWatchedFilesRegistrationOptions { watchers: vec![all] };
     let registration = Registration {
         id: "files".to_owned(),
         method: "workspace/didChangeWatchedFiles".to_owned(),
@@ -98,10 +78,15 @@ pub(super) fn changed_on_disk(session: &mut Session, params: &DidChangeWatchedFi
     let mut changed: Vec<PathBuf> = Vec::new();
     for event in &params.changes {
         let Some(path) = file_path(&event.uri) else { continue };
-        // The text of an open document counts, and not that of its file. Custom lints apply once saved.
-        let is_open =
-            event.kind == FileChangeType::Changed && session.documents.contains_key(&path);
-        if !is_open || session.folders.iter().any(|folder| folder.project.is_configured_by(&path)) {
+        let is_edited = event.kind == FileChangeType::Changed;
+        let is_affected = |folder: &Folder| {
+            // The text of an open document counts, and not that of its file. Custom lints apply once saved.
+            if is_edited && session.documents.contains_key(&path) {
+                return folder.project.is_configured_by(&path);
+            }
+            folder.project.may_depend_on(&path, !is_edited)
+        };
+        if session.folders.iter().any(is_affected) {
             changed.push(path);
         }
     }
@@ -114,10 +99,10 @@ pub(super) fn changed_on_disk(session: &mut Session, params: &DidChangeWatchedFi
     session.open_documents();
 }
 
-/// Searches the disk for changes, unless the client reports them. This gets at most a fiftieth of
-/// the time.
+/// Searches the disk for changes. Even a client that reports them leaves out some, such as those outside of
+/// its folders. This gets at most a fiftieth of the time.
 pub(super) fn poll_if_due(session: &mut Session) {
-    if !session.client.watches_files && Instant::now() >= session.next_poll {
+    if Instant::now() >= session.next_poll {
         poll(session);
     }
 }

@@ -54,12 +54,47 @@ impl Replacer {
     /// write the data before the rename, and a source can be formatted again. Extended attributes
     /// and access control lists are not preserved.
     pub fn replace(&self, source: &Source, new_text: &str) -> Result<(), ReplaceError> {
-        let fail = |kind| ReplaceError { path: source.path.clone(), kind };
-        let target = resolve(&source.path).map_err(fail)?;
+        // No temporary file exists yet, so a signal can terminate the process while it waits for the lock.
+        let (target, old) = self.prepare(source)?;
+        undivided(|| replace_file(source, &target, &old, new_text))
+            .map_err(|kind| source.error(kind))
+    }
+
+    /// Like [`Self::replace`], for files that are only right together. If one cannot be replaced, those
+    /// before it get their old texts again. Returns the error for that file, followed by those for the files
+    /// that could not be restored.
+    pub(crate) fn replace_together(&self, all: &[(Source, &str)]) -> Result<(), Vec<ReplaceError>> {
+        // Most reasons show before anything is written. The locks are not kept, since there can be more
+        // files than may be open.
+        for (source, _) in all {
+            self.prepare(source).map_err(|error| vec![error])?;
+        }
+
+        let replace = |source: &Source, new_text: &str| {
+            let (target, old) = self.prepare(source)?;
+            replace_file(source, &target, &old, new_text).map_err(|kind| source.error(kind))
+        };
+        undivided(|| {
+            for (written, (source, new_text)) in all.iter().enumerate() {
+                let Err(error) = replace(source, new_text) else { continue };
+                let mut errors = vec![error];
+                for (source, new_text) in &all[..written] {
+                    let changed =
+                        Source { path: source.path.clone(), text: (*new_text).to_owned() };
+                    errors.extend(replace(&changed, &source.text).err());
+                }
+                return Err(errors);
+            }
+            Ok(())
+        })
+    }
+
+    /// Returns the path of the file to replace, and locks it.
+    fn prepare(&self, source: &Source) -> Result<(PathBuf, Locked), ReplaceError> {
+        let target = resolve(&source.path).map_err(|kind| source.error(kind))?;
         self.sweep(directory_of(&target));
-        // No temporary file exists yet, so a signal can terminate the process during this wait.
-        let old = writable(&target).map_err(fail)?;
-        undivided(|| replace_file(source, &target, &old, new_text)).map_err(fail)
+        let old = writable(&target).map_err(|kind| source.error(kind))?;
+        Ok((target, old))
     }
 
     /// Removes temporary files of killed runs from `directory`, once per run.
@@ -70,6 +105,12 @@ impl Replacer {
             drop(swept);
             temp_file::sweep(directory);
         }
+    }
+}
+
+impl Source {
+    fn error(&self, kind: ReplaceErrorKind) -> ReplaceError {
+        ReplaceError { path: self.path.clone(), kind }
     }
 }
 

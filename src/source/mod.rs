@@ -3,6 +3,7 @@
 //! ([`signals`]).
 
 pub mod atomic_write;
+mod boundary;
 mod documents;
 pub(crate) mod raw_bytes;
 mod read;
@@ -11,6 +12,7 @@ pub(crate) mod temp_file;
 pub mod text;
 
 pub use crate::path::{absolute, is_url};
+pub(crate) use boundary::{is_outside, repository_of};
 pub use documents::Documents;
 pub(crate) use read::sentence;
 pub use read::{ReadError, ReadErrorKind, Source};

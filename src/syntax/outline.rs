@@ -107,6 +107,11 @@ impl Outline {
         })
     }
 
+    /// Returns the index of the last item whose name is at or before a token.
+    pub(crate) fn last_starting_by(&self, token: usize) -> Option<usize> {
+        self.items.partition_point(|item| item.name <= token).checked_sub(1)
+    }
+
     /// Returns the index after the item `index` and all items inside it.
     pub fn after(&self, index: usize) -> usize {
         self.items[index].next

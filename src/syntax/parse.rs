@@ -13,10 +13,10 @@ use super::literal::is_trivia;
 use super::token::TokenKind;
 use crate::span::Span;
 use crate::text::contains_rare;
-use hcl_edit::Span as _;
-use hcl_edit::expr::{Expression, ObjectKey};
+use hcl_edit::expr::{Expression, ObjectKey, TraversalOperator};
 use hcl_edit::parser::parse_expr;
 use hcl_edit::template::Element;
+use hcl_edit::{Decorated, Span as _};
 
 /// Maximum number of keys in a parsed object, since hcl-edit takes quadratic time for them.
 const MAX_KEYS: usize = 2_000;
@@ -30,6 +30,32 @@ pub fn unwrapped(expr: &Expression) -> &Expression {
             _ => expr,
         },
         _ => expr,
+    }
+}
+
+/// Returns the root and the name of each reference such as `var.db.key` that an expression can result in:
+/// the expression itself, a branch of it, or an argument of a function that returns one unchanged.
+pub(crate) fn passed_names(expr: &Expression) -> Vec<(&str, &str)> {
+    const PASSING_FUNCTIONS: [&str; 5] =
+        ["coalesce", "nonsensitive", "sensitive", "tostring", "try"];
+
+    match unwrapped(expr) {
+        Expression::Traversal(traversal) => {
+            let root = traversal.expr.as_variable();
+            match (root, traversal.operators.first().map(Decorated::value)) {
+                (Some(root), Some(TraversalOperator::GetAttr(name))) => {
+                    vec![(root.as_str(), name.as_str())]
+                }
+                _ => Vec::new(),
+            }
+        }
+        Expression::Conditional(choice) => {
+            [passed_names(&choice.true_expr), passed_names(&choice.false_expr)].concat()
+        }
+        Expression::FuncCall(call) if PASSING_FUNCTIONS.contains(&call.name.name.as_str()) => {
+            call.args.iter().flat_map(passed_names).collect()
+        }
+        _ => Vec::new(),
     }
 }
 
@@ -158,16 +184,30 @@ fn has_bare_exponent(text: &str) -> bool {
 }
 
 /// Replaces what hcl-edit cannot read everywhere. Comments and insignificant line breaks become
-/// spaces, and numbers that are not finite floats become zeros. The length stays the same.
+/// spaces, and numbers that are not finite floats become zeros. A line break before a key such as `(a)`
+/// becomes a comma, since hcl-edit would continue the value before it. The length stays the same.
 fn simplified(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     // Whether line breaks are significant, for each open bracket.
     let mut open = vec![false];
     // Kind of the last token that is not trivia.
     let mut previous = None;
+    // Offset of the first significant line break after that token.
+    let mut line_end = None;
     for token in lex(text) {
         let own = token.text(text);
         out.push_str(&text[out.len()..token.span.start as usize]);
+
+        if matches!(token.kind, TokenKind::OpenParen | TokenKind::Minus)
+            && let Some(at) = line_end
+            && !matches!(
+                previous,
+                Some(TokenKind::OpenBrace | TokenKind::Comma | TokenKind::CloseHeredoc)
+            )
+        {
+            out.replace_range(at..=at, ",");
+        }
+
         match token.kind {
             TokenKind::OpenBrace => open.push(true),
             kind if kind.opens() => open.push(false),
@@ -186,10 +226,14 @@ fn simplified(text: &str) -> String {
             TokenKind::Number if previous != Some(TokenKind::Dot) && !is_read(own) => ("0", ""),
             _ => ("", own),
         };
+        if breaks && token.kind.ends_line() {
+            line_end.get_or_insert(out.len());
+        }
         out.push_str(&filler.repeat(own.len() - kept.len()));
         out.push_str(kept);
         if !is_trivia(token.kind) {
             previous = Some(token.kind);
+            line_end = None;
         }
     }
     out.push_str(&text[out.len()..]);

@@ -13,7 +13,7 @@ use crate::languages::FileType;
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::types::Type;
+use crate::types::{StepBudget, Type};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -143,6 +143,10 @@ impl Analyzer for TableAnalyzer {
         Vec::new()
     }
 
+    fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
+        super::secrets::of_file(path, files)
+    }
+
     fn grammar(&self, path: &Path, files: Files<'_>) -> Option<(&'static Schema, BodyId)> {
         let tool = tool_of(path, files);
         tool.rules.describes(path, &files.get(path)).then(|| tool.schema.root())
@@ -174,7 +178,9 @@ impl Analyzer for TableAnalyzer {
         });
         let valid: Vec<_> = valid.collect();
         found.extend(passes.run_on_unit(tool.family, &valid, &Unit { path: unit, files }));
-        if let Some(custom) = CustomCheck::new(&passes.custom, tool.language) {
+        let budget =
+            || StepBudget::for_size(parsed.iter().map(|file| file.text.len()).sum()).into();
+        if let Some(custom) = CustomCheck::new(&passes.custom, tool.language, budget) {
             let analysis = files.get::<Analysis>(unit);
             let mut values =
                 Recorded(|value: Node<'_>| analysis.types.get(value.file, value.value_span()));
@@ -187,6 +193,7 @@ impl Analyzer for TableAnalyzer {
                     &mut values,
                 ));
             }
+            custom.add_omission(&mut report.omissions);
         }
         for FileDiagnostic { file, diagnostic } in found {
             report.add(&paths[file], diagnostic);

@@ -11,6 +11,7 @@ mod kinds;
 mod names;
 mod rename;
 mod scope;
+mod secrets;
 mod symbols;
 mod values;
 mod variables;
@@ -22,7 +23,7 @@ pub(crate) use items::{Item, UnitItems};
 pub(crate) use kinds::{Definer, Kind, LOCAL, Repeats, VARIABLE};
 pub(crate) use names::{Mention, Names, last_part};
 pub(crate) use rename::{check_unit, find_word};
-pub(crate) use scope::{Call, NamedStep, failure, named_step, object, unknown_name};
+pub(crate) use scope::{Call, NamedStep, failure, fits_step, named_step, object, unknown_name};
 pub(crate) use values::{WrittenString, mismatches};
 pub(crate) use variables::is_default;
 

@@ -51,6 +51,15 @@ pub(crate) fn named_step<'r>(reference: &Reference<'r>, index: usize) -> Option<
     Some(NamedStep { name, span: step.span })
 }
 
+/// Checks whether a value of the type `of` can take the step of a reference with this index, if there is one.
+pub(crate) fn fits_step(of: &Type, reference: &Reference<'_>, index: usize) -> bool {
+    match reference.steps.get(index).map(|step| step.access) {
+        Some(Access::Attribute(_)) => !of.is_primitive() && !of.is_sequence(),
+        Some(Access::Index(_) | Access::LegacyIndex(_)) => !of.is_primitive(),
+        Some(Access::Splat | Access::LegacySplat) | None => true,
+    }
+}
+
 /// Returns a problem that `try` catches.
 pub(crate) fn failure(diagnostic: Diagnostic) -> Problem {
     Problem { diagnostic, certainty: Certainty::Always, is_static: false }
@@ -127,6 +136,7 @@ impl Scope for AttributeScope<'_, '_> {
             return File::Unknown;
         };
         match files.locate(base, path.as_ref()) {
+            None if files.is_build_product(base, path.as_ref()) => File::Unknown,
             None => File::Missing,
             Some((path, EntryKind::File)) if reading == Reading::Template => {
                 File::Template(files.get(&path))

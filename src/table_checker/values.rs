@@ -10,9 +10,7 @@ use crate::schema::types::Type as SchemaType;
 use crate::schema::types::fit::Step;
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueRef};
-use crate::types::{
-    Collection, Inferred, Key, Marks, Mismatch, Type, convert, declared_type, infer_attribute,
-};
+use crate::types::{Inferred, Key, Marks, Mismatch, Type, convert, declared_type, infer_attribute};
 use crate::version::Constraint;
 
 /// Maximum length of a chain of definitions that inference follows at once.
@@ -35,7 +33,8 @@ pub(crate) fn mismatches(
 ) -> Vec<Diagnostic> {
     let report = |mismatch: Mismatch| {
         let span = place(document.text(), value, &Step::path(&mismatch.path));
-        let name = format!("{name}{}", Key::written(&mismatch.path));
+        let is_secret = of.all_marks().has(Marks::SECRET);
+        let name = format!("{name}{}", Key::written(if is_secret { &[] } else { &mismatch.path }));
         wrong_type::mismatch(span, &name, &mismatch.reason, None)
             .at_most(Severity::error_if(mismatch.is_certain))
     };
@@ -146,12 +145,7 @@ impl<'a> Checker<'a> {
             _ => None,
         };
         // Another value can replace a default, but has to be of the same kind.
-        match default.map(|default| self.type_of(default)) {
-            Some(of) if of.is_primitive() => of.erased(),
-            Some(of) if of.is_keyed() => Type::collection(Collection::Mapping, Type::UNKNOWN),
-            Some(of) if of.is_sequence() => Type::collection(Collection::Sequence, Type::UNKNOWN),
-            _ => Type::UNKNOWN,
-        }
+        default.map_or(Type::UNKNOWN, |default| self.type_of(default).outline())
     }
 
     /// Reports the parts of an attribute that do not fit `target`.

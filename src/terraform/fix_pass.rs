@@ -2,6 +2,7 @@
 
 use super::deployment::orchestrator;
 use super::model::{Module, References, Sources};
+use super::typing::Typing;
 use crate::analysis::Pass;
 use crate::db::Files;
 use crate::diagnostic::FileDiagnostic;
@@ -31,6 +32,7 @@ pub(crate) struct FixContext<'a> {
     pub(crate) module: &'a Module,
     pub(crate) sources: &'a Sources<'a>,
     pub(crate) references: &'a References,
+    pub(crate) typing: &'a Typing,
     pub(crate) files: Files<'a>,
 }
 

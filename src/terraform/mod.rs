@@ -15,6 +15,7 @@ pub(crate) mod model;
 pub(crate) mod pass;
 pub(crate) mod policies;
 pub(crate) mod providers;
+pub(crate) mod scripts;
 pub(crate) mod typed_pass;
 pub(crate) mod typing;
 pub(crate) mod variable_setters;

@@ -26,6 +26,10 @@ pub(crate) trait ModuleQueries {
     /// Returns the module that a call runs, if it is local or installed.
     fn called(&self, call: &Declaration) -> Option<Arc<Module>>;
 
+    /// Checks whether root modules run the module, directly or not, and all of them pass a `test`. A root
+    /// module runs itself. Searches the repository.
+    fn all_roots(&self, test: &dyn Fn(&Module) -> bool) -> bool;
+
     fn text(&self, file: usize) -> Arc<str>;
 
     /// Returns a file, for a diagnostic in another one that refers to it.

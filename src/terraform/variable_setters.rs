@@ -1,9 +1,13 @@
-//! What can set the variables of a module in its repository: calls, Terragrunt units, stacks, tests and
-//! files of values. In doubt, a variable counts as set.
+//! What can set the variables of a module in its repository: calls, Terragrunt units, stacks, tests,
+//! scripts and files of values. In doubt, a variable counts as set.
 
 use super::deployment::orchestrator;
 use super::editor::{follow, owning_module};
-use super::model::{Argument, FileDefinitions, FileReferences, Module, Role, SymbolKind, callers};
+use super::model::{
+    Argument, FileDefinitions, FileReferences, Module, Role, SymbolKind, callers,
+    hidden_value_files,
+};
+use super::scripts::Scripts;
 use crate::db::{Derived, Files, Listing};
 use crate::languages::{FileType, Semantics};
 use crate::text::find_word;
@@ -20,6 +24,7 @@ pub(crate) struct VariableSetters<'a> {
     /// Texts in which any word may be the name of a variable. `None` if names are computed.
     texts: Option<Vec<Arc<str>>>,
     elsewhere: Arc<RepositoryAssignments>,
+    scripts: Arc<Scripts>,
 }
 
 impl<'a> VariableSetters<'a> {
@@ -29,13 +34,13 @@ impl<'a> VariableSetters<'a> {
         let arguments = files.get(directory);
         let elsewhere = files.get::<RepositoryAssignments>(&files.repository(directory));
         let mut texts = orchestrator(files).texts_with_inputs(directory, files);
-        // A listing does not have hidden files.
-        let hidden = files.file(directory, ".auto.tfvars");
+        let hidden = hidden_value_files(directory, files);
         let others = elsewhere.unread.iter().chain(&hidden).filter_map(|path| files.text(path));
         if let Some(texts) = &mut texts {
             texts.extend(others);
         }
-        Self { directory, files, is_called, arguments, texts, elsewhere }
+        let scripts = Scripts::around(directory, files);
+        Self { directory, files, is_called, arguments, texts, elsewhere, scripts }
     }
 
     pub(crate) fn may_set(&self, name: &str) -> bool {
@@ -44,6 +49,7 @@ impl<'a> VariableSetters<'a> {
         };
         let mut receivers = self.elsewhere.by_name.get(name).into_iter().flatten();
         self.arguments.0.contains(name)
+            || self.scripts.may_need(name)
             || receivers.any(|receiver| self.may_receive(receiver, name))
             || self.texts.as_ref().is_none_or(|texts| texts.iter().any(is_mentioned))
     }

@@ -11,6 +11,7 @@ use crate::db::{Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
 use crate::omission::OmissionKind;
 use crate::schema::{BodyId, Schema};
+use crate::span::Span;
 use crate::table_checker::TableAnalyzer;
 use crate::terraform::analyzer::attach_broken_lock_file;
 use crate::terraform::model::modules_with_inputs;
@@ -64,6 +65,10 @@ impl Analyzer for Terragrunt {
     fn recipients(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
         let modules = &files.get::<Unit>(parent(unit)).modules;
         modules.iter().flat_map(|module| modules_with_inputs(module, files)).collect()
+    }
+
+    fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
+        super::secrets::of_file(path, files)
     }
 
     fn grammar(&self, path: &Path, files: Files<'_>) -> Option<(&'static Schema, BodyId)> {

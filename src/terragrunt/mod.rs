@@ -9,6 +9,7 @@ mod known_inputs;
 mod orchestrator;
 mod readers;
 mod rename;
+mod secrets;
 mod stacks;
 mod symbols;
 mod texts;

@@ -1,6 +1,6 @@
 //! The texts that an expression can have, as far as they are known without running Terragrunt.
 
-use crate::db::{Files, ParsedFile, parent};
+use crate::db::{Files, ParsedFile, SMALL_FILE, parent};
 use crate::source::absolute;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{keys, unwrapped};
@@ -34,6 +34,8 @@ pub(super) struct Budget {
     steps: Cell<usize>,
     /// The files that were read with `file` or `templatefile`.
     read: RefCell<Vec<PathBuf>>,
+    /// Whether a value was taken from a file whose values are secret.
+    has_secret: Cell<bool>,
 }
 
 impl Budget {
@@ -66,9 +68,43 @@ pub(super) fn certain_text(
     unit: &Path,
     files: Files<'_>,
 ) -> Option<String> {
-    let texts = Scope::new(file, unit, &Budget::default(), files).texts(expression);
-    let [text] = <[String; 1]>::try_from(texts).ok()?;
-    (!text.contains(UNKNOWN) && !has_placeholder(&text)).then_some(text)
+    CertainText::of(expression, file, unit, files).map(|certain| certain.text)
+}
+
+/// The only text that an expression can have.
+pub(super) struct CertainText {
+    pub(super) text: String,
+    /// Whether it may contain the text of a file, or a value from a confidential one.
+    pub(super) is_secret: bool,
+}
+
+impl CertainText {
+    /// Like [`certain_text`], for a text that a message may quote.
+    pub(super) fn of(
+        expression: &Expression,
+        file: &Path,
+        unit: &Path,
+        files: Files<'_>,
+    ) -> Option<Self> {
+        let budget = Budget::default();
+        let texts = Scope::new(file, unit, &budget, files).texts(expression);
+        let [text] = <[String; 1]>::try_from(texts).ok()?;
+        if text.contains(UNKNOWN) || has_placeholder(&text) {
+            return None;
+        }
+        Some(Self { text, is_secret: budget.has_secret.get() })
+    }
+
+    /// Returns the text for a message.
+    pub(super) fn shown(&self) -> &str {
+        if self.is_secret { "…" } else { &self.text }
+    }
+
+    /// Returns the last name of a path for a message.
+    pub(super) fn last_name(&self) -> &str {
+        let path = self.shown();
+        path.trim_end_matches('/').rsplit('/').next().unwrap_or(path)
+    }
 }
 
 pub(super) fn shown(path: &Path) -> String {
@@ -199,6 +235,10 @@ impl<'a> Scope<'a> {
     fn in_file(self, steps: &[&str]) -> Option<Texts> {
         let file = self.files.get::<ParsedFile>(self.file);
         let items = file.valid_document()?.top_level();
+        if self.files.is_confidential(self.file) {
+            self.budget.has_secret.set(true);
+        }
+
         let (attribute, rest) = match steps {
             ["locals", name, rest @ ..] => {
                 (items.blocks("locals", 0).find_map(|block| block.attribute(name))?, rest)
@@ -299,8 +339,9 @@ impl<'a> Scope<'a> {
             .files
             .file(parent(self.file), path)
             .or_else(|| self.files.file(self.unit, path))?;
-        let text = self.files.text(&path)?.to_string();
+        let text = self.files.text_up_to(&path, SMALL_FILE)?.to_string();
         self.budget.read.borrow_mut().push(path);
+        self.budget.has_secret.set(true);
         Some(text)
     }
 }

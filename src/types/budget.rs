@@ -17,8 +17,8 @@ const PER_EXPRESSION: usize = 8;
 /// The steps that are left for a unit. Without any, all values are unknown.
 pub(crate) struct StepBudget {
     left: Cell<usize>,
-    /// The patterns that were paid for.
-    patterns: RefCell<HashSet<String>>,
+    /// The keys of [`Self::spend_once`].
+    paid: RefCell<HashSet<String>>,
 }
 
 impl StepBudget {
@@ -32,7 +32,7 @@ impl StepBudget {
 
     /// Returns a budget with the steps that were [left](Self::left) of another one.
     pub(crate) fn with_steps(steps: usize) -> Self {
-        Self { left: Cell::new(steps), patterns: RefCell::default() }
+        Self { left: Cell::new(steps), paid: RefCell::default() }
     }
 
     pub(crate) fn left(&self) -> usize {
@@ -52,10 +52,11 @@ impl StepBudget {
         self.spend(PER_EXPRESSION + value.weight());
     }
 
-    /// Pays for compiling a pattern, unless the unit has used it before.
-    pub(super) fn spend_on_pattern(&self, source: &str, steps: impl FnOnce() -> usize) {
-        if !self.patterns.borrow().contains(source) {
-            self.patterns.borrow_mut().insert(source.to_owned());
+    /// Pays for work whose result is kept, such as compiling a pattern, unless the unit has paid for the
+    /// same `key` before.
+    pub(crate) fn spend_once(&self, key: &str, steps: impl FnOnce() -> usize) {
+        if !self.paid.borrow().contains(key) {
+            self.paid.borrow_mut().insert(key.to_owned());
             self.spend(steps());
         }
     }

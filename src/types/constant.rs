@@ -6,7 +6,7 @@ use super::value::{Collection, Field, Shape, Type};
 use crate::eval::{self, Value};
 use std::cmp::Ordering;
 
-/// Compares two constants of the same type in the order of sets, in which `null` is last.
+/// Compares two constants of the same type, with `null` last. For primitive ones, this is the order of sets.
 pub(super) fn compare(a: &Type, b: &Type) -> Ordering {
     match (a.shape(), b.shape()) {
         _ if a.is_null() || b.is_null() => a.is_null().cmp(&b.is_null()),

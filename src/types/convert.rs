@@ -1,8 +1,8 @@
 //! Conversion of values to type constraints, by the rules of HCL.
 
-use super::constant::compare;
 use super::marks::Marks;
 use super::partial::{known_parts, may_equal};
+use super::set_order::set_elements;
 use super::unify::{is_same, unify};
 use super::value::{Collection, Field, Shape, Type};
 use crate::suggest::similar_name;
@@ -182,9 +182,9 @@ impl Conversion {
         if !content.is_constant() {
             return Type::collection(kind, element).marked(content.all_marks());
         }
-        let mut items: Vec<Type> = content.parts().cloned().collect();
-        items.sort_by(compare);
-        items.dedup_by(|a, b| compare(a, b).is_eq());
+        let Some(items) = set_elements(content.parts().cloned().collect()) else {
+            return Type::collection(kind, element).marked(content.all_marks());
+        };
         let items =
             items.into_iter().map(|item| item.unmarked(Marks::SENSITIVE | Marks::EPHEMERAL));
         Type::filled(kind, element, Type::tuple(items)).marked(content.all_marks())

@@ -30,6 +30,7 @@ impl Type {
         match (self.shape(), self.fields()) {
             _ if self.marks().has(Marks::CONFIDENTIAL) => HIDDEN.to_owned(),
             _ if self.marks().has(Marks::FROM_FILE) => "(from a file)".to_owned(),
+            _ if self.marks().has(Marks::HIDDEN) => HIDDEN.to_owned(),
             _ if self.is_null() => "null".to_owned(),
             (Shape::Bool(Some(value)), _) => value.to_string(),
             (Shape::Number(_), _) if self.is_constant() => convert(self, &Self::STRING)

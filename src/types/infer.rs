@@ -150,7 +150,7 @@ impl<'a> Inference<'a> {
                 };
                 match &mismatch.path[..] {
                     [] => (mismatch.reason, certainty),
-                    _ if value.all_marks().has(Marks::FROM_FILE) => (mismatch.reason, certainty),
+                    _ if value.all_marks().has(Marks::HIDDEN) => (mismatch.reason, certainty),
                     path => (format!("{} at `{}`", mismatch.reason, Key::written(path)), certainty),
                 }
             }

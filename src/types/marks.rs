@@ -16,19 +16,26 @@ impl Marks {
     pub(crate) const DEFERRED: Self = Self(4);
     /// The value depends on a test such as `can(…)`. As a condition, it makes failures intended.
     pub(crate) const GUARD: Self = Self(8);
-    /// The value is read from a data file, whose content must not be shown.
+    /// The value is read from a data file, whose elements may differ in their attributes.
     pub(crate) const FROM_FILE: Self = Self(16);
     /// The value is only known after the plan is applied.
     pub(crate) const LATE: Self = Self(32);
     /// The value is an object that the plan creates, so its `id` and `arn` are [`Self::LATE`].
     pub(crate) const CREATED: Self = Self(64);
+    /// The value has a secret source, so that `rf` does not show it. Unlike [`Self::SENSITIVE`], it means
+    /// nothing to the tool, and no function removes it.
+    pub(crate) const HIDDEN: Self = Self(128);
 
-    /// The marks of values whose source must not be shown either.
+    /// The marks of what is read from a file. A build can replace the file.
+    pub(crate) const OF_FILE: Self = Self(Self::ORIGIN.0 | Self::DEFERRED.0);
+    /// The marks of values that the tool keeps secret.
     pub(crate) const CONFIDENTIAL: Self = Self(Self::SENSITIVE.0 | Self::EPHEMERAL.0);
     /// The marks of values that must not appear in a message.
-    pub(crate) const SECRET: Self = Self(Self::CONFIDENTIAL.0 | Self::FROM_FILE.0);
+    pub(crate) const SECRET: Self = Self(Self::CONFIDENTIAL.0 | Self::HIDDEN.0);
+    /// The marks that say where a value comes from.
+    pub(crate) const ORIGIN: Self = Self(Self::FROM_FILE.0 | Self::HIDDEN.0);
     /// The marks that the elements of a collection get from it, and a result from all its arguments.
-    pub(crate) const INHERITED: Self = Self(Self::DEFERRED.0 | Self::FROM_FILE.0);
+    pub(crate) const INHERITED: Self = Self(Self::DEFERRED.0 | Self::ORIGIN.0);
     /// The marks that stay with a type when the value is forgotten.
     pub(super) const LASTING: Self = Self(Self::INHERITED.0 | Self::LATE.0 | Self::CREATED.0);
 

@@ -19,6 +19,7 @@ mod marks;
 mod operators;
 mod partial;
 mod scope;
+mod set_order;
 mod source;
 mod table;
 mod template;

@@ -192,7 +192,7 @@ impl<'a> Inference<'a> {
         let Some(unified) = unified else {
             let span = self.span(&expr.true_expr).to(self.span(&expr.false_expr));
             let certainty = Certainty::of(&Type::UNKNOWN.marked(deferred));
-            let is_shown = !(yes.all_marks() | no.all_marks()).has(Marks::FROM_FILE);
+            let is_shown = !(yes.all_marks() | no.all_marks()).has(Marks::HIDDEN);
             return self
                 .fail(certainty, wrong_type::branches(span, is_shown.then_some([&yes, &no])));
         };
@@ -203,10 +203,10 @@ impl<'a> Inference<'a> {
         let has_late_element = is_late_result([&yes, &no], taken, Type::all_marks);
         let unified = match unified.kind() {
             Some(kind) if !kind.is_keyed() => {
-                let element = unified
-                    .element()
-                    .unmarked(Marks::LATE)
-                    .marked(Marks::LATE.when(has_late_element));
+                // An object with a late attribute is not late itself. Its attributes keep their marks.
+                let element = unified.element().unmarked(Marks::LATE);
+                let is_late = has_late_element && element.is_primitive();
+                let element = element.marked(Marks::LATE.when(is_late));
                 Type::collection(kind, element)
             }
             _ => unified.unmarked(Marks::LATE),

@@ -92,6 +92,11 @@ pub(crate) enum File {
     Template(Arc<TemplateFile>),
 }
 
+impl File {
+    /// Maximum size in bytes of a data file whose text is read.
+    pub(crate) const MAX_TEXT_SIZE: usize = 1 << 16;
+}
+
 /// Name that no `for` defines, with the steps after it.
 pub(crate) struct Reference<'a> {
     pub(crate) root: &'a str,

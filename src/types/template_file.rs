@@ -15,9 +15,6 @@ use crate::syntax::validator::check_value;
 use hcl_edit::expr::Expression;
 use std::sync::{Arc, OnceLock};
 
-/// Maximum size in bytes of a template that is checked.
-const MAX_SIZE: usize = 1 << 20;
-
 /// A parsed template.
 pub(crate) struct TemplateFile {
     text: Arc<str>,
@@ -80,9 +77,11 @@ impl Excerpt {
 }
 
 impl TemplateFile {
+    /// Maximum size in bytes of a template that is read.
+    pub(crate) const MAX_SIZE: usize = 1 << 20;
+
     /// Parses the text of a file, if it could be read.
-    pub(crate) fn new(text: Option<Arc<str>>) -> Self {
-        let read = text.filter(|text| text.len() <= MAX_SIZE);
+    pub(crate) fn new(read: Option<Arc<str>>) -> Self {
         let text = read.clone().unwrap_or_default();
         let wrapped = JsonTemplate::of(&text);
         let mut events = ObjectKeys::new(&wrapped.text, &wrapped.tokens);

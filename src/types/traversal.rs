@@ -108,9 +108,8 @@ impl<'a> Inference<'a> {
             _ if value.is_null() => unknown_attribute::of_other_value(span, name, "`null`", false),
             Some(part) => return part.clone().marked(late),
             None if value.fields().is_some() => {
-                let is_secret = value
-                    .marks()
-                    .has(Marks::FROM_FILE | Marks::CONFIDENTIAL.when(value.is_present()));
+                let is_secret =
+                    value.marks().has(Marks::HIDDEN | Marks::CONFIDENTIAL.when(value.is_present()));
                 let names = if is_secret { Vec::new() } else { value.names() };
                 unknown_attribute::of_object(span, name, &names)
             }
@@ -146,7 +145,7 @@ impl<'a> Inference<'a> {
             this.require((key, span), &target, &"the index", Certainty::Always)
         });
         let is_secret = key.marks().has(Marks::SECRET) || value.marks().has(Marks::CONFIDENTIAL);
-        let is_from_file = value.marks().has(Marks::FROM_FILE);
+        let has_secret_keys = value.marks().has(Marks::HIDDEN);
         let has_no_key_like = |partial| {
             value
                 .fields()
@@ -159,7 +158,7 @@ impl<'a> Inference<'a> {
                 Err(invalid_index::unknown_key(span, None, &[]))
             }
             (Some(_), Some(name), _) => value.field(name).ok_or_else(|| {
-                let known = if is_from_file { Vec::new() } else { value.names() };
+                let known = if has_secret_keys { Vec::new() } else { value.names() };
                 invalid_index::unknown_key(span, (!is_secret).then_some(name), &known)
             }),
             (Some(length), _, Some(at)) => at

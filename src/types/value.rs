@@ -266,6 +266,17 @@ impl Type {
         Self { knowledge: Knowledge::None, marks: self.marks & Marks::LASTING, ..bare }
     }
 
+    /// Returns what is left of the type if the parts of the value can be any others: whether it is a
+    /// string, a list or an object, for example.
+    pub(crate) fn outline(&self) -> Self {
+        match self {
+            _ if self.is_primitive() => self.erased(),
+            _ if self.is_keyed() => Self::collection(Collection::Mapping, Self::UNKNOWN),
+            _ if self.is_sequence() => Self::collection(Collection::Sequence, Self::UNKNOWN),
+            _ => Self::UNKNOWN,
+        }
+    }
+
     /// Returns the type of the values that a type constraint accepts, after their conversion.
     pub(crate) fn without_defaults(&self) -> Self {
         match &self.shape {
@@ -289,6 +300,15 @@ impl Type {
     pub(crate) fn marked(mut self, marks: Marks) -> Self {
         self.marks = self.marks | marks;
         self
+    }
+
+    /// Returns the value with [`Marks::HIDDEN`] on all its known parts.
+    pub(crate) fn hidden(&self) -> Self {
+        if !self.is_present() {
+            return self.clone();
+        }
+        let inner_marks = self.inner_marks | Marks::HIDDEN.when(self.parts().next().is_some());
+        Self { inner_marks, ..self.map_parts(Self::hidden) }.marked(Marks::HIDDEN)
     }
 
     /// Removes marks from the value, but not from its parts.

@@ -83,10 +83,12 @@ mod report_formats;
 mod report_logs;
 mod report_sarif;
 mod report_text;
+mod secrets;
 mod sensitive_values;
 mod unchecked_files;
 
 // Whole program.
+mod costly_inputs;
 mod dependencies;
 mod fuzz;
 mod fuzz_corpus;

@@ -1,3 +1,11 @@
+variable "region" {
+  type = string
+}
+
+data "example_image" "linux" {
+  region = var.region
+}
+
 provider "example" {
   alias = "backup"
 }

@@ -119,7 +119,8 @@ impl<'a> Objects<'_, 'a> {
             None => Type::NULL,
             // In JSON, only a schema tells a block from an object.
             Some(item) if !item.is_block() || (item.is_json() && !is_block_type) => {
-                block.schema.converted(name, self.values.value_of(*item))
+                // Any argument can be a secret, and the reason why a condition fails could quote it.
+                block.schema.converted(name, self.values.value_of(*item)).hidden()
             }
             Some(_) if depth == MAX_DEPTH => Type::UNKNOWN,
             Some(_) => {

@@ -7,11 +7,12 @@ use crate::messages::{unknown_function, unknown_symbol, wrong_type};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Node, ValueTree};
 use crate::types::{
-    Access, Certainty, Collection, Functions, Inferred, Problem, Reference, Scope, Type, convert,
-    infer, infer_tree,
+    Access, Certainty, Collection, Functions, Inferred, Problem, Reference, Scope, StepBudget,
+    Type, convert, infer, infer_tree,
 };
 use hcl_edit::expr::{Expression, FuncCall, TraversalOperator};
 use hcl_edit::visit::{Visit, visit_traversal_operator};
+use std::rc::Rc;
 
 const SELF: &str = "self";
 const LABELS: &str = "labels";
@@ -63,9 +64,10 @@ impl Condition {
         block: &KnownBlock<'a>,
         labels: &[Name<'_>],
         values: &mut dyn Values<'a>,
+        budget: &Rc<StepBudget>,
     ) -> Option<Violation> {
         let objects = Objects { values, names: &self.attributes };
-        let mut scope = OneBlock { functions: self.functions, block, labels, objects };
+        let mut scope = OneBlock { functions: self.functions, block, labels, objects, budget };
         let Inferred { of, problems } =
             infer(&mut scope, &self.expression, &self.source, &|span| span);
         if let Some(problem) =
@@ -103,6 +105,7 @@ struct OneBlock<'s, 'a> {
     block: &'s KnownBlock<'a>,
     labels: &'s [Name<'s>],
     objects: Objects<'s, 'a>,
+    budget: &'s Rc<StepBudget>,
 }
 
 impl Scope for OneBlock<'_, '_> {
@@ -116,6 +119,10 @@ impl Scope for OneBlock<'_, '_> {
 
     fn functions(&self) -> Option<&'static Functions> {
         Some(self.functions)
+    }
+
+    fn budget(&self) -> Option<Rc<StepBudget>> {
+        Some(Rc::clone(self.budget))
     }
 
     fn is_planning(&self) -> bool {

@@ -9,10 +9,12 @@ pub(crate) use block::{BlockSchema, KnownBlock};
 pub(crate) use condition::Condition;
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Level};
+use crate::omission::{OmissionKind, Omissions};
 use crate::span::Name;
 use crate::syntax::document::{Items, Node};
-use crate::types::{NoScope, Type, infer_attribute, may_equal};
+use crate::types::{NoScope, StepBudget, Type, infer_attribute, may_equal};
 use condition::Violation;
+use std::rc::Rc;
 use std::sync::Arc;
 
 pub(crate) struct CustomLint {
@@ -25,8 +27,8 @@ pub(crate) struct CustomLint {
     pub(crate) condition: Condition,
     pub(crate) message: String,
     pub(crate) help: Option<String>,
-    /// Its definition, as it is written.
-    pub(crate) source: String,
+    /// Its definition, as it is written, unless its file must not be quoted.
+    pub(crate) source: Option<String>,
 }
 
 /// A path of block types and labels, such as `job.*.group`.
@@ -59,7 +61,11 @@ impl CustomLint {
     pub(crate) fn page(&self) -> String {
         let Self { name, source, .. } = self;
         let about = self.help.as_ref().unwrap_or(&self.message).trim_end();
-        format!("# {name}\n\n{about}\n\nThis is a custom lint:\n\n```hcl\n{source}\n```\n")
+        let definition = match source {
+            Some(source) => format!("This is a custom lint:\n\n```hcl\n{source}\n```"),
+            None => "This is a custom lint from outside of the repository.".to_owned(),
+        };
+        format!("# {name}\n\n{about}\n\n{definition}\n")
     }
 }
 
@@ -108,17 +114,31 @@ impl Candidate<'_> {
 /// The custom lints for the files of one language.
 pub(crate) struct CustomCheck<'l> {
     candidates: Vec<Candidate<'l>>,
+    budget: Rc<StepBudget>,
 }
 
 impl<'l> CustomCheck<'l> {
-    /// Returns `None` if no lint applies to the language with this name.
-    pub(crate) fn new(lints: &'l [Arc<CustomLint>], language: &str) -> Option<Self> {
+    /// Returns `None` if no lint applies to the language with this name. The conditions are evaluated at the
+    /// cost of the `budget`.
+    pub(crate) fn new(
+        lints: &'l [Arc<CustomLint>],
+        language: &str,
+        budget: impl FnOnce() -> Rc<StepBudget>,
+    ) -> Option<Self> {
         let mut candidates = Vec::new();
         for lint in lints.iter().filter(|lint| lint.applies_to(language)) {
             let patterns = lint.blocks.iter();
             candidates.extend(patterns.map(|pattern| Candidate { lint, parts: &pattern.parts }));
         }
-        (!candidates.is_empty()).then_some(Self { candidates })
+        (!candidates.is_empty()).then(|| Self { candidates, budget: budget() })
+    }
+
+    /// Adds an omission if conditions were left out because they cost too much.
+    pub(crate) fn add_omission(&self, omissions: &mut Omissions) {
+        if self.budget.is_exhausted() {
+            let reason = "custom lints need more steps than their budget has";
+            omissions.add(OmissionKind::Values, reason, None);
+        }
     }
 
     /// Returns the blocks at the top level of a file at which a pattern can start.
@@ -138,7 +158,7 @@ impl<'l> CustomCheck<'l> {
         values: &mut dyn Values<'a>,
         report: &mut dyn FnMut(FileDiagnostic),
     ) {
-        check(block, &self.candidates, values, report);
+        check(block, &self.candidates, values, &self.budget, report);
     }
 
     /// Checks all blocks of a file.
@@ -160,8 +180,13 @@ fn check<'a>(
     block: &KnownBlock<'a>,
     candidates: &[Candidate<'_>],
     values: &mut dyn Values<'a>,
+    budget: &Rc<StepBudget>,
     report: &mut dyn FnMut(FileDiagnostic),
 ) {
+    if budget.is_exhausted() {
+        return;
+    }
+
     let block_type = block.node.name();
     let labels = block.node.labels();
     let inside = candidates.iter().filter_map(|candidate| candidate.inside(&block_type, &labels));
@@ -170,7 +195,7 @@ fn check<'a>(
     for Candidate { lint, .. } in here {
         let mut read = block.items.iter().copied().filter(|item| lint.condition.reads(*item));
         if values.are_new(&mut read)
-            && let Some(violation) = lint.condition.violation(block, &labels, values)
+            && let Some(violation) = lint.condition.violation(block, &labels, values, budget)
         {
             let mut diagnostic = Diagnostic::new(lint.name, block.node.header(), &lint.message);
             diagnostic.help.clone_from(&lint.help);
@@ -183,7 +208,7 @@ fn check<'a>(
     if !deeper.is_empty() {
         let is_wanted = |name: &str| deeper.iter().any(|candidate| candidate.has_type(name));
         for nested in block::nested(block.items.iter().copied(), block.schema, &is_wanted) {
-            check(&nested, &deeper, values, report);
+            check(&nested, &deeper, values, budget, report);
         }
     }
 }

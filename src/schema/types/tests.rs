@@ -103,7 +103,7 @@ fn elements_of_sets_are_sorted() {
         (Type::String, "[\"b\", null, \"a\", \"b\"]", "[\"a\", \"b\", null]"),
         (Type::Number, "[10, 9, \"1\"]", "[1, 9, 10]"),
         (Type::Bool, "[true, false]", "[false, true]"),
-        (Type::List(Box::new(Type::Number)), "[[2], [1, 3], [1]]", "[[1], [1, 3], [2]]"),
+        (Type::List(Box::new(Type::Number)), "[[2], [1, 3], [1]]", "[[1, 3], [1], [2]]"),
         (Type::Map(Box::new(Type::Number)), "[{ b = 1 }, { a = 2 }]", "[{ a = 2 }, { b = 1 }]"),
     ] {
         assert_eq!(set(of.clone(), items), set(of.clone(), ordered), "{items}");

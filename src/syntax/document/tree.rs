@@ -128,6 +128,14 @@ impl<'t> Document<'t> {
         }
     }
 
+    /// Like [`Self::tree`], but a string in JSON is a template, as in `"${var.name}"`.
+    pub(crate) fn template_tree(self, value: ValueRef<'_>) -> Option<ValueTree<'t>> {
+        match value {
+            ValueRef::Native(_) => self.tree(value),
+            ValueRef::Json(value) => ValueTree::of_template(self.text(), value.as_string()?),
+        }
+    }
+
     /// Like [`Self::tree`], for an address or a name that can be quoted in native syntax too.
     pub(crate) fn unquoted_tree(self, value: ValueRef<'_>) -> Option<ValueTree<'t>> {
         match value.string(self.text()).filter(|_| !self.is_json()) {

@@ -19,11 +19,16 @@ use crate::terraform::model::{Gap, Module, ModuleFile, References, Sources, Symb
 use crate::terraform::pass::{ModulePass, ModuleQueries};
 use crate::terraform::typed_pass::{TypedContext, TypedPass};
 use crate::terraform::typing::{Interface, Scenarios, evaluated_callers};
+use crate::types::StepBudget;
 use foldhash::HashSet;
+use indexmap::map::{Entry, IndexMap};
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::Arc;
+
+/// Maximum number of related places of a diagnostic that stands for several.
+const MAX_RELATED: usize = 10;
 
 /// A module with the diagnostics that it has if no other module shares its files.
 pub(super) struct CheckedModule {
@@ -31,6 +36,8 @@ pub(super) struct CheckedModule {
     /// For each file, with the diagnostics in the order of their spans.
     pub(super) members: Vec<MemberReport>,
     pub(super) omissions: Omissions,
+    /// For each file, the spans of its secret values, if the check has inferred the types.
+    pub(super) secrets: Option<Vec<Vec<Span>>>,
     /// The lints that nothing outside of the module can refute.
     self_contained: Vec<&'static str>,
     /// Whether the types of the module were inferred, without files that Terragrunt adds.
@@ -78,6 +85,7 @@ impl CheckedModule {
             module: Arc::clone(module),
             members: vec![MemberReport::default(); module.files.len()],
             omissions: Omissions::default(),
+            secrets: None,
             self_contained: passes.self_contained(),
             has_own_types: false,
         };
@@ -93,8 +101,12 @@ impl CheckedModule {
             checked.omissions.extend(&scenarios.omissions);
             add_type_errors(&queries, &scenarios, &mut found);
         }
-        if let Some(custom) = CustomCheck::new(&passes.custom, FileType::TERRAFORM.language.name) {
+        let budget = || StepBudget::for_size(sources.size()).into();
+        if let Some(custom) =
+            CustomCheck::new(&passes.custom, FileType::TERRAFORM.language.name, budget)
+        {
             add_custom_lints(&custom, &queries, &mut found);
+            custom.add_omission(&mut checked.omissions);
         }
         found.retain(|found| module.files[found.file].is_own());
         found.sort_by_key(|found| found.diagnostic.span);
@@ -104,6 +116,7 @@ impl CheckedModule {
                     module,
                     sources: &sources,
                     references: queries.references(),
+                    typing: queries.typing(),
                     files,
                 };
                 pass.run(enabled.lint, &context, &mut found);
@@ -112,17 +125,8 @@ impl CheckedModule {
         for FileDiagnostic { file, diagnostic } in found {
             checked.members[file].diagnostics.push(diagnostic);
         }
-        // Only the providers know which values an excerpt must not show.
-        let has_diagnostics = |file: &ModuleFile| {
-            file.is_own() && !files.engine().file_report(&file.path, files).diagnostics.is_empty()
-        };
-        if queries.has_typing()
-            || checked.diagnostics().next().is_some()
-            || module.files.iter().any(has_diagnostics)
-        {
-            for (member, sensitive) in checked.members.iter_mut().zip(&queries.typing().sensitive) {
-                member.sensitive.clone_from(sensitive);
-            }
+        if queries.has_typing() {
+            checked.secrets = Some(queries.typing().secrets.clone());
             checked.has_own_types = module.files.iter().all(ModuleFile::is_own);
         }
         checked
@@ -178,12 +182,7 @@ impl CheckedModule {
                 found: RefCell::default(),
             };
             check(&context);
-            // What several resources use is checked for each of them.
-            let mut seen = HashSet::default();
-            let is_new = |found: &FileDiagnostic| {
-                seen.insert((found.file, found.diagnostic.span, found.diagnostic.message.clone()))
-            };
-            found.extend(context.found.into_inner().into_iter().filter(is_new));
+            found.extend(without_repetitions(context.found.into_inner()));
         }
         if needs_checks {
             omissions::add_all(module, queries, &mut self.omissions, files);
@@ -191,6 +190,28 @@ impl CheckedModule {
         }
         found
     }
+}
+
+/// Merges the diagnostics with the same place and message. What several resources use is checked for each
+/// of them, and the mistakes in one data file only differ in their related places.
+fn without_repetitions(all: Vec<FileDiagnostic>) -> impl Iterator<Item = FileDiagnostic> {
+    let mut distinct = IndexMap::new();
+    for found in all {
+        let identity = (found.file, found.diagnostic.span, found.diagnostic.message.clone());
+        match distinct.entry(identity) {
+            Entry::Vacant(entry) => drop(entry.insert(found)),
+            Entry::Occupied(mut entry) => {
+                let related = &mut entry.get_mut().diagnostic.related;
+                for place in found.diagnostic.related {
+                    let is_new = related.iter().all(|known| known.span != place.span);
+                    if is_new && related.len() < MAX_RELATED {
+                        related.push(place);
+                    }
+                }
+            }
+        }
+    }
+    distinct.into_values()
 }
 
 /// Checks the requested callers of a module. Its scenarios need their types, which are freed with

@@ -5,9 +5,11 @@ mod deployed;
 mod omissions;
 mod opentofu;
 mod queries;
+mod secrets;
 mod shared;
 
 pub(super) use deployed::with_added_files;
+pub(crate) use secrets::SecretNames;
 
 use super::deployment::orchestrator;
 use super::editor::owning_module;
@@ -26,6 +28,7 @@ use crate::omission::OmissionKind;
 use crate::path::file_name;
 use crate::providers::Use;
 use crate::schema::{BodyId, Schema};
+use crate::span::Span;
 use checked::CheckedModule;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -79,6 +82,10 @@ impl Analyzer for Terraform {
             needed.push(deployment.directory.clone());
         }
         needed
+    }
+
+    fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
+        secrets::of_file(path, files)
     }
 
     fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<Use> {

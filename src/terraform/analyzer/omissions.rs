@@ -6,6 +6,7 @@ use crate::terraform::editor::owning_module;
 use crate::terraform::model::{Absence, Module, References, SymbolKind};
 use crate::terraform::pass::ModuleQueries;
 use crate::terraform::typing::Scenarios;
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -45,10 +46,13 @@ fn add_values(
     files: Files<'_>,
 ) {
     let is_module = module.configuration().next().is_some();
+    // The files of a directory have the same owner.
+    let owner = OnceCell::new();
     let is_in_scenario = |path: &Path| {
-        owning_module(path, files)
-            .is_some_and(|owner| files.get::<Scenarios>(&owner).have_values_of(path))
+        let owner = owner.get_or_init(|| owning_module(path, files)).as_ref();
+        owner.is_some_and(|owner| files.get::<Scenarios>(owner).have_values_of(path))
     };
+
     for (file, references) in module.files.iter().zip(&references.files) {
         let reason = if !file.is_own() || file.is_broken() {
             continue;

@@ -1,36 +1,52 @@
 //! Evidence that a module with `*.tf` files is run with OpenTofu.
 
-use crate::db::Files;
+use crate::db::{Files, SMALL_FILE};
 use crate::diagnostic::Assumptions;
-use crate::terraform::model::{Module, ModuleFile, Role, callers, module_paths};
+use crate::terraform::deployment::orchestrator;
+use crate::terraform::model::{Module, ModuleFile, Role, callers, module_paths, reachable};
 use crate::terraform::providers::LOCK_FILE;
 use std::path::{Path, PathBuf};
+
+/// Files that show the use of OpenTofu, each with the text that it then contains.
+const EVIDENCE: [(&str, &str); 7] = [
+    (LOCK_FILE, "registry.opentofu.org/"),
+    (".opentofu-version", ""),
+    (".tofu-version", ""),
+    (".tofuswitchrc", ""),
+    (".tool-versions", "opentofu"),
+    (".mise.toml", "opentofu"),
+    ("mise.toml", "opentofu"),
+];
 
 /// Checks whether a module that has something which only OpenTofu accepts is written for OpenTofu.
 pub(super) fn is_for_opentofu(module: &Module, files: Files<'_>) -> bool {
     let assumes_terraform = |file: &ModuleFile| {
-        let is_candidate = file.is_own() && files.may_contain(&file.path, "prevent_destroy");
-        is_candidate
-            && files
-                .engine()
-                .file_report(&file.path, files)
-                .diagnostics
-                .iter()
-                .any(|found| found.assumptions.meet(Assumptions::TERRAFORM))
+        // Only settings of a backend and `prevent_destroy` can be such a thing.
+        let is_candidate =
+            file.backend.is_some() || files.may_contain(&file.path, "prevent_destroy");
+        if !file.is_own() || !is_candidate {
+            return false;
+        }
+        let report = files.engine().file_report(&file.path, files);
+        report.diagnostics.iter().any(|found| found.assumptions.meet(Assumptions::TERRAFORM))
     };
     if !module.files.iter().any(assumes_terraform) {
         return false;
     }
-    files.ancestors(&module.directory).any(|above| has_evidence(above, files))
-        || callers(&module.directory, files).iter().any(|caller| has_evidence(caller, files))
+
+    let mut users = reachable(&module.directory, |directory| callers(directory, files));
+    let units = orchestrator(files).deployments_of(&module.directory, files);
+    users.extend(units.iter().map(|unit| unit.directory.clone()));
+    users.iter().flat_map(|user| files.ancestors(user)).any(|above| has_evidence(above, files))
 }
 
 fn has_evidence(directory: &Path, files: Files<'_>) -> bool {
-    let lock_file = files.file(directory, LOCK_FILE);
+    let contains = |(name, sign): &(&str, &str)| {
+        let text = files.file(directory, name).and_then(|path| files.text_up_to(&path, SMALL_FILE));
+        text.is_some_and(|text| text.contains(sign))
+    };
     let is_for_opentofu = |path: &PathBuf| {
         Role::of_file(path) == Role::OpenTofu || files.may_contain(path, "compatible_with")
     };
-    lock_file.is_some_and(|path| files.may_contain(&path, "registry.opentofu.org/"))
-        || files.file(directory, ".opentofu-version").is_some()
-        || module_paths(directory, files).iter().any(is_for_opentofu)
+    EVIDENCE.iter().any(contains) || module_paths(directory, files).iter().any(is_for_opentofu)
 }

@@ -1,12 +1,13 @@
 //! The answers to what passes ask about a module. Each is computed when it is first needed.
 
+use super::deployed::with_added_files;
 use crate::analysis::{Resource, TypedUnit};
 use crate::db::Files;
 use crate::diagnostic::{RelatedFile, Severity};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{
-    Argument, Declaration, Module, References, Sources, SymbolKind, callers,
+    Argument, Declaration, Module, References, Sources, SymbolKind, callers, reachable,
 };
 use crate::terraform::pass::ModuleQueries;
 use crate::terraform::typing::Typing;
@@ -14,6 +15,7 @@ use crate::types::{Marks, Type};
 use foldhash::HashMap;
 use hcl_edit::expr::{Expression, TraversalOperator};
 use std::cell::{OnceCell, RefCell};
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 pub(super) struct Queries<'a> {
@@ -22,6 +24,7 @@ pub(super) struct Queries<'a> {
     pub(super) files: Files<'a>,
     references: OnceCell<References>,
     typing: OnceCell<Arc<Typing>>,
+    roots: OnceCell<Vec<Arc<Module>>>,
     /// By the id of the call.
     called: RefCell<HashMap<usize, Option<Arc<Module>>>>,
     /// By the id of the variable.
@@ -36,6 +39,7 @@ impl<'a> Queries<'a> {
             files,
             references: OnceCell::new(),
             typing: OnceCell::new(),
+            roots: OnceCell::new(),
             called: RefCell::default(),
             nullable: RefCell::default(),
         }
@@ -75,6 +79,18 @@ impl<'a> Queries<'a> {
     }
 }
 
+/// Returns the root modules that run the module in `directory`, with the files that Terragrunt adds to them.
+fn roots_of(directory: &Path, files: Files<'_>) -> Vec<Arc<Module>> {
+    let as_root = |directory: &PathBuf| {
+        let module = files.get::<Module>(directory);
+        if let Some(whole) = with_added_files(&module, files).filter(|whole| whole.is_deployed) {
+            return Some(Arc::new(whole));
+        }
+        (module.has_backend() || callers(directory, files).is_empty()).then_some(module)
+    };
+    reachable(directory, |called| callers(called, files)).iter().filter_map(as_root).collect()
+}
+
 impl ModuleQueries for Queries<'_> {
     fn references(&self) -> &References {
         self.references.get_or_init(|| References::of(self.module, self.files))
@@ -83,6 +99,11 @@ impl ModuleQueries for Queries<'_> {
     fn called(&self, call: &Declaration) -> Option<Arc<Module>> {
         let mut called = self.called.borrow_mut();
         called.entry(call.id).or_insert_with(|| self.module.called(call, self.files)).clone()
+    }
+
+    fn all_roots(&self, test: &dyn Fn(&Module) -> bool) -> bool {
+        let roots = self.roots.get_or_init(|| roots_of(&self.module.directory, self.files));
+        !roots.is_empty() && roots.iter().all(|root| test(root))
     }
 
     fn text(&self, file: usize) -> Arc<str> {

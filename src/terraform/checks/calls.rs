@@ -70,19 +70,28 @@ impl Checker<'_> {
     fn missing_source(&self, source: &str, span: Span) -> Option<Diagnostic> {
         let Self { module, files, .. } = *self;
         let path = Path::new(source);
+        let directory = files.real_path(&module.directory);
+        let is_created = match source.split_once(".terraform/modules/") {
+            Some((above, below)) => self.may_be_installed(above, below),
+            None => files.is_build_product(&directory, path),
+        };
+        if is_created {
+            return None;
+        }
+
         let (existing, missing) = path.ancestors().find_map(|missing| {
             let (existing, _) = self.locate(missing.parent()?)?;
             Some((existing, missing))
         })?;
         let listing = files.get::<Listing>(&existing);
-        // A build can create what is ignored, and a submodule is empty until it is checked out.
+        // A submodule is empty until it is checked out.
         let is_submodule = listing.entries.is_empty()
             && files.file(&files.repository(&existing), ".gitmodules").is_some();
         let may_be_created = is_submodule
             || !module.is_complete
             || module.is_deployed
             || source.contains("/.terraform")
-            || files.is_skipped(&absolute(&files.real_path(&module.directory), path));
+            || files.is_skipped(&absolute(&directory, path));
         let directories = listing.entries.iter().filter(|entry| entry.kind == EntryKind::Directory);
         let names: Vec<&str> =
             directories.filter_map(|entry| entry.path.file_name()?.to_str()).collect();
@@ -91,6 +100,16 @@ impl Checker<'_> {
             invalid_source::missing(span, source, suggestion)
                 .at_most(Severity::warning_if(may_be_created)),
         )
+    }
+
+    /// Checks whether `init` may create a source that is `below` the `.terraform/modules` of the directory
+    /// `above`. Its first name is that of the call for which a package is downloaded.
+    fn may_be_installed(&self, above: &str, below: &str) -> bool {
+        let call = below.split(['/', '.']).next().unwrap_or_default();
+        above != "./"
+            || !self.module.is_complete
+            || self.module.is_deployed
+            || self.module.named(SymbolKind::Module, &[call]).is_some()
     }
 
     /// Checks the calls against the providers of the called modules.

@@ -8,7 +8,7 @@ use crate::span::Span;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{
     FileDefinitions, FileReferences, Module, References, Role, Selector, SymbolKind, callers,
-    module_directory, module_paths,
+    hidden_value_files, module_directory, module_paths,
 };
 use crate::text::find_word;
 use std::path::{Path, PathBuf};
@@ -99,12 +99,12 @@ impl UseSearch<'_> {
                 self.refuse_word("a stack may use it", path, self.name())?;
             }
         }
-        match self.files.file(self.home, ".auto.tfvars") {
-            Some(path) if self.is(SymbolKind::Variable) => {
-                self.refuse_word("a hidden file may set it", &path, self.name())
+        if self.is(SymbolKind::Variable) {
+            for path in hidden_value_files(self.home, self.files) {
+                self.refuse_word("a hidden file may set it", &path, self.name())?;
             }
-            _ => Ok(()),
         }
+        Ok(())
     }
 
     fn check_module_is_readable(&self, directory: &Path) -> Verdict {

@@ -1,7 +1,7 @@
 //! Values that are read before anything is evaluated.
 
 use super::Rules;
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::eval::{Constant, evaluate};
 use crate::messages::non_constant_value as message;
 use crate::syntax::document::{Attribute, BodyRef, Document, Item, ValueRef};
@@ -67,7 +67,8 @@ impl<'t> Rules<'_, 't> {
         {
             self.out.push(message::not_known_yet(late.span, name));
         } else if !in_terraform && !self.is_tofu {
-            self.out.push(message::only_in_opentofu(found.span, name));
+            self.out
+                .push(message::only_in_opentofu(found.span, name).given(Assumptions::TERRAFORM));
         }
     }
 

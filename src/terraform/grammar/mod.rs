@@ -20,7 +20,9 @@ pub(super) use constants::non_constant;
 pub(crate) use names::RESERVED;
 pub(super) use names::is_provider_name;
 
+use foldhash::HashSet;
 use std::path::Path;
+use std::sync::LazyLock;
 
 static MODULE: BuiltIn = BuiltIn::new(include_str!("module.schema.hcl"));
 static TEST: BuiltIn = BuiltIn::new(include_str!("test.schema.hcl"));
@@ -51,6 +53,16 @@ pub(crate) fn by_label(block_type: &str) -> Option<&'static BuiltIn> {
         "provisioner" => Some(&PROVISIONERS),
         _ => None,
     }
+}
+
+/// Checks whether any backend has a setting with this name.
+pub(crate) fn is_backend_setting(name: &str) -> bool {
+    static NAMES: LazyLock<HashSet<&str>> = LazyLock::new(|| {
+        let backends = BACKENDS.names().into_iter().filter_map(|backend| BACKENDS.named(backend));
+        let settings = backends.flat_map(|(schema, body)| &schema.body(body).items);
+        settings.map(|setting| &**setting.key().1).collect()
+    });
+    NAMES.contains(name)
 }
 
 /// Returns the keywords of which an attribute must be one.

@@ -1,7 +1,7 @@
 //! Parts of a module that cannot be read, and that may define the names which it lacks.
 
 use super::Role;
-use crate::db::{Derived, Files, Listing};
+use crate::db::{Derived, Files, Listing, SMALL_FILE};
 use crate::syntax::tags;
 use crate::text::find_word;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
@@ -76,7 +76,7 @@ pub(super) fn missing_files(directory: &Path, files: Files<'_>) -> Vec<Gap> {
             continue;
         }
         if TEMPLATE_EXTENSIONS.contains(&extension) {
-            gaps.push(Gap::template(&name, files.text(&entry.path)));
+            gaps.push(Gap::template(&name, files.text_up_to(&entry.path, SMALL_FILE)));
         } else if ENCRYPTED_EXTENSIONS.contains(&extension) {
             gaps.push(Gap::unknown(format!("`{name}` is encrypted")));
         }
@@ -104,7 +104,10 @@ fn added_by_terraspace(directory: &Path, files: Files<'_>) -> Option<Vec<Gap>> {
     let shared = files.get::<Listing>(&files.directory(directory, "../../../config/terraform")?);
     let gaps = shared.entries.iter().filter_map(|entry| {
         let name = entry.path.file_name()?.to_str().filter(|name| can_define_names(name))?;
-        Some(Gap::template(&format!("config/terraform/{name}"), files.text(&entry.path)))
+        Some(Gap::template(
+            &format!("config/terraform/{name}"),
+            files.text_up_to(&entry.path, SMALL_FILE),
+        ))
     });
     Some(gaps.collect())
 }
@@ -140,7 +143,9 @@ impl Derived for IgnoredFiles {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let above = directory.parent().filter(|_| files.repository(directory) != directory);
         let mut ignored = above.map(|above| files.get::<Self>(above).0.clone()).unwrap_or_default();
-        let text = files.file(directory, ".gitignore").and_then(|path| files.text(&path));
+        let text = files
+            .file(directory, ".gitignore")
+            .and_then(|path| files.text_up_to(&path, SMALL_FILE));
         for line in text.iter().flat_map(|text| text.lines()).map(str::trim_end) {
             let name = line.rsplit('/').next().unwrap_or(line);
             if can_define_names(name)

@@ -5,7 +5,7 @@
 
 use super::calls::Directories;
 use super::{ModuleSource, callers, reachable};
-use crate::db::{Derived, Files};
+use crate::db::{Derived, Files, SMALL_FILE};
 use crate::source::absolute;
 use crate::version::{Constraint, Version};
 use foldhash::HashMap;
@@ -60,7 +60,8 @@ impl Derived for Manifest {
 
 impl Manifest {
     fn read(root: &Path, data_directory: PathBuf, files: Files<'_>) -> Option<Self> {
-        let text = files.text(&files.file(&data_directory, "modules/modules.json")?)?;
+        let manifest = files.file(&data_directory, "modules/modules.json")?;
+        let text = files.text_up_to(&manifest, 16 * SMALL_FILE)?;
         let file: ManifestFile = serde_json::from_str(&text).ok()?;
         let mut manifest = Self { data_directory, ..Self::default() };
         manifest.keys.insert(root.to_owned(), vec![String::new()]);

@@ -19,6 +19,7 @@ mod requirements;
 mod role;
 mod sources;
 mod symbol;
+mod value_files;
 
 pub(crate) use absence::Absence;
 pub(crate) use calls::{
@@ -29,7 +30,7 @@ pub(crate) use definition::{
     VersionText,
 };
 pub(crate) use file_definitions::{FileDefinitions, RequiredProvider};
-pub(crate) use files::{Audience, ModuleFile, module_directory, module_paths};
+pub(crate) use files::{Audience, FileOrigin, ModuleFile, module_directory, module_paths};
 pub(crate) use gaps::Gap;
 pub(crate) use installed::DataDirectory;
 pub(crate) use module::{Declaration, Flavor, Module};
@@ -40,3 +41,6 @@ pub(crate) use requirements::{Demand, Requirements};
 pub use role::Role;
 pub(crate) use sources::Sources;
 pub use symbol::{Place, Reference, Symbol, SymbolKind, Usage, Variable};
+pub(crate) use value_files::{
+    Purpose, hidden_value_files, is_loaded_automatically, is_placeholder,
+};

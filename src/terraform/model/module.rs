@@ -1,7 +1,7 @@
 //! A module: the files of a directory, and the symbols that they declare together.
 
 use super::{
-    Call, Definition, Details, Gap, ModuleFile, ModuleSource, Requirements, Role, Symbol,
+    Call, Definition, Details, Gap, ModuleFile, ModuleSource, Purpose, Requirements, Role, Symbol,
     SymbolKind, VersionText, gaps, module_paths,
 };
 use crate::db::{Derived, Files, Listing, Storage};
@@ -323,6 +323,12 @@ impl Module {
             let is_certain = || first.file == again.file || !self.files[first.file].is_broken();
             again.id != first.id && can_conflict(first) && can_conflict(again) && is_certain()
         })
+    }
+
+    /// Returns what one of its `*.tfvars` files is for.
+    pub(crate) fn purpose_of(&self, file: &ModuleFile) -> Purpose {
+        let names: Vec<&str> = file.values.iter().map(|value| &*value.name.name).collect();
+        Purpose::of(&file.path, &names, self)
     }
 
     /// Checks whether it has a block that only a root module has.

@@ -1,6 +1,6 @@
 //! The version of Terraform that a version manager selects for a directory.
 
-use crate::db::{Derived, Files};
+use crate::db::{Derived, Files, SMALL_FILE};
 use crate::version::Version;
 use std::path::Path;
 
@@ -14,7 +14,9 @@ struct Pinned(Option<Version>);
 impl Derived for Pinned {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         Self(match files.file(directory, ".terraform-version") {
-            Some(path) => files.text(&path).and_then(|text| Version::parse(text.trim())),
+            Some(path) => {
+                files.text_up_to(&path, SMALL_FILE).and_then(|text| Version::parse(text.trim()))
+            }
             None => {
                 files.ancestors(directory).nth(1).and_then(|above| pinned_version(above, files))
             }

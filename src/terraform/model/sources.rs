@@ -25,6 +25,11 @@ impl<'m> Sources<'m> {
         &self.parsed[file].text
     }
 
+    /// Returns the number of bytes in all files.
+    pub(crate) fn size(&self) -> usize {
+        self.parsed.iter().map(|file| file.text.len()).sum()
+    }
+
     /// Returns the document of a file that has no syntax errors.
     pub(crate) fn valid_document(&self, file: usize) -> Option<Document<'_>> {
         self.parsed[file].document().filter(|_| !self.module.files[file].is_broken())

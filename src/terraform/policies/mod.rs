@@ -1,6 +1,7 @@
 //! The policies of AWS IAM in a module, and other values whose size AWS limits.
 
 mod actions;
+mod origin;
 mod part;
 mod reader;
 

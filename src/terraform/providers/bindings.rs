@@ -87,8 +87,8 @@ impl Matches {
 pub(crate) struct Bindings<'m> {
     pub(crate) providers: Providers<'m>,
     pub(crate) found: Vec<FileDiagnostic>,
-    /// For each file, the values of sensitive arguments.
-    pub(crate) sensitive: Vec<Vec<Span>>,
+    /// For each file, the values of unknown arguments whose names are similar to those of sensitive ones.
+    pub(crate) misspelled_secrets: Vec<Vec<Span>>,
     /// Whether a reference was given a type that can differ in the version in use.
     pub(crate) has_guessed: bool,
     pub(crate) omissions: Omissions,
@@ -105,7 +105,7 @@ impl<'m> Bindings<'m> {
         Self {
             providers: Providers::new(module, files),
             found: Vec::new(),
-            sensitive: vec![Vec::new(); module.files.len()],
+            misspelled_secrets: vec![Vec::new(); module.files.len()],
             has_guessed: false,
             omissions: Omissions::default(),
             matches,

@@ -11,8 +11,7 @@ use crate::schema::Schema;
 use crate::schema::match_body::{self, BodyContents, Fault, FaultContext};
 use crate::span::Name;
 use crate::suggest::similar_name;
-use crate::syntax::document::{Attribute, Block, Document, Dynamic, Node, ValueRef};
-use crate::syntax::token::TokenKind;
+use crate::syntax::document::{Attribute, Block, Document, Dynamic, Node};
 use crate::text::listed;
 use foldhash::HashSet;
 use std::sync::Arc;
@@ -244,7 +243,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         }
         let mut secrets = parent.members().iter().filter(|member| member.is(flag::SENSITIVE));
         if secrets.any(|secret| is_misspelled(&attribute.name.text, &secret.name)) {
-            self.bindings.sensitive[self.file].push(attribute.value.span());
+            self.bindings.misspelled_secrets[self.file].push(attribute.value.span());
         }
     }
 
@@ -366,9 +365,6 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         member: &Arc<Member>,
         matched: &Matched<'_, 'm>,
     ) {
-        if member.contains(flag::SENSITIVE) && has_literal(attribute.value) {
-            self.bindings.sensitive[self.file].push(attribute.value.span());
-        }
         // In JSON, the same text can be an attribute and blocks, which have different rules.
         if self.document.is_json() && member.is(flag::BLOCK) {
             return;
@@ -432,11 +428,4 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             });
         }
     }
-}
-
-/// Checks whether a value can contain a secret, and not only refer to one.
-fn has_literal(value: ValueRef<'_>) -> bool {
-    use TokenKind::{HeredocText, Number, QuotedText};
-    let ValueRef::Native(tokens) = value else { return true };
-    tokens.iter().any(|token| matches!(token.kind, QuotedText | HeredocText | Number))
 }

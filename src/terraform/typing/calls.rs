@@ -75,9 +75,13 @@ impl<'m> Checker<'m> {
     ) -> Type {
         let value = self.infer(argument);
         let Some(input) = called.input(variable) else { return Type::UNKNOWN };
-        if let Some(focus) = &mut self.focus {
-            focus.has_secret |= input.is_secret;
-        }
+        let value = if called.is_secret(variable) {
+            self.add_secret(argument);
+            value.hidden()
+        } else {
+            value
+        };
+
         let first_finding = self.findings.len();
         if value.all_marks().has(Marks::EPHEMERAL) && !input.may_be_ephemeral {
             let place = "a variable without `ephemeral = true`";

@@ -7,6 +7,7 @@ use super::inputs::Given;
 use super::interface::{Input, Interface};
 use super::query::Query;
 use super::scenarios::Focus;
+use super::secrets::{Secrets, confidential_files};
 use super::variables::DefaultValue;
 use crate::db::Files;
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Severity};
@@ -22,6 +23,7 @@ use crate::types::{
 use foldhash::{HashMap, HashSet};
 use std::borrow::Cow;
 use std::mem;
+use std::path::PathBuf;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -49,6 +51,11 @@ pub(super) struct Checker<'m> {
     pub(super) types: TypeTable,
     pub(super) findings: Vec<Finding>,
     pub(super) omissions: Omissions,
+    pub(super) secrets: Secrets,
+    /// For each file, whether all its values are secret.
+    is_confidential: Vec<bool>,
+    /// See [`Typing::read_files`].
+    pub(super) read_files: Vec<(usize, PathBuf)>,
     /// For each file, the values that Terraform may never look at.
     pub(super) optional: Vec<Vec<Span>>,
     /// For each file, the contents of the `dynamic` blocks that may never produce a block.
@@ -116,12 +123,13 @@ pub(super) fn flag(items: &[Node<'_>], name: &str, default: bool) -> Option<bool
 impl<'m> Checker<'m> {
     pub(super) fn new(sources: &'m Sources<'m>, files: Files<'m>) -> Self {
         let module = sources.module;
-        let size = (0..module.files.len()).map(|file| sources.text(file).len()).sum();
+        let budget = StepBudget::for_size(sources.size());
         Self {
             values: vec![None; module.declarations.len()],
             inputs: module.declarations.iter().map(|_| None).collect(),
             graph: Cow::Owned(Graph::new(module.declarations.len())),
-            ..Self::empty(sources, Bindings::new(sources, files), StepBudget::for_size(size), files)
+            is_confidential: confidential_files(module, files),
+            ..Self::empty(sources, Bindings::new(sources, files), budget, files)
         }
     }
 
@@ -133,6 +141,7 @@ impl<'m> Checker<'m> {
             values: typing.values.clone(),
             inputs: Cow::Borrowed(&typing.interface.inputs),
             graph: Cow::Borrowed(&typing.interface.graph),
+            is_confidential: typing.is_confidential.clone(),
             ..Self::empty(sources, bindings, StepBudget::with_steps(typing.steps_left), files)
         }
     }
@@ -161,6 +170,9 @@ impl<'m> Checker<'m> {
             types: TypeTable::default(),
             findings: Vec::new(),
             omissions: Omissions::default(),
+            secrets: Secrets::default(),
+            is_confidential: Vec::new(),
+            read_files: Vec::new(),
             optional: vec![Vec::new(); module.files.len()],
             guarded: vec![Vec::new(); module.files.len()],
             file: 0,
@@ -232,6 +244,9 @@ impl<'m> Checker<'m> {
             mut omissions,
             optional,
             guarded,
+            secrets,
+            is_confidential,
+            read_files,
             ..
         } = self;
         let finding =
@@ -247,6 +262,12 @@ impl<'m> Checker<'m> {
             finding(FileDiagnostic { file, diagnostic: diagnostic.at_most(severity) })
         }));
         findings.extend(graph.cycles(module).into_iter().map(finding));
+
+        let mut secret_spans = bindings.misspelled_secrets;
+        for (file, span) in secrets.spans {
+            secret_spans[file].push(span);
+        }
+
         Typing {
             interface: Arc::new(Interface::new(
                 Arc::clone(module),
@@ -254,10 +275,13 @@ impl<'m> Checker<'m> {
                 &values,
                 unflagged,
                 graph.into_owned(),
+                secrets.declarations,
             )),
             types,
             schemas,
-            sensitive: bindings.sensitive,
+            secrets: secret_spans,
+            read_files,
+            is_confidential,
             values,
             given,
             with_known_instances,
@@ -336,7 +360,7 @@ impl<'m> Checker<'m> {
         for problem in inferred.problems {
             self.report_problem(problem);
         }
-        inferred.of
+        if self.is_confidential[attribute.file] { inferred.of.hidden() } else { inferred.of }
     }
 
     /// Reports that the current value fails when it is evaluated.

@@ -9,12 +9,17 @@ use crate::schema::evaluate::place;
 use crate::schema::types::fit::Step;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::model::{Module, Role, SymbolKind};
+use crate::terraform::model::{
+    FileDefinitions, Purpose, Role, SymbolKind, hidden_value_files, is_loaded_automatically,
+    is_placeholder,
+};
 use crate::types::{
     Certainty, Inferred, Key, Marks, Problem, Scope, Type, convert, infer_constant,
     misspelled_attributes,
 };
 use foldhash::HashSet;
+use std::ffi::OsStr;
+use std::path::Path;
 
 /// Maximum number of variables of further modules against which a value is checked.
 const MAX_FORWARDS: usize = 32;
@@ -31,6 +36,11 @@ pub(super) struct Given {
 }
 
 impl Given {
+    /// Returns a value of which nothing is known, not even where it is written.
+    pub(super) fn unknown(variable: usize) -> Self {
+        Self { variable, value: Type::UNKNOWN, name_span: Span::at(0), value_span: Span::at(0) }
+    }
+
     pub(super) fn new(variable: usize, attribute: Node<'_>, value: Type) -> Self {
         Self {
             variable,
@@ -96,19 +106,27 @@ fn key_before(text: &str, span: Span, key: &Key) -> Option<Span> {
     is_whole.then(|| Span::new(start.len(), start.len() + name.len()))
 }
 
-/// The position of a file in the order in which Terraform loads values by itself.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct LoadOrder {
-    /// Whether it is `*.auto.tfvars`, which follows `terraform.tfvars`.
-    is_auto: bool,
-    file: usize,
+/// Returns the key that sorts the files that Terraform loads by itself in the order in which it does:
+/// `terraform.tfvars` is first, and the others follow by name.
+pub(super) fn load_order(path: &Path) -> (bool, &OsStr) {
+    let (_, stem) = Role::of(path);
+    (stem != "terraform", path.as_os_str())
 }
 
-impl LoadOrder {
-    pub(super) fn of(module: &Module, file: usize) -> Option<Self> {
-        let source = Some(&module.files[file]).filter(|source| source.role == Role::Values)?;
-        let is_auto = source.stem.ends_with(".auto");
-        (is_auto || &*source.stem == "terraform").then_some(Self { is_auto, file })
+/// Makes the strings in a value unknown that only stand for the real ones.
+pub(super) fn without_placeholders(value: Type) -> Type {
+    fn has_placeholder(value: &Type) -> bool {
+        value.as_str().is_some_and(is_placeholder) || value.parts().any(has_placeholder)
+    }
+
+    if !has_placeholder(&value) {
+        return value;
+    }
+    let part = |part: &Type| without_placeholders(part.clone());
+    match (value.fields(), value.items()) {
+        (Some(fields), _) => Type::object(fields.iter().map(|field| field.with(part(&field.of)))),
+        (_, Some(items)) => Type::tuple(items.iter().map(part)),
+        _ => Type::UNKNOWN,
     }
 }
 
@@ -168,9 +186,7 @@ impl Checker<'_> {
             }
             return None;
         }
-        let value = self
-            .assign(attribute, &value.clone().marked(input.marks), &input.constraint)?
-            .bounded();
+        let value = self.assign(attribute, &input.marked(value), &input.constraint)?.bounded();
         let Some(Rejection { message, .. }) = input.rejection(&value, &FUNCTIONS, &self.budget)
         else {
             return Some(value);
@@ -186,33 +202,46 @@ impl Checker<'_> {
 
     /// Checks a `*.tfvars` file. Mistakes are errors if every plan uses the value.
     pub(super) fn check_values_file(&mut self, file: usize) {
-        let module = self.module;
-        let order = LoadOrder::of(module, file);
-        let later = (0..module.files.len()).filter(|other| LoadOrder::of(module, *other) > order);
-        let replaced: HashSet<&str> = later
-            .flat_map(|other| &module.files[other].values)
-            .map(|value| &*value.name.name)
-            .collect();
+        let source = &self.module.files[file];
+        let is_automatic = is_loaded_automatically(&source.path);
+        let replaced = if is_automatic { self.set_after(&source.path) } else { HashSet::default() };
+        let has_inputs = self.module.purpose_of(source) == Purpose::Inputs;
+
         for attribute in self.sources.top_level(file) {
             self.file = file;
             let name = attribute.name();
             let Some(variable) = self.declaration(SymbolKind::Variable, &[&name]) else { continue };
             let Some(input) = self.inputs[variable.id].clone() else { continue };
-            let is_used = order.is_some() && !replaced.contains(&*name);
-            let is_secret = input.is_secret;
+
+            let is_used = is_automatic && !replaced.contains(&*name);
             self.context.evaluation =
                 if is_used { Evaluation::Always } else { Evaluation::Sometimes };
-            self.context.secret_of = is_secret.then_some(variable);
+            self.context.secret_of = input.is_secret.then_some(variable);
+
             let inferred = infer_constant(attribute);
             // The messages of these problems can quote the value.
-            let value = self
-                .accept(attribute, if is_secret { Inferred::from(inferred.of) } else { inferred });
-            let value = self.pass(attribute, &value, &input);
-            self.given.files.entry(file).or_default().push(Given::new(
-                variable.id,
-                attribute,
-                value,
-            ));
+            let inferred = if input.is_secret { Inferred::from(inferred.of) } else { inferred };
+            let written = without_placeholders(self.accept(attribute, inferred));
+            let value =
+                if has_inputs { self.pass(attribute, &written, &input) } else { Type::UNKNOWN };
+
+            let given = Given::new(variable.id, attribute, value);
+            self.given.files.entry(file).or_default().push(given);
         }
+    }
+
+    /// Returns the variables in the files that Terraform loads by itself after the one at `path`.
+    fn set_after(&self, path: &Path) -> HashSet<Box<str>> {
+        let own = self.module.files.iter().filter(|file| file.is_own()).map(|file| &file.path);
+        let hidden = hidden_value_files(&self.module.directory, self.files);
+
+        let mut names = HashSet::default();
+        for other in own.chain(&hidden) {
+            if is_loaded_automatically(other) && load_order(other) > load_order(path) {
+                let later = self.files.get::<FileDefinitions>(other);
+                names.extend(later.values.iter().map(|value| value.name.name.clone()));
+            }
+        }
+        names
     }
 }

@@ -3,6 +3,7 @@
 use super::Typing;
 use super::cycles::Graph;
 use super::resources::open_object;
+use super::scenarios::Exposure;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::syntax::document::NodeId;
 use crate::terraform::model::{Declaration, Flavor, Module, SymbolKind};
@@ -11,6 +12,7 @@ use crate::types::{
     Certainty, Field, Functions, Marks, StepBudget, Type, ValidationScope, infer_attribute,
     infer_constant,
 };
+use foldhash::HashSet;
 use std::path::Path;
 use std::rc::Rc;
 use std::sync::{Arc, OnceLock};
@@ -24,6 +26,8 @@ pub(crate) struct Interface {
     outputs: Vec<Option<Type>>,
     /// The outputs that are only sensitive in a plan, since they have no `sensitive = true`.
     pub(super) unflagged: Vec<usize>,
+    /// The ids of the variables and local values that are [secret](super::secrets).
+    secrets: HashSet<usize>,
     /// The value of an instance in a caller.
     instance: OnceLock<Type>,
 }
@@ -44,6 +48,8 @@ pub(super) struct Input {
     pub(super) validations: Vec<Validation>,
     /// The variables of called modules to which the value is passed on unchanged.
     pub(super) forwards: Vec<Forward>,
+    /// It is computed when a caller first passes a sensitive value.
+    pub(super) exposure: OnceLock<Exposure>,
 }
 
 /// A `validation` block. It keeps its file, since it is tried with the values of all callers.
@@ -92,12 +98,13 @@ impl Interface {
         values: &[Option<Type>],
         unflagged: Vec<usize>,
         graph: Graph,
+        secrets: HashSet<usize>,
     ) -> Self {
         let output = |(declaration, value): (&Declaration, &Option<Type>)| {
             value.clone().filter(|_| declaration.symbol.kind == SymbolKind::Output)
         };
         let outputs = module.declarations.iter().zip(values).map(output).collect();
-        Self { module, graph, inputs, outputs, unflagged, instance: OnceLock::new() }
+        Self { module, graph, inputs, outputs, unflagged, secrets, instance: OnceLock::new() }
     }
 
     /// Returns the id of a variable or an output, if Terraform and OpenTofu agree on its type.
@@ -116,9 +123,23 @@ impl Interface {
         self.inputs[id].as_deref()
     }
 
+    pub(super) fn is_secret(&self, id: usize) -> bool {
+        self.secrets.contains(&id)
+    }
+
+    /// Checks whether the values for the variable with a name are secret.
+    pub(crate) fn is_secret_variable(&self, name: &str) -> bool {
+        let Some(first) = self.module.named(SymbolKind::Variable, &[name]) else { return false };
+        self.is_secret(first.id) || first.alternatives.iter().any(|id| self.is_secret(*id))
+    }
+
     /// Returns the type constraint of a variable.
     pub(crate) fn variable_type(&self, name: &str) -> Option<&Type> {
         Some(&self.input(self.find(SymbolKind::Variable, name)?)?.constraint)
+    }
+
+    pub(crate) fn output_type(&self, name: &str) -> Option<&Type> {
+        self.outputs[self.find(SymbolKind::Output, name)?].as_ref()
     }
 
     /// Returns the interface of the module that a call runs, if it is local or installed.
@@ -138,8 +159,7 @@ impl Interface {
         }
         let field = |output: &Declaration| {
             let name = output.symbol.name();
-            let value =
-                self.find(SymbolKind::Output, name).and_then(|id| self.outputs[id].as_ref());
+            let value = self.output_type(name);
             let of = value.map_or(Type::UNKNOWN, |value| value.erased().marked(value.marks()));
             Field::new(name, of.marked(Marks::DEFERRED))
         };
@@ -157,6 +177,11 @@ pub(super) struct Rejection {
 }
 
 impl Input {
+    /// Returns a value with the marks that it gets from the variable.
+    pub(super) fn marked(&self, value: &Type) -> Type {
+        if self.is_secret { value.hidden() } else { value.clone() }.marked(self.marks)
+    }
+
     /// Returns the result of the first validation that rejects a value of the right type.
     pub(super) fn rejection(
         &self,

@@ -21,6 +21,7 @@ mod references;
 mod repetition;
 mod resources;
 mod scenarios;
+mod secrets;
 mod test_files;
 mod value_rules;
 mod variables;
@@ -43,7 +44,7 @@ use crate::types::{Functions, TypeTable};
 use checker::{Checker, Finding, GivenValues};
 use foldhash::HashSet;
 use std::cell::LazyCell;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
 /// Functions of Terraform and OpenTofu.
@@ -61,8 +62,10 @@ pub(crate) struct Typing {
     pub(crate) types: TypeTable,
     /// The definition by its provider for each declaration that is a known resource.
     pub(crate) schemas: Vec<Option<Arc<Member>>>,
-    /// For each file, the values of arguments that providers mark as sensitive.
-    pub(crate) sensitive: Vec<Vec<Span>>,
+    /// For each file, the spans of the secret values.
+    pub(crate) secrets: Vec<Vec<Span>>,
+    /// The data files and templates that were read, each after the id of the declaration that reads it.
+    pub(crate) read_files: Vec<(usize, PathBuf)>,
     pub(crate) omissions: Omissions,
     findings: Vec<Finding>,
     /// For each file, the values that Terraform may never look at: those in `dynamic` blocks that may
@@ -74,6 +77,7 @@ pub(crate) struct Typing {
     given: GivenValues,
     with_known_instances: HashSet<usize>,
     matches: Matches,
+    is_confidential: Vec<bool>,
     steps_left: usize,
 }
 
@@ -88,6 +92,11 @@ impl Derived for Typing {
 }
 
 impl Typing {
+    /// Checks whether the budget was enough for all values.
+    pub(crate) const fn is_complete(&self) -> bool {
+        self.steps_left > 0
+    }
+
     fn new(module: &Arc<Module>, files: Files<'_>) -> Self {
         let sources = Sources::new(module, files);
         let mut checker = Checker::new(&sources, files);

@@ -65,11 +65,17 @@ impl<'m> Checker<'m> {
         let Some(Bound { member, .. }) = self.bindings.matches.of_argument(argument) else {
             return false;
         };
+        let is_sensitive = member.contains(flag::SENSITIVE);
         let value = if accepts_literal(member, argument) {
             self.infer_unless_literal(argument)
         } else {
             self.try_infer(argument)
         };
+        if is_sensitive {
+            self.add_secret(argument);
+        }
+        let value = value.map(|value| if is_sensitive { value.hidden() } else { value });
+
         let Some((value, Bound { origin, member })) =
             value.zip(self.bindings.matches.of_argument(argument))
         else {

@@ -3,7 +3,7 @@
 use super::FUNCTIONS;
 use super::checker::Checker;
 use super::context::Section;
-use crate::db::EntryKind;
+use crate::db::{EntryKind, SMALL_FILE};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::unknown_attribute;
@@ -224,7 +224,7 @@ impl Checker<'_> {
         )
     }
 
-    fn find_file(&self, path: &Type, reading: Reading) -> Option<File> {
+    fn find_file(&mut self, path: &Type, reading: Reading) -> Option<File> {
         let directory = &self.module.directory;
         let (start, relative) = match path.as_str() {
             Some(text) if text.starts_with(['/', '~']) || text.contains(':') => return None,
@@ -250,14 +250,23 @@ impl Checker<'_> {
             {
                 None
             }
+            (None, _) if self.is_created_later(directory, relative) => None,
             (None, _) => Some(File::Missing),
             (Some((path, EntryKind::File)), Reading::Text) => {
-                self.files.text(&path).map(File::Text)
+                self.add_read_file(&path);
+                self.files.text_up_to(&path, File::MAX_TEXT_SIZE).map(File::Text)
             }
             (Some((path, EntryKind::File)), Reading::Template) => {
+                self.add_read_file(&path);
                 Some(File::Template(self.files.get(&path)))
             }
             _ => None,
+        }
+    }
+
+    fn add_read_file(&mut self, path: &Path) {
+        if let Some(owner) = self.context.owner.filter(|_| !self.is_planning()) {
+            self.read_files.push((owner.id, path.to_owned()));
         }
     }
 
@@ -273,7 +282,7 @@ impl Checker<'_> {
         // A submodule is empty until it is checked out.
         let submodules = files
             .file(&files.repository(&self.module.directory), ".gitmodules")
-            .and_then(|path| files.text(&path));
+            .and_then(|path| files.text_up_to(&path, SMALL_FILE));
         let is_submodule = |name: &OsStr| {
             let paths = submodules
                 .iter()
@@ -281,8 +290,16 @@ impl Checker<'_> {
                 .filter_map(|line| line.trim().strip_prefix("path = "));
             paths.map(Path::new).any(|path| path.file_name() == Some(name))
         };
-        !relative.iter().any(is_submodule)
-            && users.iter().filter(is_root).all(|root| files.locate(root, relative).is_none())
+        let is_missing = |root: &PathBuf| {
+            files.locate(root, relative).is_none() && !self.is_created_later(root, relative)
+        };
+        !relative.iter().any(is_submodule) && users.iter().filter(is_root).all(is_missing)
+    }
+
+    /// Checks whether a file that does not exist is a product of a build or of `terraform init`.
+    fn is_created_later(&self, directory: &Path, relative: &Path) -> bool {
+        relative.iter().any(|name| name == ".terraform")
+            || self.files.is_build_product(directory, relative)
     }
 }
 

@@ -18,7 +18,7 @@ use hcl_edit::expr::Expression;
 fn iterator(key: Type, collection: &Type) -> Type {
     let value = collection.element().marked(Marks::DEFERRED);
     Type::object([Field::new("key", key), Field::new("value", value)])
-        .marked(collection.marks() & Marks::FROM_FILE)
+        .marked(collection.marks() & Marks::ORIGIN)
 }
 
 /// Checks whether a block that is repeated for `value` is left out, or only used after a test.

@@ -8,7 +8,7 @@ use crate::messages::{failed_validation, invalid_type, wrong_type};
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
 use crate::types::{Collection, Marks, Type, declared_type, infer_constant};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// The default of a variable, if nothing is reported for it.
 pub(super) struct DefaultValue {
@@ -73,9 +73,13 @@ impl<'m> Checker<'m> {
             may_be_ephemeral: flag(&items, "ephemeral", false) != Some(false),
             validations: blocks.map(validation).collect(),
             forwards: Vec::new(),
+            exposure: OnceLock::new(),
             constraint: find(&items, "type")
                 .map_or(Type::UNKNOWN, |declared| self.constraint(declared)),
         };
+        if input.is_secret {
+            self.add_secret_variable(variable);
+        }
         if let Some(default) = default {
             let valid = self.check_default(default, &input);
             self.given.defaults.extend(valid.map(|valid| (variable.id, valid)));
@@ -85,7 +89,7 @@ impl<'m> Checker<'m> {
     }
 
     fn check_default(&mut self, default: Node<'m>, input: &Input) -> Option<DefaultValue> {
-        let given = self.accept(default, infer_constant(default)).marked(input.marks);
+        let given = input.marked(&self.accept(default, infer_constant(default)));
         if given.is_null() && !input.is_nullable {
             self.report(wrong_type::not_nullable(default.value_span(), &input.name));
             return None;

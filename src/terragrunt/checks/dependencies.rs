@@ -8,11 +8,13 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{unknown_attribute, unknown_symbol};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueTree};
-use crate::table_checker::{Checker, Item, NamedStep, failure, named_step, unknown_name};
+use crate::table_checker::{
+    Checker, Item, NamedStep, failure, fits_step, named_step, unknown_name,
+};
 use crate::terragrunt::Unit;
 use crate::terragrunt::readers::{config_at, own_unit, runs_in_place};
 use crate::terragrunt::texts::{certain_text, tree_of};
-use crate::types::{Problem, Reference, Type};
+use crate::types::{Marks, Problem, Reference, Type};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
@@ -86,21 +88,28 @@ pub(crate) fn outputs(path: &Path, label: &str, files: Files<'_>) -> Option<Type
     files.get::<UnitModule>(&dependency.directory).outputs.clone()
 }
 
-/// Checks a reference such as `dependency.vpc.outputs.id`.
+/// The number of steps in `dependency.vpc.outputs.id`.
+const OUTPUT_STEPS: usize = 3;
+
+/// Checks a reference such as `dependency.vpc.outputs.id`. Returns the type of the output if that is known,
+/// and the number of steps up to it.
 pub(super) fn check_reference<'a>(
     checker: &mut Checker<'a>,
     attribute: Item<'a>,
     reference: &Reference<'_>,
     problems: &mut Vec<Problem>,
-) {
+) -> Option<(Type, usize)> {
     checker.resolve(&DEPENDENCY, attribute, reference, problems);
-    let Some((label, part)) = named_step(reference, 0).zip(named_step(reference, 1)) else {
-        return;
-    };
-    let Some(id) = checker.definition(&DEPENDENCY, label.name, attribute.file) else { return };
-    let block = checker.defining(id);
+    let (label, part) = named_step(reference, 0).zip(named_step(reference, 1))?;
+    let block = checker.defining(checker.definition(&DEPENDENCY, label.name, attribute.file)?);
+
     let mistake = match (part.name, named_step(reference, 2)) {
-        ("outputs", Some(output)) => check_output(checker, attribute, block, output),
+        ("outputs", Some(output)) => {
+            match check_output(checker, attribute, block, reference, output)? {
+                Ok(of) => return Some((of, OUTPUT_STEPS)),
+                Err(unknown) => Some(unknown),
+            }
+        }
         ("outputs", None) => None,
         ("inputs", _) => {
             let help = "Terragrunt 1.0 cannot read the inputs of a dependency; use an output";
@@ -111,15 +120,18 @@ pub(super) fn check_reference<'a>(
         _ => Some(unknown_attribute::of_object(part.span, part.name, &["outputs"])),
     };
     problems.extend(mistake.map(failure));
+    None
 }
 
-/// Checks the name of an output of the dependency that `block` defines.
+/// Checks the name of an output of the dependency that `block` defines, and returns its type. Returns
+/// `None` if the outputs are not known.
 fn check_output<'a>(
     checker: &mut Checker<'a>,
     attribute: Item<'a>,
     block: Item<'a>,
+    reference: &Reference<'_>,
     output: NamedStep<'_>,
-) -> Option<Diagnostic> {
+) -> Option<Result<Type, Diagnostic>> {
     let path = attribute.path();
     let mocks = block.attribute("mock_outputs").map(|mocks| checker.type_of(mocks));
     let may_be_mocked = mocks
@@ -139,12 +151,20 @@ fn check_output<'a>(
     let known = mocks
         .filter(|_| has_only_mocks)
         .or_else(|| outputs(path, block.label()?, checker.files))?;
-    if known.field(output.name).is_some() || !runs_in_place(path, checker.files) {
-        return None;
+
+    match known.field(output.name) {
+        Some(of) if of.is_unknown() => return None,
+        _ if !runs_in_place(path, checker.files) => return None,
+        // The state can be that of another version of the module.
+        Some(of) => return Some(Ok(of.outline().marked(Marks::DEFERRED))),
+        None => {}
     }
-    let suggestion = checker.searches.similar_name(output.name, known.names().into_iter());
+
+    let fields = known.fields().unwrap_or_default().iter();
+    let fitting = fields.filter(|field| fits_step(&field.of, reference, OUTPUT_STEPS));
+    let suggestion = checker.searches.similar_name(output.name, fitting.map(|field| &*field.name));
     // The state can still have an output that the module no longer has.
     let severity = Severity::error_if(has_only_mocks || (suggestion.is_some() && !may_be_mocked));
     let noun = if has_only_mocks { "mock output" } else { "output" };
-    Some(unknown_name(attribute, output.span, noun, output.name, suggestion).at_most(severity))
+    Some(Err(unknown_name(attribute, output.span, noun, output.name, suggestion).at_most(severity)))
 }

@@ -6,11 +6,13 @@ use crate::messages::unknown_symbol;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::token::TokenKind;
-use crate::table_checker::{Checker, Item, LOCAL, Mention, failure, named_step, unknown_name};
+use crate::table_checker::{
+    Checker, Item, LOCAL, Mention, failure, fits_step, named_step, unknown_name,
+};
 use crate::terragrunt::readers::{READ_CONFIG, config_at, own_unit, runs_in_place};
 use crate::terragrunt::texts::{certain_text, tree_of};
 use crate::terragrunt::{Readers, STACK_FILE};
-use crate::types::{Field, Problem, Reference, Type};
+use crate::types::{Field, Marks, Problem, Reference, Type, infer_constant};
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};
@@ -26,13 +28,19 @@ fn object_of<'t>(items: impl Iterator<Item = Node<'t>>) -> Type {
 
 /// The local values of a file.
 struct Locals {
-    /// An object with their names, unless the file has syntax errors.
+    /// An object with their names and [outlines](Type::outline), unless the file has syntax errors.
     object: Option<Type>,
 }
 
 impl Derived for Locals {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        Self { object: files.get::<ParsedFile>(path).valid_document().map(locals).map(object_of) }
+        let field = |local: Node<'_>| {
+            Field::new(local.name(), infer_constant(local).of.outline().marked(Marks::DEFERRED))
+        };
+        let file = files.get::<ParsedFile>(path);
+        Self {
+            object: file.valid_document().map(|document| Type::object(locals(document).map(field))),
+        }
     }
 }
 
@@ -95,53 +103,60 @@ pub(super) fn values(path: &Path, files: Files<'_>) -> Option<Type> {
     Some(object_of(document.top_level().iter().filter(|item| !item.is_block())))
 }
 
-/// Checks a reference if it selects a local value of another file.
+/// Checks a reference if it selects a local value of another file. Returns the type of that, and the number
+/// of steps up to it.
 pub(super) fn check_imported_local<'a>(
     checker: &mut Checker<'a>,
     attribute: Item<'a>,
     reference: &Reference<'_>,
     problems: &mut Vec<Problem>,
-) {
-    let [Some(import), Some(part), Some(local)] =
-        [0, 1, 2].map(|index| named_step(reference, index))
-    else {
-        return;
-    };
-    if part.name != "locals" {
-        return;
+) -> Option<(Type, usize)> {
+    const STEPS: usize = 3;
+    let import = named_step(reference, 0)?;
+    named_step(reference, 1).filter(|part| part.name == "locals")?;
+    let local = named_step(reference, 2)?;
+
+    let other = imported_locals(attribute.path(), reference.root, import.name, checker.files)?;
+    let mention = Mention::new(&LOCAL, local.name, attribute, local.span);
+    checker.names.add_imported(mention, other.path.clone());
+
+    match other.locals.field(local.name) {
+        Some(of) if of.is_unknown() => None,
+        _ if !runs_in_place(attribute.path(), checker.files) => None,
+        Some(of) => Some((of.clone(), STEPS)),
+        None => {
+            let fields = other.locals.fields().unwrap_or_default().iter();
+            let fitting = fields.filter(|field| fits_step(&field.of, reference, STEPS));
+            let suggestion =
+                checker.searches.similar_name(local.name, fitting.map(|field| &*field.name));
+
+            let label = format!("not defined in `{}`", checker.files.shown(&other.path).display());
+            let unknown = unknown_name(attribute, local.span, LOCAL.noun, local.name, suggestion);
+            problems.push(failure(unknown.label(label)));
+            None
+        }
     }
-    let Some(other) = imported_locals(attribute.path(), reference.root, import.name, checker.files)
-    else {
-        return;
-    };
-    if other.locals.field(local.name).is_none() && runs_in_place(attribute.path(), checker.files) {
-        let suggestion =
-            checker.searches.similar_name(local.name, other.locals.names().into_iter());
-        let label = format!("not defined in `{}`", checker.files.shown(&other.path).display());
-        problems.push(failure(
-            unknown_name(attribute, local.span, LOCAL.noun, local.name, suggestion).label(label),
-        ));
-    }
-    checker.names.add_imported(Mention::new(&LOCAL, local.name, attribute, local.span), other.path);
 }
 
-/// Checks a reference that starts with `include`.
+/// Checks a reference that starts with `include`, like [`check_imported_local`].
 pub(super) fn check_include<'a>(
     checker: &mut Checker<'a>,
     attribute: Item<'a>,
     reference: &Reference<'_>,
     problems: &mut Vec<Problem>,
-) {
+) -> Option<(Type, usize)> {
     checker.resolve(&INCLUDE, attribute, reference, problems);
-    let Some(label) = named_step(reference, 0) else { return };
-    let Some(id) = checker.definition(&INCLUDE, label.name, attribute.file) else { return };
+    let label = named_step(reference, 0)?;
+    let id = checker.definition(&INCLUDE, label.name, attribute.file)?;
     let expose = checker.defining(id).attribute("expose");
     if expose.is_some_and(|expose| checker.type_of(expose).as_bool() != Some(false)) {
         return check_imported_local(checker, attribute, reference, problems);
     }
+
     let address = format!("include.{}", label.name);
     let help = "add `expose = true` to the `include` block";
     problems.push(failure(unknown_symbol::unavailable(reference.span_to(1), &address, help)));
+    None
 }
 
 /// The local values of a file that other files may use.

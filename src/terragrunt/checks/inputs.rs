@@ -5,7 +5,10 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{missing_argument, unknown_argument};
 use crate::table_checker::{Checker, Item, mismatches};
 use crate::terraform::deployment::{Generated, UNKNOWN_NAME};
-use crate::terraform::model::{Module, ModuleFile, SymbolKind, module_paths};
+use crate::terraform::model::{
+    FileDefinitions, Module, ModuleFile, SymbolKind, hidden_value_files, module_paths,
+};
+use crate::terraform::scripts::Scripts;
 use crate::terraform::typing::Interface;
 use crate::terragrunt::readers::{is_template, runs_in_place};
 use crate::terragrunt::symbols::ModuleNames;
@@ -59,18 +62,31 @@ impl Derived for UnitModule {
         let required = module
             .symbols(SymbolKind::Variable)
             .filter(|found| found.variable().is_some_and(|variable| !variable.has_default));
+
+        let names_in = |file: &FileDefinitions| -> Vec<String> {
+            file.values.iter().map(|value| value.name.name.to_string()).collect()
+        };
+        let mut values: HashSet<String> =
+            module.files.iter().flat_map(|file| names_in(file)).collect();
+        for path in
+            [directory, &source.directory].iter().flat_map(|at| hidden_value_files(at, files))
+        {
+            values.extend(names_in(&files.get(&path)));
+        }
+
+        // A file of the unit can replace an output.
+        let interface =
+            (is_known && extended.is_none()).then(|| Interface::of(&source.directory, files));
+        let output = |name| {
+            let of = interface.as_ref().and_then(|interface| interface.output_type(name));
+            Field::new(name, of.map_or(Type::UNKNOWN, Type::outline))
+        };
+
         Self {
-            outputs: is_known.then(|| {
-                Type::object(names(SymbolKind::Output).map(|name| Field::new(name, Type::UNKNOWN)))
-            }),
+            outputs: is_known.then(|| Type::object(names(SymbolKind::Output).map(output))),
             variables: names(SymbolKind::Variable).map(str::to_owned).collect(),
             required: required.map(|variable| variable.symbol.name().to_owned()).collect(),
-            values: module
-                .files
-                .iter()
-                .flat_map(|file| &file.values)
-                .map(|value| value.name.name.to_string())
-                .collect(),
+            values,
         }
     }
 }
@@ -157,8 +173,9 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
     }
     let is_passed = |name: &str| settings.may_pass(name) || module.values.contains(name);
     let required = module.required.iter().map(String::as_str);
-    let missing: Vec<_> =
+    let mut missing: Vec<_> =
         required.filter(|name| !settings.inputs.contains(*name) && !is_passed(name)).collect();
+    missing.retain(|name| !Scripts::around(&unit.directory, files).may_pass(name));
     if !missing.is_empty()
         && !settings.may_set_any()
         && let Some(item) = inputs.or(checker.unit.top_level().next())
@@ -208,6 +225,7 @@ fn check_types(
             continue;
         }
         let given = text.as_ref().filter(|_| target.is_primitive()).unwrap_or(&field.of);
+        let given = if module.is_secret_variable(&field.name) { &given.hidden() } else { given };
         let value = written.get(&*field.name).copied().unwrap_or(whole);
         let wrong = mismatches(inputs.node.document(), &field.name, value, given, target);
         found.extend(wrong.into_iter().map(|diagnostic| diagnostic.at_most(severity(&field.name))));

@@ -100,8 +100,10 @@ impl Rules for TerragruntRules {
                 )));
             }
             "local" => {
-                imports::check_imported_local(checker, attribute, reference, problems);
-                return None;
+                let imported =
+                    imports::check_imported_local(checker, attribute, reference, problems)?;
+                checker.resolve(&LOCAL, attribute, reference, problems);
+                return Some(imported);
             }
             root if path.ends_with(STACK_FILE) => {
                 // The files that a stack generates have the names of a unit.
@@ -125,8 +127,14 @@ impl Rules for TerragruntRules {
                         .at_most(severity),
                 ));
             }
-            "dependency" => dependencies::check_reference(checker, attribute, reference, problems),
-            "include" => imports::check_include(checker, attribute, reference, problems),
+            "dependency" => {
+                let output = dependencies::check_reference(checker, attribute, reference, problems);
+                return output.or(Some((Type::UNKNOWN, 0)));
+            }
+            "include" => {
+                let local = imports::check_include(checker, attribute, reference, problems);
+                return local.or(Some((Type::UNKNOWN, 0)));
+            }
             "feature" => {
                 let (_, steps) = checker.resolve(&FEATURE, attribute, reference, problems);
                 if steps == 1 {

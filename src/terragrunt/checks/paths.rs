@@ -6,7 +6,7 @@ use crate::messages::{invalid_source, missing_file};
 use crate::source::absolute;
 use crate::table_checker::{Call, Checker, Item};
 use crate::terragrunt::readers::{READ_CONFIG, is_template, own_unit, runs_in_place};
-use crate::terragrunt::texts::{certain_text, tree_of};
+use crate::terragrunt::texts::{CertainText, tree_of};
 use crate::terragrunt::{Readers, Stacks, Unit};
 use hcl_edit::expr::Expression;
 use std::path::Path;
@@ -36,10 +36,6 @@ pub(super) fn has_certain_root(path: &Path, files: Files<'_>) -> bool {
     files.is_git_root(&files.repository(parent(path)))
 }
 
-fn last_name(path: &str) -> &str {
-    path.trim_end_matches('/').rsplit('/').next().unwrap_or(path)
-}
-
 /// Checks a call that fails without a file, in the own configuration of a unit.
 pub(super) fn check_call(call: Call<'_, '_>, files: Files<'_>) -> Option<Diagnostic> {
     let is_search = call.function() == "find_in_parent_folders";
@@ -53,22 +49,22 @@ pub(super) fn check_call(call: Call<'_, '_>, files: Files<'_>) -> Option<Diagnos
     let arguments = &call.expression.args;
     // The second argument is the fallback for a missing file.
     let name = match arguments.len() {
-        0 if is_search => "terragrunt.hcl".to_owned(),
-        count if count == 1 || is_text => certain_text(arguments.get(0)?, path, unit, files)?,
+        0 if is_search => CertainText { text: "terragrunt.hcl".to_owned(), is_secret: false },
+        count if count == 1 || is_text => CertainText::of(arguments.get(0)?, path, unit, files)?,
         _ => return None,
     };
     let found = if is_search {
         check_search(call, unit, &name, files)
     } else if is_text {
         // Secrets and keys are often kept outside of the repository, or written by a script.
-        let is_in_repository = !name.starts_with('~')
-            && absolute(unit, name.as_ref()).starts_with(files.repository(unit));
-        (is_in_repository && is_missing(unit, &name, files))
-            .then(|| missing_file::missing(call.span, last_name(&name)).warning())
+        let is_in_repository = !name.text.starts_with('~')
+            && absolute(unit, name.text.as_ref()).starts_with(files.repository(unit));
+        (is_in_repository && is_missing(unit, &name.text, files))
+            .then(|| missing_file::missing(call.span, name.last_name()).warning())
     } else {
         let severity = || Severity::error_if(has_certain_root(path, files));
-        is_missing(unit, &name, files)
-            .then(|| invalid_source::not_found(call.span, last_name(&name)).at_most(severity()))
+        is_missing(unit, &name.text, files)
+            .then(|| invalid_source::not_found(call.span, name.last_name()).at_most(severity()))
     };
     found.filter(|_| runs_in_place(path, files))
 }
@@ -77,9 +73,10 @@ pub(super) fn check_call(call: Call<'_, '_>, files: Files<'_>) -> Option<Diagnos
 fn check_search(
     call: Call<'_, '_>,
     unit: &Path,
-    name: &str,
+    wanted: &CertainText,
     files: Files<'_>,
 ) -> Option<Diagnostic> {
+    let name = wanted.text.as_str();
     let above = || files.ancestors(unit).skip(1);
     let is_absent = has_certain_root(call.attribute.path(), files)
         && above().next().is_some()
@@ -96,7 +93,7 @@ fn check_search(
     let is_configuration = call.attribute.top().name() == "include"
         || Path::new(name).extension().is_some_and(|extension| extension == "hcl");
     Some(
-        invalid_source::not_above(call.span, name)
+        invalid_source::not_above(call.span, wanted.shown())
             .at_most(Severity::error_if(is_configuration && !is_elsewhere)),
     )
 }
@@ -113,21 +110,25 @@ pub(super) fn check(checker: &mut Checker<'_>) {
             let is_certain = own_unit(file, checker.files).is_some()
                 && !matches!(attribute.name(), "config_path" | "source")
                 && has_certain_root(file, checker.files);
-            let missing = invalid_source::not_found(tree.span_of(expression), last_name(&path));
+            let missing = invalid_source::not_found(tree.span_of(expression), path.last_name());
             checker.report(attribute, missing.at_most(Severity::error_if(is_certain)));
         }
     }
 }
 
 /// Returns the text of a path at which nothing is. In an included file, it has to be wrong for all units.
-fn missing_path(attribute: Item<'_>, expression: &Expression, files: Files<'_>) -> Option<String> {
+fn missing_path(
+    attribute: Item<'_>,
+    expression: &Expression,
+    files: Files<'_>,
+) -> Option<CertainText> {
     let file = attribute.path();
     let is_local = |path: &str| {
         attribute.name() != "source" || (path.starts_with(['.', '/']) && !path.contains('?'))
     };
     let missing_for = |unit: &Unit| {
-        certain_text(expression, file, &unit.directory, files)
-            .filter(|path| is_local(path) && is_missing(&unit.directory, path, files))
+        CertainText::of(expression, file, &unit.directory, files)
+            .filter(|path| is_local(&path.text) && is_missing(&unit.directory, &path.text, files))
     };
     // Most paths are right, which the unit shows without a search of the repository.
     if let Some(own) = own_unit(file, files) {

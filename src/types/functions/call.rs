@@ -133,11 +133,7 @@ impl<'a> Inference<'a> {
                 return Type::UNKNOWN;
             }
         }
-        if let Some((budget, source)) =
-            self.budget.as_ref().zip(pattern_to_match(signature.rule, &arguments))
-        {
-            budget.spend_on_pattern(source, || Pattern::get(source).steps());
-        }
+        self.pay_for_call(signature.rule, &arguments);
         if let ("lookup", [map, key, default @ ..]) = (signature.rule, &arguments[..])
             && self.scope.is_applied()
             && map.is_present()
@@ -187,6 +183,16 @@ impl<'a> Inference<'a> {
             _ => invalid_call::argument(span, &subject, reason),
         };
         self.fail(certainty, diagnostic)
+    }
+
+    /// Pays for the work of a function that is not in proportion to the parts of its arguments.
+    fn pay_for_call(&self, rule: &str, arguments: &[Type]) {
+        let Some(budget) = &self.budget else { return };
+        if let Some(source) = pattern_to_match(rule, arguments) {
+            budget.spend_once(source, || Pattern::get(source).steps());
+        } else if let ("jsondecode" | "yamldecode", [text]) = (rule, arguments) {
+            budget.spend(text.as_str().map_or(0, str::len));
+        }
     }
 
     /// Infers an expression that may fail. Also returns whether it succeeds, if that is known.

@@ -19,9 +19,6 @@ const MAX_PROBLEMS: usize = 10;
 /// The ends of the names of the files whose text is a known value.
 const DATA_FILES: [&str; 3] = [".json", ".yaml", ".yml"];
 
-/// Maximum size in bytes of such a file.
-const MAX_DATA_SIZE: usize = 1 << 16;
-
 /// The extensions of files that each user has their own of. Like the archives whose hash is taken, they
 /// are not expected in the repository when an input names them.
 const KEY_FILES: [&str; 4] = ["pub", "pem", "key", "crt"];
@@ -77,7 +74,7 @@ impl Inference<'_> {
         };
         let name = path.as_path().filter(|_| !path.marks().has(Marks::CONFIDENTIAL))?;
         let name = name.rsplit('/').next()?;
-        let shown = if path.marks().has(Marks::FROM_FILE) { "…" } else { name };
+        let shown = if path.marks().has(Marks::HIDDEN) { "…" } else { name };
         let reading = match signature.name {
             "file" if is_data_file(name) => Reading::Text,
             _ if values.is_some() && self.fuel > 0 => Reading::Template,
@@ -98,9 +95,7 @@ impl Inference<'_> {
                 self.fail(certainty, missing_file::missing(self.argument(call, 0), shown));
                 None
             }
-            // A build can replace the file.
-            File::Text(text) => (text.len() <= MAX_DATA_SIZE)
-                .then(|| Type::string(text).marked(Marks::FROM_FILE | Marks::DEFERRED)),
+            File::Text(text) => Some(Type::string(text).marked(Marks::OF_FILE)),
             File::Template(template) => {
                 self.fuel = self.fuel.saturating_sub(template.source().len());
                 let values = values?.clone().marked(path.marks());
@@ -155,10 +150,7 @@ impl Inference<'_> {
             self.fail(certainty.min(problem.certainty), invalid_template::fails(path, &at, lint));
         }
         let result = match template.result() {
-            // A build can replace the file.
-            known if known.text().is_some() => {
-                known.clone().marked(Marks::FROM_FILE | Marks::DEFERRED)
-            }
+            known if known.text().is_some() => known.clone().marked(Marks::OF_FILE),
             unknown => unknown.clone(),
         };
         (!template.is_one_interpolation).then(|| result.marked(inferred.of.marks()))

@@ -139,8 +139,14 @@ fn combine_sets(rule: &str, sets: &[Type], of: &Type) -> Option<Type> {
     let constant = |set: &Type| convert(set, of).ok().filter(Type::is_constant);
     let sets: Vec<Type> = sets.iter().map(constant).collect::<Option<_>>()?;
     let (first, others) = sets.split_first()?;
-    let has = |set: &Type, item: &Type| {
-        set.items().is_some_and(|all| all.binary_search_by(|other| compare(other, item)).is_ok())
+
+    // A set of objects has another order.
+    let mut others: Vec<Vec<&Type>> = others.iter().map(|set| set.parts().collect()).collect();
+    for elements in &mut others {
+        elements.sort_by(|a, b| compare(a, b));
+    }
+    let has = |elements: &[&Type], item: &Type| {
+        elements.binary_search_by(|other| compare(other, item)).is_ok()
     };
     let items: Vec<&Type> = match rule {
         "setunion" => sets.iter().flat_map(Type::parts).collect(),

@@ -15,6 +15,10 @@ const MAX_DEPTH: usize = 32;
 /// The key whose value is merged into the mapping around it.
 const MERGE_KEY: &str = "<<";
 
+/// Maximum number of entries that the mappings of a text can have for each of its bytes. Only merges can
+/// exceed it.
+const ENTRIES_PER_BYTE: usize = 1;
+
 /// A sequence or a mapping whose end has not been read yet.
 struct Open {
     anchor: usize,
@@ -28,6 +32,7 @@ pub(super) fn decode(text: &str) -> Option<Type> {
     let mut anchors = HashMap::default();
     let mut open: Vec<Open> = Vec::new();
     let mut documents = Vec::new();
+    let mut entries_left = ENTRIES_PER_BYTE * text.len();
     for event in Parser::new_from_str(text.trim_start_matches('\u{feff}')) {
         let (event, _) = event.ok()?;
         let (anchor, value) = match event {
@@ -42,7 +47,11 @@ pub(super) fn decode(text: &str) -> Option<Type> {
                 continue;
             }
             Event::SequenceEnd => open.pop().map(|list| (list.anchor, Type::tuple(list.parts)))?,
-            Event::MappingEnd => open.pop().map(|map| (map.anchor, mapping(&map.parts)))?,
+            Event::MappingEnd => {
+                let Open { anchor, parts } = open.pop()?;
+                entries_left = entries_left.checked_sub(entry_count(&parts))?;
+                (anchor, mapping(&parts))
+            }
             Event::Scalar(text, ScalarStyle::Plain, anchor, _) => (anchor, plain_scalar(&text)),
             // Parsers differ in whether they add the line break that the end of a text lacks.
             Event::Scalar(_, ScalarStyle::Literal | ScalarStyle::Folded, anchor, _)
@@ -61,6 +70,15 @@ pub(super) fn decode(text: &str) -> Option<Type> {
         open.last_mut().map_or(&mut documents, |around| &mut around.parts).push(value);
     }
     documents.pop().filter(|_| documents.is_empty())
+}
+
+/// Returns the number of entries of a mapping with those that are merged into it.
+fn entry_count(parts: &[Type]) -> usize {
+    let count = |pair: &[Type]| match pair {
+        [key, merged] if key.as_str() == Some(MERGE_KEY) => merged.length().unwrap_or(0),
+        _ => 1,
+    };
+    parts.chunks(2).map(count).sum()
 }
 
 fn mapping(parts: &[Type]) -> Type {

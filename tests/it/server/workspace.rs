@@ -1,6 +1,7 @@
-//! Changes on the disk that the client does not report.
+//! Changes on the disk, whether the client reports them or not.
 
 use super::client::Client;
+use serde_json::{Value, json};
 use std::thread::sleep;
 use std::time::Duration;
 
@@ -47,4 +48,63 @@ fn invalid_configuration_affects_only_its_own_files() {
     assert_eq!(warnings.count(), 1);
     client.dir.write("b/rf-lint.toml", "");
     wait_for(&mut client, "b/main.tf", &["unknown-symbol"]);
+}
+
+#[test]
+fn a_client_that_watches_files_is_asked_for_all_that_are_read() {
+    let read = |value: &str| format!("output \"o\" {{\n  value = {value}\n}}\n");
+    let root =
+        "variable \"size\" {\n  default = \"unset\"\n}\n".to_owned() + &read("{ a = 1 }[var.size]");
+    let call = "module \"m\" {\n  source = \"a/b/c\"\n  x = 1\n}\n";
+    let manifest =
+        r#"{"Modules": [{"Key": "m", "Source": "registry.terraform.io/a/b/c", "Dir": "lib"}]}"#;
+    let export = |name: &str| {
+        let block = json!({"block": {"attributes": {name: {"type": "string", "optional": true}}}});
+        let provider = json!({"resource_schemas": {"acme_a": block}});
+        json!({"format_version": "1.0", "provider_schemas": {"registry.terraform.io/hashicorp/acme": provider}}).to_string()
+    };
+    let resource = "resource \"acme_a\" \"a\" {\n  size = 1\n}\n";
+
+    for (main, name, before, after, lint) in [
+        (
+            &*read("yamldecode(file(\"a.yaml\")).a"),
+            "a.yaml",
+            "a: 1\n",
+            "b: 1\n",
+            "unknown-attribute",
+        ),
+        (&read("templatefile(\"init.sh\", {})"), "init.sh", "a", "a${b}", "invalid-template"),
+        (&root, ".github/plan.yml", "TF_VAR_size: a", "TF_VAR_seed: a", "invalid-index"),
+        (call, ".terraform/modules/modules.json", "{}", manifest, "unknown-argument"),
+        (resource, "export.json", &export("size"), &export("seed"), "unknown-attribute"),
+    ] {
+        let config = "[terraform]\nprovider-schemas = [\"export.json\"]\n";
+        let files = [
+            ("rf-lint.toml", config),
+            ("export.json", &export("size")),
+            ("lib/main.tf", ""),
+            ("main.tf", main),
+            (name, before),
+        ];
+        let watch = json!({"workspace": {"didChangeWatchedFiles": {"dynamicRegistration": true}}});
+        let mut client = Client::with(&files, &watch, &Value::Null);
+        client.open_file("main.tf");
+        assert!(!client.lints("main.tf").contains(&lint.to_owned()), "{name}");
+        assert!(client.received[0].to_string().contains(r#""globPattern":"**/*""#));
+
+        client.dir.write(name, after);
+        let changes = json!({"changes": [{"uri": client.uri(name), "type": 2}]});
+        client.notify("workspace/didChangeWatchedFiles", changes);
+        assert!(client.lints("main.tf").contains(&lint.to_owned()), "{name}");
+    }
+}
+
+#[test]
+fn changes_that_a_watching_client_leaves_out_are_noticed() {
+    let watch = json!({"workspace": {"didChangeWatchedFiles": {"dynamicRegistration": true}}});
+    let mut client = Client::with(&[("main.tf", MAIN)], &watch, &Value::Null);
+    client.open_file("main.tf");
+    wait_for(&mut client, "main.tf", &["unknown-symbol"]);
+    client.dir.write("more.tf", "locals { a = 1 }");
+    wait_for(&mut client, "main.tf", &[]);
 }

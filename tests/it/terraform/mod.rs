@@ -1,5 +1,6 @@
 //! Terraform code that looks wrong and is right: no lint that checks modules may report it.
 
+mod evidence;
 mod files;
 mod fixes;
 mod installed;
@@ -12,6 +13,7 @@ mod scenarios;
 pub(crate) mod structure;
 pub(crate) mod types;
 mod unused_removal;
+mod values;
 mod versions;
 mod working_code;
 

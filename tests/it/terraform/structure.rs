@@ -70,10 +70,10 @@ fn cases_have_their_verdicts() {
 }
 
 #[test]
-fn a_module_directory_that_a_build_may_create_is_a_warning() {
+fn a_module_directory_that_a_build_may_create_is_not_reported() {
     let dir = TestDir::new(&[(".gitignore", "vendor/\n")]);
     write(&dir, "", r#"module "m" { source = "./vendor/m" }"#);
-    assert_eq!(verdict(&lint(&dir), ""), "warning");
+    assert_eq!(verdict(&lint(&dir), ""), "valid");
 }
 
 #[test]

@@ -9,12 +9,12 @@ const OUTPUT: &str = "output \"o\" {\n  value = local.kept\n}\n";
 #[test]
 fn definitions_are_removed_with_their_comments_and_blank_lines() {
     for (before, after) in [
-        ("locals {\n  # a\n  a    = 1 # b\n  kept = 2\n}\n", "locals {\n  kept = 2\n}\n"),
+        ("locals {\n  # a\n  a = 1 # b\n\n  kept = 2\n}\n", "locals {\n  kept = 2\n}\n"),
         ("locals {\n  a = 1\n\n  kept = 2\n\n  b = 1\n  c = 1\n}\n", "locals {\n  kept = 2\n}\n"),
         ("locals { kept = 1 }\n\n# a\nlocals {\n  a = 1\n\n  b = 2\n}\n", "locals { kept = 1 }\n"),
         ("locals { a = 1 }\n\nlocals { kept = 1 }\n", "locals { kept = 1 }\n"),
-        ("locals {\n  # far\n\n  a = <<E\nE\n}\n", "locals {\n  # far\n}\n"),
-        ("\u{feff}data \"a\" \"b\" {}\r\n\r\n# far\r\n", "# far\r\n"),
+        ("locals {\n  # far\n\n  a = <<E\ntext\nE\n}\n", "locals {\n  # far\n}\n"),
+        ("\u{feff}data \"aws_region\" \"b\" {}\r\n\r\n# far\r\n", "# far\r\n"),
         ("# Copyright\n# of all\nvariable \"a\" {}", "# Copyright\n# of all\n"),
         ("###\n# Title\n###\n# a\nvariable \"a\" {}\n", "###\n# Title\n###\n"),
         ("# ----- Title -----\nvariable \"a\" {}\n", "# ----- Title -----\n"),
@@ -27,9 +27,45 @@ fn definitions_are_removed_with_their_comments_and_blank_lines() {
 #[test]
 fn removal_repeats_until_nothing_is_unused() {
     let links: Vec<_> = (1..30).map(|n| format!("  l{n} = local.l{}\n", n - 1)).collect();
-    let locals = format!("locals {{\n  l0 = data.a.b.id\n{}}}\n", links.concat());
-    let data = "data \"a\" \"b\" {\n  x = var.spare\n}\n";
+    let locals = format!("locals {{\n  l0 = data.aws_region.b.id\n{}}}\n", links.concat());
+    let data = "data \"aws_region\" \"b\" {\n  endpoint = var.spare\n}\n";
     assert_eq!(fixed(LINT, &[("variables.tf", VARIABLE), ("main.tf", &(locals + data))]), "");
+}
+
+#[test]
+fn comments_stay_if_they_are_about_more() {
+    let kept = "variable \"kept\" {}\nlocals { kept = var.kept }\n";
+    for (before, removed) in [
+        ("locals {\n  # Sizes\n  area = 1\n  kept = 2\n}\n", "  area = 1\n"),
+        ("locals {\n  /* Sizes */\n  area = 1\n  kept = 2\n}\n", "  area = 1\n"),
+        ("locals {\n  # Sizes\n  area = 1\n  # Other\n  kept = 2\n}\n", "  # Sizes\n  area = 1\n"),
+        (
+            "locals {\n  # Sizes\n  # tfsec:ignore:a\n  area = 1\n  kept = 2\n}\n",
+            "  # tfsec:ignore:a\n  area = 1\n",
+        ),
+        ("locals {\n  kept = 2\n\n  # old = 1\n  # New\n  area = 1\n}\n", "  # New\n  area = 1\n"),
+        (
+            "locals { kept = 1 }\n\n# variable \"old\" {\n# }\nvariable \"a\" {}\n",
+            "variable \"a\" {}\n",
+        ),
+        (&format!("# Network\nvariable \"zone\" {{}}\n\n{kept}"), "variable \"zone\" {}\n"),
+        (
+            &format!("# The zone\nvariable \"zone\" {{}}\n\n{kept}"),
+            "# The zone\nvariable \"zone\" {}\n\n",
+        ),
+    ] {
+        let after = fixed(LINT, &[("main.tf", before), ("outputs.tf", OUTPUT)]);
+        assert_eq!(after, before.replace(removed, ""), "{before}");
+    }
+}
+
+#[test]
+fn the_comment_of_a_group_goes_with_its_last_member() {
+    let text = "locals {\n  kept = 1\n\n  # Sizes\n  a = 1\n  b = 2\n  c = 3\n}\n";
+    assert_eq!(
+        fixed(LINT, &[("main.tf", text), ("outputs.tf", OUTPUT)]),
+        "locals {\n  kept = 1\n}\n"
+    );
 }
 
 #[test]
@@ -39,12 +75,99 @@ fn definitions_with_effects_stay() {
         "data \"external\" \"a\" {}\n",
         "data \"http\" \"a\" {}\n",
         "data \"aws_lambda_invocation\" \"a\" {}\n",
+        "data \"vault_aws_access_credentials\" \"a\" {}\n",
+        "data \"acme_health\" \"a\" {}\n",
+        "data \"aws_region\" \"a\" {\n  count = 1\n}\n",
+        "data \"aws_region\" \"a\" {\n  depends_on = []\n}\n",
+        "data \"aws_region\" \"a\" {\n  endpoint = regex(\"a\", terraform.workspace)\n}\n",
         "variable \"a\" {\n  validation {}\n}\n",
-        "locals {\n  a = terraform.workspace == \"\" ? tobool(\"needs a workspace\") : true\n}\n",
         "provider \"a\" {\n  alias = \"b\"\n}\n",
     ] {
         assert_no_fix(LINT, &[("main.tf", text)]);
     }
+}
+
+/// What the values of the next two tests refer to.
+const INPUTS: &str = r#"variable "ok" { type = bool }
+variable "text" { type = string }
+variable "map" { type = map(string) }
+variable "list" { type = list(string) }
+variable "object" { type = object({ key = string }) }
+resource "terraform_data" "r" {
+  input = [var.ok, var.text, var.map, var.list, var.object]
+}
+"#;
+
+#[test]
+fn local_values_that_can_fail_stay() {
+    for value in [
+        r#"var.ok ? null : file("ERROR")"#,
+        r#"var.ok ? true : tobool("wrong")"#,
+        r#"var.ok ? 0 : [][0]"#,
+        r#"1 + (var.ok ? 0 : "wrong")"#,
+        r#"1 / (var.ok ? 1 : 0)"#,
+        r#"length(var.ok ? "" : null)"#,
+        r#""a${var.ok ? "" : null}""#,
+        r#"upper(regex("^a", var.text))"#,
+        r#"var.map[var.text]"#,
+        r#"var.map.key"#,
+        r#"lookup(var.map, "key")"#,
+        r#"index(var.list, var.text)"#,
+        r#"coalesce(var.text, var.object.key)"#,
+        r#"one(var.list)"#,
+        r#"format("%d", var.text)"#,
+        r#"try(var.map.key, file("ERROR"))"#,
+        r#"{ for name in var.list : name => 1 }"#,
+        r#"[for name in var.list : cidrhost(name, 1)]"#,
+        r#"provider::assert::positive(1)"#,
+    ] {
+        let text = format!("locals {{\n  a = {value}\n}}\n");
+        assert_no_fix(LINT, &[("main.tf", &text), ("inputs.tf", INPUTS)]);
+    }
+}
+
+#[test]
+fn local_values_that_cannot_fail_are_removed_whatever_their_names_are() {
+    for value in [
+        r#""tobool(\"a\") and file(\"b\")""#,
+        r#"var.ok && var.text != "" ? "${var.text}-a" : null"#,
+        r#"merge(var.map, { a = lower(var.object.key) })"#,
+        r#"lookup(var.map, "key", "")"#,
+        r#"try(var.map.key, "")"#,
+        r#"can(regex("^a", var.text))"#,
+        r#"format("%s-%s", var.text, terraform_data.r.id)"#,
+        r#"{ for key, value in var.map : key => upper(value) }"#,
+        r#"length(var.list) / 2"#,
+    ] {
+        let text = format!("locals {{\n  check = {value}\n}}\n");
+        assert_eq!(fixed(LINT, &[("main.tf", &text), ("inputs.tf", INPUTS)]), "", "{value}");
+    }
+}
+
+#[test]
+fn names_in_files_that_a_script_copies_stay() {
+    let definition = "locals {\n  size = 1\n}\n";
+    let user = "output \"o\" {\n  value = local.size\n}\n";
+    for (script, stays) in [
+        ("cp parts/large/user.tf pool/", true),
+        ("cd pool && ln -s ../parts/$SIZE/*.tf .", true),
+        ("cp -r \"$(dirname \"$0\")\"/parts/large/. pool", true),
+        ("for file in parts/large/*.tf; do\n  cp $file pool\ndone", true),
+        ("cat > pool/more.tf <<E\noutput \"o\" { value = local.size }\nE", true),
+        ("cp parts/small/user.tf pool/", false),
+        ("terraform fmt parts/large/user.tf", false),
+    ] {
+        let files =
+            [("pool/main.tf", definition), ("parts/large/user.tf", user), ("run.sh", script)];
+        assert_eq!(fixed(LINT, &files), if stays { definition } else { "" }, "{script}");
+    }
+
+    let files = [
+        ("parts/size.tf", definition),
+        ("pool/main.tf", user),
+        ("Makefile", "all:\n\tcp parts/*.tf pool\n"),
+    ];
+    assert_no_fix(LINT, &files);
 }
 
 #[test]
@@ -60,6 +183,14 @@ fn variable_stays_if_anything_in_the_repository_may_set_it() {
         ("app/calls.tf", &call("\"../m\"").replace("spare", "# spare"), false),
         ("m/terraform.tfvars", "spare = 1\n", true),
         ("m/.auto.tfvars", "spare = 1\n", true),
+        ("m/.local.auto.tfvars.json", "{\"spare\": 1}", true),
+        ("deploy", "#!/bin/sh\nterraform plan -var spare=1\n", true),
+        ("deploy.sh", "terraform plan -var \"$name=1\"\n", true),
+        ("deploy.sh", "terraform plan -var other=spare\n", false),
+        ("deploy.sh", "echo 'spare = 1' > m/terraform.tfvars\n", true),
+        (".github/workflows/plan.yml", "env:\n  TF_VAR_spare: 1\n", true),
+        ("test/m_test.go", "terraform.Options{Vars: map[string]any{\"spare\": 1}}\n", true),
+        ("chart/values.yaml", "spare: 1\n", false),
         ("m/env/test.tfvars.json", "{\"spare\": 1}", true),
         ("values/test.tfvars", "spare = 1\n", true),
         ("values/test.tfvars", "spare = [\n", true),
@@ -92,4 +223,22 @@ fn linked_file_stays() {
     dir.link("b/variables.tf", "a/variables.tf");
     super::fixes::fix(LINT, &dir);
     assert_eq!(dir.read("a/variables.tf"), VARIABLE);
+}
+
+#[cfg(unix)]
+#[test]
+fn fixes_that_depend_on_each_other_are_written_together() {
+    let user = "locals {\n  a = var.spare\n}\n";
+    // The variable is only unused after the local value is removed, whichever file is written first.
+    for name in ["main.tf", "z.tf"] {
+        let files = [(name, user), ("variables.tf", VARIABLE), ("other/main.tf", VARIABLE)];
+        let dir = crate::program::TestDir::new(&files);
+        // Unlike a read-only file, this one is also refused to the superuser.
+        std::fs::hard_link(dir.path(name), dir.path("backup.txt")).unwrap();
+
+        let run = dir.rf(&["lint", "--fix", "--unsafe-fixes", "--select", LINT]).status(4);
+        run.err_holds(&[&format!("`variables.tf`: its fixes depend on those in `{name}`")]);
+        assert_eq!([dir.read(name), dir.read("variables.tf")], [user, VARIABLE]);
+        assert_eq!(dir.read("other/main.tf"), "");
+    }
 }

@@ -71,6 +71,18 @@ impl<'t> Document<'t> {
         Items { file, document: self, body }
     }
 
+    /// Returns the attribute at any depth that contains `span`. In native syntax, this takes no longer in a
+    /// large file.
+    pub(crate) fn attribute_at(self, span: Span) -> Option<Node<'t>> {
+        let Self::Native { tokens, outline, .. } = self else {
+            return Some(self.top_level().attribute_around(span)?.0);
+        };
+        let token = tokens.partition_point(|token| token.span.end <= span.start);
+        let position = outline.last_starting_by(token)? as u32;
+        let node = self.node(0, NodeId { position, label_count: 0 })?;
+        (!node.is_block() && node.extent().covers(span)).then_some(node)
+    }
+
     /// Returns the node that [`Node::id`] was called on.
     pub(crate) fn node(self, file: usize, id: NodeId) -> Option<Node<'t>> {
         let position = id.position as usize;

@@ -1,13 +1,12 @@
 //! The inputs that a mistake in a scenario is due to.
 
 use super::scenario::{Layer, Scenario, quoted_path};
+use crate::analysis::WithoutValues;
 use crate::diagnostic::{Related, RelatedFile};
-use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::typing::checker::{Checker, Finding};
 use crate::terraform::typing::cycles::Edge;
-use crate::types::Marks;
 use foldhash::HashSet;
 use std::path::Path;
 use std::sync::Arc;
@@ -25,6 +24,11 @@ pub(super) struct Causes<'a, 'm> {
 impl<'m> Causes<'_, 'm> {
     /// Adds the places of the inputs to a mistake in a declaration.
     pub(super) fn add_to(&self, finding: &mut Finding, declaration: &Declaration) {
+        // Each mistake needs a search of the references, of which one block can have thousands.
+        if self.checker.budget.is_exhausted() {
+            return;
+        }
+
         let declarations = &self.checker.module.declarations;
         let own = declaration.variable().map(|_| declaration.id);
         let mut variables =
@@ -107,12 +111,13 @@ impl<'m> Causes<'_, 'm> {
 
     /// Returns the references of a declaration to those of which the scenario knows more.
     fn references(&self, id: usize) -> impl Iterator<Item = &Edge> {
-        self.checker.graph.references(id).iter().filter(|edge| (self.is_refined)(edge.target()))
+        let all = self.checker.graph.references(id);
+        self.checker.budget.spend(1 + all.len());
+        all.iter().filter(|edge| (self.is_refined)(edge.target()))
     }
 
     fn attribute_around(&self, edge: &Edge) -> Option<Node<'m>> {
-        let document = self.checker.sources.valid_document(edge.file)?;
-        Some(document.top_level().attribute_around(edge.span)?.0)
+        self.checker.sources.valid_document(edge.file)?.attribute_at(edge.span)
     }
 
     fn is_in_repetition(&self, edge: &Edge) -> bool {
@@ -120,22 +125,13 @@ impl<'m> Causes<'_, 'm> {
             .is_some_and(|attribute| attribute.is("count") || attribute.is("for_each"))
     }
 
-    /// Returns a file in which the values that may be secrets are hidden too.
+    /// Returns the file of an input. If the declaration handles a secret, any of its inputs may be one.
     fn related_file(&self, path: &Path) -> Arc<RelatedFile> {
-        let file = self.checker.files.get::<RelatedFile>(path);
-        let layers = self.scenario.layers.iter().filter(|layer| layer.path == path);
-        let has_secret = self.checker.focus.as_ref().is_some_and(|focus| focus.has_secret);
-        let secrets = layers.flat_map(|layer| &layer.given).filter(|given| {
-            has_secret
-                || given.value.all_marks().has(Marks::CONFIDENTIAL)
-                || self.checker.inputs[given.variable].as_ref().is_some_and(|input| input.is_secret)
-        });
-        let secrets: Vec<Span> = secrets.map(|given| given.value_span).collect();
-        if secrets.is_empty() {
-            return file;
+        let files = self.checker.files;
+        if self.checker.focus.as_ref().is_some_and(|focus| focus.has_secret) {
+            Arc::clone(&files.get::<WithoutValues>(path).0)
+        } else {
+            files.get(path)
         }
-        let copy = RelatedFile::new(&file.path, &file.text);
-        copy.hide([file.hidden(), &secrets].concat());
-        Arc::new(copy)
     }
 }

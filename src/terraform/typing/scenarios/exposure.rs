@@ -2,6 +2,7 @@
 
 use super::planner::Planner;
 use super::scenario::{Layer, Scenario};
+use crate::db::Files;
 use crate::terraform::model::{Sources, SymbolKind};
 use crate::terraform::typing::checker::Checker;
 use crate::terraform::typing::inputs::Given;
@@ -27,26 +28,56 @@ pub(super) fn exposing_instance(
     Some(Type::object(called.instance().fields()?.iter().map(marked)).or_null())
 }
 
-/// Evaluates the outputs of a module with its sensitive arguments, and returns those that they reach.
+/// What a sensitive value for one variable does in its module. It is the same for all calls.
+#[derive(Clone)]
+pub(in crate::terraform::typing) struct Exposure {
+    /// The outputs that it makes sensitive.
+    outputs: Vec<usize>,
+    /// What finding them has cost.
+    steps: usize,
+}
+
+/// Returns the outputs of a module that its sensitive arguments reach.
 fn reached_outputs(checker: &Checker<'_>, called: &Interface, arguments: &[Given]) -> Vec<usize> {
     let module = &called.module;
-    let is_secret = |given: &&Given| {
-        let is_declared =
-            called.input(given.variable).is_some_and(|input| input.marks.has(Marks::SENSITIVE));
-        let is_needed =
-            |output: usize| called.graph.variables_of(output, module).contains(&given.variable);
-        given.value.marks().has(Marks::SENSITIVE)
-            && !is_declared
-            && module.symbols(SymbolKind::Output).any(|output| is_needed(output.id))
-    };
-    let given: Vec<Given> = arguments.iter().filter(is_secret).cloned().collect();
-    if given.is_empty() || checker.budget.is_exhausted() {
-        return Vec::new();
+    let mut outputs = Vec::new();
+    for Given { variable, value, .. } in arguments {
+        let Some(input) = called.input(*variable) else { continue };
+        let is_undeclared_secret =
+            value.marks().has(Marks::SENSITIVE) && !input.marks.has(Marks::SENSITIVE);
+        if !is_undeclared_secret || checker.budget.is_exhausted() {
+            continue;
+        }
+
+        let exposure =
+            input.exposure.get_or_init(|| Exposure::of(*variable, called, checker.files));
+        let key = format!("{}\0{variable}", module.directory.display());
+        checker.budget.spend_once(&key, || exposure.steps);
+        outputs.extend_from_slice(&exposure.outputs);
     }
-    let typing = checker.files.get::<Typing>(&module.directory);
-    let sources = Sources::new(module, checker.files);
-    let mut planner = Planner::for_outputs(&typing, &sources, checker);
-    let layer = Layer { path: module.directory.clone(), call: None, given, is_checked: true };
-    planner.run(&Scenario { layers: vec![layer], ..Scenario::default() });
-    planner.unflagged_outputs()
+    outputs
+}
+
+impl Exposure {
+    /// Evaluates the outputs of a module with a sensitive value for a variable.
+    fn of(variable: usize, called: &Interface, files: Files<'_>) -> Self {
+        let module = &called.module;
+        let mut outputs = module.symbols(SymbolKind::Output);
+        if !outputs.any(|output| called.graph.variables_of(output.id, module).contains(&variable)) {
+            return Self { outputs: Vec::new(), steps: 0 };
+        }
+
+        let typing = files.get::<Typing>(&module.directory);
+        let value = typing.values[variable].clone().unwrap_or(Type::UNKNOWN);
+        let given = Given { value: value.marked(Marks::SENSITIVE), ..Given::unknown(variable) };
+        let layer = Layer::of_checked(module.directory.clone(), vec![given]);
+
+        let sources = Sources::new(module, files);
+        let mut planner = Planner::for_outputs(&typing, &sources, files);
+        planner.run(&Scenario { layers: vec![layer], ..Scenario::default() });
+        Self {
+            outputs: planner.unflagged_outputs(),
+            steps: typing.steps_left - planner.budget().left(),
+        }
+    }
 }

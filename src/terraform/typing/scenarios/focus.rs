@@ -7,10 +7,17 @@ use crate::terraform::typing::checker::Checker;
 /// The references in the current declaration to those of which a scenario knows more.
 #[derive(Default)]
 pub(in crate::terraform::typing) struct Focus {
-    /// Each after the index of its file.
+    /// Each after the index of its file, in order.
     pub(super) references: Vec<(usize, Span)>,
     /// Whether a secret was evaluated in the declaration. An input may be one without being marked.
     pub(in crate::terraform::typing) has_secret: bool,
+}
+
+impl Focus {
+    pub(super) fn on(mut references: Vec<(usize, Span)>) -> Self {
+        references.sort_unstable();
+        Self { references, has_secret: false }
+    }
 }
 
 impl Checker<'_> {
@@ -29,7 +36,9 @@ impl Checker<'_> {
         let mut iterators = (context.iterators.iter().map(|iterator| &*iterator.name))
             .chain(context.each.as_ref().map(|_| "each."))
             .chain(context.index.as_ref().map(|_| "count.index"));
-        references.iter().any(|(file, span)| *file == item.file && extent.covers(*span))
+        let first = references
+            .partition_point(|(file, span)| (*file, span.start) < (item.file, extent.start));
+        references.get(first).is_some_and(|(file, span)| *file == item.file && extent.covers(*span))
             || iterators.any(|name| item.text(extent).contains(name))
     }
 }

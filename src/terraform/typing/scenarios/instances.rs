@@ -41,7 +41,7 @@ impl Instances {
                 let field =
                     |each: Type| Some(Field::new(each.field("key")?.as_str()?, Type::UNKNOWN));
                 let fields: Vec<Field> = iterators(collection).map(field).collect::<Option<_>>()?;
-                Some(Type::object(fields).marked(collection.all_marks() & Marks::FROM_FILE))
+                Some(Type::object(fields).marked(collection.all_marks() & Marks::ORIGIN))
             }
             _ => None,
         }
@@ -57,7 +57,7 @@ fn iterators(collection: &Type) -> impl Iterator<Item = Type> {
             None => Type::count(index),
         };
         Type::object([Field::new("key", key), Field::new("value", value.clone())])
-            .marked(collection.marks() & Marks::SECRET)
+            .marked(collection.marks() & (Marks::SECRET | Marks::ORIGIN))
     })
 }
 

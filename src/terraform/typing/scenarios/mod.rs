@@ -9,11 +9,13 @@ mod custom;
 mod exposure;
 mod focus;
 mod instances;
+mod places;
 mod planner;
 mod scenario;
 mod sources;
 mod value_files;
 
+pub(super) use exposure::Exposure;
 pub(super) use focus::Focus;
 pub(crate) use sources::evaluated_callers;
 
@@ -32,6 +34,7 @@ use custom::CustomRun;
 use planner::Planner;
 use scenario::Scenario;
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
 
 /// Maximum number of scenarios of a module, and of instances of a block, that are evaluated.
 const MAX_EVALUATIONS: usize = 64;
@@ -72,8 +75,10 @@ impl Derived for Scenarios {
         let sources = Sources::new(&module, files);
         let passes = files.engine().passes(&mut module.files.iter().map(|file| &*file.path), files);
         let mut planner = Planner::new(&typing, &sources, files);
-        planner.custom = CustomCheck::new(&passes.custom, FileType::TERRAFORM.language.name)
-            .map(|check| CustomRun::new(check, &typing, &sources));
+        let budget = Rc::clone(planner.budget());
+        planner.custom =
+            CustomCheck::new(&passes.custom, FileType::TERRAFORM.language.name, || budget)
+                .map(|check| CustomRun::new(check, &typing, &sources));
         for scenario in &scenarios {
             planner.run(scenario);
             result.environments.extend(scenario.environment.clone());
@@ -81,7 +86,7 @@ impl Derived for Scenarios {
                 result.presence.push(planner.presence().into());
             }
         }
-        if typing.steps_left > 0 && (!are_all || planner.is_exhausted()) {
+        if typing.is_complete() && (!are_all || planner.budget().is_exhausted()) {
             let reason = "the repository has more inputs for the module than are evaluated";
             result.omissions.add(OmissionKind::Values, reason, None);
         }

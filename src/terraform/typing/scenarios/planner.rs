@@ -7,6 +7,7 @@ use super::causes::Causes;
 use super::custom::CustomRun;
 use super::exposure::exposing_instance;
 use super::instances::Instances;
+use super::places::ReportedPlaces;
 use super::scenario::{Layer, Scenario, Unset};
 use super::{Call, Focus, MAX_EVALUATIONS};
 use crate::analysis::cycles::{Order, dependencies_first};
@@ -14,17 +15,21 @@ use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{exposed_value, wrong_type};
 use crate::syntax::document::Node;
-use crate::terraform::model::{Declaration, Sources, SymbolKind};
+use crate::terraform::model::{Declaration, Sources, SymbolKind, is_placeholder};
+use crate::terraform::scripts::Scripts;
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::checker::{Checker, Finding, find};
 use crate::terraform::typing::context::Context;
 use crate::terraform::typing::cycles::Edge;
 use crate::terraform::typing::inputs::Given;
 use crate::terraform::typing::repetition::{any_instances, with_instances};
-use crate::types::{Certainty, Key, Marks, Type, convert};
+use crate::terraform::typing::variables::DefaultValue;
+use crate::types::{Certainty, Key, Marks, StepBudget, Type, convert};
+use std::cell::OnceCell;
 use std::mem;
 use std::path::Path;
 use std::rc::Rc;
+use std::sync::Arc;
 
 pub(super) struct Planner<'m> {
     typing: &'m Typing,
@@ -33,7 +38,10 @@ pub(super) struct Planner<'m> {
     /// By the ids of the declarations.
     states: Vec<State>,
     findings: Vec<Finding>,
+    /// The places of these, and of the mistakes that show without a scenario.
+    reported: ReportedPlaces,
     calls: Vec<Call>,
+    scripts: OnceCell<Arc<Scripts>>,
     pub(super) custom: Option<CustomRun<'m>>,
 }
 
@@ -68,19 +76,20 @@ impl<'m> Planner<'m> {
             order: dependencies_first(count, |id| graph.references(id).iter().map(Edge::target)),
             states: vec![State::default(); count],
             findings: Vec::new(),
+            reported: ReportedPlaces::of(&typing.findings),
             calls: Vec::new(),
+            scripts: OnceCell::new(),
             custom: None,
         }
     }
 
-    /// Returns a planner that only evaluates what outputs can get their marks from, at the cost of a caller.
+    /// Returns a planner that only evaluates what outputs can get their marks from.
     pub(super) fn for_outputs(
         typing: &'m Typing,
         sources: &'m Sources<'m>,
-        caller: &Checker<'m>,
+        files: Files<'m>,
     ) -> Self {
-        let mut planner = Self::new(typing, sources, caller.files);
-        planner.checker.budget = Rc::clone(&caller.budget);
+        let mut planner = Self::new(typing, sources, files);
         planner.order.vertices.retain(|id| sources.module.declarations[*id].resource().is_none());
         planner
     }
@@ -129,8 +138,8 @@ impl<'m> Planner<'m> {
         (0..self.states.len()).filter(|id| self.states[*id].is_unflagged).collect()
     }
 
-    pub(super) fn is_exhausted(&self) -> bool {
-        self.checker.budget.is_exhausted()
+    pub(super) fn budget(&self) -> &Rc<StepBudget> {
+        &self.checker.budget
     }
 
     pub(super) fn finish(self) -> (Vec<Finding>, Vec<Call>) {
@@ -149,10 +158,7 @@ impl<'m> Planner<'m> {
             return;
         }
         let refined = references.iter().filter(|edge| self.states[edge.target()].is_refined);
-        let focus = Focus {
-            references: refined.map(|edge| (edge.file, edge.span)).collect(),
-            has_secret: false,
-        };
+        let focus = Focus::on(refined.map(|edge| (edge.file, edge.span)).collect());
         let is_affected = !focus.references.is_empty();
         self.checker.focus = Some(focus);
         self.checker.context = Context::of(declaration);
@@ -162,7 +168,9 @@ impl<'m> Planner<'m> {
             SymbolKind::Variable => self.plan_variable(declaration, scenario),
             SymbolKind::Local if is_affected => {
                 let attribute = self.checker.sources.nodes(declaration).last();
-                self.checker.values[id] = attribute.map(|attribute| self.checker.infer(attribute));
+                let value = attribute.map(|attribute| self.checker.infer(attribute));
+                self.checker.values[id] =
+                    value.map(|value| self.hidden_if_secret(declaration, value));
             }
             SymbolKind::Output => self.plan_output(declaration, is_affected, scenario),
             SymbolKind::Module => self.plan_call(declaration, scenario),
@@ -182,10 +190,10 @@ impl<'m> Planner<'m> {
     /// Keeps the mistakes in a declaration that were not reported before, with their causes.
     fn keep_findings(&mut self, declaration: &Declaration, scenario: &Scenario) {
         for mut finding in mem::take(&mut self.checker.findings) {
-            let mut earlier = self.typing.findings.iter().chain(&self.findings);
-            if earlier.any(|earlier| earlier.overlaps(finding.file, finding.diagnostic.span)) {
+            if !self.reported.insert(&finding) {
                 continue;
             }
+
             // Other scenarios may need the code as it is.
             finding.diagnostic.fix_in_words();
             // Whether a value is sensitive does not depend on what it is.
@@ -199,11 +207,15 @@ impl<'m> Planner<'m> {
         }
     }
 
+    fn hidden_if_secret(&self, declaration: &Declaration, value: Type) -> Type {
+        if self.typing.interface.is_secret(declaration.id) { value.hidden() } else { value }
+    }
+
     fn plan_variable(&mut self, variable: &Declaration, scenario: &Scenario) {
         let input = self.input(variable, scenario);
         let is_validated = input.as_ref().is_none_or(|input| input.is_validated);
         if let Some(input) = input {
-            self.checker.values[variable.id] = Some(input.value);
+            self.checker.values[variable.id] = Some(self.hidden_if_secret(variable, input.value));
         }
         if !is_validated || !self.checker.graph.references(variable.id).is_empty() {
             self.checker.check_validations(variable);
@@ -230,7 +242,7 @@ impl<'m> Planner<'m> {
             let default = self.typing.given.defaults.get(&id)?;
             let applies = match scenario.unset {
                 Unset::Unknown => false,
-                Unset::RealDefault => !default.is_empty,
+                Unset::RealDefault => self.is_real_default(default, &declared.name),
                 Unset::Default => true,
             };
             return applies
@@ -242,14 +254,12 @@ impl<'m> Planner<'m> {
         if layer.is_checked {
             return Some(Input { value: value.clone(), is_validated: true });
         }
-        match convert(&value.clone().marked(declared.marks), &declared.constraint) {
+        let value = declared.marked(value);
+        match convert(&value, &declared.constraint) {
             Ok(value) => Some(Input { value, is_validated: false }),
             Err(mismatches) => {
-                let path = if declared.marks.has(Marks::CONFIDENTIAL) {
-                    &[]
-                } else {
-                    &mismatches[0].path[..]
-                };
+                let is_secret = value.all_marks().has(Marks::SECRET);
+                let path = if is_secret { &[] } else { &mismatches[0].path[..] };
                 let name = format!("{}{}", declared.name, Key::written(path));
                 self.reject(
                     variable,
@@ -258,6 +268,17 @@ impl<'m> Planner<'m> {
                 None
             }
         }
+    }
+
+    /// Checks whether a root module is run with the default of a variable, if no file sets it.
+    fn is_real_default(&self, default: &DefaultValue, variable: &str) -> bool {
+        let Checker { module, files, .. } = self.checker;
+        !default.is_empty
+            && !default.value.as_str().is_some_and(is_placeholder)
+            && !self
+                .scripts
+                .get_or_init(|| Scripts::around(&module.directory, files))
+                .passes(variable)
     }
 
     /// Reports that a variable does not accept its value.
@@ -364,11 +385,12 @@ impl<'m> Planner<'m> {
         let Some(called) = self.checker.graph.called(call.id).filter(|_| is_local) else { return };
         // The arguments of a call with overrides are in several files.
         let is_whole = call.overrides.is_empty();
+        let path = self.checker.module.files[call.file].path.clone();
+        let given = if is_whole { arguments.to_vec() } else { Vec::new() };
         let layer = Layer {
-            path: self.checker.module.files[call.file].path.clone(),
             call: Some((call.symbol.address.as_ref().into(), call.header)),
-            given: if is_whole { arguments.to_vec() } else { Vec::new() },
             is_checked: true,
+            ..Layer::new(path, given, self.checker.files)
         };
         let scenario = Scenario {
             layers: vec![layer],

@@ -3,7 +3,9 @@
 use crate::db::{Files, parent};
 use crate::span::Span;
 use crate::terraform::typing::inputs::Given;
+use crate::types::Type;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 #[derive(Clone, Default)]
 pub(super) struct Scenario {
@@ -20,9 +22,38 @@ pub(super) struct Layer {
     pub(super) path: PathBuf,
     /// The address and the header of the call, if the values are its arguments.
     pub(super) call: Option<(Box<str>, Span)>,
-    pub(super) given: Vec<Given>,
+    /// Sorted by their variables. Many scenarios share them.
+    pub(super) given: Arc<[Given]>,
     /// Whether the values were converted and validated where they are written.
     pub(super) is_checked: bool,
+}
+
+impl Layer {
+    /// Returns the layer for the values in the file at `path`, which are not checked yet.
+    pub(super) fn new(path: PathBuf, mut given: Vec<Given>, files: Files<'_>) -> Self {
+        if files.is_confidential(&path) {
+            for given in &mut given {
+                given.value = given.value.hidden();
+            }
+        }
+        Self { is_checked: false, ..Self::of_checked(path, given) }
+    }
+
+    /// Returns a layer for values that need no check, and that are hidden if they have to be.
+    pub(super) fn of_checked(path: PathBuf, mut given: Vec<Given>) -> Self {
+        given.sort_by_key(|given| given.variable);
+        Self { path, call: None, given: given.into(), is_checked: true }
+    }
+
+    pub(super) fn with_unknown_values(self) -> Self {
+        let unknown = |given: &Given| Given { value: Type::UNKNOWN, ..*given };
+        Self { given: self.given.iter().map(unknown).collect(), ..self }
+    }
+
+    fn value_for(&self, variable: usize) -> Option<&Given> {
+        let position = self.given.partition_point(|given| given.variable < variable);
+        self.given.get(position).filter(|given| given.variable == variable)
+    }
 }
 
 /// The value of a variable that no layer sets.
@@ -31,7 +62,8 @@ pub(super) enum Unset {
     /// Something that is not known may set it.
     #[default]
     Unknown,
-    /// Its default, unless that is `null` or empty: in a root module, such a one is a placeholder.
+    /// Its default, unless that only stands for the real value: it is `null`, empty or a placeholder, or a
+    /// script passes the variable.
     RealDefault,
     Default,
 }
@@ -39,21 +71,19 @@ pub(super) enum Unset {
 impl Scenario {
     /// Returns the value that a variable is given, with its layer.
     pub(super) fn given(&self, variable: usize) -> Option<(&Given, &Layer)> {
-        self.layers.iter().rev().find_map(|layer| {
-            Some((layer.given.iter().find(|given| given.variable == variable)?, layer))
-        })
+        self.layers.iter().rev().find_map(|layer| Some((layer.value_for(variable)?, layer)))
     }
 
     /// Checks whether both have the same values, wherever these are written.
     pub(super) fn has_same_inputs(&self, other: &Self) -> bool {
         let [own, others] = [self, other].map(|scenario| {
-            let all = scenario.layers.iter().flat_map(|layer| &layer.given);
+            let all = scenario.layers.iter().flat_map(|layer| layer.given.iter());
             all.map(|given| (given.variable, &given.value))
         });
         self.unset == other.unset && own.eq(others)
     }
 
-    /// Returns what a person knows it by.
+    /// Returns the name for messages, such as `module.db` with `prod.tfvars`.
     pub(super) fn name(&self, files: Files<'_>) -> String {
         let shown = |path: &PathBuf| quoted_path(path, files);
         let environment = self.environment.as_ref().map(shown);

@@ -12,6 +12,9 @@ use crate::terraform::typing::inputs::Given;
 use crate::types::{Shape, Type, convert};
 use std::path::PathBuf;
 
+/// Maximum number of files of values whose scenarios are compared. Many of them can be the same.
+const MAX_VALUE_FILES: usize = 4 * MAX_EVALUATIONS;
+
 /// Returns the modules whose calls give scenarios to `module`. Searches the repository.
 pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
     if !module.has_variables() {
@@ -40,7 +43,11 @@ pub(super) fn scenarios_of(typing: &Typing, files: Files<'_>) -> (Vec<Scenario>,
     let is_root = units.is_empty() && (caller_count == 0 || module.has_backend());
     let mut distinct = Distinct { scenarios: Vec::new(), are_all: caller_count <= MAX_EVALUATIONS };
     if is_root {
-        value_files.scenarios().for_each(|scenario| distinct.add(&scenario));
+        let mut scenarios = value_files.scenarios();
+        for scenario in scenarios.by_ref().take(MAX_VALUE_FILES) {
+            distinct.add(&scenario);
+        }
+        distinct.are_all &= scenarios.next().is_none();
     }
     for unit in &units {
         distinct.add(&of_unit(unit, &value_files, typing, files));
@@ -113,7 +120,7 @@ fn layer_of(inputs: &Inputs, typing: &Typing, files: Files<'_>) -> Layer {
         let value = from_environment(&input.value, constraint).unwrap_or(Type::UNKNOWN);
         Some(Given { variable, value, name_span: input.name_span, value_span: input.value_span })
     });
-    Layer { path: inputs.path.clone(), call: None, given: given.collect(), is_checked: false }
+    Layer::new(inputs.path.clone(), given.collect(), files)
 }
 
 /// Returns what a variable gets from `TF_VAR_name`, if that is known and has the right type. Terraform

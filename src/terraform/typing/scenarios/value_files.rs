@@ -3,11 +3,14 @@
 use super::scenario::{Layer, Scenario, Unset};
 use crate::db::{EntryKind, Files, Listing, ParsedFile};
 use crate::languages::FileType;
-use crate::span::Span;
-use crate::terraform::model::{Role, SymbolKind};
-use crate::terraform::typing::inputs::{Given, LoadOrder};
+use crate::syntax::document::{Document, Node};
+use crate::terraform::model::{
+    Purpose, Role, SymbolKind, hidden_value_files, is_loaded_automatically,
+};
+use crate::terraform::typing::inputs::{Given, load_order, without_placeholders};
 use crate::terraform::typing::{Interface, Typing};
-use crate::types::{Type, infer_constant};
+use crate::types::infer_constant;
+use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
 /// Maximum number of directories between a module and a file of values for it.
@@ -19,45 +22,78 @@ const TEST_DIRECTORIES: [&str; 3] = ["tests", "testdata", "fixtures"];
 /// The starts of the names of files that are used together with others, which can override them.
 const SHARED_FILES: [&str; 5] = ["common", "base", "default", "global", "shared"];
 
+#[derive(Default)]
 pub(super) struct ValueFiles {
     /// Those that Terraform loads by itself, in that order.
     pub(super) automatic: Vec<Layer>,
     /// Those that `-var-file` selects.
     selected: Vec<Layer>,
+    /// Those that users fill in. Their values are unknown.
+    samples: Vec<Layer>,
 }
 
 impl ValueFiles {
     pub(super) fn of(typing: &Typing, files: Files<'_>) -> Self {
         let interface = &typing.interface;
         let module = &interface.module;
-        let layer = |file: usize| {
-            let source = &module.files[file];
-            let given = typing.given.files.get(&file).cloned().unwrap_or_default();
-            let given = if source.is_broken() { nothing_known(interface) } else { given };
-            Layer { path: source.path.clone(), call: None, given, is_checked: true }
-        };
-        let own = (0..module.files.len()).filter(|file| module.files[*file].role == Role::Values);
-        let (mut automatic, selected): (Vec<_>, Vec<_>) =
-            own.partition(|file| LoadOrder::of(module, *file).is_some());
-        automatic.sort_by_key(|file| LoadOrder::of(module, *file));
-        let mut automatic: Vec<Layer> = automatic.into_iter().map(layer).collect();
-        // A listing does not have hidden files.
-        if let Some(path) = files.file(&module.directory, ".auto.tfvars") {
-            automatic.push(Layer {
-                path,
-                call: None,
-                given: nothing_known(interface),
-                is_checked: true,
-            });
+        let mut all = Self::default();
+
+        for (index, file) in module.files.iter().enumerate() {
+            if file.role != Role::Values {
+                continue;
+            }
+            let given = if file.is_broken() {
+                nothing_known(interface)
+            } else {
+                typing.given.files.get(&index).cloned().unwrap_or_default()
+            };
+            let layer = Layer::of_checked(file.path.clone(), given);
+            if is_loaded_automatically(&file.path) {
+                all.automatic.push(layer);
+            } else {
+                all.add_selectable(layer, file.values.len(), module.purpose_of(file));
+            }
         }
-        let is_for_module =
-            |file: &usize| belongs(layer(*file).given.len(), module.files[*file].values.len());
-        let mut selected: Vec<Layer> =
-            selected.into_iter().filter(is_for_module).map(layer).collect();
+
+        for path in hidden_value_files(&module.directory, files) {
+            let given = match files.get::<ParsedFile>(&path).valid_document() {
+                Some(document) => given_in(document, interface),
+                None => nothing_known(interface),
+            };
+            all.automatic.push(Layer::new(path, given, files));
+        }
+        all.automatic.sort_by(|a, b| load_order(&a.path).cmp(&load_order(&b.path)));
+
         let mut below = Vec::new();
         find_below(&module.directory, MAX_DEPTH, &mut below, files);
-        selected.extend(below.into_iter().filter_map(|path| read(path, interface, files)));
-        Self { automatic, selected }
+        for path in below {
+            let file = files.get::<ParsedFile>(&path);
+            let Some(document) = file.valid_document() else { continue };
+            let names: Vec<_> = document.top_level().iter().map(Node::name).collect();
+            let names: Vec<&str> = names.iter().map(|name| &**name).collect();
+
+            let purpose = Purpose::of(&path, &names, module);
+            let layer = Layer::new(path, given_in(document, interface), files);
+            all.add_selectable(layer, names.len(), purpose);
+        }
+
+        // A sample only stands for the real files if the repository has none of them.
+        if all.selected.iter().all(is_shared) {
+            all.selected.append(&mut all.samples);
+        }
+        all
+    }
+
+    /// Adds a file that sets `name_count` names, unless most of them are not variables of the module.
+    fn add_selectable(&mut self, layer: Layer, name_count: usize, purpose: Purpose) {
+        if 2 * layer.given.len() <= name_count {
+            return;
+        }
+        match purpose {
+            Purpose::Inputs => self.selected.push(layer),
+            Purpose::Sample => self.samples.push(layer.with_unknown_values()),
+            Purpose::BackendSettings => {}
+        }
     }
 
     /// Returns one scenario for each file that can be selected, or one without any.
@@ -68,29 +104,35 @@ impl ValueFiles {
             environment: None,
         };
         let alone = self.selected.is_empty().then(|| plain.clone());
-        let are_all_shared = self.selected.iter().all(is_shared);
-        let environments =
-            self.selected.iter().filter(move |file| are_all_shared || !is_shared(file));
-        alone.into_iter().chain(environments.map(move |file| {
-            let layers =
-                plain.layers.iter().cloned().chain(self.companions(file)).chain([file.clone()]);
-            Scenario { layers: layers.collect(), environment: Some(file.path.clone()), ..plain }
-        }))
-    }
 
-    /// Returns the files that may be selected together with `file`, as `common.tfvars` is with
-    /// `live.tfvars`: their names say so, or they set none of its variables. Their values are unknown.
-    fn companions<'a>(&'a self, file: &'a Layer) -> impl Iterator<Item = Layer> {
-        let is_in_file =
-            |given: &Given| file.given.iter().any(|own| own.variable == given.variable);
-        let others = self.selected.iter().filter(move |other| {
-            other.path != file.path && (is_shared(other) || !other.given.iter().any(is_in_file))
-        });
-        others.cloned().map(|mut other| {
-            other.given.iter_mut().for_each(|given| given.value = Type::UNKNOWN);
-            other
-        })
+        let (shared, own): (Vec<&Layer>, Vec<&Layer>) =
+            self.selected.iter().partition(|file| is_shared(file));
+        let environments = if own.is_empty() { shared.clone() } else { own.clone() };
+        let with_file = move |file: &Layer| {
+            let mut scenario = Scenario { environment: Some(file.path.clone()), ..plain.clone() };
+            scenario.layers.extend(companions(file, &shared, &own));
+            scenario.layers.push(file.clone());
+            scenario
+        };
+        alone.into_iter().chain(environments.into_iter().map(with_file))
     }
+}
+
+/// Returns one layer for all files that may be selected together with `file`, as `common.tfvars` is with
+/// `live.tfvars`: they are `shared`, or set none of its variables. Their values are unknown.
+fn companions(file: &Layer, shared: &[&Layer], others: &[&Layer]) -> Option<Layer> {
+    let mut variables: HashSet<usize> = file.given.iter().map(|given| given.variable).collect();
+    let is_disjoint =
+        |other: &&&Layer| other.given.iter().all(|given| !variables.contains(&given.variable));
+    let companions: Vec<&&Layer> = shared.iter().chain(others.iter().filter(is_disjoint)).collect();
+
+    let mut given = Vec::new();
+    for Given { variable, .. } in companions.iter().flat_map(|other| other.given.iter()) {
+        if variables.insert(*variable) {
+            given.push(Given::unknown(*variable));
+        }
+    }
+    Some(Layer::of_checked(companions.first()?.path.clone(), given))
 }
 
 fn is_shared(file: &Layer) -> bool {
@@ -98,20 +140,20 @@ fn is_shared(file: &Layer) -> bool {
     SHARED_FILES.iter().any(|start| stem.starts_with(start))
 }
 
-/// Checks whether a file is meant for a module that has `known` of its `all` names as variables.
-const fn belongs(known: usize, all: usize) -> bool {
-    2 * known > all
-}
-
 /// Returns the values of a file that cannot be read, and so may set any variable.
 fn nothing_known(interface: &Interface) -> Vec<Given> {
-    let unknown = |variable| Given {
-        variable,
-        value: Type::UNKNOWN,
-        name_span: Span::at(0),
-        value_span: Span::at(0),
-    };
-    interface.module.symbols(SymbolKind::Variable).map(|variable| unknown(variable.id)).collect()
+    let variables = interface.module.symbols(SymbolKind::Variable);
+    variables.map(|variable| Given::unknown(variable.id)).collect()
+}
+
+/// Returns the values in a file that is not checked with the module.
+fn given_in(document: Document<'_>, interface: &Interface) -> Vec<Given> {
+    let given = document.top_level().iter().filter_map(|attribute| {
+        let variable = interface.find(SymbolKind::Variable, &attribute.name())?;
+        let value = without_placeholders(infer_constant(attribute).of);
+        Some(Given::new(variable, attribute, value))
+    });
+    given.collect()
 }
 
 /// Collects the files of values in the subdirectories that have no other HCL files.
@@ -137,21 +179,4 @@ fn find_below(directory: &Path, depth: usize, found: &mut Vec<PathBuf>, files: F
             find_below(&entry.path, depth - 1, found, files);
         }
     }
-}
-
-/// Reads a file outside of the directory of a module, if it is valid and meant for that.
-fn read(path: PathBuf, interface: &Interface, files: Files<'_>) -> Option<Layer> {
-    let file = files.get::<ParsedFile>(&path);
-    let items = file.valid_document()?.top_level();
-    let given = items.iter().filter_map(|attribute| {
-        let variable = interface.find(SymbolKind::Variable, &attribute.name())?;
-        Some(Given::new(variable, attribute, infer_constant(attribute).of))
-    });
-    let given: Vec<Given> = given.collect();
-    belongs(given.len(), items.iter().count()).then_some(Layer {
-        path,
-        call: None,
-        given,
-        is_checked: false,
-    })
 }

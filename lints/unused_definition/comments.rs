@@ -1,0 +1,95 @@
+//! The comments that are removed with a definition. One that may be about anything else stays.
+
+use crate::span::Span;
+use crate::syntax::comments::with_comments;
+use crate::syntax::literal::is_trivia;
+use crate::syntax::token::{Token, TokenKind};
+use std::ops::Range;
+
+/// Words in the first comments of a file that are about all of it, in lower case.
+const ABOUT_FILE: [&str; 7] =
+    ["allow-file", "copyright", "ignore-file", "licence", "license", "schema(", "spdx"];
+
+/// Parts of the comments that tell a tool to ignore the next item. They must not move to another one.
+const DIRECTIVES: [&str; 5] = ["rf-lint:", "tflint-ignore:", ":ignore", ":skip", "nosemgrep"];
+
+/// Returns the tokens of the definition of `name` at `span`, with the comments that are only about it.
+pub(super) fn with_own_comments(
+    text: &str,
+    tokens: &[Token],
+    span: Span,
+    name: &str,
+) -> Range<usize> {
+    let all = with_comments(tokens, span);
+    let first = tokens.partition_point(|token| token.span.start < span.start);
+    let above = text[tokens[all.start].span.start as usize..span.start as usize].to_lowercase();
+
+    let is_at_top = tokens[..all.start].iter().all(|token| is_trivia(token.kind));
+    if is_at_top && ABOUT_FILE.iter().any(|word| above.contains(word)) {
+        return first..all.end;
+    }
+
+    let is_heading = match next_item(tokens, all.end) {
+        Some(NextItem::Adjacent) => true,
+        // Blank lines between blocks do not end their group.
+        Some(NextItem::AfterBlankLine(keyword)) => {
+            let is_about_name =
+                name.to_lowercase().split(['_', '-']).all(|word| above.contains(word));
+            keyword.text(text) == tokens[first].text(text) && !is_about_name
+        }
+        None => false,
+    };
+    let stays = |token: &Token| {
+        let comment = token.text(text);
+        let is_directive = DIRECTIVES.iter().any(|part| comment.contains(part));
+        token.kind.is_comment()
+            && ((is_heading && !is_directive) || is_ruler(comment) || is_code(comment))
+    };
+
+    let Some(last_kept) = (all.start..first).rfind(|index| stays(&tokens[*index])) else {
+        return all;
+    };
+    // The line break after a block comment stays with it.
+    let line_break = usize::from(tokens[last_kept + 1].kind == TokenKind::Newline);
+    last_kept + 1 + line_break..all.end
+}
+
+/// An item that follows another one, and has no comment of its own.
+enum NextItem {
+    Adjacent,
+    /// With its first token.
+    AfterBlankLine(Token),
+}
+
+/// Returns the item after the one that ends before the token `end`.
+fn next_item(tokens: &[Token], end: usize) -> Option<NextItem> {
+    let line_breaks =
+        tokens[end..].iter().take_while(|token| token.kind == TokenKind::Newline).count();
+    let next = tokens.get(end + line_breaks).filter(|token| token.kind == TokenKind::Identifier)?;
+
+    // A line comment contains its line break.
+    let ends_with_line_break = usize::from(tokens[end - 1].kind.ends_line());
+    Some(match line_breaks + ends_with_line_break {
+        1 => NextItem::Adjacent,
+        _ => NextItem::AfterBlankLine(*next),
+    })
+}
+
+/// Checks whether a comment is a line that sets off the heading of a section.
+fn is_ruler(comment: &str) -> bool {
+    let comment = comment.trim_end();
+    let is_only_signs = comment.len() > 2 && comment.chars().all(|c| " #*-/=".contains(c));
+    is_only_signs || ["#####", "-----", "=====", "*****"].iter().any(|line| comment.contains(line))
+}
+
+/// Checks whether a comment has a line of HCL: an attribute, or the start or the end of something longer.
+fn is_code(comment: &str) -> bool {
+    comment.lines().any(|line| {
+        let line = line.trim_matches(|c: char| c.is_whitespace() || "#/*".contains(c));
+        let is_name = |name: &str| {
+            !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || "_-\"".contains(c))
+        };
+        let is_attribute = line.split_once('=').is_some_and(|(name, _)| is_name(name.trim_end()));
+        is_attribute || line.ends_with(['{', '[', '}']) || line.starts_with(['}', ']', ')'])
+    })
+}

@@ -1,0 +1,106 @@
+//! The files that Git ignores, and those whose values are therefore secret.
+
+use super::{Derived, Files, Listing, SMALL_FILE, Storage, parent};
+use crate::source::absolute;
+use ignore::gitignore::{Gitignore, GitignoreBuilder};
+use std::path::Path;
+use std::sync::Arc;
+
+/// The ignore files of each directory. A later one takes precedence.
+const IGNORE_FILES: [&str; 2] = [".gitignore", ".ignore"];
+
+/// The rules that apply to the entries of a directory.
+#[derive(Clone, Default)]
+struct IgnoreRules {
+    /// From the root of the repository to the directory.
+    levels: Vec<Arc<Gitignore>>,
+    /// Whether the directory itself is ignored. No rule can then include one of its entries again.
+    ignores_all: bool,
+}
+
+impl Derived for IgnoreRules {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let mut rules = Self::default();
+        match files.ancestors(directory).nth(1) {
+            Some(above) => {
+                rules.clone_from(&files.get::<Self>(above));
+                rules.ignores_all = rules.ignore(directory, true);
+            }
+            None if files.storage() == Storage::Disk && files.is_git_root(directory) => {
+                let (of_user, _) = GitignoreBuilder::new(directory).build_global();
+                rules.add(of_user);
+                rules.add_file(directory, ".git/info/exclude", files);
+            }
+            None => {}
+        }
+
+        for name in IGNORE_FILES {
+            rules.add_file(directory, name, files);
+        }
+        rules
+    }
+}
+
+impl IgnoreRules {
+    fn add(&mut self, level: Gitignore) {
+        if !level.is_empty() {
+            self.levels.push(Arc::new(level));
+        }
+    }
+
+    fn add_file(&mut self, directory: &Path, name: &str, files: Files<'_>) {
+        let Some(path) = files.file(directory, name) else { return };
+        let Some(text) = files.text_up_to(&path, SMALL_FILE) else { return };
+
+        let mut builder = GitignoreBuilder::new(directory);
+        for line in text.trim_start_matches('\u{feff}').lines() {
+            // As in Git, invalid lines have no effect.
+            let _ = builder.add_line(None, line);
+        }
+        if let Ok(level) = builder.build() {
+            self.add(level);
+        }
+    }
+
+    fn ignore(&self, entry: &Path, is_directory: bool) -> bool {
+        if self.ignores_all {
+            return true;
+        }
+        let mut verdicts = self.levels.iter().rev().map(|level| level.matched(entry, is_directory));
+        verdicts.find(|verdict| !verdict.is_none()).is_some_and(|verdict| verdict.is_ignore())
+    }
+}
+
+impl Files<'_> {
+    /// Checks whether Git ignores what is missing at `path`, which starts at the directory `from`. A build
+    /// probably creates it.
+    pub(crate) fn is_build_product(self, from: &Path, path: &Path) -> bool {
+        // If all of `from` is ignored, that says nothing about one of its files.
+        self.is_ignored_directory(&absolute(from, path)) && !self.is_ignored_directory(from)
+    }
+
+    /// Checks whether the configuration or an ignore file of the repository skips `directory`.
+    pub(crate) fn is_skipped(self, directory: &Path) -> bool {
+        self.is_ignored_directory(directory) || self.is_excluded(directory)
+    }
+
+    /// Checks whether the values in a file are secret, because Git ignores it or the configuration excludes
+    /// it. For a symlink, its target counts too.
+    pub(crate) fn is_confidential(self, path: &Path) -> bool {
+        let listing = self.get::<Listing>(parent(path));
+        let target = listing.any_entry(path).and_then(|entry| entry.target.as_deref());
+        [path].into_iter().chain(target).any(|path| {
+            self.is_ignored(path, false)
+                || self.is_excluded(path)
+                || path.iter().any(|name| name == ".git")
+        })
+    }
+
+    fn is_ignored_directory(self, directory: &Path) -> bool {
+        !self.is_git_root(directory) && self.is_ignored(directory, true)
+    }
+
+    fn is_ignored(self, path: &Path, is_directory: bool) -> bool {
+        path.parent().is_some_and(|above| self.get::<IgnoreRules>(above).ignore(path, is_directory))
+    }
+}

@@ -1,0 +1,67 @@
+//! Writing the fixed files. Those whose fixes depend on each other are written together, or not at all.
+
+use super::{Change, Fixes, Project};
+use crate::source::Source;
+use crate::source::atomic_write::{ReplaceError, ReplaceErrorKind, Replacer};
+use foldhash::HashSet;
+use indexmap::IndexMap;
+use std::io;
+use std::path::{Path, PathBuf};
+
+impl Project {
+    /// Writes the files that [`Project::fix`] has changed. Files that cannot be written are removed
+    /// from `fixes`, and their text is read from the disk again. So are those whose fixes may depend on
+    /// such a file, as the removal of a variable depends on that of its last use.
+    pub fn write(&mut self, fixes: &mut Fixes) -> Vec<ReplaceError> {
+        let mut groups: IndexMap<&Path, Vec<&Change>> = IndexMap::new();
+        for change in &fixes.changes {
+            groups.entry(self.group_of(change)).or_default().push(change);
+        }
+
+        let replacer = Replacer::default();
+        let errors: Vec<ReplaceError> =
+            groups.values().flat_map(|group| write_group(group, &replacer)).collect();
+
+        let unwritten: HashSet<PathBuf> = errors.iter().map(|error| error.path.clone()).collect();
+        fixes.changes.retain(|change| !unwritten.contains(&change.path));
+        for path in &unwritten {
+            self.set_text(path, None);
+        }
+        errors
+    }
+
+    /// Returns the path that the changes have in common which are written together.
+    fn group_of<'a>(&'a self, change: &'a Change) -> &'a Path {
+        let unit = self.position(&change.path).and_then(|at| self.files[at].unit());
+        // A file that was only formatted is right in any case.
+        let is_dependent = |unit: &&Path| change.fixes > 0 && self.interdependent.contains(*unit);
+        unit.filter(is_dependent).unwrap_or(&change.path)
+    }
+}
+
+/// Writes all files of a group, or returns an error for each of them.
+fn write_group(group: &[&Change], replacer: &Replacer) -> Vec<ReplaceError> {
+    let mut all = Vec::new();
+    for Change { path, before, after, .. } in group {
+        all.push((Source { path: path.clone(), text: before.text.clone() }, after.text.as_str()));
+    }
+    if let [(source, new_text)] = &all[..] {
+        return Vec::from_iter(replacer.replace(source, new_text).err());
+    }
+    let Err(mut errors) = replacer.replace_together(&all) else { return Vec::new() };
+
+    let cause = errors[0].path.clone();
+    for change in group.iter().filter(|change| change.path != cause) {
+        let cause = cause.display();
+        let failed_restore = errors.iter().position(|error| error.path == change.path);
+        let reason = match failed_restore.map(|at| errors.remove(at)) {
+            Some(_) => {
+                format!("it has fixes that depend on those in `{cause}`, and could not be restored")
+            }
+            None => format!("its fixes depend on those in `{cause}`"),
+        };
+        let kind = ReplaceErrorKind::Io(io::Error::other(reason));
+        errors.push(ReplaceError { path: change.path.clone(), kind });
+    }
+    errors
+}

@@ -1,0 +1,86 @@
+//! The values that follow certain names, in native syntax or JSON, with or without syntax errors.
+
+use super::lexer::lex;
+use super::literal::{is_trivia, span_of};
+use super::token::{Token, TokenKind};
+use crate::span::Span;
+
+/// A value after `name =`, `"name" =` or `"name":`, at any depth.
+pub(crate) struct NamedValue {
+    pub(crate) span: Span,
+    /// Whether it has a string or a number, and so does not only refer to other values.
+    pub(crate) has_literal: bool,
+}
+
+/// Returns the values in `text` whose names `is_wanted` accepts, in order. Values inside of these are not
+/// searched.
+pub(crate) fn named_values(text: &str, is_wanted: impl Fn(&str) -> bool) -> Vec<NamedValue> {
+    let tokens = lex(text);
+    let mut found = Vec::new();
+    let mut position = 0;
+    while let Some(token) = tokens.get(position) {
+        position += 1;
+        if !matches!(token.kind, TokenKind::Equal | TokenKind::Colon) {
+            continue;
+        }
+        let Some(name) = name_at_end(&tokens[..position - 1], text) else { continue };
+        if !is_wanted(name) {
+            continue;
+        }
+
+        position += tokens[position..].iter().take_while(|token| is_trivia(token.kind)).count();
+        let value = value_at_start(&tokens[position..]);
+        position += value.len();
+        if !value.is_empty() {
+            found.push(NamedValue { span: span_of(value), has_literal: has_literal(value) });
+        }
+    }
+    found
+}
+
+/// Checks whether the tokens of a value have a string or a number.
+pub(crate) fn has_literal(value: &[Token]) -> bool {
+    use TokenKind::{HeredocText, Number, QuotedText};
+    value.iter().any(|token| matches!(token.kind, QuotedText | HeredocText | Number))
+}
+
+fn name_at_end<'t>(tokens: &[Token], text: &'t str) -> Option<&'t str> {
+    match tokens {
+        [.., name] if name.kind == TokenKind::Identifier => Some(name.text(text)),
+        [.., name, quote] if quote.kind == TokenKind::CloseQuote => Some(name.text(text)),
+        _ => None,
+    }
+}
+
+/// Returns the tokens up to the first comma, line break or closing bracket that is outside of brackets.
+fn value_at_start(tokens: &[Token]) -> &[Token] {
+    let mut depth = 0_usize;
+    for (position, token) in tokens.iter().enumerate() {
+        let kind = token.kind;
+        if depth == 0 && (kind == TokenKind::Comma || kind.ends_line() || kind.closes()) {
+            return &tokens[..position];
+        }
+        depth = depth + usize::from(kind.opens()) - usize::from(kind.closes());
+    }
+    tokens
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn values_end_at_separators_outside_of_brackets() {
+        for (text, expected) in [
+            ("a = 1\nkey = \"x, y\" # note\nb = 2", "\"x, y\""),
+            ("a = { key = [1,\n2], b = 3 }", "[1,\n2]"),
+            ("{\"key\":\n  {\"key\": 1}}", "{\"key\": 1}"),
+            ("key = <<E\nx\nE\nb = 2\n", "<<E\nx\nE"),
+            ("key = [1,\nb = 2", "[1,\nb = 2"),
+        ] {
+            let found = named_values(text, |name| name == "key");
+            let values: Vec<_> = found.iter().map(|value| &text[value.span.range()]).collect();
+            assert_eq!(values, [expected]);
+        }
+    }
+}

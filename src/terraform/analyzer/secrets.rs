@@ -1,0 +1,161 @@
+//! The secret values in the files of a module.
+
+use super::CheckedModule;
+use crate::db::{Derived, Files, ParsedFile, parent};
+use crate::languages::{FileType, Semantics};
+use crate::providers::is_misspelled;
+use crate::schema::recover;
+use crate::span::Span;
+use crate::suggest::{Budget, MOST};
+use crate::syntax::document::Node;
+use crate::syntax::named_values::named_values;
+use crate::terraform::editor::owning_module;
+use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind, module_directory};
+use crate::terraform::typing::{Interface, Typing};
+use crate::text::find_word;
+use std::cell::{OnceCell, RefCell};
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The ends of the names of arguments that providers mark as sensitive. They stand in for the schemas
+/// after a syntax error.
+const SENSITIVE_ENDS: [&str; 5] = ["password", "private_key", "secret", "secret_key", "token"];
+
+pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
+    let is_broken = files.get::<FileDefinitions>(path).is_broken();
+    match Role::of_file(path) {
+        Role::Values | Role::Test => in_inputs(path, is_broken, files),
+        _ if is_broken => in_broken_configuration(&files.text(path).unwrap_or_default()),
+        _ => in_configuration(path, files),
+    }
+}
+
+/// Returns the values for secret variables in a `*.tfvars` file or a test.
+fn in_inputs(path: &Path, is_broken: bool, files: Files<'_>) -> Vec<Span> {
+    let text = files.text(path).unwrap_or_default();
+    let names = SecretNames::new(Vec::from_iter(owning_module(path, files)), path, files);
+    let is_test = Role::of_file(path) == Role::Test;
+
+    // After a syntax error, it is not certain where a value ends, or which name it has.
+    let mut words = text.split(|c: char| !c.is_alphanumeric() && c != '_' && c != '-');
+    if is_broken && !is_test && words.any(|word| names.contains(word)) {
+        return recover::values(&text, FileType::of(path).is_json);
+    }
+
+    let values = named_values(&text, |name| names.contains(name)).into_iter();
+    values.filter(|value| value.has_literal || !is_test).map(|value| value.span).collect()
+}
+
+fn in_broken_configuration(text: &str) -> Vec<Span> {
+    let has_sensitive_variable = find_word(text, "sensitive").is_some();
+    let is_secret = |name: &str| {
+        SENSITIVE_ENDS.iter().any(|end| name.ends_with(end))
+            || (name == "default" && has_sensitive_variable)
+    };
+    let values = named_values(text, is_secret).into_iter();
+    values.filter(|value| value.has_literal).map(|value| value.span).collect()
+}
+
+fn in_configuration(path: &Path, files: Files<'_>) -> Vec<Span> {
+    let directory = module_directory(path);
+    let checked = files.get::<CheckedModule>(directory);
+    let Some(index) = checked.module.files.iter().position(|file| file.path == path) else {
+        return Vec::new();
+    };
+    match &checked.secrets {
+        Some(secrets) => secrets[index].clone(),
+        None => files.get::<LateSecrets>(directory).0[index].clone(),
+    }
+}
+
+/// The secrets in each file of a module whose check has not needed its types.
+struct LateSecrets(Vec<Vec<Span>>);
+
+impl Derived for LateSecrets {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let module = &files.get::<CheckedModule>(directory).module;
+        let secrets = Typing::of(module, files).secrets.clone();
+        module.release(files);
+        Self(secrets)
+    }
+}
+
+/// The names of the variables for which a file can have secret values.
+pub(crate) struct SecretNames<'a> {
+    /// The modules that the file is known to be for.
+    modules: Vec<(Arc<Module>, Arc<Interface>)>,
+    repository: PathBuf,
+    anywhere: OnceCell<Arc<SensitiveVariables>>,
+    searches: RefCell<Budget>,
+    files: Files<'a>,
+}
+
+impl<'a> SecretNames<'a> {
+    /// Returns the names for the file at `path`, which has values for the modules in these directories.
+    pub(crate) fn new(modules: Vec<PathBuf>, path: &Path, files: Files<'a>) -> Self {
+        let read = |directory: PathBuf| (files.get(&directory), Interface::of(&directory, files));
+        Self {
+            modules: modules.into_iter().map(read).collect(),
+            repository: files.repository(parent(path)),
+            anywhere: OnceCell::new(),
+            searches: RefCell::default(),
+            files,
+        }
+    }
+
+    /// Checks whether a name is that of a secret variable. One that the modules do not have can be for any
+    /// module of the repository.
+    pub(crate) fn contains(&self, name: &str) -> bool {
+        let mut is_declared = false;
+        for (module, interface) in &self.modules {
+            if interface.is_secret_variable(name) {
+                return true;
+            }
+            is_declared |= module.named(SymbolKind::Variable, &[name]).is_some();
+        }
+        if is_declared {
+            return false;
+        }
+
+        let anywhere = &self.anywhere.get_or_init(|| self.files.get(&self.repository)).0;
+        // A misspelled name is reported, which shows its line.
+        let is_typo = || {
+            self.searches.borrow_mut().spend()
+                && anywhere.iter().take(MOST).any(|known| is_misspelled(name, known))
+        };
+        anywhere.contains(name) || is_typo()
+    }
+}
+
+/// The names of the sensitive and ephemeral variables of all modules in a repository.
+#[derive(PartialEq, Eq)]
+struct SensitiveVariables(BTreeSet<Box<str>>);
+
+impl Derived for SensitiveVariables {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        const FLAGS: [&str; 2] = ["sensitive", "ephemeral"];
+        let is_sensitive = |variable: &Node<'_>| {
+            FLAGS
+                .iter()
+                .any(|flag| variable.attribute(flag).is_some_and(|set| set.word() != "false"))
+        };
+
+        let mut names = BTreeSet::new();
+        for entry in files.tree(root).files() {
+            let Some(file_type) = entry.file_type else { continue };
+            let may_have_any = file_type.semantics() == Semantics::Terraform
+                && FLAGS.iter().any(|flag| files.may_contain(&entry.path, flag));
+            let Some(text) = files.text(&entry.path).filter(|_| may_have_any) else { continue };
+
+            ParsedFile::read_once(text, file_type, |file| {
+                let Some(document) = file.document() else { return };
+                let variables = document.top_level().blocks("variable", 1).filter(is_sensitive);
+                names.extend(variables.filter_map(Node::label).map(|name| name.text.into()));
+            });
+        }
+        Self(names)
+    }
+}

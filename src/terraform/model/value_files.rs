@@ -1,0 +1,108 @@
+//! What a `*.tfvars` file is for. Not all of them are inputs with which their module is run.
+
+use super::{Module, Role, SymbolKind};
+use crate::db::{EntryKind, Files, Listing};
+use crate::terraform::grammar::is_backend_setting;
+use std::path::{Path, PathBuf};
+
+/// Words in the path of a file that users copy and fill in.
+const SAMPLE_WORDS: [&str; 11] = [
+    "dist",
+    "example",
+    "examples",
+    "sample",
+    "samples",
+    "skel",
+    "skeleton",
+    "template",
+    "templates",
+    "tmpl",
+    "tpl",
+];
+
+/// The marks around a value that a person or a program replaces.
+const PLACEHOLDER_MARKS: [(&str, &str); 6] =
+    [("<", ">"), ("{{", "}}"), ("#{", "}"), ("__", "__"), ("@@", "@@"), ("%%", "%%")];
+
+/// The starts of values that ask to be replaced, in lower case and without separators.
+const PLACEHOLDER_WORDS: [&str; 8] =
+    ["changeme", "fillme", "fixme", "placeholder", "replaceme", "replacewith", "xxx", "your"];
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    Inputs,
+    /// It shows which variables users have to set. Its values are blanks or examples.
+    Sample,
+    /// It is for `init -backend-config`, so its names are not those of variables.
+    BackendSettings,
+}
+
+impl Purpose {
+    /// Returns the purpose of the file at `path`, which is in or below the directory of `module` and sets
+    /// these `names`.
+    pub(crate) fn of(path: &Path, names: &[&str], module: &Module) -> Self {
+        if is_loaded_automatically(path) && path.parent() == Some(&module.directory) {
+            return Self::Inputs;
+        }
+
+        let below = path.strip_prefix(&module.directory).unwrap_or(path);
+        let below = below.to_string_lossy().to_lowercase();
+        let words: Vec<&str> = below.split(|c: char| !c.is_alphabetic()).collect();
+
+        if are_backend_settings(names, words.contains(&"backend"), module) {
+            Self::BackendSettings
+        } else if words.iter().any(|word| SAMPLE_WORDS.contains(word)) {
+            Self::Sample
+        } else {
+            Self::Inputs
+        }
+    }
+}
+
+/// Checks whether most names are settings of a backend, and nothing shows that they are inputs. A name such
+/// as `region` can be both.
+fn are_backend_settings(names: &[&str], is_named_backend: bool, module: &Module) -> bool {
+    let is_variable = |name: &&str| module.named(SymbolKind::Variable, &[name]).is_some();
+    let (settings, others): (Vec<&str>, Vec<&str>) =
+        names.iter().partition(|name| is_backend_setting(name));
+    if settings.len() <= others.len() || others.iter().any(is_variable) {
+        return false;
+    }
+
+    // Without a `backend` block, which can be generated, a single name may just be a stale input.
+    let least_undeclared = if module.has_backend() { 1 } else { 2 };
+    is_named_backend
+        || settings.iter().filter(|name| !is_variable(name)).count() >= least_undeclared
+}
+
+/// Checks whether Terraform loads a file of values without `-var-file`, if it is next to the module.
+pub(crate) fn is_loaded_automatically(path: &Path) -> bool {
+    let (role, stem) = Role::of(path);
+    role == Role::Values
+        && (stem == "terraform" || stem.rsplit_once('.').is_some_and(|(_, last)| last == "auto"))
+}
+
+/// Returns the files such as `.local.auto.tfvars` in `directory`. Terraform loads them, but they are not
+/// checked, and so are not files of the [`Module`].
+pub(crate) fn hidden_value_files(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    let listing = files.get::<Listing>(directory);
+    let hidden = listing.hidden.iter().filter(|entry| entry.kind != EntryKind::Directory);
+    hidden.map(|entry| entry.path.clone()).filter(|path| is_loaded_automatically(path)).collect()
+}
+
+/// Checks whether a string stands for the real value, as `<your project>` and `CHANGE_ME` do.
+pub(crate) fn is_placeholder(text: &str) -> bool {
+    let has_marks = |(start, end): &(&str, &str)| {
+        let Some((_, rest)) = text.split_once(start) else { return false };
+        rest.split_once(end).is_some_and(|(inside, _)| !inside.is_empty())
+    };
+    let is_shell_variable =
+        text.strip_prefix('$').is_some_and(|name| name.starts_with(char::is_uppercase));
+    if PLACEHOLDER_MARKS.iter().any(has_marks) || is_shell_variable || text == "TODO" {
+        return true;
+    }
+
+    let letters = text.chars().filter(char::is_ascii_alphanumeric).take(16);
+    let start: String = letters.map(|letter| letter.to_ascii_lowercase()).collect();
+    PLACEHOLDER_WORDS.iter().any(|word| start.starts_with(word))
+}

@@ -1,0 +1,107 @@
+//! The names in the files that scripts copy into modules.
+
+use super::Scripts;
+use crate::db::{Derived, Files, parent};
+use crate::languages::{FileType, Semantics};
+use crate::terraform::model::{FileDefinitions, FileReferences};
+use crate::types::may_equal;
+use foldhash::HashSet;
+use std::path::Path;
+use std::sync::Arc;
+
+/// Maximum number of paths in scripts that are compared with the files. With more, all files may be copied.
+const MAX_SOURCES: usize = 1_000;
+
+/// The gap in a name for a wildcard or a variable; see [`may_equal`].
+const ANY: &str = "\0";
+
+/// The addresses that the copied files of a repository define or use.
+#[derive(PartialEq, Eq)]
+pub(crate) struct CopiedNames(HashSet<Box<str>>);
+
+impl Derived for CopiedNames {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let scripts = Scripts::around(root, files);
+        let sources: HashSet<Source<'_>> = (scripts.copied.iter())
+            .map(|(directory, path)| Source::new(directory, path, files))
+            .collect();
+        let is_copied = |path: &Path| {
+            sources.len() > MAX_SOURCES || sources.iter().any(|source| source.matches(path))
+        };
+
+        let mut addresses = HashSet::default();
+        for entry in files.tree(root).files() {
+            let is_terraform =
+                entry.file_type.map(FileType::semantics) == Some(Semantics::Terraform);
+            if !is_terraform || !is_copied(&entry.path) {
+                continue;
+            }
+            let defined = &files.get::<FileDefinitions>(&entry.path).definitions;
+            addresses.extend(defined.iter().map(|definition| definition.symbol.address.clone()));
+            let used = &files.get::<FileReferences>(&entry.path).references;
+            addresses.extend(used.iter().map(|reference| reference.symbol.address.clone()));
+        }
+        Self(addresses)
+    }
+}
+
+impl CopiedNames {
+    /// Searches the repository that contains `directory`.
+    pub(crate) fn around(directory: &Path, files: Files<'_>) -> Arc<Self> {
+        files.get(&files.repository(directory))
+    }
+
+    pub(crate) fn contains(&self, address: &str) -> bool {
+        self.0.contains(address)
+    }
+}
+
+/// The files that a path in a script can stand for. The working directory of the script is not known.
+#[derive(PartialEq, Eq, Hash)]
+struct Source<'a> {
+    /// Their directory, if it is known.
+    directory: Option<&'a Path>,
+    /// The last names of their paths, with gaps, starting with that of the file.
+    names: Vec<String>,
+}
+
+impl<'a> Source<'a> {
+    fn new(script_directory: &'a Path, path: &str, files: Files<'_>) -> Self {
+        let all = path.rsplit(['/', '\\']).filter(|name| !matches!(*name, "" | "."));
+        let mut names: Vec<String> = all.take_while(|name| *name != "..").map(with_gaps).collect();
+        let is_bare = names.len() == 1 && !path.contains("..");
+
+        // A variable at the start can stand for any number of directories.
+        while names.len() > 1 && names.last().is_some_and(|name| name.contains(ANY)) {
+            names.pop();
+        }
+
+        // A name without a directory is that of files next to the script, if there are any.
+        let is_beside =
+            is_bare && (path.starts_with('*') || files.file(script_directory, path).is_some());
+        Self { directory: is_beside.then_some(script_directory), names }
+    }
+
+    fn matches(&self, path: &Path) -> bool {
+        let fits = |(pattern, name): (&String, &std::ffi::OsStr)| {
+            let name = name.to_string_lossy();
+            if pattern.contains(ANY) { may_equal(pattern, &name) } else { *pattern == name }
+        };
+        self.names.iter().zip(path.iter().rev()).all(fits)
+            && self.directory.is_none_or(|directory| directory == parent(path))
+    }
+}
+
+/// Replaces the wildcards and variables in the name of a file or directory with a gap. Where a variable
+/// ends depends on the language, so only the extension is kept of what follows it.
+fn with_gaps(name: &str) -> String {
+    let Some(start) = name.find(['$', '{', '}', '%', '(', ')', '*', '?']) else {
+        return name.to_owned();
+    };
+    let is_variable_end = name[start..].starts_with(['}', ')']);
+    let known_start = if is_variable_end { "" } else { &name[..start] };
+    let extension = [".tf", ".tofu", ".json"].into_iter().find(|end| name.ends_with(end));
+    [known_start, ANY, extension.unwrap_or_default()].concat()
+}

@@ -1,0 +1,68 @@
+//! What the scripts and workflows of a repository do to its modules.
+//!
+//! They are searched as texts, and it is not known which module they are for. So what they show may only
+//! withhold a report or a fix.
+
+mod copies;
+mod script;
+
+pub(crate) use copies::CopiedNames;
+
+use crate::db::{Derived, Files, parent};
+use script::{Names, Script};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// What all scripts of a repository contain.
+#[derive(Default, PartialEq, Eq)]
+pub(crate) struct Scripts {
+    names: Names,
+    /// The paths in scripts that may be the sources of copies, each after the directory of its script.
+    copied: Vec<(PathBuf, String)>,
+}
+
+impl Derived for Scripts {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let mut all = Self::default();
+        for path in files.scripts(root) {
+            let Script { names, copied } = &*files.get(&path);
+            all.names.extend(names);
+
+            let directory = parent(&path);
+            all.copied.extend(copied.iter().map(|source| (directory.to_owned(), source.clone())));
+        }
+        all
+    }
+}
+
+impl Scripts {
+    /// Searches the repository that contains `directory`.
+    pub(crate) fn around(directory: &Path, files: Files<'_>) -> Arc<Self> {
+        files.get(&files.repository(directory))
+    }
+
+    /// Checks whether a script has `TF_VAR_name` or `-var name=…`.
+    pub(crate) fn passes(&self, variable: &str) -> bool {
+        self.names.passed.contains(variable)
+    }
+
+    /// Like [`Self::passes`], but also if a script computes the names of the variables that it passes.
+    pub(crate) fn may_pass(&self, variable: &str) -> bool {
+        self.passes(variable) || self.names.computes_arguments || self.names.computes_environment
+    }
+
+    /// Checks whether a script may need the declaration of a variable. Terraform ignores `TF_VAR_` for one
+    /// that is not declared, so a computed name there does not count.
+    pub(crate) fn may_need(&self, variable: &str) -> bool {
+        self.passes(variable)
+            || self.names.computes_arguments
+            || self.names.assigned.contains(variable)
+    }
+
+    /// Checks whether a script or a template contains an address such as `local.name`.
+    pub(crate) fn mentions(&self, address: &str) -> bool {
+        self.names.addresses.contains(address)
+    }
+}

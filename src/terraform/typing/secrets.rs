@@ -1,0 +1,86 @@
+//! The secrets in a module: the values of sensitive arguments and variables, and of the variables and local
+//! values that are passed to them unchanged.
+
+use super::checker::Checker;
+use crate::db::Files;
+use crate::span::Span;
+use crate::syntax::document::{Node, ValueRef};
+use crate::syntax::named_values::has_literal;
+use crate::syntax::parse::passed_names;
+use crate::terraform::model::{Declaration, FileOrigin, Module, Role, SymbolKind};
+use foldhash::HashSet;
+
+/// The secrets that inference has found so far.
+#[derive(Default)]
+pub(super) struct Secrets {
+    /// The ids of the variables and local values.
+    pub(super) declarations: HashSet<usize>,
+    /// The spans of the values that are written out, each after the index of its file.
+    pub(super) spans: Vec<(usize, Span)>,
+}
+
+/// Returns for each file of a module whether all values that are written in it are secret.
+pub(super) fn confidential_files(module: &Module, files: Files<'_>) -> Vec<bool> {
+    // Such a module is only reported if users ask for it. What it passes to others is still hidden.
+    let is_skipped = files.is_skipped(&module.directory);
+
+    let all = module.files.iter().map(|file| match file.origin {
+        // Terragrunt can put the text of any file into it.
+        FileOrigin::Generated(_) => true,
+        _ => (file.role == Role::Values || !is_skipped) && files.is_confidential(&file.path),
+    });
+    all.collect()
+}
+
+impl<'m> Checker<'m> {
+    /// Records that the value of an attribute is secret.
+    pub(super) fn add_secret(&mut self, attribute: Node<'m>) {
+        if let Some(focus) = &mut self.focus {
+            focus.has_secret = true;
+            return;
+        }
+
+        // Chains of local values can be too long for recursion.
+        let mut left = vec![attribute];
+        while let Some(attribute) = left.pop() {
+            if !matches!(attribute.value(), Some(ValueRef::Native(value)) if !has_literal(value)) {
+                self.secrets.spans.push((attribute.file, attribute.value_span()));
+            }
+            for source in self.passed_declarations(attribute) {
+                if self.secrets.declarations.insert(source.id) {
+                    left.extend(self.written_values(source));
+                }
+            }
+        }
+    }
+
+    /// Records that the values of a variable are secret.
+    pub(super) fn add_secret_variable(&mut self, variable: &Declaration) {
+        self.secrets.declarations.insert(variable.id);
+        for default in self.written_values(variable) {
+            self.add_secret(default);
+        }
+    }
+
+    /// Returns the variables and local values that the value of an attribute can be, or be a part of.
+    fn passed_declarations(&self, attribute: Node<'m>) -> Vec<&'m Declaration> {
+        let tree = attribute.value().and_then(|value| attribute.document().template_tree(value));
+        let Some(tree) = tree else { return Vec::new() };
+
+        let declaration = |(root, name)| match root {
+            "var" => self.module.named(SymbolKind::Variable, &[name]),
+            "local" => self.module.named(SymbolKind::Local, &[name]),
+            _ => None,
+        };
+        passed_names(tree.expression()).into_iter().filter_map(declaration).collect()
+    }
+
+    /// Returns the attributes of a local value, or the defaults of a variable, also in override files.
+    fn written_values(&self, declaration: &Declaration) -> Vec<Node<'m>> {
+        let nodes = self.sources.nodes(declaration);
+        match declaration.symbol.kind {
+            SymbolKind::Local => nodes.collect(),
+            _ => nodes.filter_map(|block| block.attribute("default")).collect(),
+        }
+    }
+}

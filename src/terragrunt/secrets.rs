@@ -1,0 +1,52 @@
+//! The inputs of a configuration that are for secret variables.
+
+use super::Readers;
+use crate::db::{Files, ParsedFile};
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::syntax::named_values::named_values;
+use crate::syntax::parse::{expression, passed_names};
+use crate::terraform::analyzer::SecretNames;
+use foldhash::HashSet;
+use std::path::{Path, PathBuf};
+
+/// Returns the values of these inputs, and of the local values that are passed to them unchanged.
+pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
+    let file = files.get::<ParsedFile>(path);
+    let text = &*file.text;
+
+    let units = Readers::around(path, files).units(path, files);
+    let modules: HashSet<PathBuf> = units.iter().flat_map(|unit| unit.modules.clone()).collect();
+    let names = SecretNames::new(modules.into_iter().collect(), path, files);
+
+    // Inputs are often collected in `locals`, under the same names. Other blocks have names of their own.
+    let parts: Vec<Span> = match file.valid_document() {
+        Some(document) => {
+            let items = document.top_level().iter();
+            let wanted = items.filter(|item| item.is("inputs") || item.is("locals"));
+            wanted.map(Node::extent).collect()
+        }
+        None => vec![Span::new(0, text.len())],
+    };
+
+    let mut spans = Vec::new();
+    let mut locals = HashSet::default();
+    for part in &parts {
+        let source = &text[part.range()];
+        for value in named_values(source, |name| name != "inputs" && names.contains(name)) {
+            spans.extend(value.has_literal.then(|| value.span.shifted(part.start)));
+
+            let Some(tree) = expression(&source[value.span.range()]) else { continue };
+            let passed = passed_names(&tree).into_iter().filter(|(root, _)| *root == "local");
+            locals.extend(passed.map(|(_, name)| name.to_owned()));
+        }
+    }
+
+    let blocks = file.document().into_iter().flat_map(|all| all.top_level().blocks("locals", 0));
+    for local in blocks.flat_map(|block| block.items().iter()) {
+        if locals.contains(&*local.name()) && local.literal().is_some() {
+            spans.push(local.value_span());
+        }
+    }
+    spans
+}

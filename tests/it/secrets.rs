@@ -283,6 +283,12 @@ fn hover_shows_no_secret() {
 }
 
 #[test]
+fn the_path_of_a_secret_file_is_shown() {
+    let dir = TestDir::new(&[("main.tf", &DATABASE.replace("PASSWORD", "file(\"pin.txt\")"))]);
+    assert!(dir.rf(&["lint"]).out.contains("file `pin.txt` does not exist"));
+}
+
+#[test]
 fn a_diff_of_the_format_shows_sensitive_inputs() {
     let dir = TestDir::new(&[("main.tf", SENSITIVE), ("a.tfvars", "pin   = 1234\n")]);
     assert!(dir.rf(&["fmt", "--diff"]).out.contains("+pin = 1234"));

@@ -4,11 +4,12 @@
 use super::checker::Checker;
 use crate::db::Files;
 use crate::span::Span;
-use crate::syntax::document::{Node, ValueRef};
+use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::named_values::has_literal;
-use crate::syntax::parse::passed_names;
+use crate::syntax::parse::{passed_names, unwrapped};
 use crate::terraform::model::{Declaration, FileOrigin, Module, Role, SymbolKind};
 use foldhash::HashSet;
+use hcl_edit::expr::Expression;
 
 /// The secrets that inference has found so far.
 #[derive(Default)]
@@ -32,6 +33,18 @@ pub(super) fn confidential_files(module: &Module, files: Files<'_>) -> Vec<bool>
     all.collect()
 }
 
+/// Checks whether a part of the value of an attribute may be in its text.
+fn is_written_out(attribute: Node<'_>) -> bool {
+    let Some(ValueRef::Native(tokens)) = attribute.value() else { return true };
+
+    // The path of a file is not a part of its content.
+    let is_file = |tree: ValueTree<'_>| match unwrapped(tree.expression()) {
+        Expression::FuncCall(call) => matches!(call.name.name.as_str(), "file" | "filebase64"),
+        _ => false,
+    };
+    has_literal(tokens) && !attribute.tree().is_some_and(is_file)
+}
+
 impl<'m> Checker<'m> {
     /// Records that the value of an attribute is secret.
     pub(super) fn add_secret(&mut self, attribute: Node<'m>) {
@@ -43,7 +56,7 @@ impl<'m> Checker<'m> {
         // Chains of local values can be too long for recursion.
         let mut left = vec![attribute];
         while let Some(attribute) = left.pop() {
-            if !matches!(attribute.value(), Some(ValueRef::Native(value)) if !has_literal(value)) {
+            if is_written_out(attribute) {
                 self.secrets.spans.push((attribute.file, attribute.value_span()));
             }
             for source in self.passed_declarations(attribute) {

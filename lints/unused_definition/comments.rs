@@ -29,12 +29,13 @@ pub(super) fn with_own_comments(
         return first..all.end;
     }
 
+    let is_about_name = name.to_lowercase().split(['_', '-']).all(|word| above.contains(word));
     let is_heading = match next_item(tokens, all.end) {
         Some(NextItem::Adjacent) => true,
+        // The first comment of a file often describes all of it.
+        _ if is_at_top => !is_about_name,
         // Blank lines between blocks do not end their group.
         Some(NextItem::AfterBlankLine(keyword)) => {
-            let is_about_name =
-                name.to_lowercase().split(['_', '-']).all(|word| above.contains(word));
             keyword.text(text) == tokens[first].text(text) && !is_about_name
         }
         None => false,

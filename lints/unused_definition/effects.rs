@@ -3,7 +3,6 @@
 //! Terraform evaluates every local value and reads every data source. People use that to check inputs, as
 //! in `valid ? null : file("ERROR")`, and to wait. So only what is known to be harmless has no effect.
 
-use hcl_edit::Decorated;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
@@ -11,6 +10,7 @@ use crate::terraform::fix_pass::FixContext;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::typing::FUNCTIONS;
 use crate::types::{Marks, Shape, Type, convert};
+use hcl_edit::Decorated;
 use hcl_edit::expr::{
     BinaryOp, BinaryOperator, Expression, ForExpr, FuncCall, ObjectKey, Traversal,
     TraversalOperator, UnaryOperator,

@@ -48,6 +48,11 @@ fn comments_stay_if_they_are_about_more() {
             "locals { kept = 1 }\n\n# variable \"old\" {\n# }\nvariable \"a\" {}\n",
             "variable \"a\" {}\n",
         ),
+        ("# Runs the shop.\nvariable \"zone\" {}\nlocals { kept = 1 }\n", "variable \"zone\" {}\n"),
+        (
+            "# Runs the shop.\nvariable \"zone\" {}\n\nlocals { kept = 1 }\n",
+            "variable \"zone\" {}\n",
+        ),
         (&format!("# Network\nvariable \"zone\" {{}}\n\n{kept}"), "variable \"zone\" {}\n"),
         (
             &format!("# The zone\nvariable \"zone\" {{}}\n\n{kept}"),
@@ -103,23 +108,23 @@ fn local_values_that_can_fail_stay() {
     for value in [
         r#"var.ok ? null : file("ERROR")"#,
         r#"var.ok ? true : tobool("wrong")"#,
-        r#"var.ok ? 0 : [][0]"#,
+        "var.ok ? 0 : [][0]",
         r#"1 + (var.ok ? 0 : "wrong")"#,
-        r#"1 / (var.ok ? 1 : 0)"#,
+        "1 / (var.ok ? 1 : 0)",
         r#"length(var.ok ? "" : null)"#,
         r#""a${var.ok ? "" : null}""#,
         r#"upper(regex("^a", var.text))"#,
-        r#"var.map[var.text]"#,
-        r#"var.map.key"#,
+        "var.map[var.text]",
+        "var.map.key",
         r#"lookup(var.map, "key")"#,
-        r#"index(var.list, var.text)"#,
-        r#"coalesce(var.text, var.object.key)"#,
-        r#"one(var.list)"#,
+        "index(var.list, var.text)",
+        "coalesce(var.text, var.object.key)",
+        "one(var.list)",
         r#"format("%d", var.text)"#,
         r#"try(var.map.key, file("ERROR"))"#,
-        r#"{ for name in var.list : name => 1 }"#,
-        r#"[for name in var.list : cidrhost(name, 1)]"#,
-        r#"provider::assert::positive(1)"#,
+        "{ for name in var.list : name => 1 }",
+        "[for name in var.list : cidrhost(name, 1)]",
+        "provider::assert::positive(1)",
     ] {
         let text = format!("locals {{\n  a = {value}\n}}\n");
         assert_no_fix(LINT, &[("main.tf", &text), ("inputs.tf", INPUTS)]);
@@ -131,13 +136,13 @@ fn local_values_that_cannot_fail_are_removed_whatever_their_names_are() {
     for value in [
         r#""tobool(\"a\") and file(\"b\")""#,
         r#"var.ok && var.text != "" ? "${var.text}-a" : null"#,
-        r#"merge(var.map, { a = lower(var.object.key) })"#,
+        "merge(var.map, { a = lower(var.object.key) })",
         r#"lookup(var.map, "key", "")"#,
         r#"try(var.map.key, "")"#,
         r#"can(regex("^a", var.text))"#,
         r#"format("%s-%s", var.text, terraform_data.r.id)"#,
-        r#"{ for key, value in var.map : key => upper(value) }"#,
-        r#"length(var.list) / 2"#,
+        "{ for key, value in var.map : key => upper(value) }",
+        "length(var.list) / 2",
     ] {
         let text = format!("locals {{\n  check = {value}\n}}\n");
         assert_eq!(fixed(LINT, &[("main.tf", &text), ("inputs.tf", INPUTS)]), "", "{value}");

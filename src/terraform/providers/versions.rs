@@ -176,7 +176,31 @@ impl<'m> Providers<'m> {
                 return vec![Constraint::default()];
             }
         }
-        if all.is_empty() { own } else { all }
+
+        let all = if all.is_empty() { own } else { all };
+        if all.iter().all(|constraint| constraint.clauses.is_empty())
+            && let Some(above) = self.unsupported_version_above(&address)
+        {
+            return vec![above];
+        }
+        all
+    }
+
+    /// Returns the constraint of the nearest directory above the module that has one, if no schema fits it.
+    /// That directory may call the module from code that a program generates. Since this is a guess, it
+    /// only turns checks off.
+    fn unsupported_version_above(&self, address: &str) -> Option<Constraint> {
+        if self.module.has_backend() {
+            return None;
+        }
+
+        let nearest = self.files.ancestors(&self.module.directory).skip(1).find_map(|above| {
+            let mut constraint = Constraint::default();
+            self.files.get::<Requirements>(above).constrain(address, &mut constraint);
+            (!constraint.clauses.is_empty()).then_some(constraint)
+        })?;
+        let schema = self.catalog.choose(address, || vec![nearest.clone()]);
+        matches!(schema, Err(NoSchema::Version(_))).then_some(nearest)
     }
 }
 

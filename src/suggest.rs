@@ -75,6 +75,44 @@ fn has_similar_characters(word: &str, other: &str) -> bool {
     counts.iter().map(|count| count.abs()).sum::<i16>() <= 4
 }
 
+/// Checks whether two names are only similar in the way that the names of two things of one kind are, such
+/// as `zone_a` and `zone_b`, `gke` and `eks`, or `east` and `west`. Neither is then a typo of the other.
+pub(crate) fn are_siblings(a: &str, b: &str) -> bool {
+    if similar_name(a, &[b]).is_none() {
+        return false;
+    }
+
+    let digits = |name: &str| name.replace(|c: char| !c.is_ascii_digit(), "");
+    if digits(a) != digits(b) {
+        return true;
+    }
+
+    let (a, b) = (words(a), words(b));
+    if a.len() == b.len() {
+        return a.iter().zip(&b).any(|(a, b)| are_different_words(a, b));
+    }
+
+    // A typo can drop a separator, but not a whole word.
+    let (shorter, longer) = if a.len() < b.len() { (a, b) } else { (b, a) };
+    longer.starts_with(&shorter) || longer.ends_with(&shorter)
+}
+
+fn are_different_words(a: &str, b: &str) -> bool {
+    /// Maximum length of a word in which each letter tells it from another word.
+    const SHORT_WORD: usize = 3;
+
+    let has_other_letter = a.len() == b.len() && !a.chars().all(|letter| b.contains(letter));
+    let has_other_start = a.chars().next() != b.chars().next();
+    (has_other_letter && a.len() <= SHORT_WORD)
+        || (has_other_start && strsim::damerau_levenshtein(a, b) > 1)
+}
+
+/// Splits a name into its words, in lower case.
+fn words(name: &str) -> Vec<String> {
+    let parts = name.split(|c: char| !c.is_alphanumeric());
+    parts.filter(|part| !part.is_empty()).map(str::to_lowercase).collect()
+}
+
 /// Returns the help for a misspelled name.
 pub fn did_you_mean(name: &str) -> String {
     format!("did you mean `{name}`?")
@@ -104,6 +142,27 @@ mod tests {
     fn names_with_line_breaks_are_not_suggested() {
         assert_eq!(similar_name("listener", &["list\ner"]), None);
         assert_eq!(similar_name("listener", &["list\ner", "listner"]), Some("listner"));
+    }
+
+    #[test]
+    fn siblings_are_told_from_typos() {
+        for (written, name, expected) in [
+            ("regoin", "region", false),
+            ("vcp_id", "vpc_id", false),
+            ("subnet_id", "subnet_ids", false),
+            ("subnetid", "subnet_id", false),
+            ("egion", "region", false),
+            ("name", "arn", false),
+            ("Web", "web", false),
+            ("gke_config", "eks_config", true),
+            ("zone_a", "zone_b", true),
+            ("zone_a", "zone", true),
+            ("subnet1", "subnet2", true),
+            ("us_east", "us_west", true),
+            ("ingress", "egress", true),
+        ] {
+            assert_eq!(are_siblings(written, name), expected, "{written}");
+        }
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use super::RunOptions;
 use super::format::unformatted;
-use super::not_hcl::{Candidate, Cause};
+use super::not_hcl::{Candidate, Cause, may_be_for_0_11};
 use super::secrets::Secrets;
 use crate::analysis::custom::{BlockSchema, CustomCheck, Recorded};
 use crate::analysis::{Analyzer, FileReport, Summary, UnitReport};
@@ -142,6 +142,8 @@ pub(crate) struct CheckedFile {
     pub(crate) sensitive: Vec<Span>,
     /// Why it should be skipped, and its diagnostics dropped.
     pub(crate) skip_cause: Option<Cause>,
+    /// Whether it has fixes, and may be run with a version of Terraform that would reject their result.
+    pub(crate) may_be_for_old_terraform: bool,
 }
 
 impl CheckedFile {
@@ -172,7 +174,21 @@ impl Derived for CheckedFile {
         let is_shared =
             unit.is_some() && !linted.directives.is_empty() && files.aliases(path).len() > 1;
         let skip_cause = skip_cause(path, &linted.report, &from_unit, files);
-        Self { linted, unit, from_unit, refuted, is_shared, may_be_reported, sensitive, skip_cause }
+
+        let has_fix =
+            linted.report.diagnostics.iter().chain(&from_unit).any(|found| found.fix.is_some());
+        let may_be_for_old_terraform = has_fix && may_be_for_0_11(path, &linted.report, files);
+        Self {
+            linted,
+            unit,
+            from_unit,
+            refuted,
+            is_shared,
+            may_be_reported,
+            sensitive,
+            skip_cause,
+            may_be_for_old_terraform,
+        }
     }
 }
 

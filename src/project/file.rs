@@ -5,6 +5,7 @@ use super::discover::FileEntry;
 use super::skipped::Skip;
 use crate::config::Style;
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::edit::Safety;
 use crate::lint::{Filter, Level, add_from_unit, is_error};
 use crate::messages::{
     invalid_index, invalid_repetition, skipped_file, unknown_attribute, wrong_type,
@@ -12,6 +13,7 @@ use crate::messages::{
 use crate::path::SharedPath;
 use crate::schema::find::{Schemas, Subject};
 use crate::span::Span;
+use crate::suggest::are_siblings;
 use std::panic::AssertUnwindSafe;
 use std::path::Path;
 use std::sync::Arc;
@@ -125,11 +127,9 @@ impl File {
         let mut diagnostics: Vec<_> =
             found.into_iter().map(|found| (settings.levels.of(&found), found)).collect();
         diagnostics.retain(|(level, _)| self.purpose != Purpose::Affected || *level == Level::Deny);
+
         for (_, diagnostic) in &mut diagnostics {
-            if self.purpose != Purpose::Requested || self.rejected_fixes.contains(&diagnostic.lint)
-            {
-                diagnostic.fix_in_words();
-            }
+            self.limit_fix(diagnostic, checked);
         }
         Some(FileDiagnostics {
             path: &self.entry.path,
@@ -137,6 +137,25 @@ impl File {
             diagnostics,
             sensitive: &checked.sensitive,
         })
+    }
+
+    /// Removes the fix of a diagnostic, or makes it unsafe, if it may harm this file.
+    fn limit_fix(&self, diagnostic: &mut Diagnostic, checked: &CheckedFile) {
+        let Some(fix) = &mut diagnostic.fix else { return };
+        if checked.may_be_for_old_terraform {
+            fix.safety = Safety::Unsafe;
+        }
+
+        // The name of something else would turn a visible error into valid code that is wrong.
+        let text = &checked.linted.report.text;
+        let is_other_name =
+            fix.as_rename().is_some_and(|edit| are_siblings(&text[edit.span.range()], &edit.text));
+        if is_other_name
+            || self.purpose != Purpose::Requested
+            || self.rejected_fixes.contains(&diagnostic.lint)
+        {
+            diagnostic.fix_in_words();
+        }
     }
 
     fn skip_diagnostic(&self, Skip { cause, level }: Skip) -> Option<FileDiagnostics<'_>> {

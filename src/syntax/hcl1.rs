@@ -13,10 +13,18 @@ const MAX_DEPTH: usize = 64;
 
 /// Checks whether `text` is valid HCL 1, and that explains the `errors` that it has as HCL 2.
 pub(crate) fn explains(text: &str, errors: &[Span]) -> bool {
+    !errors.is_empty() && parses(text, errors)
+}
+
+pub(crate) fn is_valid(text: &str) -> bool {
+    parses(text, &[])
+}
+
+fn parses(text: &str, errors: &[Span]) -> bool {
     let mut tokens = lex(text);
     tokens.retain(|token| !is_trivia(token.kind));
     let mut parser = Parser { text, errors, rest: &tokens, depth: 0 };
-    !errors.is_empty() && parser.items().is_some() && parser.rest.is_empty()
+    parser.items().is_some() && parser.rest.is_empty()
 }
 
 /// A parser that builds nothing. Its methods return `None` if the text is invalid.

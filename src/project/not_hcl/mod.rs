@@ -3,9 +3,12 @@
 //! A template is only skipped if it has an error that its tags explain. Other errors are typos.
 
 mod generators;
+mod old_terraform;
 mod rendered;
 
-use crate::db::{Derived, Files, ParsedFile, parent};
+pub(crate) use old_terraform::may_be_for_0_11;
+
+use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Semantics, is_template};
 use crate::messages::{invalid_label, invalid_source, invalid_version, syntax_error};
@@ -14,12 +17,11 @@ use crate::span::Span;
 use crate::syntax::other_format::OtherFormat;
 use crate::syntax::tags::{self, Syntax};
 use crate::syntax::{conflict, hcl1, json};
-use crate::terraform::model::{FileDefinitions, VersionText, module_paths, pinned_version};
 use crate::terragrunt::Readers;
 use crate::text::file_contains;
-use crate::version::Constraint;
+use old_terraform::IsForOldTerraform;
 use std::fmt;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 /// The starts of files whose content is kept elsewhere or encrypted.
 const HEADERS: [(&str, Cause); 5] = [
@@ -205,35 +207,4 @@ impl Candidate<'_> {
             || self.text.lines().any(|line| line.trim_end() == "locals {")
             || Readers::around(self.path, files).is_used(self.path)
     }
-}
-
-#[derive(PartialEq, Eq)]
-struct IsForOldTerraform(bool);
-
-impl Derived for IsForOldTerraform {
-    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
-
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self(is_for_terraform_0_11(directory, files))
-    }
-}
-
-/// Checks whether a module is run with a version before 0.12, or excludes all others.
-fn is_for_terraform_0_11(directory: &Path, files: Files<'_>) -> bool {
-    let only_allows_old = |path: &PathBuf| {
-        let excludes_new = |versions: Constraint| {
-            let mut newer = versions.clone();
-            newer.clauses.extend(Constraint::parse(">= 0.12").unwrap_or_default().clauses);
-            newer.is_contradictory() && !versions.is_contradictory()
-        };
-        files.may_contain(path, "required_version")
-            && files
-                .get::<FileDefinitions>(path)
-                .required_versions
-                .iter()
-                .filter_map(VersionText::constraint)
-                .any(excludes_new)
-    };
-    pinned_version(directory, files).is_some_and(|pinned| (pinned.major, pinned.minor) < (0, 12))
-        || module_paths(directory, files).iter().any(only_allows_old)
 }

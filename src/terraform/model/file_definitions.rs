@@ -35,6 +35,8 @@ pub(crate) struct FileDefinitions {
     pub(crate) backend: Option<Span>,
     /// The labels of the `check` blocks.
     pub(crate) checks: Vec<Place>,
+    /// Whether a variable has a type such as `"string"`.
+    pub(crate) has_quoted_type: bool,
     /// The text, if definitions may be missing because it cannot be read or has syntax errors.
     pub(crate) broken_text: Option<Arc<str>>,
 }
@@ -117,6 +119,8 @@ impl FileDefinitions {
     fn add_block(&mut self, block_type: &str, block: Node<'_>) {
         match block_type {
             "variable" => {
+                let is_quoted = |of: Node<'_>| !of.is_json() && of.literal().is_some();
+                self.has_quoted_type |= block.attribute("type").is_some_and(is_quoted);
                 self.define(SymbolKind::Variable, block, Details::Variable(variable(block)));
             }
             "output" => {

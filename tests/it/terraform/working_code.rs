@@ -161,3 +161,38 @@ fn a_similar_name_of_another_type_is_not_written() {
                 output \"a\" {\n  value = var.on ? upper(var.zone) : \"\"\n}\n";
     assert_eq!(fixed(&[("a.tf", main)]), main);
 }
+
+#[test]
+fn the_name_of_something_else_is_only_suggested() {
+    let main = |name: &str| {
+        format!(
+            "locals {{\n  zone_a = 1\n}}\noutput \"a\" {{\n  value = [local.zone_a, local.{name}]\n}}\n"
+        )
+    };
+    assert_eq!(fixed(&[("a.tf", &main("zoen_a"))]), main("zone_a"));
+    assert_eq!(fixed(&[("a.tf", &main("zone_b"))]), main("zone_b"));
+
+    let run = TestDir::new(&[("a.tf", &main("zone_b"))]).rf(&["lint"]);
+    assert!(run.out.contains("did you mean `zone_a`?"), "{run:?}");
+}
+
+#[test]
+fn no_fix_is_safe_in_a_module_that_looks_like_one_for_0_11() {
+    let main = "output \"a\" {\n  value = \"${var.a}\"\n}\n";
+    for (type_name, is_fixed) in [("\"string\"", false), ("string", true)] {
+        let variable = format!("variable \"a\" {{\n  type = {type_name}\n}}\n");
+        let dir = TestDir::new(&[("a.tf", main), ("b.tf", &variable)]);
+        dir.rf(&["lint", "--fix"]);
+        assert_eq!(dir.read("a.tf") != main, is_fixed, "{type_name}");
+    }
+}
+
+#[test]
+fn a_module_without_a_caller_may_have_the_provider_of_the_directory_above() {
+    let main = "resource \"aws_s3_bucket\" \"a\" {\n  versioning {\n    enabled = true\n  }\n}\n";
+    for (version, is_migrated) in [("~> 3.60", false), ("~> 5.0", true)] {
+        let after =
+            fixed(&[("modules/a/main.tf", main), ("versions.tf", &requires("aws", version))]);
+        assert_eq!(after != main, is_migrated, "{version}");
+    }
+}

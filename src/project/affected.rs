@@ -1,4 +1,4 @@
-//! The files that a change of others can break.
+//! Finds the files that a change can break, by following the dependencies between units backwards.
 
 use super::analyzers;
 use super::checked::CheckedFile;
@@ -16,42 +16,12 @@ use std::ptr;
 /// that depend on these, and of those that get values from them.
 pub(crate) fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
     let graph = Graph::new(changed, files);
-    let mut left: Vec<PathBuf> = changed.iter().flat_map(|path| files.aliases(path)).collect();
-    left.extend(changed.iter().filter_map(|path| analyzers::of(path, files)?.unit_of(path, files)));
+
+    let mut units = graph.transitive_dependents(graph.directly_affected(changed, files));
     for path in changed {
-        if path.ends_with(FILE_NAME) {
-            let configured = graph.units.iter().filter(|unit| unit.path.starts_with(parent(path)));
-            left.extend(configured.map(|unit| unit.path.clone()));
-        } else if may_be_read_as_data(path, files) {
-            left.extend(graph.readers(path, files));
-        }
+        units.extend(graph.recipients(path, files));
     }
-    let has_changed_config = |unit: &&Unit| {
-        let config = unit.members.first().map(|member| files.config(member));
-        config.is_some_and(|config| config.inputs.iter().any(|input| changed.contains(&&**input)))
-    };
-    left.extend(graph.units.iter().filter(has_changed_config).map(|unit| unit.path.clone()));
-    let mut reached = HashSet::default();
-    let mut affected = BTreeSet::new();
-    while let Some(path) = left.pop() {
-        for &at in graph.dependents.get(&path).into_iter().flatten() {
-            if reached.insert(at) {
-                left.push(graph.units[at].path.clone());
-                affected.extend(graph.units[at].members.iter().cloned());
-            }
-        }
-    }
-    for path in changed {
-        let Some(analyzer) = analyzers::of(path, files) else { continue };
-        let recipients =
-            analyzer.unit_of(path, files).map(|unit| analyzer.recipients(&unit, files));
-        let units = graph
-            .units
-            .iter()
-            .filter(|unit| recipients.iter().flatten().any(|path| *path == unit.path));
-        affected.extend(units.flat_map(|unit| unit.members.iter().cloned()));
-    }
-    affected
+    units.into_iter().flat_map(|unit| unit.members.iter().cloned()).collect()
 }
 
 /// Checks whether the dependencies between units can miss the readers of a file: it is removed, or
@@ -60,6 +30,7 @@ fn may_be_read_as_data(path: &Path, files: Files<'_>) -> bool {
     FileType::of(path).semantics() == Semantics::Unknown || files.file(parent(path), path).is_none()
 }
 
+/// A node of the [`Graph`].
 struct Unit {
     path: PathBuf,
     members: Vec<PathBuf>,
@@ -71,7 +42,7 @@ struct Unit {
 #[derive(Default)]
 struct Graph {
     units: Vec<Unit>,
-    /// The indexes of the units that consist of a path or depend on it.
+    /// For the path of a file or unit: the indexes of the units that are it, contain it or depend on it.
     dependents: HashMap<PathBuf, Vec<usize>>,
 }
 
@@ -81,6 +52,7 @@ impl Graph {
             changed.iter().map(|path| files.repository(parent(path))).collect();
         let trees: Vec<_> = roots.iter().map(|root| files.tree(root)).collect();
         let all = trees.iter().flat_map(|tree| tree.files()).map(|entry| &*entry.path);
+
         let mut graph = Self::default();
         let mut seen = HashSet::default();
         for path in all.chain(changed.iter().copied()) {
@@ -102,6 +74,63 @@ impl Graph {
         self.units.push(Unit { path, members, dependencies });
     }
 
+    /// Returns the paths of the `changed` files and of their units, and those of the units that read one
+    /// of them as data or as configuration.
+    fn directly_affected(&self, changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> {
+        let mut paths: Vec<PathBuf> = changed.iter().flat_map(|path| files.aliases(path)).collect();
+        paths.extend(
+            changed.iter().filter_map(|path| analyzers::of(path, files)?.unit_of(path, files)),
+        );
+
+        for path in changed {
+            if path.ends_with(FILE_NAME) {
+                let configured =
+                    self.units.iter().filter(|unit| unit.path.starts_with(parent(path)));
+                paths.extend(configured.map(|unit| unit.path.clone()));
+            } else if may_be_read_as_data(path, files) {
+                paths.extend(self.readers(path, files));
+            }
+        }
+
+        // A configuration can extend a changed file, or take lints from it.
+        for unit in &self.units {
+            if let Some(member) = unit.members.first()
+                && files
+                    .config(member)
+                    .inputs
+                    .iter()
+                    .any(|input| changed.contains(&input.as_path()))
+            {
+                paths.push(unit.path.clone());
+            }
+        }
+        paths
+    }
+
+    /// Returns the units that have one of the `pending` paths, or depend on it directly or indirectly.
+    fn transitive_dependents(&self, mut pending: Vec<PathBuf>) -> Vec<&Unit> {
+        let mut seen = HashSet::default();
+        let mut units = Vec::new();
+        while let Some(path) = pending.pop() {
+            for &at in self.dependents.get(&path).into_iter().flatten() {
+                if seen.insert(at) {
+                    pending.push(self.units[at].path.clone());
+                    units.push(&self.units[at]);
+                }
+            }
+        }
+        units
+    }
+
+    /// Returns the units that get values from the unit of the file at `path`.
+    fn recipients(&self, path: &Path, files: Files<'_>) -> Vec<&Unit> {
+        let Some(analyzer) = analyzers::of(path, files) else { return Vec::new() };
+        let Some(sender) = analyzer.unit_of(path, files) else { return Vec::new() };
+
+        let recipients = analyzer.recipients(&sender, files);
+        self.units.iter().filter(|unit| recipients.contains(&unit.path)).collect()
+    }
+
     /// Returns the units whose check reads the file at `path`, or looks for it.
     ///
     /// Only a check shows what it reads. To save time, just the [`Self::candidates`] are checked.
@@ -110,31 +139,34 @@ impl Graph {
         let removed_directories = path.ancestors().skip(1).take_while(is_removed);
         let changed: Vec<&Path> = [path].into_iter().chain(removed_directories).collect();
         let candidates = self.candidates(&changed, files);
+
         for member in candidates.iter().flat_map(|unit| &unit.members) {
             files.get::<CheckedFile>(member);
         }
+
         let readers = files.readers::<CheckedFile>(&changed);
         let has_read = |unit: &&Unit| unit.members.iter().any(|member| readers.contains(member));
         candidates.into_iter().filter(has_read).map(|unit| unit.path.clone()).collect()
     }
 
-    /// Returns the units in the directories above the paths, those that contain one of their names,
-    /// and all that they depend on.
+    /// Returns the units that may read one of `paths`: those in the directories above the first, those
+    /// whose text contains the name of one, and all their dependencies.
     fn candidates(&self, paths: &[&Path], files: Files<'_>) -> Vec<&Unit> {
         let names: Vec<&str> = paths.iter().filter_map(|path| path.file_name()?.to_str()).collect();
         let may_read = |member: &PathBuf| {
             paths[0].starts_with(parent(member))
                 || names.iter().any(|name| files.may_contain(member, name))
         };
+
         let by_path: HashMap<&Path, &Unit> =
             self.units.iter().map(|unit| (&*unit.path, unit)).collect();
-        let mut left: Vec<&Unit> =
+        let mut pending: Vec<&Unit> =
             self.units.iter().filter(|unit| unit.members.iter().any(may_read)).collect();
         let mut seen = HashSet::default();
         let mut candidates = Vec::new();
-        while let Some(unit) = left.pop() {
+        while let Some(unit) = pending.pop() {
             if seen.insert(ptr::from_ref(unit)) {
-                left.extend(unit.dependencies.iter().filter_map(|path| by_path.get(&**path)));
+                pending.extend(unit.dependencies.iter().filter_map(|path| by_path.get(&**path)));
                 candidates.push(unit);
             }
         }

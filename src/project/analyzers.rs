@@ -1,4 +1,4 @@
-//! The list of the analyzers, and the engine as they see it.
+//! The list of analyzers, which selects one for each file, and the [`Engine`] that they call back.
 
 use super::checked::SingleCheck;
 use crate::analysis::{Analyzer, Engine, FileReport, Passes, Summary};
@@ -29,8 +29,9 @@ pub(super) fn install(workspace: &mut Workspace) {
     workspace.set_option::<&dyn Engine>(&Services);
     workspace.set_option::<&dyn Orchestrator>(&Terragrunt);
     workspace.set_option(Tools { standalone: TOOLS, of_other_file: terragrunt::tool_of });
-    if let Some(directory) =
-        std::env::var_os("TF_DATA_DIR").filter(|directory| !directory.is_empty())
+
+    if let Some(directory) = std::env::var_os("TF_DATA_DIR")
+        && !directory.is_empty()
     {
         workspace.set_option(DataDirectory(directory.into()));
     }
@@ -38,13 +39,19 @@ pub(super) fn install(workspace: &mut Workspace) {
 
 /// Returns the names and texts of the built-in schema documents.
 pub(crate) fn schema_documents() -> Vec<(&'static str, &'static str)> {
-    let terraform = [("terraform", "main.tf"), ("terraform-test", "main.tftest.hcl")].into_iter();
-    let terraform =
-        terraform.filter_map(|(name, file)| Some((name, grammar::of_file(file.as_ref())?.text)));
-    let tools = TOOLS.iter().copied().chain([&TERRAGRUNT, &STACK]);
-    terraform.chain(tools.map(|tool| (tool.language, tool.schema.text))).collect()
+    let mut documents = Vec::new();
+    for (name, file) in [("terraform", "main.tf"), ("terraform-test", "main.tftest.hcl")] {
+        if let Some(grammar) = grammar::of_file(file.as_ref()) {
+            documents.push((name, grammar.text));
+        }
+    }
+    for tool in TOOLS.iter().copied().chain([&TERRAGRUNT, &STACK]) {
+        documents.push((tool.language, tool.schema.text));
+    }
+    documents
 }
 
+/// The implementation of [`Engine`].
 struct Services;
 
 impl Engine for Services {
@@ -59,6 +66,8 @@ impl Engine for Services {
         if reported == first.reported {
             return Arc::clone(&first.passes);
         }
+
+        // The files report different lints, so all of these run, with the options of the first file.
         let passes = reported.passes(first.passes.options.clone());
         let Passes { custom, custom_names, .. } = &*first.passes;
         Arc::new(Passes { custom: custom.clone(), custom_names: custom_names.clone(), ..passes })
@@ -78,6 +87,7 @@ pub(crate) fn of(path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer>
     of_type(path, files.file_type(path), files)
 }
 
+/// Like [`of`], for a file whose type is already known.
 pub(super) fn of_type(
     path: &Path,
     file_type: FileType,
@@ -86,7 +96,7 @@ pub(super) fn of_type(
     ALL.iter().copied().find(|analyzer| analyzer.handles(path, file_type, files))
 }
 
-/// Returns the name of the language of a file. Terragrunt also has the files that its units read.
+/// Returns the name of the language of a file. Files that Terragrunt units read count as Terragrunt.
 pub(super) fn language_of(path: &Path, files: Files<'_>) -> &'static str {
     let file_type = files.file_type(path);
     if Terragrunt.handles(path, file_type, files) {
@@ -96,8 +106,8 @@ pub(super) fn language_of(path: &Path, files: Files<'_>) -> &'static str {
     }
 }
 
-/// Returns the file that readers of the unit in `directory` start with. The language of the file at `from` is
-/// preferred.
+/// Returns the main file of the unit in `directory`, such as `main.tf`. The language of the file at `from`
+/// is preferred.
 pub(crate) fn main_file(from: &Path, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
     of(from, files)
         .iter()

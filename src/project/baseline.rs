@@ -22,31 +22,45 @@ pub(super) struct Baselines {
     errors: Vec<String>,
 }
 
+/// The part of a baseline that is about one file.
+struct FileBaseline<'a> {
+    /// The directory of the baseline.
+    root: &'a Path,
+    /// The path of the file relative to `root`, with `/` as the separator.
+    name: String,
+    entries: &'a [Key],
+}
+
 impl Baselines {
-    /// Returns the root of the baseline of a file, its name in there, and its entries.
-    fn of(&self, file: &File) -> Option<(&Path, String, &[Key])> {
-        self.by_root.iter().rev().find_map(|(root, baseline)| {
-            let below = file.key.strip_prefix(root).ok()?;
+    /// Returns the entries of a file in the nearest baseline above it.
+    fn of(&self, file: &File) -> Option<FileBaseline<'_>> {
+        // A directory is sorted before those in it.
+        for (root, baseline) in self.by_root.iter().rev() {
+            let Ok(below) = file.key.strip_prefix(root) else { continue };
             let name = below.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
-            let known = baseline.0.get(&name).map_or(&[][..], Vec::as_slice);
-            Some((root.as_path(), name, known))
-        })
+            let entries = baseline.0.get(&name).map(Vec::as_slice).unwrap_or_default();
+            return Some(FileBaseline { root, name, entries });
+        }
+        None
     }
 
-    /// Removes the known diagnostics of a file.
+    /// Removes the diagnostics of a file that have an entry.
     pub(super) fn hide(&self, file: &File, found: &mut FileDiagnostics<'_>) {
-        if let Some((_, _, known @ [_, ..])) = self.of(file) {
-            let mut is_known =
-                recognize(known, &keys(file, found, found.sensitive), file, found).0.into_iter();
-            found.diagnostics.retain(|_| is_known.next() != Some(true));
+        let Some(FileBaseline { entries, .. }) = self.of(file) else { return };
+        if entries.is_empty() {
+            return;
         }
+
+        let found_keys = keys(file, found, found.sensitive);
+        let (is_known, _) = match_entries(entries, &found_keys, file, found);
+        let mut is_known = is_known.into_iter();
+        found.diagnostics.retain(|_| is_known.next() != Some(true));
     }
 }
 
-/// Like [`pair`], for the diagnostics of a file with their keys.
-///
-/// A key ends before the first secret. An entry from before a value was secret still has the whole source.
-fn recognize<'k>(
+/// Pairs the `known` entries of a file with the keys of its diagnostics. Like [`pair`], returns for each
+/// diagnostic whether it has an entry, and the entries that remain.
+fn match_entries<'k>(
     known: &'k [Key],
     found_keys: &[Option<Key>],
     file: &File,
@@ -57,10 +71,15 @@ fn recognize<'k>(
         return (is_known, remaining);
     }
 
+    // A key ends before the first secret, but an entry from before a value was secret still has the
+    // whole source. So the unpaired diagnostics are tried again with their whole keys.
     let mut whole_keys = keys(file, found, &[]);
     for (key, is_known) in whole_keys.iter_mut().zip(&is_known) {
-        key.take_if(|_| *is_known);
+        if *is_known {
+            *key = None;
+        }
     }
+
     let (was_known, remaining) = pair(remaining, &whole_keys);
     for (is_known, was_known) in is_known.iter_mut().zip(was_known) {
         *is_known |= was_known;
@@ -68,18 +87,30 @@ fn recognize<'k>(
     (is_known, remaining)
 }
 
+/// Returns the key of each diagnostic, without the `secrets`. A syntax error has none.
 fn keys(file: &File, found: &FileDiagnostics<'_>, secrets: &[Span]) -> Vec<Option<Key>> {
     let keys = |document: Option<Document<'_>>| {
         Key::all(&found.diagnostics, found.text, document, secrets)
     };
+
     // Stored entries have no item if the units of their language do not read the syntax.
-    match file.checked().map(|checked| &checked.linted).filter(|linted| linted.needs_syntax()) {
-        Some(linted) => {
-            let FileReport { text, file_type, .. } = &*linted.report;
-            ParsedFile::read_once(Arc::clone(text), *file_type, |parsed| keys(parsed.document()))
-        }
-        None => keys(None),
+    if let Some(checked) = file.checked()
+        && checked.linted.needs_syntax()
+    {
+        let FileReport { text, file_type, .. } = &*checked.linted.report;
+        return ParsedFile::read_once(Arc::clone(text), *file_type, |parsed| {
+            keys(parsed.document())
+        });
     }
+    keys(None)
+}
+
+/// The result of comparing the last check of one file with its entries.
+struct FileComparison<'a> {
+    /// The keys of its diagnostics; `None` for a syntax error.
+    found: Vec<Option<Key>>,
+    /// The entries without a diagnostic.
+    unmatched: Vec<&'a Key>,
 }
 
 /// The result of comparing the last check with the baselines.
@@ -89,6 +120,7 @@ pub(crate) struct Comparison {
     pub(crate) hidden: usize,
     /// The number of entries whose diagnostic no longer exists.
     pub(crate) fixed: usize,
+    /// The baselines that record the last check, by their roots.
     updated: BTreeMap<PathBuf, Baseline>,
 }
 
@@ -100,6 +132,7 @@ impl Project {
         for root in self.repositories() {
             let path = root.join(FILE_NAME);
             files.watch(&path);
+
             let read = match path.symlink_metadata() {
                 Ok(metadata) if metadata.is_file() => Source::read(files.shown(&path))
                     .map_err(|error| error.to_string())
@@ -108,8 +141,11 @@ impl Project {
                 Err(_) if create => Ok(Baseline::default()),
                 Err(_) => continue,
             };
+
             match read {
-                Ok(baseline) => drop(baselines.by_root.insert(root, baseline)),
+                Ok(baseline) => {
+                    baselines.by_root.insert(root, baseline);
+                }
                 Err(reason) => {
                     let path = files.shown(&path).display();
                     baselines.errors.push(format!("invalid baseline `{path}`: {reason}"));
@@ -127,69 +163,99 @@ impl Project {
     /// Returns the roots of the repositories of the given paths.
     fn repositories(&self) -> BTreeSet<PathBuf> {
         let named = self.files.iter().filter(|file| file.entry.named).map(|file| parent(&file.key));
-        let given = named.chain(self.walked.iter().map(|(_, directory)| directory.as_path()));
-        let root = |directory: &Path| {
-            if self.is_on_disk() {
-                return self.workspace.files().repository(directory);
-            }
-            let root = directory.ancestors().find(|above| above.join(".git").exists());
-            root.map_or_else(|| self.workspace.finder.absolute(Path::new(".")), Path::to_owned)
-        };
-        given.map(root).collect()
+        let searched = self.searched.iter().map(|directory| directory.real.as_path());
+        named.chain(searched).map(|directory| self.repository_of(directory)).collect()
+    }
+
+    fn repository_of(&self, directory: &Path) -> PathBuf {
+        if self.is_on_disk() {
+            return self.workspace.files().repository(directory);
+        }
+
+        // The workspace only has the given texts, but the baseline is on the disk.
+        match directory.ancestors().find(|above| above.join(".git").exists()) {
+            Some(root) => root.to_owned(),
+            None => self.workspace.finder.absolute(Path::new(".")),
+        }
     }
 
     /// Compares the last check with the baselines. An entry is only fixed if the check could have
     /// found its diagnostic.
     pub(crate) fn compare_baselines(&self) -> Comparison {
-        let mut result = Comparison::default();
         if self.baselines.by_root.is_empty() {
-            return result;
+            return Comparison::default();
         }
-        for (root, baseline) in &self.baselines.by_root {
-            let updated = result.updated.entry(root.clone()).or_default();
-            for (name, known) in &baseline.0 {
-                let path = root.join(name);
-                let is_searched = self.walked.iter().any(|(_, walked)| path.starts_with(walked));
-                if is_searched && matches!(path.try_exists(), Ok(false)) {
-                    result.fixed += known.len();
-                } else {
-                    updated.0.insert(name.clone(), known.clone());
-                }
+
+        let mut result = self.drop_removed_files();
+        let comparisons = self.map(&self.files, |file| self.compare_file(file));
+
+        // A syntax error stops some checks in the whole unit.
+        let mut broken_units = BTreeSet::new();
+        for (file, comparison) in self.files.iter().zip(&comparisons) {
+            if comparison.found.contains(&None) {
+                broken_units.insert(file.unit().unwrap_or(&file.key));
             }
         }
-        let found = self.map(&self.files, |file| {
-            let known = self.baselines.of(file).map_or(&[][..], |(_, _, known)| known);
-            let Some(found) = self.redacted_diagnostics(file) else {
-                return (Vec::new(), Vec::from_iter(known));
-            };
-            let found_keys = keys(file, &found, found.sensitive);
-            let (_, remaining) = recognize(known, &found_keys, file, &found);
-            (found_keys, remaining)
-        });
-        // A syntax error stops some checks in the whole unit.
-        let broken = self.files.iter().zip(&found).filter(|(_, (found, _))| found.contains(&None));
-        let broken: BTreeSet<_> =
-            broken.map(|(file, _)| file.unit().unwrap_or(&file.key)).collect();
-        for (file, (found, remaining)) in self.files.iter().zip(found) {
-            let Some((root, name, known)) = self.baselines.of(file) else { continue };
+
+        for (file, FileComparison { found, unmatched }) in self.files.iter().zip(comparisons) {
+            let Some(baseline) = self.baselines.of(file) else { continue };
             let is_skipped = matches!(file.state, State::Skipped(_));
             if file.checked().is_none() && !is_skipped {
                 continue;
             }
-            let is_complete = self.is_on_disk()
+            result.hidden += baseline.entries.len() - unmatched.len();
+
+            let is_fully_checked = self.is_on_disk()
                 && file.purpose != Purpose::Affected
                 && !is_skipped
                 && self.workspace.files().text(&file.key).is_some()
-                && !broken.contains(file.unit().unwrap_or(&file.key));
-            result.hidden += known.len() - remaining.len();
+                && !broken_units.contains(file.unit().unwrap_or(&file.key));
             let settings = Settings::of(&file.key, &file.entry.config, self.workspace.files());
-            let (fixed, kept): (Vec<_>, Vec<_>) =
-                remaining.into_iter().partition(|key| is_complete && settings.reports(&key.lint));
-            result.fixed += fixed.len();
-            let entries = found.into_iter().flatten().chain(kept.into_iter().cloned()).collect();
-            result.updated.entry(root.to_owned()).or_default().0.insert(name, entries);
+
+            let mut entries: Vec<Key> = found.into_iter().flatten().collect();
+            for key in unmatched {
+                if is_fully_checked && settings.reports(&key.lint) {
+                    result.fixed += 1;
+                } else {
+                    entries.push(key.clone());
+                }
+            }
+
+            let updated = result.updated.entry(baseline.root.to_owned()).or_default();
+            updated.0.insert(baseline.name, entries);
         }
         result
+    }
+
+    /// Starts a comparison with copies of the baselines. The entries of files that were removed from a
+    /// searched directory are left out, and count as fixed.
+    fn drop_removed_files(&self) -> Comparison {
+        let mut result = Comparison::default();
+        for (root, baseline) in &self.baselines.by_root {
+            let updated = result.updated.entry(root.clone()).or_default();
+            for (name, entries) in &baseline.0 {
+                let path = root.join(name);
+                let is_searched =
+                    self.searched.iter().any(|directory| path.starts_with(&directory.real));
+                if is_searched && matches!(path.try_exists(), Ok(false)) {
+                    result.fixed += entries.len();
+                } else {
+                    updated.0.insert(name.clone(), entries.clone());
+                }
+            }
+        }
+        result
+    }
+
+    fn compare_file(&self, file: &File) -> FileComparison<'_> {
+        let entries = self.baselines.of(file).map(|baseline| baseline.entries).unwrap_or_default();
+        let Some(diagnostics) = self.redacted_diagnostics(file) else {
+            return FileComparison { found: Vec::new(), unmatched: Vec::from_iter(entries) };
+        };
+
+        let found = keys(file, &diagnostics, diagnostics.sensitive);
+        let (_, unmatched) = match_entries(entries, &found, file, &diagnostics);
+        FileComparison { found, unmatched }
     }
 
     /// Records the diagnostics of the last check. Returns the written path or the error for each
@@ -198,12 +264,14 @@ impl Project {
         let write = |(root, baseline): (PathBuf, Baseline)| {
             let path = root.join(FILE_NAME);
             let shown = self.workspace.files().shown(&path);
-            write_whole(&path, true, |file| file.write_all(baseline.into_text().as_bytes()))
-                .map(|()| shown.to_owned())
-                .map_err(|error| {
-                    format!("cannot write `{}`: {}", shown.display(), sentence(&error))
-                })
+            match write_whole(&path, true, |file| file.write_all(baseline.into_text().as_bytes())) {
+                Ok(()) => Ok(shown.to_owned()),
+                Err(error) => {
+                    Err(format!("cannot write `{}`: {}", shown.display(), sentence(&error)))
+                }
+            }
         };
+
         let results = self.compare_baselines().updated.into_iter().map(write).collect();
         self.read_baselines(false);
         results

@@ -19,30 +19,32 @@ impl Project {
     /// Returns the diagnostics of the last check, in the order of the paths. Files without any are
     /// left out.
     pub fn diagnostics(&self) -> impl Iterator<Item = FileDiagnostics<'_>> {
-        // A file with several paths has each diagnostic once, except for errors of its units.
-        let mut shown = HashSet::default();
-        let all: Vec<&File> =
+        let files: Vec<&File> =
             self.files.iter().filter(|file| file.may_have_diagnostics()).collect();
-        let found = self.map(&all, |file| self.new_diagnostics(file));
-        let mut found: Vec<_> = all
-            .into_iter()
-            .zip(found)
-            .filter_map(|(file, found)| {
-                let mut found = found?;
-                if file.entry.is_shared || !file.is_requested() {
-                    let real = self.workspace.files().real_path(&file.key);
-                    let errors: HashSet<_> = file.unit_errors().map(|error| error.span).collect();
-                    found.diagnostics.retain(|(_, found)| {
-                        shown.insert((real.clone(), found.span, found.message.clone()))
-                            || file.is_requested()
-                            || errors.contains(&found.span)
-                    });
-                }
-                (file.is_requested() || !found.diagnostics.is_empty()).then_some(found)
-            })
-            .collect();
-        found.sort_by(|a, b| by_path(a.path, b.path));
-        found.into_iter()
+        let results = self.map(&files, |file| self.new_diagnostics(file));
+
+        let mut seen = HashSet::default();
+        let mut reported = Vec::new();
+        for (file, found) in files.into_iter().zip(results) {
+            let Some(mut found) = found else { continue };
+
+            // A file with several paths has each diagnostic once, except for errors of its units.
+            if file.entry.is_shared || !file.is_requested() {
+                let real = self.workspace.files().real_path(&file.key);
+                let unit_errors: HashSet<_> = file.unit_errors().map(|error| error.span).collect();
+                found.diagnostics.retain(|(_, found)| {
+                    let is_first = seen.insert((real.clone(), found.span, found.message.clone()));
+                    is_first || file.is_requested() || unit_errors.contains(&found.span)
+                });
+            }
+
+            if file.is_requested() || !found.diagnostics.is_empty() {
+                reported.push(found);
+            }
+        }
+
+        reported.sort_by(|a, b| by_path(a.path, b.path));
+        reported.into_iter()
     }
 
     /// Returns the diagnostics of a file that are not in a baseline.
@@ -69,7 +71,7 @@ impl Project {
         self.workspace.files().get::<Secrets>(&file.key).0.clone()
     }
 
-    /// Returns the spans of the secrets in the file at `path`, for an answer about the one at `subject`.
+    /// Returns the spans of the secrets in the file at `path`, for an output about the one at `subject`.
     pub(crate) fn secrets_seen_from(&self, subject: &Path, path: &Path, text: &str) -> Vec<Span> {
         seen_from(&self.key(subject), &self.key(path), text, self.workspace.files())
     }
@@ -77,30 +79,40 @@ impl Project {
     /// Checks the files that the changes since the last check affect.
     pub fn check(&mut self) {
         self.apply_changes();
+
+        // The check of a unit can add further files: its attachments.
         while !self.unchecked.is_empty() {
             let unchecked = std::mem::take(&mut self.unchecked);
-            // What is checked again after an edit is kept, since more edits are likely to follow.
+
+            // Only the first check frees units. After an edit, more edits are likely to follow.
             self.workspace.frees_units = !self.has_checked;
-            let results = self.check_by_units(&unchecked);
+            let outcomes = self.check_by_units(&unchecked);
             self.workspace.frees_units = false;
             self.has_checked = true;
-            let mut units: Vec<Arc<UnitReport>> = Vec::new();
             self.rechecked.append(&mut unchecked.iter().copied().collect());
-            for Outcome { file: at, state, problem } in results {
-                self.files[at].state = state;
-                self.problems.extend(problem.map(|problem| *problem));
-                let unit = self.files[at].checked().and_then(|checked| checked.unit.as_ref());
-                if let Some(report) = unit
-                    && units.last().is_none_or(|last| !Arc::ptr_eq(last, report))
-                {
-                    units.push(Arc::clone(report));
-                }
-            }
-            for report in units {
+
+            for report in self.store_outcomes(outcomes) {
                 self.add_attachments(&report);
                 self.add_unit_problems(&report);
             }
         }
+    }
+
+    /// Stores the results of a check. Returns the reports of their units, without consecutive duplicates.
+    fn store_outcomes(&mut self, outcomes: Vec<Outcome>) -> Vec<Arc<UnitReport>> {
+        let mut reports: Vec<Arc<UnitReport>> = Vec::new();
+        for Outcome { file: at, state, problem } in outcomes {
+            self.files[at].state = state;
+            self.problems.extend(problem.map(|problem| *problem));
+
+            if let Some(checked) = self.files[at].checked()
+                && let Some(report) = &checked.unit
+                && reports.last().is_none_or(|last| !Arc::ptr_eq(last, report))
+            {
+                reports.push(Arc::clone(report));
+            }
+        }
+        reports
     }
 
     /// Marks the files whose results are outdated.
@@ -122,10 +134,11 @@ impl Project {
             if self.workspace.finder.excludes(path) {
                 continue;
             }
-            let searched = self
-                .walked
-                .iter()
-                .find_map(|(given, walked)| Some(given.join(path.strip_prefix(walked).ok()?)));
+
+            let searched = self.searched.iter().find_map(|directory| {
+                let below = path.strip_prefix(&directory.real).ok()?;
+                Some(directory.given.join(below))
+            });
             let (shown, purpose) = match searched {
                 Some(shown) => (super::walk::shown(&shown), Purpose::Requested),
                 None if self.changed.is_some() => {
@@ -139,25 +152,45 @@ impl Project {
 
     /// Records why files that a unit needs could not be read.
     fn add_unit_problems(&mut self, report: &UnitReport) {
-        let unit = &report.unit;
-        for path in &report.unread {
-            let is_same =
-                |problem: &Problem| self.workspace.finder.absolute(&problem.path) == *path;
-            if !self.is_on_disk() || self.problems.iter().chain(&self.root_problems).any(is_same) {
-                continue;
-            }
-            let files = self.workspace.files();
-            if path.is_file() && files.get::<Text>(path).is_git_crypt {
-                continue;
-            }
-            let start =
-                Path::new(".").join(files.shown(if path.starts_with(unit) { unit } else { path }));
-            let found = discover(&[start], &self.discover_options(LeavesOut::Nothing)).problems;
-            let of_text =
-                || path.is_file().then(|| files.get::<Text>(path).take_error())?.map(Problem::from);
-            let problem = found.into_iter().find(is_same).or_else(of_text);
-            self.root_problems.extend(problem);
+        if !self.is_on_disk() {
+            return;
         }
+
+        for path in &report.unread {
+            let mut known = self.problems.iter().chain(&self.root_problems);
+            if !known.any(|problem| self.is_about(problem, path))
+                && let Some(problem) = self.why_unreadable(path, &report.unit)
+            {
+                self.root_problems.push(problem);
+            }
+        }
+    }
+
+    /// Returns why the file or directory at `path`, which `unit` needs, could not be read. Encryption
+    /// with git-crypt is not a problem.
+    fn why_unreadable(&self, path: &Path, unit: &Path) -> Option<Problem> {
+        let files = self.workspace.files();
+        if path.is_file() && files.get::<Text>(path).is_git_crypt {
+            return None;
+        }
+
+        // A search finds broken symlinks, unreadable directories and files that are not regular.
+        let start = if path.starts_with(unit) { unit } else { path };
+        let start = Path::new(".").join(files.shown(start));
+        let problems = discover(&[start], &self.discover_options(LeavesOut::Nothing)).problems;
+        if let Some(problem) = problems.into_iter().find(|problem| self.is_about(problem, path)) {
+            return Some(problem);
+        }
+
+        if !path.is_file() {
+            return None;
+        }
+        files.get::<Text>(path).take_error().map(Problem::from)
+    }
+
+    /// Checks whether `problem` is about the absolute `path`.
+    fn is_about(&self, problem: &Problem, path: &Path) -> bool {
+        self.workspace.finder.absolute(&problem.path) == path
     }
 
     /// Also reports the errors in the files that the requested ones can break: the other files of
@@ -170,6 +203,7 @@ impl Project {
         let changed: Vec<&Path> =
             self.files.iter().map(|file| &*file.key).chain(others.map(PathBuf::as_path)).collect();
         let affected = super::affected::affected(&changed, files);
+
         // A search applies the ignore files and the configuration.
         let mut roots: Vec<_> =
             affected.iter().map(|path| files.repository(parent(path))).collect();
@@ -180,6 +214,7 @@ impl Project {
         let (found, links) = self.discover(&roots);
         let found: HashSet<_> =
             found.files.into_iter().chain(links).map(|entry| entry.path).collect();
+
         let is_attachment = |path: &Path| {
             analyzers::of(path, files).is_some_and(|analyzer| analyzer.is_attachment(path))
         };
@@ -199,6 +234,7 @@ impl Project {
         crate::rootform::analyzer::dialects(self.workspace.files())
     }
 
+    /// Checks whether the other files of the units are known, unlike for standard input without a path.
     pub(super) fn has_whole_units(&self) -> bool {
         self.workspace.storage != Storage::Excerpt
     }

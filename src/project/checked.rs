@@ -6,6 +6,7 @@ use super::not_hcl::{Candidate, Cause, may_be_for_0_11};
 use super::secrets::Secrets;
 use crate::analysis::custom::{BlockSchema, CustomCheck, Recorded};
 use crate::analysis::{Analyzer, FileReport, Summary, UnitReport};
+use crate::config::LoadedConfig;
 use crate::db::{Derived, Files, ParsedFile, Text};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::Semantics;
@@ -24,9 +25,9 @@ use std::sync::Arc;
 /// A file with the diagnostics that it has on its own.
 pub(crate) struct Linted {
     pub(crate) report: Arc<FileReport>,
-    /// The diagnostic if the format is checked, and is not right.
+    /// The diagnostic for a file that is not formatted, if the run checks that.
     pub(crate) unformatted: Option<Box<Diagnostic>>,
-    /// What was not checked, besides the omissions of its unit.
+    /// The checks that could not run, besides those of its unit.
     pub(crate) omissions: Omissions,
     pub(crate) directives: Arc<Directives>,
     pub(crate) settings: Arc<Settings>,
@@ -35,7 +36,7 @@ pub(crate) struct Linted {
     analyzer: Option<&'static dyn Analyzer>,
 }
 
-/// A [`Linted`] file, with what its analyzer keeps of it for the check of its unit.
+/// A [`Linted`] file, with the summary that its analyzer needs for the check of its unit.
 pub(super) struct SingleCheck {
     pub(super) linted: Arc<Linted>,
     pub(super) summary: Option<Summary>,
@@ -51,52 +52,10 @@ impl Derived for SingleCheck {
         let config = &files.config(path);
         let analyzer = super::analyzers::of_type(path, file_type, files);
         let settings = Settings::of(path, config, files);
-        let check = |parsed: &ParsedFile| {
-            let subject = Subject {
-                schemas: files.schemas(),
-                path: files.shown(path),
-                file_type: parsed.file_type,
-                config,
-            };
-            let is_attachment = analyzer.is_some_and(|analyzer| analyzer.is_attachment(path));
-            let (mut report, directives) = if is_attachment {
-                (FileReport::without_checks(parsed), Directives::default())
-            } else {
-                check_file(parsed, Some(&subject), analyzer, &settings.passes)
-            };
-            let budget = || StepBudget::for_size(parsed.text.len()).into();
-            let mut omissions = Omissions::default();
-            if !is_attachment
-                && !analyzer.is_some_and(Analyzer::runs_custom_lints)
-                && let Some(custom) = CustomCheck::new(
-                    &settings.passes.custom,
-                    parsed.file_type.language.name,
-                    budget,
-                )
-                && let Some(document) = parsed.valid_document()
-            {
-                let grammar = analyzer.and_then(|analyzer| analyzer.grammar(path, files));
-                report.diagnostics.extend(check_literals(&custom, document, &subject, grammar));
-                custom.add_omission(&mut omissions);
-            }
-            let checks_format = files.option::<RunOptions>().is_some_and(|run| run.checks_format);
-            let unformatted = (checks_format && !is_attachment)
-                .then(|| unformatted(path, parsed, config.style(), files))
-                .flatten();
-            let has_conflict = parsed.has_conflict();
-            let summary = report.summary.take();
-            let directives = directives.shared();
-            let linted = Linted {
-                report: Arc::new(report),
-                unformatted,
-                omissions,
-                directives,
-                settings,
-                has_conflict,
-                analyzer,
-            };
-            Self { linted: Arc::new(linted), summary }
-        };
+        let check =
+            |parsed: &ParsedFile| Self::new(path, parsed, analyzer, config, settings, files);
+
+        // If the check of the unit does not need the syntax, it is not worth caching.
         if analyzer.is_some_and(|analyzer| !analyzer.needs_syntax())
             && let Some(text) = files.text(path)
         {
@@ -106,7 +65,65 @@ impl Derived for SingleCheck {
     }
 }
 
-/// Runs custom lints on a file of which only the literals are known.
+impl SingleCheck {
+    /// Runs the checks that need no other file: built-in lints, custom lints and the formatter.
+    fn new(
+        path: &Path,
+        parsed: &ParsedFile,
+        analyzer: Option<&'static dyn Analyzer>,
+        config: &LoadedConfig,
+        settings: Arc<Settings>,
+        files: Files<'_>,
+    ) -> Self {
+        let subject = Subject {
+            schemas: files.schemas(),
+            path: files.shown(path),
+            file_type: parsed.file_type,
+            config,
+        };
+        let is_attachment = analyzer.is_some_and(|analyzer| analyzer.is_attachment(path));
+        let (mut report, directives) = if is_attachment {
+            (FileReport::without_checks(parsed), Directives::default())
+        } else {
+            check_file(parsed, Some(&subject), analyzer, &settings.passes)
+        };
+
+        let language = parsed.file_type.language.name;
+        let budget = || StepBudget::for_size(parsed.text.len()).into();
+        let mut omissions = Omissions::default();
+        if !is_attachment
+            && !analyzer.is_some_and(Analyzer::runs_custom_lints)
+            && let Some(custom) = CustomCheck::new(&settings.passes.custom, language, budget)
+            && let Some(document) = parsed.valid_document()
+        {
+            let grammar = analyzer.and_then(|analyzer| analyzer.grammar(path, files));
+            report.diagnostics.extend(check_literals(&custom, document, &subject, grammar));
+            custom.add_omission(&mut omissions);
+        }
+
+        let checks_format = files.option::<RunOptions>().is_some_and(|run| run.checks_format);
+        let unformatted = if checks_format && !is_attachment {
+            unformatted(path, parsed, config.style(), files)
+        } else {
+            None
+        };
+
+        let summary = report.summary.take();
+        let linted = Linted {
+            report: Arc::new(report),
+            unformatted,
+            omissions,
+            directives: directives.shared(),
+            settings,
+            has_conflict: parsed.has_conflict(),
+            analyzer,
+        };
+        Self { linted: Arc::new(linted), summary }
+    }
+}
+
+/// Runs custom lints on a file of which only the literals are known. Its own schema takes precedence
+/// over the `grammar` of its language.
 fn check_literals(
     custom: &CustomCheck<'_>,
     document: Document<'_>,
@@ -121,6 +138,7 @@ fn check_literals(
 }
 
 impl Linted {
+    /// Checks whether the syntax of the file is kept after its own check.
     pub(crate) fn needs_syntax(&self) -> bool {
         self.analyzer.is_none_or(Analyzer::needs_syntax)
     }
@@ -140,14 +158,14 @@ pub(crate) struct CheckedFile {
     pub(crate) may_be_reported: bool,
     /// The spans of its secrets, if it may be reported.
     pub(crate) sensitive: Vec<Span>,
-    /// Why it should be skipped, and its diagnostics dropped.
+    /// The reason to skip it and drop its diagnostics, if it is not HCL 2.
     pub(crate) skip_cause: Option<Cause>,
     /// Whether it has fixes, and may be run with a version of Terraform that would reject their result.
     pub(crate) may_be_for_old_terraform: bool,
 }
 
 impl CheckedFile {
-    /// Checks whether its language has units, and that of this file is not known.
+    /// Checks whether the file should belong to a unit, but none was found.
     pub(crate) fn lacks_unit(&self) -> bool {
         self.linted.analyzer.is_some() && self.unit.is_none()
     }
@@ -159,18 +177,21 @@ impl Derived for CheckedFile {
         let unit = linted
             .analyzer
             .and_then(|analyzer| Some(analyzer.report(&analyzer.unit_of(path, files)?, files)));
+
         let member = unit.as_ref().and_then(|report| report.member(path));
         let mut from_unit = member.map(|member| member.diagnostics.clone()).unwrap_or_default();
         if linted.has_conflict {
             from_unit.retain(|found| found.lint == syntax_error::NAME);
         }
         let refuted = member.map_or(Assumptions::NONE, |member| member.refuted);
+
         let may_be_reported = !linted.report.diagnostics.is_empty()
             || !linted.directives.is_empty()
             || linted.unformatted.is_some()
             || !from_unit.is_empty();
         let sensitive =
             if may_be_reported { files.get::<Secrets>(path).0.clone() } else { Vec::new() };
+
         let is_shared =
             unit.is_some() && !linted.directives.is_empty() && files.aliases(path).len() > 1;
         let skip_cause = skip_cause(path, &linted.report, &from_unit, files);
@@ -192,6 +213,7 @@ impl Derived for CheckedFile {
     }
 }
 
+/// Returns why a file should be skipped, given all of its diagnostics.
 fn skip_cause(
     path: &Path,
     report: &FileReport,
@@ -202,6 +224,7 @@ fn skip_cause(
     if text.is_empty() && files.get::<Text>(path).is_git_crypt {
         return Some(Cause::GIT_CRYPT);
     }
+
     let all = || report.diagnostics.iter().chain(from_unit);
     let errors: Vec<&Diagnostic> = all().filter(|found| is_error(found)).collect();
     let has_suspect_interpolations = match file_type.semantics() {

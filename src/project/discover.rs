@@ -1,9 +1,9 @@
 //! Finding files: [`discover`] returns a sorted list of the files that the paths on a command line
-//! refer to, with their file_types and configurations, and a list of problems. The files are not
+//! refer to, with their types and configurations, and a list of problems. The files are not
 //! read.
 
 use super::discovery_error::{Problem, ProblemKind};
-use super::walk::{FoundFile, Outside, Root, walk};
+use super::walk::{FoundFile, OutsideFile, Root, walk};
 use crate::config::{Config, ConfigFinder};
 use crate::languages::{FileType, is_template, needs_content};
 use crate::source::Source;
@@ -124,10 +124,15 @@ pub(super) fn selected_type_with(
     config: &Config,
     read: impl Fn() -> Option<String> + Copy,
 ) -> Option<FileType> {
-    let file_type = FileType::recognize(path).or_else(|| {
-        let found = needs_content(path).then(|| FileType::HCL.with_text(read));
-        found.filter(|found| *found != FileType::HCL)
-    })?;
+    let file_type = match FileType::recognize(path) {
+        Some(file_type) => file_type,
+        None if needs_content(path) => match FileType::HCL.with_text(read) {
+            by_content if by_content == FileType::HCL => return None,
+            by_content => by_content,
+        },
+        None => return None,
+    };
+
     let is_selected = config.settings.languages.is_none()
         || config.settings.has_language(file_type.with_text(read).language);
     is_selected.then_some(file_type)
@@ -141,9 +146,10 @@ pub(super) fn discover_with(
 ) -> (Discovered, Vec<FileEntry>) {
     let here = [PathBuf::from(".")];
     let paths = if paths.is_empty() { &here } else { paths };
+
     let mut search = Search::new(options);
     for (argument, path) in paths.iter().enumerate() {
-        search.argument(argument, path);
+        search.add_argument(argument, path);
     }
     search.finish(may_leave)
 }
@@ -154,6 +160,7 @@ pub fn by_path(a: &Path, b: &Path) -> Ordering {
     let a = a.as_os_str().as_encoded_bytes();
     let b = b.as_os_str().as_encoded_bytes();
     let rank = |byte: u8| if is_separator(byte.into()) { 0 } else { u16::from(byte) + 1 };
+
     // Paths often have a long common start, which is skipped in words.
     let words = a.as_chunks::<8>().0.iter().zip(b.as_chunks::<8>().0);
     let same = 8 * words.take_while(|(a, b)| a == b).count();
@@ -163,13 +170,15 @@ pub fn by_path(a: &Path, b: &Path) -> Ordering {
     }
 }
 
+/// A search that collects the given paths, and then walks the directories among them.
 struct Search<'a> {
     options: &'a Options<'a>,
+    /// The directories in the list of paths.
     roots: Vec<Root>,
     /// The files in the list of paths, with their canonical paths.
     named: Vec<(FileEntry, PathBuf)>,
     problems: Vec<Problem>,
-    /// The canonical paths of the directories of these files.
+    /// The canonical paths of the directories of the `named` files.
     directories: HashMap<PathBuf, PathBuf>,
     /// Whether one of the given paths is excluded.
     excluded: bool,
@@ -187,14 +196,21 @@ impl<'a> Search<'a> {
         }
     }
 
-    fn argument(&mut self, argument: usize, given: &Path) {
+    fn add_argument(&mut self, argument: usize, given: &Path) {
         let path = clean(given);
-        if let Err(kind) = self.look_at(argument, given, &path) {
+        if let Err(kind) = self.try_add_argument(argument, given, &path) {
             self.problems.push(Problem { path, kind });
         }
     }
 
-    fn look_at(&mut self, argument: usize, given: &Path, path: &Path) -> Result<(), ProblemKind> {
+    /// Records the path with the index `argument` as a root or a named file. `path` is the
+    /// [clean] form of `given`.
+    fn try_add_argument(
+        &mut self,
+        argument: usize,
+        given: &Path,
+        path: &Path,
+    ) -> Result<(), ProblemKind> {
         let mut metadata = fs::symlink_metadata(given).map_err(|error| match error.kind() {
             io::ErrorKind::NotFound => ProblemKind::NotFound,
             _ => ProblemKind::Unreadable(error),
@@ -206,8 +222,9 @@ impl<'a> Search<'a> {
                 _ => ProblemKind::Dangling,
             })?;
         }
-        let absolute = self.options.finder.absolute(path);
+
         let finder = self.options.finder;
+        let absolute = finder.absolute(path);
         let is_skipped = || metadata.is_file() && is_skipped(path, &finder.for_file(path));
         let is_excluded =
             || finder.excludes(&absolute) || belongs_to_tool(finder.relative(&absolute));
@@ -215,6 +232,7 @@ impl<'a> Search<'a> {
             self.excluded = true;
             return Ok(());
         }
+
         if metadata.is_dir() {
             // The walker would treat a single `-` as standard input.
             let path = if path == Path::new("-") { &absolute.clone() } else { path };
@@ -227,6 +245,7 @@ impl<'a> Search<'a> {
         if !metadata.is_file() {
             return Err(ProblemKind::NotRegular);
         }
+
         let canonical = if is_link {
             fs::canonicalize(path).map_err(ProblemKind::Unreadable)?
         } else {
@@ -235,7 +254,7 @@ impl<'a> Search<'a> {
         let entry = FileEntry {
             path: path.to_owned(),
             file_type: FileType::of(path),
-            config: self.options.finder.for_directory(absolute.parent().unwrap_or(&absolute)),
+            config: finder.for_directory(absolute.parent().unwrap_or(&absolute)),
             argument,
             named: true,
             target: is_link.then(|| canonical.clone()),
@@ -253,51 +272,55 @@ impl<'a> Search<'a> {
         if let Some(directory) = self.directories.get(parent) {
             return Ok(directory.join(name));
         }
+
         let parent_path = if parent.as_os_str().is_empty() { Path::new(".") } else { parent };
         let directory = fs::canonicalize(parent_path)?;
-        let place = directory.join(name);
+        let canonical = directory.join(name);
         self.directories.insert(parent.to_owned(), directory);
-        Ok(place)
+        Ok(canonical)
     }
 
+    /// Walks the roots, and returns the result of [`discover_with`].
     fn finish(self, may_leave: MayLeave<'_>) -> (Discovered, Vec<FileEntry>) {
-        let mut links = Vec::new();
-        let harvest = walk(&self.roots, self.options, may_leave);
+        let walked = walk(&self.roots, self.options, may_leave);
+
         let mut problems = self.problems;
-        problems.extend(harvest.problems);
-        problems.extend(outside(harvest.outside, &self.roots));
+        problems.extend(walked.problems);
+        problems.extend(outside_root_problems(walked.outside, &self.roots));
         problems.sort_by(|a, b| by_path(&a.path, &b.path));
         // Nested roots report the same problem twice.
         problems.dedup_by(|a, b| {
             a.path == b.path && std::mem::discriminant(&a.kind) == std::mem::discriminant(&b.kind)
         });
 
-        let simple = self.named.is_empty()
-            && self.roots.len() == 1
-            && harvest.files.iter().all(|file| file.target.is_none());
-        let mut files: Vec<FileEntry> = if simple {
-            harvest.files.into_iter().map(|found| entry(found, &self.roots)).collect()
-        } else {
-            let walked = harvest.files.into_iter().map(|found| {
-                let place = place(&found, &self.roots);
-                (entry(found, &self.roots), place)
+        let may_have_duplicates = !self.named.is_empty()
+            || self.roots.len() != 1
+            || walked.files.iter().any(|file| file.target.is_some());
+        let mut links = Vec::new();
+        let mut files: Vec<FileEntry> = if may_have_duplicates {
+            let found = walked.files.into_iter().map(|found| {
+                let canonical = canonical_path(&found, &self.roots);
+                (into_entry(found, &self.roots), canonical)
             });
-            once_each(self.named.into_iter().chain(walked), &mut links)
+            deduplicate(self.named.into_iter().chain(found), &mut links)
+        } else {
+            walked.files.into_iter().map(|found| into_entry(found, &self.roots)).collect()
         };
+
         files.sort_unstable_by(|a, b| by_path(&a.path, &b.path));
         links.sort_unstable_by(|a, b| by_path(&a.path, &b.path));
-        (Discovered { files, problems, excluded: harvest.excluded || self.excluded }, links)
+        (Discovered { files, problems, excluded: walked.excluded || self.excluded }, links)
     }
 }
 
-fn entry(found: FoundFile, roots: &[Root]) -> FileEntry {
+fn into_entry(found: FoundFile, roots: &[Root]) -> FileEntry {
     let FoundFile { path, file_type, config, root, target } = found;
     let argument = roots[root].argument;
     FileEntry { path, file_type, config, argument, named: false, target, is_shared: false }
 }
 
 /// Returns the canonical path of a file without accessing the file system.
-fn place(found: &FoundFile, roots: &[Root]) -> PathBuf {
+fn canonical_path(found: &FoundFile, roots: &[Root]) -> PathBuf {
     if let Some(target) = &found.target {
         return target.clone();
     }
@@ -306,51 +329,58 @@ fn place(found: &FoundFile, roots: &[Root]) -> PathBuf {
     root.canonical.join(below)
 }
 
-/// Removes duplicates: keeps the best path of each file, and adds the rest to `others`.
-fn once_each(
+/// Keeps the best entry for each canonical path, and adds the rest to `duplicates`.
+fn deduplicate(
     files: impl Iterator<Item = (FileEntry, PathBuf)>,
-    others: &mut Vec<FileEntry>,
+    duplicates: &mut Vec<FileEntry>,
 ) -> Vec<FileEntry> {
-    let mut best: foldhash::HashMap<OsString, FileEntry> = HashMap::default();
-    for (file, place) in files {
-        let Some(other) = best.get_mut(place.as_os_str()) else {
-            best.insert(place.into(), file);
+    let mut by_canonical: foldhash::HashMap<OsString, FileEntry> = HashMap::default();
+    for (file, canonical) in files {
+        let Some(best) = by_canonical.get_mut(canonical.as_os_str()) else {
+            by_canonical.insert(canonical.into(), file);
             continue;
         };
-        let argument = file.argument.min(other.argument);
-        let named = file.named || other.named;
-        let is_shared = other.is_shared || file.target.is_some() || other.target.is_some();
-        let is_better = match (file.target.is_none(), other.target.is_none()) {
-            (true, false) => true,
-            (false, true) => false,
-            _ => {
-                let parts = |file: &FileEntry| file.path.components().count();
-                let shorter = parts(&file).cmp(&parts(other));
-                shorter.then_with(|| by_path(&file.path, &other.path)).is_lt()
-            }
-        };
-        others.push(if is_better { std::mem::replace(other, file) } else { file });
-        (other.argument, other.named, other.is_shared) = (argument, named, is_shared);
+
+        // These describe all paths of the file, whichever is kept.
+        let argument = file.argument.min(best.argument);
+        let named = file.named || best.named;
+        let is_shared = best.is_shared || file.target.is_some() || best.target.is_some();
+
+        let worse = if has_better_path(&file, best) { std::mem::replace(best, file) } else { file };
+        duplicates.push(worse);
+        best.argument = argument;
+        best.named = named;
+        best.is_shared = is_shared;
     }
-    best.into_values().collect()
+    by_canonical.into_values().collect()
+}
+
+/// Compares two paths of a file: one without symlinks is better, then the shorter, then the first.
+fn has_better_path(file: &FileEntry, other: &FileEntry) -> bool {
+    let rank = |entry: &FileEntry| (entry.target.is_some(), entry.path.components().count());
+    rank(file).cmp(&rank(other)).then_with(|| by_path(&file.path, &other.path)).is_lt()
 }
 
 /// Returns a problem for each symlink to a directory outside of its root that contains sources.
-fn outside(files: Vec<Outside>, roots: &[Root]) -> Vec<Problem> {
-    let mut links: BTreeMap<PathBuf, Vec<Outside>> = BTreeMap::new();
+fn outside_root_problems(files: Vec<OutsideFile>, roots: &[Root]) -> Vec<Problem> {
+    let mut by_link: BTreeMap<PathBuf, Vec<OutsideFile>> = BTreeMap::new();
     for file in files {
-        links.entry(file.link.clone()).or_default().push(file);
+        by_link.entry(file.link.clone()).or_default().push(file);
     }
-    let problem = |(link, files): (PathBuf, Vec<Outside>)| {
+
+    let problem = |(link, files): (PathBuf, Vec<OutsideFile>)| {
         let more = files.len() - 1;
         let first = files.into_iter().min_by(|a, b| by_path(&a.file, &b.file))?;
-        let below = first.file.strip_prefix(clean(&link)).ok()?.components().count();
-        let target = first.target.ancestors().nth(below)?.to_owned();
+
+        // The target of the link is as far above that of the file as the link is above the file.
+        let depth = first.file.strip_prefix(clean(&link)).ok()?.components().count();
+        let target = first.target.ancestors().nth(depth)?.to_owned();
+
         let root = roots[first.root].path.clone();
         let kind = ProblemKind::OutsideRoot { root, target, first: Some(first.file), more };
         Some(Problem { path: clean(&link), kind })
     };
-    links.into_iter().filter_map(problem).collect()
+    by_link.into_iter().filter_map(problem).collect()
 }
 
 /// Returns `path` for display, without `.` components and repeated slashes; `.` if nothing remains.

@@ -67,16 +67,17 @@ impl Problem {
     /// Runs `work` for the file at `path`. A panic fails only this file.
     pub(super) fn catch<T>(path: &Path, work: impl FnOnce() -> T) -> Result<T, Self> {
         catch_unwind(AssertUnwindSafe(work)).map_err(|panic| {
-            let message = panic
-                .downcast_ref::<String>()
-                .map(String::as_str)
-                .or(panic.downcast_ref().copied());
-            let error = io::Error::other(Panic(message.unwrap_or("unknown cause").to_owned()));
+            let message = match panic.downcast_ref::<String>() {
+                Some(message) => message.as_str(),
+                None => panic.downcast_ref::<&str>().copied().unwrap_or("unknown cause"),
+            };
+            let error = io::Error::other(Panic(message.to_owned()));
             Self { path: path.to_owned(), kind: ProblemKind::Unreadable(error) }
         })
     }
 
-    /// Checks whether it is normal for a path of a change: the path is removed, or is not that of HCL.
+    /// Checks whether the problem is normal in a list of changed paths: a removed file, or a broken
+    /// symlink that is not named like HCL.
     pub(super) fn is_expected_in_change(&self) -> bool {
         match self.kind {
             ProblemKind::NotFound => true,

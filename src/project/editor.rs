@@ -4,7 +4,7 @@
 use super::analyzers::main_file;
 use super::discover::FileEntry;
 use super::file::{FileDiagnostics, Purpose};
-use super::fix::{Selected, formatted};
+use super::fix::{FixSelection, format_fixed};
 use super::open::directory_of;
 use super::{Overrides, Project, analyzers};
 use crate::analysis::Analyzer;
@@ -16,7 +16,6 @@ use crate::edit::{Edit, Safety};
 use crate::fmt::{Formatted, Formatter};
 use crate::languages::{FileType, is_template};
 use crate::lint::fix::apply_fixes;
-
 use crate::lint::{custom, is_syntax_error, suppress_any};
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
@@ -34,10 +33,12 @@ impl Project {
         {
             return false;
         }
+
         if let Some(at) = self.position(&path) {
             self.files[at].purpose = Purpose::Requested;
             return true;
         }
+
         let entry = self.entry(path);
         let FileEntry { path, file_type, config, .. } = &entry;
         let is_included = || config.takes(config.for_globs(path));
@@ -48,6 +49,7 @@ impl Project {
         if (file_type.is_json && !is_known() && !is_included()) || self.has_invalid_config(&entry) {
             return false;
         }
+
         self.add(entry, Purpose::Requested);
         self.apply_changes();
         true
@@ -68,9 +70,10 @@ impl Project {
     /// Detects new files and changed configurations from now on.
     fn watch(&self) {
         let files = self.workspace.files();
-        for (_, directory) in &self.walked {
-            files.get::<Tree>(directory);
+        for directory in &self.searched {
+            files.get::<Tree>(&directory.real);
         }
+
         for directory in self.workspace.boundaries.iter().flat_map(|folder| folder.ancestors()) {
             files.watch(&directory.join(FILE_NAME));
         }
@@ -78,7 +81,9 @@ impl Project {
             files.watch(path);
         }
         for config in self.workspace.finder.all() {
-            config.inputs.iter().for_each(|path| files.watch(path));
+            for path in &config.inputs {
+                files.watch(path);
+            }
         }
     }
 
@@ -91,8 +96,8 @@ impl Project {
             .any(|config| config.inputs.iter().any(|input| input == path))
     }
 
-    /// Checks whether a change of the file or directory at `path` can change a result. If it is new or
-    /// removed, it also does if its directory was read.
+    /// Checks whether a change of the file or directory at `path` can change a result. A path that is
+    /// new or removed also changes the listing of its directory.
     pub(crate) fn may_depend_on(&self, path: &Path, is_new_or_removed: bool) -> bool {
         let is_read = |path: &Path| {
             self.workspace.is_watched(path)
@@ -115,12 +120,16 @@ impl Project {
     ///
     /// If a configuration has errors, they are returned and the project stays as it is.
     pub fn reload(&mut self, changed: &[PathBuf]) -> Result<(), Vec<ConfigError>> {
+        // A trial search with a new finder reads all configurations without changing the project.
         let new = self.new_finder();
         let old = mem::replace(&mut self.workspace.finder, new);
         self.discover(&self.paths);
-        let checked = self.check_config();
+        let result = self.check_config();
         self.workspace.finder = old;
-        checked.map(|()| self.refresh(changed))
+        result?;
+
+        self.refresh(changed);
+        Ok(())
     }
 
     fn new_finder(&self) -> ConfigFinder {
@@ -132,6 +141,7 @@ impl Project {
         let has_changed_input = changed.iter().any(|path| self.is_configured_by(path));
         let changed: Vec<PathBuf> = changed.iter().map(|path| self.key(path)).collect();
         self.workspace.renew_stamps(&changed);
+
         let affects_all = |path: &PathBuf| {
             path.ends_with(FILE_NAME)
                 || self.options.overrides.config == ConfigChoice::File(path.clone())
@@ -140,12 +150,14 @@ impl Project {
         if has_changed_input || changed.iter().any(affects_all) {
             self.workspace.outdate_all();
         }
+
         self.workspace.finder = self.new_finder();
         self.workspace.changed_on_disk(&changed);
         self.take_files();
         self.apply_changes();
         self.search();
         self.apply_changes();
+
         if self.workspace.stamps.is_some() {
             self.watch();
             self.read_baselines(false);
@@ -191,13 +203,16 @@ impl Project {
         let file = &self.files[self.position(path)?];
         let text = file.text()?;
         let fixed = apply_fixes(text, [diagnostic], Safety::Unsafe)?;
-        Some(formatted(file, Some(text), fixed.text))
+        Some(format_fixed(file, Some(text), fixed.text))
     }
 
     /// Returns the edit that suppresses `diagnostic`, which is one of the last check of the file at
     /// `path`, if it can be suppressed.
     pub fn suppression(&self, path: &Path, diagnostic: &Diagnostic) -> Option<Edit> {
-        let file = &self.files[self.position(path).filter(|_| !is_syntax_error(diagnostic))?];
+        if is_syntax_error(diagnostic) {
+            return None;
+        }
+        let file = &self.files[self.position(path)?];
         suppress_any(file.text()?, file.entry.file_type, diagnostic.lint, diagnostic.span)
     }
 
@@ -213,9 +228,12 @@ impl Project {
         let path = self.files[at].entry.path.clone();
         let before = self.workspace.documents.get(&path);
         let rejected = self.files[at].rejected_fixes.clone();
+
         let fixes =
-            self.fix_selected(Selected { allowed, file: Some(at), lint, is_migration: false });
+            self.fix_selected(FixSelection { allowed, file: Some(at), lint, is_migration: false });
         let after = fixes.changes.into_iter().next().map(|change| change.after.text);
+
+        // Fixing has changed the project, which is restored.
         if after.is_some() {
             self.set_text(&path, before.as_deref());
         }
@@ -232,19 +250,22 @@ impl Project {
         read: impl FnOnce(&Schema, BodyId) -> T,
     ) -> Option<T> {
         let file = &self.files[self.position(path)?];
+
+        // `read` can only be called once, with the schema of the file or else that of its language.
         let mut read = Some(read);
-        let own = file
-            .subject(&self.workspace.schemas)
-            .with_schema(document, |schema, body| Some(read.take()?(schema, body)));
-        own.flatten().or_else(|| {
-            let files = self.workspace.files();
-            let of_language = || analyzers::of(&file.key, files)?.grammar(&file.key, files);
-            let (schema, body) = custom::grammar_of(&file.key).or_else(of_language)?;
-            Some(read?(schema, body))
-        })
+        let subject = file.subject(&self.workspace.schemas);
+        let own = subject.with_schema(document, |schema, body| Some(read.take()?(schema, body)));
+        if let Some(result) = own.flatten() {
+            return Some(result);
+        }
+
+        let files = self.workspace.files();
+        let of_language = || analyzers::of(&file.key, files)?.grammar(&file.key, files);
+        let (schema, body) = custom::grammar_of(&file.key).or_else(of_language)?;
+        Some(read?(schema, body))
     }
 
-    /// Returns the language of the file at `path`, and a position to ask it about.
+    /// Returns the editor support for the language of the file at `path`, and a cursor for its requests.
     pub(crate) fn cursor(
         &self,
         path: &Path,
@@ -257,7 +278,7 @@ impl Project {
         (editor.unwrap_or(&Basic), Cursor { path, offset, blocks, files })
     }
 
-    /// Returns the file that readers of the unit in `directory` start with, if they come from the file at `from`.
+    /// Returns the main file of the unit in `directory`, such as `main.tf`, for a link from the file at `from`.
     pub(crate) fn main_file(&self, from: &Path, directory: &Path) -> Option<PathBuf> {
         main_file(&self.key(from), &self.key(directory), self.workspace.files())
     }

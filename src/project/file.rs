@@ -75,6 +75,7 @@ impl File {
         Subject { schemas, path, file_type: *file_type, config }
     }
 
+    /// Returns the result of the last check, unless it is outdated, skipped or has failed.
     pub(super) fn checked(&self) -> Option<&CheckedFile> {
         match &self.state {
             State::Checked(checked) => Some(checked),
@@ -87,13 +88,17 @@ impl File {
         Some(&self.checked()?.linted.report.text)
     }
 
+    /// Returns the path of the unit that the file was checked with.
     pub(super) fn unit(&self) -> Option<&Path> {
         Some(&self.checked()?.unit.as_ref()?.unit)
     }
 
-    /// Returns the diagnostic if the format of a requested file was checked, and is not right.
+    /// Returns the diagnostic for a requested file that is not formatted, if the run checks that.
     pub(super) fn unformatted(&self) -> Option<&Diagnostic> {
-        self.checked().filter(|_| self.is_requested())?.linted.unformatted.as_deref()
+        if !self.is_requested() {
+            return None;
+        }
+        self.checked()?.linted.unformatted.as_deref()
     }
 
     pub(super) fn may_have_diagnostics(&self) -> bool {
@@ -112,7 +117,10 @@ impl File {
         if let State::Skipped(skip) = self.state {
             return self.skip_diagnostic(skip);
         }
-        let checked = self.checked().filter(|_| self.may_have_diagnostics())?;
+        if !self.may_have_diagnostics() {
+            return None;
+        }
+        let checked = self.checked()?;
         let Linted { report, directives, settings, .. } = &*checked.linted;
 
         let mut found = report.diagnostics.clone();
@@ -124,6 +132,7 @@ impl File {
             refuted: checked.refuted,
         };
         let found = filter.apply(found);
+
         let mut diagnostics: Vec<_> =
             found.into_iter().map(|found| (settings.levels.of(&found), found)).collect();
         diagnostics.retain(|(level, _)| self.purpose != Purpose::Affected || *level == Level::Deny);
@@ -158,8 +167,12 @@ impl File {
         }
     }
 
+    /// Returns the `skipped-file` diagnostic, if it is reported.
     fn skip_diagnostic(&self, Skip { cause, level }: Skip) -> Option<FileDiagnostics<'_>> {
-        (self.is_requested() && level != Level::Allow).then(|| FileDiagnostics {
+        if !self.is_requested() || level == Level::Allow {
+            return None;
+        }
+        Some(FileDiagnostics {
             path: &self.entry.path,
             text: "",
             diagnostics: vec![(level, skipped_file::skipped(&cause))],
@@ -190,7 +203,7 @@ impl File {
         warnings.map(|found| found.lint).filter(|lint| LINTS.contains(lint))
     }
 
-    /// Returns the errors of the check of the unit in this file.
+    /// Returns the errors that the check of its unit has found in this file.
     pub(super) fn unit_errors(&self) -> impl Iterator<Item = &Diagnostic> {
         self.checked()
             .into_iter()

@@ -25,7 +25,7 @@ use std::mem;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::Ordering;
 
-/// What to do with the formatted texts.
+/// The action for files that are not formatted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FormatMode {
     /// Write the files.
@@ -62,6 +62,13 @@ pub enum FormatOutcome {
     NotRead(Problem),
 }
 
+/// The memory that a thread reuses for all files that it formats.
+#[derive(Default)]
+struct Buffers {
+    formatter: Formatter,
+    text: String,
+}
+
 /// Returns why a file with `text` should be left alone, given the `result` of formatting it.
 fn skip_cause(
     path: &Path,
@@ -74,11 +81,12 @@ fn skip_cause(
         Formatted::Invalid(errors) => errors.iter().collect(),
         _ => Vec::new(),
     };
+
     // The canonical form of Terraform removes the quotes around interpolations and types.
     let quotes = |text: &str| memchr::memchr_iter(b'"', text.as_bytes()).count();
-    let unwraps = file_type.language.form == Form::Terraform
+    let removes_quotes = file_type.language.form == Form::Terraform
         && matches!(result, Formatted::Changed(new) if quotes(new) != quotes(text));
-    Candidate { path, file_type, text, errors: &errors, has_suspect_interpolations: unwraps }
+    Candidate { path, file_type, text, errors: &errors, has_suspect_interpolations: removes_quotes }
         .cause(files)
 }
 
@@ -92,6 +100,7 @@ pub(super) fn unformatted(
     thread_local! {
         static FORMATTER: RefCell<Formatter> = RefCell::default();
     }
+
     let file_type = FileType::of(path);
     let text = &*file.text;
     let result = FORMATTER.with_borrow_mut(|formatter| match &file.native {
@@ -100,19 +109,37 @@ pub(super) fn unformatted(
         }
         _ => formatter.format_in_style(text, file_type, style),
     });
+
     let diagnostic = match &result {
         Formatted::Unchanged | Formatted::Invalid(_) => return None,
         Formatted::Changed(formatted) => unformatted::changed(text, formatted),
         Formatted::Rejected(reason) => unformatted::rejected(reason),
     };
-    let is_skipped =
-        file.document().is_none() || skip_cause(path, file_type, text, &result, files).is_some();
-    (!is_skipped).then(|| Box::new(diagnostic))
+
+    if file.document().is_none() || skip_cause(path, file_type, text, &result, files).is_some() {
+        return None;
+    }
+    Some(Box::new(diagnostic))
+}
+
+/// Adds the changes of the formatter to `changes`, so that each file has one, in the order of the paths.
+fn merge_changes(changes: &mut Vec<Change>, formatting: Vec<Change>) {
+    changes.extend(formatting);
+
+    // The sort is stable, so the fixes of a file come before its formatting.
+    changes.sort_by(|a, b| by_path(&a.path, &b.path));
+    changes.dedup_by(|formatted, fixed| {
+        let is_same_file = formatted.path == fixed.path;
+        if is_same_file {
+            fixed.after = formatted.after.clone();
+        }
+        is_same_file
+    });
 }
 
 impl Project {
-    /// Formats the files in memory that the last check has found not to be formatted, and adds the
-    /// changes to those of `fixes`. Returns their paths.
+    /// Formats, in memory, the files that the last check has reported as unformatted, and adds the
+    /// changes to `fixes`. Returns the paths of these files.
     pub(crate) fn format_after(&mut self, fixes: &mut Fixes) -> HashSet<PathBuf> {
         let is_wanted =
             |file: &&File| file.purpose == Purpose::Requested && file.unformatted().is_some();
@@ -125,24 +152,21 @@ impl Project {
             Some(Change { path: file.entry.path.clone(), fixes: 0, before, after })
         });
         let changes: Vec<Change> = changes.into_iter().flatten().collect();
+
         for change in &changes {
             self.set_document(&change.path, Some(&change.after.text));
         }
         self.check();
+
         let paths = changes.iter().map(|change| change.path.clone()).collect();
-        fixes.changes.extend(changes);
-        // The order of equal paths stays, so a file that was fixed comes first.
-        fixes.changes.sort_by(|a, b| by_path(&a.path, &b.path));
-        fixes.changes.dedup_by(|formatted, fixed| {
-            let is_same_file = formatted.path == fixed.path;
-            if is_same_file {
-                fixed.after = formatted.after.clone();
-            }
-            is_same_file
-        });
+        merge_changes(&mut fixes.changes, changes);
+
+        // Formatting has moved the secrets, and the check has found their new spans.
         for change in &mut fixes.changes {
-            let sensitive = self.position(&change.path).map(|at| self.secrets(&self.files[at]));
-            change.after.sensitive = sensitive.unwrap_or_default();
+            change.after.sensitive = match self.position(&change.path) {
+                Some(at) => self.secrets(&self.files[at]),
+                None => Vec::new(),
+            };
         }
         paths
     }
@@ -159,92 +183,117 @@ impl Project {
     pub(crate) fn format_files(&self, mode: FormatMode) -> Vec<Result<FormatOutcome, SkippedFile>> {
         let replacer = Replacer::default();
         let files: Vec<&File> = self.files.iter().filter(|file| file.is_requested()).collect();
+
         let outcomes = self.map_with(&files, |buffers, file| {
             self.progress.fetch_add(1, Ordering::Relaxed);
             let path = &file.entry.path;
-            Problem::catch(path, || self.format_file(file, buffers, (mode, &replacer)))
-                .unwrap_or_else(|problem| Ok(Some(FormatOutcome::NotRead(problem))))
-                .map_err(|skip| SkippedFile { path: path.clone(), skip })
-                .transpose()
+            match Problem::catch(path, || self.format_file(file, buffers, mode, &replacer)) {
+                Ok(Ok(outcome)) => outcome.map(Ok),
+                Ok(Err(skip)) => Some(Err(SkippedFile { path: path.clone(), skip })),
+                Err(panic) => Some(Ok(FormatOutcome::NotRead(panic))),
+            }
         });
         outcomes.into_iter().flatten().collect()
     }
 
+    /// Formats a file. Returns `Ok(None)` if it is formatted already, and `Err` if it is skipped.
     fn format_file(
         &self,
         file: &File,
-        (formatter, buffer): &mut (Formatter, String),
-        writing: (FormatMode, &Replacer),
+        buffers: &mut Buffers,
+        mode: FormatMode,
+        replacer: &Replacer,
     ) -> Result<Option<FormatOutcome>, Skip> {
         if let State::Skipped(skip @ Skip { cause: Cause::Unrelated, .. }) = file.state {
             return Err(skip);
         }
-        let skip_for = |cause: Option<Cause>| {
-            cause
-                .and_then(|cause| self.skip(file, cause, &Directives::default()))
-                .map_or(Ok(()), Err)
-        };
-        let source =
-            match self.workspace.documents.read_regular(&file.entry.path, mem::take(buffer)) {
-                Ok(source) => source,
-                Err(error) => {
-                    skip_for(error.is_git_crypt().then_some(Cause::GIT_CRYPT))?;
-                    return Ok(Some(FormatOutcome::NotRead(error.into())));
+
+        let buffer = mem::take(&mut buffers.text);
+        let source = match self.workspace.documents.read_regular(&file.entry.path, buffer) {
+            Ok(source) => source,
+            Err(error) => {
+                if error.is_git_crypt()
+                    && let Some(skip) = self.skip(file, Cause::GIT_CRYPT, &Directives::default())
+                {
+                    return Err(skip);
                 }
-            };
-        let result = formatter.format_in_style(&source.text, file.entry.file_type, file.style);
-        skip_for(self.skip_cause(file, &source.text, &result))?;
-        let outcome = self.outcome(file, &source, result, writing);
-        *buffer = source.text;
+                return Ok(Some(FormatOutcome::NotRead(error.into())));
+            }
+        };
+
+        let result =
+            buffers.formatter.format_in_style(&source.text, file.entry.file_type, file.style);
+        if let Some(cause) = self.skip_cause(file, &source.text, &result)
+            && let Some(skip) = self.skip(file, cause, &Directives::default())
+        {
+            return Err(skip);
+        }
+
+        let outcome = match result {
+            Formatted::Unchanged => None,
+            Formatted::Changed(text) => {
+                Some(self.apply_formatting(file, &source, text, mode, replacer))
+            }
+            Formatted::Rejected(reason) => {
+                Some(FormatOutcome::Rejected(file.entry.path.clone(), reason))
+            }
+            Formatted::Invalid(errors) => Some(self.invalid_outcome(file, &source, errors)),
+        };
+        buffers.text = source.text;
         Ok(outcome)
     }
 
+    /// Returns why `file` should be left alone, given the `result` of formatting its `text`.
     pub(super) fn skip_cause(&self, file: &File, text: &str, result: &Formatted) -> Option<Cause> {
         skip_cause(&file.key, file.entry.file_type, text, result, self.workspace.files())
     }
 
-    fn outcome(
+    /// Writes the new `text` of a file, or only describes the change, depending on `mode`.
+    fn apply_formatting(
         &self,
         file: &File,
         source: &Source,
-        formatted: Formatted,
-        (mode, replacer): (FormatMode, &Replacer),
-    ) -> Option<FormatOutcome> {
+        text: String,
+        mode: FormatMode,
+        replacer: &Replacer,
+    ) -> FormatOutcome {
         let path = file.entry.path.clone();
-        let with_places = |text: String| Text { sensitive: self.sensitive(file, &text), text };
-        Some(match formatted {
-            Formatted::Unchanged => return None,
-            Formatted::Changed(text) => match mode {
-                FormatMode::Check => FormatOutcome::Changed(path),
-                FormatMode::Write if file.purpose == Purpose::ReadOnly => {
-                    let root = self.paths.get(file.entry.argument).cloned().unwrap_or(".".into());
-                    let target = file.entry.target.clone().unwrap_or_default();
-                    FormatOutcome::NotRead(Problem {
-                        path,
-                        kind: ProblemKind::OutsideRoot { root, target, first: None, more: 0 },
-                    })
-                }
-                FormatMode::Write => match replacer.replace(source, &text) {
-                    Ok(()) => FormatOutcome::Changed(path),
-                    Err(error) => FormatOutcome::NotWritten(error),
-                },
-                FormatMode::Diff => {
-                    let before = with_places(source.text.clone());
-                    let after = with_places(text);
-                    FormatOutcome::Diff(Change { path, fixes: 0, before, after })
-                }
-            },
-            Formatted::Rejected(failure) => FormatOutcome::Rejected(path, failure),
-            Formatted::Invalid(mut errors) => {
-                let text = Text { text: source.text.clone(), sensitive: self.secrets(file) };
-                let files = self.workspace.files();
-                let mut redactor = Redactor::new(&file.key, &text.text, &text.sensitive, files);
-                for error in &mut errors {
-                    redactor.redact(error);
-                }
-                FormatOutcome::Invalid { path, text, errors }
+        match mode {
+            FormatMode::Check => FormatOutcome::Changed(path),
+            FormatMode::Write if file.purpose == Purpose::ReadOnly => {
+                let root = self.paths.get(file.entry.argument).cloned().unwrap_or(".".into());
+                let target = file.entry.target.clone().unwrap_or_default();
+                let kind = ProblemKind::OutsideRoot { root, target, first: None, more: 0 };
+                FormatOutcome::NotRead(Problem { path, kind })
             }
-        })
+            FormatMode::Write => match replacer.replace(source, &text) {
+                Ok(()) => FormatOutcome::Changed(path),
+                Err(error) => FormatOutcome::NotWritten(error),
+            },
+            FormatMode::Diff => {
+                let with_spans =
+                    |text: String| Text { sensitive: self.sensitive(file, &text), text };
+                let before = with_spans(source.text.clone());
+                let after = with_spans(text);
+                FormatOutcome::Diff(Change { path, fixes: 0, before, after })
+            }
+        }
+    }
+
+    /// Returns the outcome for a file with syntax `errors`, from which its secrets are removed.
+    fn invalid_outcome(
+        &self,
+        file: &File,
+        source: &Source,
+        mut errors: Vec<Diagnostic>,
+    ) -> FormatOutcome {
+        let text = Text { text: source.text.clone(), sensitive: self.secrets(file) };
+        let files = self.workspace.files();
+        let mut redactor = Redactor::new(&file.key, &text.text, &text.sensitive, files);
+        for error in &mut errors {
+            redactor.redact(error);
+        }
+        FormatOutcome::Invalid { path: file.entry.path.clone(), text, errors }
     }
 
     /// Returns the spans of the values in `text` that the schema of `file` calls sensitive. A diff only hides

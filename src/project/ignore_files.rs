@@ -11,59 +11,57 @@ use std::{fs, mem};
 const NAMES: [&str; 2] = [".ignore", ".gitignore"];
 /// The ignore file of a repository. It is not checked below the given directories: whoever can
 /// create a pipe there can also make git run any program.
-const OF_REPOSITORY: &str = ".git/info/exclude";
+const GIT_EXCLUDE: &str = ".git/info/exclude";
 
-/// The directories that were skipped because an ignore file in them is not a regular file, with the
-/// path of that file.
+/// The directories that a search has skipped because of their ignore files. Clones share the list.
 #[derive(Clone, Default)]
 pub(super) struct IgnoreFiles {
-    refused: Arc<Mutex<Vec<(PathBuf, PathBuf)>>>,
+    problems: Arc<Mutex<Vec<Problem>>>,
 }
 
 impl IgnoreFiles {
     /// Checks whether `root` can be searched: its ignore files, and those in the directories above
-    /// it, are regular files. `absolute` is the absolute path of `root`.
-    pub(super) fn allow(&self, root: &Path, absolute: &Path) -> bool {
-        let names = [NAMES[0], NAMES[1], OF_REPOSITORY];
-        let around = absolute.ancestors().skip(1);
-        match [root].into_iter().chain(around).find_map(|directory| special(directory, &names)) {
-            Some(path) => self.refuse(root, path),
-            None => true,
+    /// it, are regular files. Records a problem if not. `absolute` is the absolute path of `root`.
+    pub(super) fn check_root(&self, root: &Path, absolute: &Path) -> bool {
+        let names = [NAMES[0], NAMES[1], GIT_EXCLUDE];
+        for directory in [root].into_iter().chain(absolute.ancestors().skip(1)) {
+            if let Some(file) = find_special_file(directory, &names) {
+                self.add_problem(root, &file);
+                return false;
+            }
         }
+        true
     }
 
     /// Makes a search skip directories whose ignore files are not regular files.
-    pub(super) fn watch(&self, walk: &mut WalkBuilder) {
-        let seen = self.clone();
+    pub(super) fn check_directories_of(&self, walk: &mut WalkBuilder) {
+        let ignore_files = self.clone();
         walk.filter_entry(move |entry| {
-            let is_directory = entry.file_type().is_some_and(|kind| kind.is_dir());
-            match is_directory.then(|| special(entry.path(), &NAMES)).flatten() {
-                Some(path) => seen.refuse(entry.path(), path),
-                None => true,
+            if entry.file_type().is_some_and(|kind| kind.is_dir())
+                && let Some(file) = find_special_file(entry.path(), &NAMES)
+            {
+                ignore_files.add_problem(entry.path(), &file);
+                return false;
             }
+            true
         });
     }
 
-    fn refuse(&self, directory: &Path, path: PathBuf) -> bool {
-        let mut refused = self.refused.lock().unwrap_or_else(PoisonError::into_inner);
-        refused.push((directory.to_owned(), path));
-        false
+    fn add_problem(&self, directory: &Path, file: &Path) {
+        let problem =
+            Problem { path: shown(directory), kind: ProblemKind::IgnoreFile(shown(file)) };
+        self.problems.lock().unwrap_or_else(PoisonError::into_inner).push(problem);
     }
 
     /// Removes and returns the problems that were found.
-    pub(super) fn problems(&self) -> Vec<Problem> {
-        let refused = mem::take(&mut *self.refused.lock().unwrap_or_else(PoisonError::into_inner));
-        let problem = |(directory, file): (PathBuf, PathBuf)| Problem {
-            path: shown(&directory),
-            kind: ProblemKind::IgnoreFile(shown(&file)),
-        };
-        refused.into_iter().map(problem).collect()
+    pub(super) fn take_problems(&self) -> Vec<Problem> {
+        mem::take(&mut *self.problems.lock().unwrap_or_else(PoisonError::into_inner))
     }
 }
 
 /// Returns the first of the `names` in `directory` that is a pipe, a socket or a device, or a
 /// symlink to one.
-fn special(directory: &Path, names: &[&str]) -> Option<PathBuf> {
+fn find_special_file(directory: &Path, names: &[&str]) -> Option<PathBuf> {
     let is_special = |path: &PathBuf| {
         fs::metadata(path).is_ok_and(|metadata| !metadata.is_file() && !metadata.is_dir())
     };

@@ -2,7 +2,7 @@
 //! `legacy-syntax`.
 
 use super::file::File;
-use super::fix::Selected;
+use super::fix::FixSelection;
 use super::{Change, Fixes, Project, Text};
 use crate::edit::Safety;
 use crate::languages::{FileType, Semantics};
@@ -48,7 +48,8 @@ impl Project {
         for file in files {
             self.add(file.entry, file.purpose);
         }
-        let Fixes { changes, .. } = self.fix_selected(Selected {
+
+        let Fixes { changes, .. } = self.fix_selected(FixSelection {
             allowed: Safety::Unsafe,
             file: None,
             lint: Some(legacy_syntax::NAME),
@@ -56,19 +57,24 @@ impl Project {
         });
         let mut changes: BTreeMap<PathBuf, Change> =
             changes.into_iter().map(|change| (change.path.clone(), change)).collect();
-        let unchanged = |path: &Path| {
-            let text = self.workspace.documents.get(path).unwrap_or_default().to_string();
-            let [before, after] = [text.clone(), text].map(|text| Text { text, sensitive: vec![] });
-            Change { path: path.to_owned(), fixes: 0, before, after }
-        };
+
+        // A file that is only renamed needs a change too.
         for path in renamed.keys() {
-            changes.entry(path.clone()).or_insert_with(|| unchanged(path));
+            changes.entry(path.clone()).or_insert_with(|| self.empty_change(path));
         }
-        let migrated = |(path, change)| {
-            let renamed_from = renamed.get::<PathBuf>(&path).cloned();
-            Migrated { renamed_from, change }
-        };
-        Migration { files: changes.into_iter().map(migrated).collect(), conflicts }
+
+        let mut files = Vec::new();
+        for (path, change) in changes {
+            files.push(Migrated { renamed_from: renamed.get(&path).cloned(), change });
+        }
+        Migration { files, conflicts }
+    }
+
+    /// Returns a change that keeps the text of the file at `path`.
+    fn empty_change(&self, path: &Path) -> Change {
+        let text = self.workspace.documents.get(path).unwrap_or_default().to_string();
+        let text = Text { text, sensitive: Vec::new() };
+        Change { path: path.to_owned(), fixes: 0, before: text.clone(), after: text }
     }
 
     /// Writes and renames a file of a migration.
@@ -79,12 +85,17 @@ impl Project {
         if change.after.text != source.text {
             Replacer::default().replace(&source, &change.after.text)?;
         }
-        let renamed = renamed_from.as_ref().map_or(Ok(()), |_| fs::rename(&path, &change.path));
-        renamed.map_err(|error| ReplaceError { path, kind: error.into() })
+
+        if renamed_from.is_some()
+            && let Err(error) = fs::rename(&path, &change.path)
+        {
+            return Err(ReplaceError { path, kind: error.into() });
+        }
+        Ok(())
     }
 
-    /// Gives files with the old extension `.rf` their new paths. Returns the old paths by the new
-    /// ones.
+    /// Gives files with the old extension `.rf` their new paths, in memory. Returns the old paths by
+    /// the new ones, and the files that cannot be renamed.
     fn rename_legacy_files(
         &mut self,
         files: &mut [File],
@@ -92,12 +103,14 @@ impl Project {
         let mut renamed = BTreeMap::new();
         let mut conflicts = Vec::new();
         let taken: HashSet<PathBuf> = files.iter().map(|file| file.entry.path.clone()).collect();
+
         for file in files {
-            let from = file.entry.path.clone();
-            let to = from.with_extension("rf.hcl");
             if file.entry.file_type != FileType::LEGACY_ROOTFORM {
                 continue;
             }
+
+            let from = file.entry.path.clone();
+            let to = from.with_extension("rf.hcl");
             if file.entry.target.is_some() || file.entry.is_shared {
                 conflicts.push(Conflict { from, existing: None });
                 continue;
@@ -106,6 +119,7 @@ impl Project {
                 conflicts.push(Conflict { from, existing: Some(to) });
                 continue;
             }
+
             // A file that cannot be read is reported by the check.
             if let Ok(source) = self.workspace.documents.read(&from) {
                 self.set_document(&to, Some(&source.text));

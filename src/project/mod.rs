@@ -21,6 +21,7 @@ mod omissions;
 mod open;
 mod options;
 mod providers;
+mod regressions;
 mod schedule;
 pub mod schemas;
 mod secrets;
@@ -58,7 +59,10 @@ use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, OnceLock};
 
 /// Up to this number of files, starting threads costs more than it saves.
-const FEW: usize = 8;
+const MAX_SEQUENTIAL_ITEMS: usize = 8;
+
+/// Maximum number of items that a thread takes at once.
+const MAX_ITEMS_PER_JOB: usize = 128;
 
 /// Size of the stack of each thread, which is that of the main thread on most systems.
 const STACK_SIZE: usize = 8 << 20;
@@ -72,7 +76,7 @@ pub struct Project {
     baselines: baseline::Baselines,
     /// The files that were found, in the order of their paths, followed by those that were added.
     files: Vec<File>,
-    /// The indexes of the files by their keys.
+    /// The indexes of the files by their [keys](Project::key).
     positions: HashMap<SharedPath, usize>,
     /// The indexes of the files that have to be checked.
     unchecked: Vec<usize>,
@@ -81,16 +85,26 @@ pub struct Project {
     rechecked: BTreeSet<usize>,
     /// The paths through symlinks for which a text was set, by the paths without symlinks.
     opened_as: HashMap<PathBuf, PathBuf>,
-    /// The directories that were searched: as they were given, and their absolute paths.
-    walked: Vec<(PathBuf, PathBuf)>,
+    searched: Vec<SearchedDirectory>,
     /// The keys of the named files, if the paths are those of a change. Some of them are not in `files`.
     changed: Option<Vec<PathBuf>>,
     /// The units in which a fix may depend on earlier ones in other files.
     interdependent: BTreeSet<PathBuf>,
+    /// The requested files and directories that could not be read.
     problems: Vec<Problem>,
+    /// The other files of their units that could not be read.
     root_problems: Vec<Problem>,
     progress: Arc<AtomicU64>,
+    /// Started on first use; `None` if that has failed.
     threads: OnceLock<Option<ThreadPool>>,
+}
+
+/// A directory among the paths that a project was opened with.
+struct SearchedDirectory {
+    /// The path as it was given.
+    given: PathBuf,
+    /// The absolute path without symlinks.
+    real: PathBuf,
 }
 
 impl Project {
@@ -100,10 +114,13 @@ impl Project {
         self.apply_changes();
     }
 
+    /// Like [`Project::set_text`], but does not mark the outdated results yet.
     fn set_document(&mut self, path: &Path, text: Option<&str>) {
         let key = self.key(path);
         let real = self.workspace.files().real_path(&key);
         self.workspace.set_text(&key, text);
+
+        // The file is reached through a symlink, so it has the text under each of its paths.
         if real != self.workspace.finder.absolute(path) {
             self.workspace.set_text(&real, text);
             self.workspace.documents.set(path, text);
@@ -114,7 +131,7 @@ impl Project {
         }
     }
 
-    /// Returns the absolute path of a file, without symlinks to directories.
+    /// Returns the key that identifies a file: its absolute path, without symlinks to directories.
     fn key(&self, path: &Path) -> PathBuf {
         let path = self.workspace.finder.absolute(path);
         self.workspace.files().real_path(parent(&path)).join(path.file_name().unwrap_or_default())
@@ -190,14 +207,20 @@ impl Project {
         let threads = self.options.overrides.threads;
         let build =
             || ThreadPoolBuilder::new().num_threads(threads).stack_size(STACK_SIZE).build().ok();
-        if items.len() > FEW
+
+        if items.len() > MAX_SEQUENTIAL_ITEMS
             && threads != 1
             && let Some(pool) = self.threads.get_or_init(build)
         {
             return pool.install(|| {
-                items.par_iter().with_max_len(128).map_init(B::default, &work).collect()
+                items
+                    .par_iter()
+                    .with_max_len(MAX_ITEMS_PER_JOB)
+                    .map_init(B::default, &work)
+                    .collect()
             });
         }
+
         let mut buffers = B::default();
         items.iter().map(|item| work(&mut buffers, item)).collect()
     }

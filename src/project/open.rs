@@ -1,17 +1,16 @@
-//! Opening a project: which files are requested.
+//! Opening a project from paths, texts or standard input, and adding the requested files to it.
 
 use super::discover::{self, Discovered, FileEntry, LeavesOut, discover_with};
 use super::file::{File, Purpose, State};
-use super::{OpenError, Overrides, Problem, Project, RunOptions, Stdin};
-use crate::config::{self, ConfigError, Style};
+use super::{OpenError, Overrides, Problem, Project, RunOptions, SearchedDirectory, Stdin};
+use crate::config::{self, ConfigError, ConfigFinder, Style};
 use crate::db::{EntryKind, Request, Storage, Workspace, parent};
 use crate::languages::{FileType, UNNAMED, is_template, name_of_stdin};
-use std::collections::BTreeSet;
-
 use crate::path::SharedPath;
 use crate::rootform::analyzer::is_confined;
 use crate::schema::find::Schemas;
 use crate::source::{Documents, Source};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -54,7 +53,7 @@ impl Project {
         Self::empty(&[], overrides.into()).with_texts(texts.into_iter().collect(), Storage::Memory)
     }
 
-    /// Opens texts as all that is in the current directory. The requested files are those that a search would find.
+    /// Opens texts as the only files in the current directory. Those that a search would find are requested.
     #[cfg(target_family = "wasm")]
     pub(crate) fn in_directory(
         texts: &[(PathBuf, &str)],
@@ -63,10 +62,12 @@ impl Project {
         let mut project = Self::empty(&[], options);
         project.workspace.storage = Storage::Memory;
         let here = crate::path::current_directory();
-        project.walked = vec![(PathBuf::from("."), here.clone())];
+        project.searched =
+            vec![SearchedDirectory { given: PathBuf::from("."), real: here.clone() }];
         for (path, text) in texts {
             project.set_text(path, Some(text));
         }
+
         for (path, text) in texts {
             let finder = &project.workspace.finder;
             let absolute = finder.absolute(path);
@@ -80,6 +81,7 @@ impl Project {
                 project.add(entry, Purpose::Requested);
             }
         }
+
         // A single file is usually an excerpt of a source root, and needs no manifest.
         if project.files.len() > 1 {
             project.workspace.named_directories = vec![here];
@@ -100,6 +102,7 @@ impl Project {
     ) -> Result<Stdin, OpenError> {
         let name = path.unwrap_or(Path::new(UNNAMED));
         let project = Self::empty(&[name.to_owned()], options);
+
         let finder = &project.workspace.finder;
         let is_excluded = || {
             let absolute = finder.absolute(name);
@@ -111,13 +114,15 @@ impl Project {
             project.check_config()?;
             return Ok(Stdin::Excluded(Source::read_stdin_bytes(name).map_err(Problem::from)?));
         }
+
         let text = Source::read_stdin(name).map_err(Problem::from)?.text;
         let (name, storage) = match path {
             Some(path) => (path.to_owned(), Storage::Disk),
             None => (name_of_stdin(&text).into(), Storage::Excerpt),
         };
         let mut project = project.with_texts(vec![(name, text)], storage)?;
-        // Unlike a list of files, a name for JSON is chosen on purpose.
+
+        // A JSON name for standard input is chosen on purpose, unless a program has chosen the path.
         let is_unrelated = |file: &File| {
             (!file.entry.file_type.is_json || project.is_list_of_changes())
                 && project.is_unrelated(&file.entry)
@@ -128,6 +133,7 @@ impl Project {
         Ok(Stdin::Project(Box::new(project)))
     }
 
+    /// Sets `texts` and requests their files, except for configurations.
     fn with_texts(
         mut self,
         mut texts: Vec<(PathBuf, String)>,
@@ -138,6 +144,7 @@ impl Project {
         for (path, text) in &texts {
             self.set_text(path, Some(text));
         }
+
         for (path, _) in texts.into_iter().filter(|(path, _)| !path.ends_with(config::FILE_NAME)) {
             self.add(self.entry(path), Purpose::Requested);
         }
@@ -145,6 +152,7 @@ impl Project {
         Ok(self)
     }
 
+    /// Creates a project for `paths` that has no files yet.
     #[expect(clippy::default_trait_access, reason = "the fields name the types")]
     pub(super) fn empty(paths: &[PathBuf], options: RunOptions) -> Self {
         let overrides = &options.overrides;
@@ -155,20 +163,14 @@ impl Project {
             overrides.strict_schemas,
             Arc::clone(&documents),
         );
-        // The root of the file system is not a project.
-        let current = Some(finder.absolute(Path::new("."))).filter(|path| path.parent().is_some());
-        let given = paths.iter().map(|path| finder.absolute(path));
-        let outside =
-            given.filter(|path| current.as_ref().is_none_or(|current| !path.starts_with(current)));
-        let mut boundaries: Vec<_> = outside.map(directory_of).collect();
-        boundaries.extend(current);
-        boundaries.sort();
-        boundaries.dedup();
+        let boundaries = boundaries(paths, &finder);
+
         let mut workspace = Workspace::new(documents, finder, schemas);
         workspace.boundaries = boundaries;
         workspace.set_option(overrides.lints.clone());
         workspace.set_option(options.clone());
-        crate::project::analyzers::install(&mut workspace);
+        super::analyzers::install(&mut workspace);
+
         Self {
             paths: paths.to_vec(),
             options,
@@ -179,7 +181,7 @@ impl Project {
             unchecked: Vec::new(),
             rechecked: Default::default(),
             opened_as: Default::default(),
-            walked: Vec::new(),
+            searched: Vec::new(),
             changed: None,
             interdependent: BTreeSet::new(),
             problems: Vec::new(),
@@ -190,23 +192,14 @@ impl Project {
         }
     }
 
-    /// Finds the files that the paths of the project refer to.
+    /// Replaces the files of the project with those that its paths refer to.
     pub(super) fn search(&mut self) {
-        let here = [PathBuf::from(".")];
-        let searched = if self.paths.is_empty() { &here[..] } else { &self.paths };
-        let files = self.workspace.files();
-        let finder = &self.workspace.finder;
-        let directories = searched.iter().filter(|path| path.is_dir());
-        self.walked = directories
-            .map(|path| (path.clone(), files.real_path(&finder.absolute(path))))
-            .collect();
-        let is_direct = self.walked.iter().all(|(given, real)| finder.absolute(given) == *real);
-        let writable: Vec<_> =
-            self.walked.iter().filter_map(|(given, _)| given.canonicalize().ok()).collect();
+        self.searched = self.directories_to_search();
         if !self.paths.is_empty() {
             self.workspace.named_directories =
-                self.walked.iter().map(|(_, real)| real.clone()).collect();
+                self.searched.iter().map(|directory| directory.real.clone()).collect();
         }
+
         let (Discovered { files, mut problems, .. }, links) = self.discover(&self.paths);
         if self.changed.is_some() {
             problems.retain(|problem| !problem.is_expected_in_change());
@@ -214,33 +207,70 @@ impl Project {
             let named = self.paths.iter().filter(|path| !path.is_dir());
             self.changed = Some(named.map(|path| self.key(path)).collect());
         }
+
         self.take_files();
-        self.positions.reserve(files.len());
-        self.files.reserve(files.len());
-        self.workspace.reserve(files.len());
-        let may_be_invalid = self.check_config().is_err();
-        for entry in files {
-            let leaves = |target: &PathBuf| !writable.iter().any(|root| target.starts_with(root));
-            match &entry.target {
-                _ if may_be_invalid && self.has_invalid_config(&entry) => {}
-                _ if entry.named && self.is_unrelated(&entry) => self.add_unrelated(entry),
-                Some(target) if !entry.named && leaves(target) => {
-                    self.add(entry, Purpose::ReadOnly);
-                }
-                None if is_direct && !entry.named => self.add_as(
-                    &self.workspace.finder.absolute(&entry.path),
-                    entry,
-                    Purpose::Requested,
-                ),
-                _ => self.add(entry, Purpose::Requested),
-            }
-        }
+        self.add_discovered(files);
         for entry in links {
             if !self.has_invalid_config(&entry) {
                 self.add(entry, Purpose::Link);
             }
         }
-        (self.problems, self.root_problems) = (problems, Vec::new());
+
+        self.problems = problems;
+        self.root_problems = Vec::new();
+    }
+
+    /// Returns the directories among the paths of the project, or the current one if it has no paths.
+    fn directories_to_search(&self) -> Vec<SearchedDirectory> {
+        let current = [PathBuf::from(".")];
+        let paths = if self.paths.is_empty() { &current[..] } else { &self.paths };
+
+        let mut directories = Vec::new();
+        for path in paths.iter().filter(|path| path.is_dir()) {
+            let real = self.workspace.files().real_path(&self.workspace.finder.absolute(path));
+            directories.push(SearchedDirectory { given: path.clone(), real });
+        }
+        directories
+    }
+
+    /// Adds the results of a search, except for files whose configuration has errors.
+    fn add_discovered(&mut self, entries: Vec<FileEntry>) {
+        self.positions.reserve(entries.len());
+        self.files.reserve(entries.len());
+        self.workspace.reserve(entries.len());
+
+        let has_config_errors = self.check_config().is_err();
+        let roots = self.searched.iter();
+        let are_roots_real =
+            roots.clone().all(|root| self.workspace.finder.absolute(&root.given) == root.real);
+        let writable: Vec<_> = roots.filter_map(|root| root.given.canonicalize().ok()).collect();
+
+        for entry in entries {
+            if has_config_errors && self.has_invalid_config(&entry) {
+                continue;
+            }
+
+            if entry.named {
+                if self.is_unrelated(&entry) {
+                    self.add_unrelated(entry);
+                } else {
+                    self.add(entry, Purpose::Requested);
+                }
+                continue;
+            }
+
+            match &entry.target {
+                Some(target) if !writable.iter().any(|root| target.starts_with(root)) => {
+                    self.add(entry, Purpose::ReadOnly);
+                }
+                // There is no symlink to resolve, so the absolute path is the key.
+                None if are_roots_real => {
+                    let key = self.workspace.finder.absolute(&entry.path);
+                    self.add_with_key(&key, entry, Purpose::Requested);
+                }
+                _ => self.add(entry, Purpose::Requested),
+            }
+        }
     }
 
     /// Returns the files that `paths` refer to, and their further paths through symlinks.
@@ -263,7 +293,7 @@ impl Project {
         discover::Options { threads, leaves_out, force_exclude, finder: &self.workspace.finder }
     }
 
-    /// Returns the file at `path`, which was not searched for.
+    /// Creates the entry of the file at `path`, as if it was given by name.
     pub(super) fn entry(&self, path: PathBuf) -> FileEntry {
         let file_type = FileType::of(&path);
         let config = self.workspace.finder.for_file(&path);
@@ -280,21 +310,23 @@ impl Project {
 
     /// Adds a file, unless it is already part of the project.
     pub(super) fn add(&mut self, entry: FileEntry, purpose: Purpose) {
-        self.add_as(&self.key(&entry.path), entry, purpose);
+        self.add_with_key(&self.key(&entry.path), entry, purpose);
     }
 
-    fn add_as(&mut self, key: &Path, entry: FileEntry, purpose: Purpose) {
+    fn add_with_key(&mut self, key: &Path, entry: FileEntry, purpose: Purpose) {
         let key = SharedPath::from(key);
         let at = self.files.len();
         if *self.positions.entry(key.clone()).or_insert(at) != at {
             return;
         }
+
         if entry.named {
             self.workspace.set_exists(&key, true);
         }
         self.workspace
             .set_request(&key, Some(Request { shown: entry.path.clone(), is_named: entry.named }));
         self.unchecked.push(at);
+
         let style = match entry.config.path {
             Some(_) => self.workspace.finder.loaded_for_file(&entry.path).style(),
             None => Style::default(),
@@ -309,7 +341,7 @@ impl Project {
         });
     }
 
-    /// Removes all files from the project.
+    /// Removes all files from the project, and returns them.
     pub(super) fn take_files(&mut self) -> Vec<File> {
         self.positions.clear();
         self.unchecked.clear();
@@ -333,6 +365,29 @@ impl Project {
     pub(super) fn has_invalid_config(&self, entry: &FileEntry) -> bool {
         self.workspace.finder.loaded_for_file(&entry.path).is_invalid
     }
+}
+
+/// Returns the directories that take the place of a repository: the current one, and those of the
+/// `paths` outside of it.
+fn boundaries(paths: &[PathBuf], finder: &ConfigFinder) -> Vec<PathBuf> {
+    let current = finder.absolute(Path::new("."));
+    // The root of the file system is not a project.
+    let is_current_a_boundary = current.parent().is_some();
+
+    let mut boundaries = Vec::new();
+    for path in paths {
+        let path = finder.absolute(path);
+        if !is_current_a_boundary || !path.starts_with(&current) {
+            boundaries.push(directory_of(path));
+        }
+    }
+    if is_current_a_boundary {
+        boundaries.push(current);
+    }
+
+    boundaries.sort();
+    boundaries.dedup();
+    boundaries
 }
 
 /// Returns `path` if it is a directory, or else the directory that contains it.

@@ -26,7 +26,7 @@ pub struct Overrides {
     pub strict_schemas: bool,
 }
 
-/// All options of a run, of which the public [`Overrides`] only have a part.
+/// All options of a run: the public [`Overrides`] and the internal ones.
 #[derive(Clone, Default)]
 pub(crate) struct RunOptions {
     pub(crate) overrides: Overrides,
@@ -43,6 +43,7 @@ impl From<Overrides> for RunOptions {
 }
 
 impl RunOptions {
+    /// Creates a finder of configurations, which has not read any yet.
     pub(super) fn finder(&self, documents: &Arc<Documents>) -> ConfigFinder {
         let choice = self.overrides.config.clone();
         ConfigFinder::with(

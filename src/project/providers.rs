@@ -7,17 +7,24 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 impl Project {
-    /// Sets the options before anything is checked, and reads the exports that they and the
-    /// configurations name. Returns why one cannot be read.
+    /// Sets the options for providers, and reads the exported schemas that they and the configurations
+    /// name. Call it before the first check. Returns an error if an export cannot be read.
     pub(crate) fn load_providers(&mut self, mut options: Options) -> Result<(), String> {
-        options.exports.iter_mut().for_each(|path| *path = self.workspace.finder.absolute(path));
+        for path in &mut options.exports {
+            *path = self.workspace.finder.absolute(path);
+        }
         self.workspace.set_option(options);
-        let mut seen = HashSet::default();
-        let mut firsts =
-            self.files.iter().filter(|file| seen.insert(Arc::as_ptr(&file.entry.config)));
-        let error =
-            firsts.find_map(|file| Catalog::of(&file.key, self.workspace.files()).error.clone());
-        error.map_or(Ok(()), Err)
+
+        // One file of each configuration is enough to read all of its exports.
+        let mut seen_configs = HashSet::default();
+        for file in &self.files {
+            if seen_configs.insert(Arc::as_ptr(&file.entry.config))
+                && let Some(error) = &Catalog::of(&file.key, self.workspace.files()).error
+            {
+                return Err(error.clone());
+            }
+        }
+        Ok(())
     }
 
     /// Returns the providers of the units of the requested files, each with the path of its unit.

@@ -2,7 +2,7 @@
 
 use super::checked::{CheckedFile, SingleCheck};
 use super::file::State;
-use super::{FEW, Problem, Project, analyzers};
+use super::{MAX_SEQUENTIAL_ITEMS, Problem, Project, analyzers};
 use crate::analysis::Analyzer;
 use crate::db::Text;
 use foldhash::HashMap;
@@ -16,8 +16,9 @@ use std::sync::{Mutex, PoisonError};
 /// Number of files above which those of one unit are read in parallel, even if there are other units.
 const LARGE_UNIT: usize = 256;
 
-/// The result of checking the file with an index.
+/// The result of checking a file.
 pub(super) struct Outcome {
+    /// The index of the file.
     pub(super) file: usize,
     pub(super) state: State,
     /// Why it could not be read.
@@ -40,15 +41,15 @@ struct Batch {
     readers: AtomicUsize,
 }
 
-/// What the first look at a file shows.
-enum Sorted {
-    Member(Unit),
+/// The result of looking for the unit of a file.
+enum Membership {
+    Unit(Unit),
     /// It has no unit, and is already checked.
     Alone(Outcome),
 }
 
-/// Runs a step that only prepares a check. A panic in it happens again in that check.
-fn quietly<T>(step: impl FnOnce() -> T) -> Option<T> {
+/// Runs a step that only prepares a check. A panic in it happens again in that check, which reports it.
+fn ignoring_panic<T>(step: impl FnOnce() -> T) -> Option<T> {
     catch_unwind(AssertUnwindSafe(step)).ok()
 }
 
@@ -56,12 +57,31 @@ impl Project {
     /// Checks the files with these indexes. The results are in the order of the indexes.
     pub(super) fn check_by_units(&self, indexes: &[usize]) -> Vec<Outcome> {
         let mut outcomes = Vec::with_capacity(indexes.len());
+        let mut batches = self.group_by_unit(indexes, &mut outcomes);
+        self.find_prerequisites(&mut batches);
+
+        let outcomes = Mutex::new(outcomes);
+        self.map(&in_dependency_order(&batches), |batch| {
+            let checked = self.check_batch(batch, &batches);
+            outcomes.lock().unwrap_or_else(PoisonError::into_inner).extend(checked);
+        });
+
+        let mut outcomes = outcomes.into_inner().unwrap_or_else(PoisonError::into_inner);
+        outcomes.sort_unstable_by_key(|outcome| outcome.file);
+        outcomes
+    }
+
+    /// Returns a batch for each unit of the files. Those without a unit are checked at once, and their
+    /// results are added to `outcomes`.
+    fn group_by_unit(&self, indexes: &[usize], outcomes: &mut Vec<Outcome>) -> Vec<Batch> {
+        let memberships = self.map(indexes, |file| self.find_unit_or_check(*file));
+
         let mut batches: Vec<Batch> = Vec::new();
         let mut positions = HashMap::default();
-        for (&file, sorted) in indexes.iter().zip(self.map(indexes, |file| self.sort(*file))) {
-            match sorted {
-                Sorted::Alone(outcome) => outcomes.push(outcome),
-                Sorted::Member(unit) => {
+        for (&file, membership) in indexes.iter().zip(memberships) {
+            match membership {
+                Membership::Alone(outcome) => outcomes.push(outcome),
+                Membership::Unit(unit) => {
                     let key = (Any::type_id(unit.analyzer), unit.path.clone().into_os_string());
                     let position = *positions.entry(key).or_insert(batches.len());
                     if position == batches.len() {
@@ -76,42 +96,36 @@ impl Project {
                 }
             }
         }
-        self.link(&mut batches);
-        let outcomes = Mutex::new(outcomes);
-        self.map(&in_order(&batches), |batch| {
-            let checked = self.check_batch(batch, &batches);
-            outcomes.lock().unwrap_or_else(PoisonError::into_inner).extend(checked);
-        });
-        let mut outcomes = outcomes.into_inner().unwrap_or_else(PoisonError::into_inner);
-        outcomes.sort_unstable_by_key(|outcome| outcome.file);
-        outcomes
+        batches
     }
 
-    fn sort(&self, file: usize) -> Sorted {
+    fn find_unit_or_check(&self, file: usize) -> Membership {
         let files = self.workspace.files();
         let path = &self.files[file].key;
         let find_unit = || {
             let analyzer = analyzers::of(path, files)?;
             Some(Unit { analyzer, path: analyzer.unit_of(path, files)? })
         };
-        if let Some(unit) = quietly(find_unit).flatten() {
-            return Sorted::Member(unit);
+        if let Some(unit) = ignoring_panic(find_unit).flatten() {
+            return Membership::Unit(unit);
         }
+
         let outcome = self.check_file(file);
         files.release(path);
-        Sorted::Alone(outcome)
+        Membership::Alone(outcome)
     }
 
-    /// Finds the prerequisites of each batch.
-    fn link(&self, batches: &mut [Batch]) {
+    /// Sets the prerequisites of each batch, and counts the batch among their readers.
+    fn find_prerequisites(&self, batches: &mut [Batch]) {
         let files = self.workspace.files();
         let positions: HashMap<&Path, usize> =
             batches.iter().map(|batch| &*batch.unit.path).zip(0..).collect();
         let all: Vec<Vec<usize>> = self.map(batches, |Batch { unit, .. }| {
-            let needed =
-                quietly(|| unit.analyzer.prerequisites(&unit.path, files)).unwrap_or_default();
+            let needed = ignoring_panic(|| unit.analyzer.prerequisites(&unit.path, files))
+                .unwrap_or_default();
             needed.iter().filter_map(|path| positions.get(path.as_path()).copied()).collect()
         });
+
         for (position, prerequisites) in all.into_iter().enumerate() {
             for needed in &prerequisites {
                 *batches[*needed].readers.get_mut() += 1;
@@ -120,46 +134,71 @@ impl Project {
         }
     }
 
+    /// Checks the files of `batch`, and frees the units that no other of `all` batches still needs.
     fn check_batch(&self, batch: &Batch, all: &[Batch]) -> Vec<Outcome> {
         let files = self.workspace.files();
-        let path = |file: &usize| &*self.files[*file].key;
-        if all.len() <= FEW || batch.files.len() > LARGE_UNIT {
+
+        // Few batches run in sequence, so the threads are free to read the files of each.
+        if all.len() <= MAX_SEQUENTIAL_ITEMS || batch.files.len() > LARGE_UNIT {
             self.map(&batch.files, |file| {
-                quietly(|| {
-                    files.get::<SingleCheck>(path(file));
-                    batch.unit.analyzer.index(path(file), files);
+                let path = &self.files[*file].key;
+                ignoring_panic(|| {
+                    files.get::<SingleCheck>(path);
+                    batch.unit.analyzer.index(path, files);
                 })
             });
         }
+
         let outcomes = batch.files.iter().map(|file| self.check_file(*file)).collect();
-        for read in batch.prerequisites.iter().map(|position| &all[*position]).chain([batch]) {
-            let was_last_reader = read.readers.fetch_sub(1, Ordering::Relaxed) == 1;
-            // A unit with a file that is open in an editor is going to be checked again.
-            let is_open =
-                || read.files.iter().any(|file| self.workspace.documents.get(path(file)).is_some());
-            if was_last_reader && files.frees_units() && !is_open() {
-                files.release(&read.unit.path);
-                read.files.iter().for_each(|file| files.release(path(file)));
-            }
+
+        for &position in &batch.prerequisites {
+            self.finish_reading(&all[position]);
         }
+        self.finish_reading(batch);
         outcomes
     }
 
+    /// Removes one reader of a batch, and frees its syntax after the last one.
+    fn finish_reading(&self, batch: &Batch) {
+        let files = self.workspace.files();
+        let was_last_reader = batch.readers.fetch_sub(1, Ordering::Relaxed) == 1;
+        if !was_last_reader || !files.frees_units() {
+            return;
+        }
+
+        // A unit with a file that is open in an editor is going to be checked again.
+        let paths = batch.files.iter().map(|file| &*self.files[*file].key);
+        if paths.clone().any(|path| self.workspace.documents.get(path).is_some()) {
+            return;
+        }
+
+        files.release(&batch.unit.path);
+        for path in paths {
+            files.release(path);
+        }
+    }
+
+    /// Checks the file with this index. A panic fails only this file.
     fn check_file(&self, index: usize) -> Outcome {
         let file = &self.files[index];
         let files = self.workspace.files();
         let check = || {
             let checked = files.get::<CheckedFile>(&file.key);
-            let directives = &checked.linted.directives;
-            if let Some(skip) =
-                checked.skip_cause.and_then(|cause| self.skip(file, cause, directives))
+            if let Some(cause) = checked.skip_cause
+                && let Some(skip) = self.skip(file, cause, &checked.linted.directives)
             {
                 return (State::Skipped(skip), None);
             }
-            let may_be_unread = checked.linted.report.text.is_empty() && file.is_requested();
-            let error = may_be_unread.then(|| files.get::<Text>(&file.key).take_error()).flatten();
-            (State::Checked(AssertUnwindSafe(checked)), error.map(Problem::from))
+
+            // A file that cannot be read is checked as an empty text.
+            let problem = if checked.linted.report.text.is_empty() && file.is_requested() {
+                files.get::<Text>(&file.key).take_error().map(Problem::from)
+            } else {
+                None
+            };
+            (State::Checked(AssertUnwindSafe(checked)), problem)
         };
+
         let (state, problem) = Problem::catch(&file.entry.path, check)
             .unwrap_or_else(|problem| (State::Failed, Some(problem)));
         self.progress.fetch_add(1, Ordering::Relaxed);
@@ -169,25 +208,31 @@ impl Project {
 
 /// Returns the batches with each one right after its prerequisites, as far as these are not needed
 /// earlier and there are no cycles.
-fn in_order(batches: &[Batch]) -> Vec<&Batch> {
+fn in_dependency_order(batches: &[Batch]) -> Vec<&Batch> {
+    // Starting at the batches that no other one needs keeps prerequisites next to their readers.
     let mut starts: Vec<usize> = (0..batches.len()).collect();
     let is_prerequisite = |batch: &Batch| batch.readers.load(Ordering::Relaxed) > 1;
     starts.sort_by_key(|position| is_prerequisite(&batches[*position]));
-    let mut is_reached = vec![false; batches.len()];
-    let mut reach = |position: usize| {
+
+    let mut is_visited = vec![false; batches.len()];
+    let mut visit = |position: usize| {
+        if mem::replace(&mut is_visited[position], true) {
+            return None;
+        }
         let batch = &batches[position];
-        (!mem::replace(&mut is_reached[position], true))
-            .then(|| (batch, batch.prerequisites.iter()))
+        Some((batch, batch.prerequisites.iter()))
     };
+
+    // A depth-first search. The stack has each open batch with its remaining prerequisites.
     let mut ordered = Vec::with_capacity(batches.len());
     for start in starts {
-        let mut path = Vec::from_iter(reach(start));
-        while let Some((batch, prerequisites)) = path.last_mut() {
+        let mut stack = Vec::from_iter(visit(start));
+        while let Some((batch, prerequisites)) = stack.last_mut() {
             if let Some(needed) = prerequisites.next() {
-                path.extend(reach(*needed));
+                stack.extend(visit(*needed));
             } else {
                 ordered.push(*batch);
-                path.pop();
+                stack.pop();
             }
         }
     }

@@ -9,7 +9,6 @@ use crate::diagnostic::Diagnostic;
 use crate::fmt::{Formatted, Formatter, canonical};
 use crate::languages::FileType;
 use crate::path::{current_directory, in_current_directory};
-
 use crate::schema::find::Schemas;
 use crate::schema::infer::SampleBody;
 use crate::schema::load::{Loaded, Options, load};
@@ -34,21 +33,26 @@ impl SchemaDocument {
         let documents = Arc::new(Documents::default());
         let finder = RunOptions::default().finder(&documents);
         let source = documents.read(path).map_err(Problem::from)?;
+
         let config = finder.for_file(path);
         let errors = finder.errors();
         if !errors.is_empty() {
             return Err(errors.into());
         }
+
         let loaded = Schemas::new(None, strict, documents).load(path, &source.text, &config);
         Ok(Self { source, loaded })
     }
 
     /// Returns the errors in the document itself, without those in imported documents.
     pub fn errors(&self) -> Vec<Diagnostic> {
-        let own = self.loaded.faults.iter().filter(|(file, _)| *file == 0);
+        const MAIN_DOCUMENT: usize = 0;
+
+        let own = self.loaded.faults.iter().filter(|(file, _)| *file == MAIN_DOCUMENT);
         let mut errors: Vec<Diagnostic> = own.map(|(_, diagnostic)| diagnostic.clone()).collect();
 
-        let (path, current) = (in_current_directory(&self.source.path), current_directory());
+        let path = in_current_directory(&self.source.path);
+        let current = current_directory();
         for error in &mut errors {
             hide_outside_files(error, repository_of(&path, &current));
         }
@@ -80,7 +84,8 @@ pub fn infer_schema(paths: &[PathBuf], required: bool) -> Result<String, InferEr
     let sources = paths.iter().map(read).collect::<Result<Vec<_>, _>>()?;
     let (json, native): (Vec<Source>, Vec<Source>) =
         sources.into_iter().partition(|source| FileType::of(&source.path).is_json);
-    let mut natives = SampleBody::default();
+
+    let mut native_samples = SampleBody::default();
     for source in native {
         let mut reader = Reader::default();
         let errors = reader.read(&source.text);
@@ -88,28 +93,44 @@ pub fn infer_schema(paths: &[PathBuf], required: bool) -> Result<String, InferEr
             return Err(InferError::Syntax(source, errors));
         }
         let Reader { tokens, outline } = &reader;
-        natives.add(Document::Native { text: &source.text, tokens, outline }, None);
+        native_samples.add(Document::Native { text: &source.text, tokens, outline }, None);
     }
-    let mut trees = Vec::new();
+
+    let mut json_samples = Vec::new();
     for source in json {
         match json::parse(&source.text) {
-            Ok(tree) => trees.push((source, tree)),
+            Ok(tree) => json_samples.push((source, tree)),
             Err(errors) => return Err(InferError::Syntax(source, errors)),
         }
     }
-    // JSON does not distinguish blocks from attributes. This is inferred from the native samples or
-    // else from the shape of the values. The JSON samples are then read again with the resulting
-    // schema, as they will be when it is used.
-    let mut seen = natives.clone();
-    for _ in 0..if trees.is_empty() { 0 } else { 2 } {
+
+    let samples = with_json_samples(&native_samples, &json_samples);
+    Ok(format_schema(samples.schema(required)))
+}
+
+/// Returns the `native` samples combined with those in JSON.
+///
+/// JSON does not distinguish blocks from attributes. This is inferred from the native samples or
+/// else from the shape of the values. The JSON samples are then read again with the resulting
+/// schema, as they will be when it is used.
+fn with_json_samples(native: &SampleBody, json: &[(Source, json::Document)]) -> SampleBody {
+    const PASSES: usize = 2;
+
+    let mut samples = native.clone();
+    if json.is_empty() {
+        return samples;
+    }
+
+    for _ in 0..PASSES {
         let documents = Documents::default();
         let options = Options { strict: false, local: &|_| None, documents: &documents };
-        let known = load(Path::new("inferred.schema.hcl"), &seen.schema(false), options);
-        seen = natives.clone();
-        for (source, tree) in &trees {
-            let known = known.root.map(|root| (&known.schema, root));
-            seen.add(Document::Json { text: &source.text, value: &tree.value }, known);
+        let inferred = load(Path::new("inferred.schema.hcl"), &samples.schema(false), options);
+
+        samples = native.clone();
+        for (source, tree) in json {
+            let schema = inferred.root.map(|root| (&inferred.schema, root));
+            samples.add(Document::Json { text: &source.text, value: &tree.value }, schema);
         }
     }
-    Ok(format_schema(seen.schema(required)))
+    samples
 }

@@ -1,4 +1,5 @@
-//! What no output may show. This is the only place that decides it for the text of files.
+//! Finds the secrets in files, and removes them from diagnostics. This is the only place that decides
+//! which text of a file no output may show.
 //!
 //! | In | Hidden |
 //! | --- | --- |
@@ -37,14 +38,14 @@ impl Derived for Secrets {
         // A link can lead to any file, and a syntax error would quote it.
         let is_broken = report.diagnostics.iter().any(is_syntax_error);
         if is_broken && is_outside(path, &files.repository(parent(path))) {
-            return Self(everything(text));
+            return Self(whole_text(text));
         }
 
         let mut spans = report.sensitive.clone();
         if let Some(analyzer) = analyzers::of(path, files) {
             spans.extend(analyzer.secrets(path, files));
         }
-        if has_only_values(path) && files.is_confidential(path) {
+        if is_variables_file(path) && files.is_confidential(path) {
             spans.extend(all_values(path, text));
         }
         Self(merged(spans))
@@ -58,7 +59,7 @@ pub(super) fn seen_from(subject: &Path, path: &Path, text: &str, files: Files<'_
         return files.get::<Secrets>(path).0.clone();
     }
     if is_outside(path, &files.repository(parent(subject))) {
-        return everything(text);
+        return whole_text(text);
     }
 
     // Terragrunt generates texts that are not those of any file, and can put anything into them.
@@ -73,22 +74,24 @@ pub(super) fn seen_from(subject: &Path, path: &Path, text: &str, files: Files<'_
 /// checks no project.
 pub(super) fn hide_outside_files(diagnostic: &mut Diagnostic, root: &Path) {
     for related in &mut diagnostic.related {
-        let is_foreign =
-            |file: &&mut Arc<RelatedFile>| is_outside(&in_current_directory(&file.path), root);
-        if let Some(file) = related.file.as_mut().filter(is_foreign) {
-            *file = with_hidden(file, everything(&file.text));
+        if let Some(file) = &mut related.file
+            && is_outside(&in_current_directory(&file.path), root)
+        {
+            *file = with_hidden(file, whole_text(&file.text));
             related.message = without_source(&related.message);
         }
     }
 }
 
+/// Returns a copy of `file` in which `spans` are hidden.
 fn with_hidden(file: &RelatedFile, spans: Vec<Span>) -> Arc<RelatedFile> {
     let copy = RelatedFile::new(&file.path, &file.text);
     copy.hide(spans);
     Arc::new(copy)
 }
 
-fn has_only_values(path: &Path) -> bool {
+/// Checks for a name such as `prod.tfvars` or `a.pkrvars.hcl`.
+fn is_variables_file(path: &Path) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     name.split('.').any(|part| matches!(part, "tfvars" | "pkrvars"))
 }
@@ -97,7 +100,7 @@ fn all_values(path: &Path, text: &str) -> Vec<Span> {
     ParsedFile::read_once(text.into(), FileType::of(path), ParsedFile::value_spans)
 }
 
-fn everything(text: &str) -> Vec<Span> {
+fn whole_text(text: &str) -> Vec<Span> {
     vec![Span::new(0, text.len())]
 }
 
@@ -121,31 +124,41 @@ impl<'a> Redactor<'a> {
         Self { path, text, secrets, files, related: HashMap::default() }
     }
 
+    /// Hides the secrets in the messages, the fix and the related files of a diagnostic.
     pub(super) fn redact(&mut self, diagnostic: &mut Diagnostic) {
+        self.redact_related_files(diagnostic);
+        if self.is_about_name(diagnostic) {
+            return;
+        }
+
+        let mut edits = diagnostic.fix.iter().flat_map(|fix| &fix.edits);
+        if let Some(secret) = edits.find_map(|edit| self.secret_in_edit(edit)) {
+            diagnostic.fix_in_words();
+            self.redact_messages(diagnostic, secret);
+            return;
+        }
+
+        let in_this_file = diagnostic.related.iter().filter(|related| related.file.is_none());
+        let mut spans =
+            [diagnostic.span].into_iter().chain(in_this_file.map(|related| related.span));
+        if let Some(secret) = spans.find_map(|span| self.secret_at(span)) {
+            self.redact_messages(diagnostic, secret);
+        }
+    }
+
+    fn redact_related_files(&mut self, diagnostic: &mut Diagnostic) {
         for related in &mut diagnostic.related {
             let Some(file) = &mut related.file else { continue };
             *file = self.redacted_file(file);
             // Such a label can be an error about the text there.
-            if file.hidden() == everything(&file.text) {
+            if file.hidden() == whole_text(&file.text) {
                 related.message = without_source(&related.message);
             }
         }
+    }
 
-        if self.is_about_name(diagnostic) {
-            return;
-        }
-        let mut edits = diagnostic.fix.iter().flat_map(|fix| &fix.edits);
-        let changed = edits.find_map(|edit| self.secret_in_edit(edit));
-        if changed.is_some() {
-            diagnostic.fix_in_words();
-        }
-
-        let here = diagnostic.related.iter().filter(|related| related.file.is_none());
-        let mut places = [diagnostic.span].into_iter().chain(here.map(|related| related.span));
-        let Some(secret) = changed.or_else(|| places.find_map(|span| self.secret_at(span))) else {
-            return;
-        };
-
+    /// Hides the quotations in all texts of a diagnostic that are about this file.
+    fn redact_messages(&self, diagnostic: &mut Diagnostic, secret: Span) {
         let texts = [&mut diagnostic.message, &mut diagnostic.label].into_iter();
         let labels = diagnostic.related.iter_mut().filter(|related| related.file.is_none());
         let texts = texts.chain(labels.map(|related| &mut related.message));
@@ -166,14 +179,14 @@ impl<'a> Redactor<'a> {
     /// around the value.
     fn secret_at(&self, span: Span) -> Option<Span> {
         let is_inside = |secret: &Span| span.start < secret.start && secret.end < span.end;
-        let mut secrets = overlapping(self.secrets, span).iter().copied();
+        if let Some(secret) =
+            overlapping(self.secrets, span).iter().find(|secret| !is_inside(secret))
+        {
+            return Some(*secret);
+        }
+
         // A syntax error can be right behind the text that it quotes.
-        let is_all = self.secrets == everything(self.text);
-        secrets.find(|secret| !is_inside(secret)).or(self
-            .secrets
-            .first()
-            .copied()
-            .filter(|_| is_all))
+        if self.secrets == whole_text(self.text) { self.secrets.first().copied() } else { None }
     }
 
     /// Returns the secret that an edit may show. Deleting a whole value does not.
@@ -182,30 +195,36 @@ impl<'a> Redactor<'a> {
         overlapping(self.secrets, edit.span).iter().copied().find(|secret| !is_deleted(secret))
     }
 
-    /// Replaces what a message has in backticks, except for the name of the attribute that has the `secret`.
+    /// Hides the quotations in backticks in a message, except for the name of the attribute that has the `secret`.
     fn without_quotations(&self, message: &str, secret: Span) -> String {
         // It would not be clear where a quotation ends.
         if self.text[secret.range()].contains('`') {
             return without_source(message);
         }
 
-        let start = secret.start as usize;
-        let near =
-            self.text.get(start.saturating_sub(MAX_NAME_DISTANCE)..start).unwrap_or_default();
-        let before_equals =
-            near.trim_end().trim_end_matches(['=', ':']).trim_end_matches([' ', '"']);
-        let name = before_equals.rsplit([' ', '\t', '\n', '"', '{', ',']).next();
-
+        let name = self.attribute_name(secret);
         let mut redacted = String::new();
         for (index, part) in message.split('`').enumerate() {
             let is_quotation = index % 2 == 1;
-            match part {
-                _ if !is_quotation => redacted.push_str(part),
-                _ if Some(part) == name || part == "null" => redacted.extend(["`", part, "`"]),
-                _ => redacted.push_str(HIDDEN),
+            if !is_quotation {
+                redacted.push_str(part);
+            } else if Some(part) == name || part == "null" {
+                redacted.extend(["`", part, "`"]);
+            } else {
+                redacted.push_str(HIDDEN);
             }
         }
         redacted
+    }
+
+    /// Returns the word before a secret, such as `password` in `password = …` or `"password": …`.
+    fn attribute_name(&self, secret: Span) -> Option<&str> {
+        let start = secret.start as usize;
+        let before =
+            self.text.get(start.saturating_sub(MAX_NAME_DISTANCE)..start).unwrap_or_default();
+        let before_equals =
+            before.trim_end().trim_end_matches(['=', ':']).trim_end_matches([' ', '"']);
+        before_equals.rsplit([' ', '\t', '\n', '"', '{', ',']).next()
     }
 
     /// Returns another file with all its secrets hidden.
@@ -216,7 +235,7 @@ impl<'a> Redactor<'a> {
         }
 
         let mut hidden = file.hidden().to_vec();
-        if hidden != everything(&file.text) {
+        if hidden != whole_text(&file.text) {
             let path = self.files.absolute(&file.path);
             hidden.extend(seen_from(self.path, &path, &file.text, self.files));
         }
@@ -231,6 +250,7 @@ impl<'a> Redactor<'a> {
     }
 }
 
+/// A related file with its redacted copy.
 struct Replacement {
     /// While it is kept, no other file can have its address.
     _original: Arc<RelatedFile>,

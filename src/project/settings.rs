@@ -1,4 +1,4 @@
-//! What applies to one file, and the custom lints of a project.
+//! Queries about the configuration: the effective settings of a file, and the custom lints.
 
 use super::discover::{self, LeavesOut, belongs_to_tool, is_skipped};
 use super::file::State;
@@ -7,14 +7,14 @@ use crate::analysis::custom::CustomLint;
 use crate::config::{ConfigError, FILE_NAME, LoadedConfig};
 use crate::db::parent;
 use crate::languages::{Family, FileType, is_template};
+use crate::lint::Level;
 use crate::lint::custom::CustomLints;
 use crate::lint::settings::Settings;
-use crate::lint::{Declaration, Level};
 use crate::lints::CATALOGUE;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// What applies to a file.
+/// The effective settings of a file.
 pub(crate) struct FileSettings {
     pub(crate) language: &'static str,
     /// Its configuration, followed by those that it extends.
@@ -49,40 +49,56 @@ impl Project {
         self.workspace.finder.all().iter().flat_map(of).collect()
     }
 
-    /// Checks the file at `path`, with which the project was opened, and returns what applies to it.
+    /// Checks the file at `path`, with which the project was opened, and returns its settings.
     pub(crate) fn settings_of(&mut self, path: &Path) -> FileSettings {
         self.check();
-        let files = self.workspace.files();
-        let key = self.key(path);
+
         let config = self.workspace.finder.loaded_for_file(path);
-        let language = super::analyzers::language_of(&key, files);
-        let is_for_language = |lint: &&&Declaration| {
-            let is_same = |family: &Family| family.name().eq_ignore_ascii_case(language);
-            let is_for_any = |family: &Family| matches!(family, Family::All | Family::WithSchema);
-            lint.languages.iter().any(|family| is_same(family) || is_for_any(family))
+        let language = super::analyzers::language_of(&self.key(path), self.workspace.files());
+        let levels = self.lint_levels(path, language, &config);
+        let skipped = match self.why_not_found(path, &config) {
+            Some(reason) => Some(reason.to_owned()),
+            None => self.why_skipped(path),
         };
+
+        let configurations = config.path.iter().chain(&config.extended).cloned().collect();
+        FileSettings { language, configurations, skipped, levels }
+    }
+
+    /// Returns the built-in and custom lints for `language` with their levels in a file, sorted by name.
+    fn lint_levels(
+        &self,
+        path: &Path,
+        language: &'static str,
+        config: &LoadedConfig,
+    ) -> Vec<(&'static str, Level)> {
+        let has_language = |family: &Family| {
+            family.name().eq_ignore_ascii_case(language)
+                || matches!(family, Family::All | Family::WithSchema)
+        };
+        let built_in = CATALOGUE.iter().filter(|lint| lint.languages.iter().any(has_language));
         let custom = self.custom_lints_of(path);
-        let custom = custom.iter().filter(|lint| lint.applies_to(language)).map(|lint| lint.name);
-        let names = CATALOGUE.iter().filter(is_for_language).map(|lint| lint.name).chain(custom);
-        let settings = Settings::of(&key, &config, files);
+        let custom = custom.iter().filter(|lint| lint.applies_to(language));
+        let names = built_in.map(|lint| lint.name).chain(custom.map(|lint| lint.name));
+
+        let settings = Settings::of(&self.key(path), config, self.workspace.files());
         let level =
             |name| if settings.reports(name) { settings.levels.level(name) } else { Level::Allow };
         let mut levels: Vec<_> = names.map(|name| (name, level(name))).collect();
         levels.sort_unstable();
-        let by_content = || match self.files[self.position(path)?].state {
+        levels
+    }
+
+    /// Returns why the last check has skipped the file at `path`, if it has.
+    fn why_skipped(&self, path: &Path) -> Option<String> {
+        match self.files[self.position(path)?].state {
             State::Skipped(skip) => Some(format!("it {}", skip.cause)),
             _ => None,
-        };
-        FileSettings {
-            language,
-            configurations: config.path.iter().chain(&config.extended).cloned().collect(),
-            skipped: self.why_not_found(path, &config).map(str::to_owned).or_else(by_content),
-            levels,
         }
     }
 
-    /// Returns why a search does not find the file at `path`. It starts in the current directory, or else
-    /// in that of the file.
+    /// Returns why a search does not find the file at `path`. The search starts in the current
+    /// directory if the file is below it, or else in the directory of the file.
     fn why_not_found(&self, path: &Path, config: &LoadedConfig) -> Option<&'static str> {
         let finder = &self.workspace.finder;
         let absolute = finder.absolute(path);
@@ -92,15 +108,17 @@ impl Project {
         } else {
             parent(&absolute).to_owned()
         };
-        let is_among = |(found, links): (discover::Discovered, Vec<discover::FileEntry>)| {
+
+        let contains_file = |(found, links): (discover::Discovered, Vec<discover::FileEntry>)| {
             found.files.iter().chain(&links).any(|entry| entry.path == absolute)
         };
-        if is_among(self.discover(std::slice::from_ref(&start))) {
+        if contains_file(self.discover(std::slice::from_ref(&start))) {
             return None;
         }
+
         let is_hidden =
             |path: &Path| path.iter().any(|name| name.as_encoded_bytes().starts_with(b"."));
-        let with_ignored = || {
+        let search_with_ignored = || {
             let options = self.discover_options(LeavesOut::Excluded);
             discover::discover_with(std::slice::from_ref(&start), &options, &|_, _| true)
         };
@@ -112,7 +130,7 @@ impl Project {
             "it is hidden, or in a hidden directory"
         } else if is_template(path) {
             "it has the name of a template"
-        } else if is_among(with_ignored()) {
+        } else if contains_file(search_with_ignored()) {
             "`.gitignore` or another ignore file matches it; `--no-ignore` includes it"
         } else if FileType::recognize(path).is_some() && is_skipped(path, config) {
             "`languages` does not list its language"

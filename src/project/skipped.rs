@@ -8,7 +8,7 @@ use crate::lint::{Directives, Level};
 use crate::messages::skipped_file;
 use std::path::PathBuf;
 
-/// Why a file is skipped, and how that is reported.
+/// The reason for skipping a file, and the level at which that is reported.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Skip {
     pub(crate) cause: Cause,
@@ -29,6 +29,7 @@ impl Project {
     pub(crate) fn skipped_files(&self) -> impl Iterator<Item = SkippedFile> {
         self.files.iter().filter(|file| file.is_requested()).filter_map(|file| {
             let State::Skipped(mut skip) = file.state else { return None };
+            // A baseline can hide the diagnostic.
             if self.new_diagnostics(file).is_none_or(|found| found.diagnostics.is_empty()) {
                 skip.level = Level::Allow;
             }
@@ -36,12 +37,14 @@ impl Project {
         })
     }
 
-    /// Decides whether a file is skipped for `cause`. It is not if the cause is a guess, and the user
-    /// has asked for this very file. `directives` are the suppressions in it.
+    /// Returns how a file is skipped for `cause`. `directives` are the suppressions in it.
+    ///
+    /// Returns `None` if it has to be checked anyway: the cause is a guess, and the user has named the file.
     pub(super) fn skip(&self, file: &File, cause: Cause, directives: &Directives) -> Option<Skip> {
         if cause.is_guess() && file.entry.named && !self.is_list_of_changes() {
             return None;
         }
+
         let settings = Settings::of(&file.key, &file.entry.config, self.workspace.files());
         let (unsuppressed, _) = directives.suppress(vec![skipped_file::skipped(&cause)], |_| false);
         let is_reported = settings.reported.has(skipped_file::NAME) && !unsuppressed.is_empty();

@@ -33,6 +33,7 @@ impl Project {
         let path = &self.key(path);
         let files = self.workspace.files();
         let Some(analyzer) = analyzers::of(path, files) else { return Vec::new() };
+
         let mut file = files.get::<ParsedFile>(path);
         if *file.text != *text {
             file = Arc::new(ParsedFile::new(text.into(), file.file_type));
@@ -49,11 +50,16 @@ impl Project {
 
     /// Returns the occurrences of a `symbol` in the file at `path`, whose text is `text`.
     pub fn occurrences_in(&self, path: &Path, text: &str, symbol: &Symbol) -> Vec<Occurrence> {
-        let home = |symbol: &Symbol| home(&self.key(path), symbol, self.workspace.files());
-        let own = home(symbol);
+        let home_of = |symbol: &Symbol| home(&self.key(path), symbol, self.workspace.files());
+        let own_home = home_of(symbol);
+
+        // Symbols that are written differently are the same if they have the same name and
+        // are defined in the same unit.
         let is_same = |found: &Occurrence| {
-            let is_home = || own.is_some() && home(&found.symbol) == own;
-            found.symbol == *symbol || (found.symbol.has_same_name(symbol) && is_home())
+            found.symbol == *symbol
+                || (found.symbol.has_same_name(symbol)
+                    && own_home.is_some()
+                    && home_of(&found.symbol) == own_home)
         };
         self.symbols_in(path, text).into_iter().filter(is_same).collect()
     }
@@ -73,14 +79,14 @@ impl Project {
         name: &str,
     ) -> Result<Vec<FileEdits>, String> {
         let files = self.workspace.files();
-        let all = Rename::new(&self.key(path), symbol, name, files)?.finish(files)?.into_iter();
-        Ok(all
-            .map(|(path, edits)| FileEdits {
-                text: files.text(&path).unwrap_or_default(),
-                path: self.shown(&path),
-                edits,
-            })
-            .collect())
+        let rename = Rename::new(&self.key(path), symbol, name, files)?;
+
+        let mut all = Vec::new();
+        for (path, edits) in rename.finish(files)? {
+            let text = files.text(&path).unwrap_or_default();
+            all.push(FileEdits { path: self.shown(&path), text, edits });
+        }
+        Ok(all)
     }
 
     /// Returns all occurrences of a `symbol` of the file at `path`, in all files of the project.
@@ -112,21 +118,24 @@ impl Project {
     pub fn references_for(&self, path: &Path, block_type: &str, attribute: &str) -> Vec<String> {
         let path = &self.key(path);
         let files = self.workspace.files();
-        analyzers::of(path, files)
-            .map(|analyzer| analyzer.references(path, block_type, attribute, files))
-            .unwrap_or_default()
+        let Some(analyzer) = analyzers::of(path, files) else { return Vec::new() };
+        analyzer.references(path, block_type, attribute, files)
     }
 
+    /// Combines `occurrences` with the text of their file. Returns `None` if there are none.
     fn in_file(&self, path: &Path, occurrences: Vec<Occurrence>) -> Option<FileOccurrences> {
-        let text = self.workspace.files().text(path).filter(|_| !occurrences.is_empty())?;
+        let text = self.workspace.files().text(path)?;
+        if occurrences.is_empty() {
+            return None;
+        }
         Some(FileOccurrences { path: self.shown(path), text: text.to_string(), occurrences })
     }
 
     /// Returns the path under which the user sees a file: that of its unsaved text, if there is one.
     fn shown(&self, real: &Path) -> PathBuf {
-        self.opened_as
-            .get(real)
-            .map_or(self.workspace.files().shown(real), PathBuf::as_path)
-            .to_owned()
+        match self.opened_as.get(real) {
+            Some(path) => path.clone(),
+            None => self.workspace.files().shown(real).to_owned(),
+        }
     }
 }

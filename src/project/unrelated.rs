@@ -11,23 +11,24 @@ use crate::schema::find::Subject;
 use crate::syntax::token::TokenKind;
 
 impl Project {
-    /// Checks whether a named file is not read as HCL.
+    /// Checks whether a file that was given by name is something other than HCL, such as a script.
     pub(super) fn is_unrelated(&self, entry: &FileEntry) -> bool {
         let FileEntry { path, config, .. } = entry;
-        let is_included = || {
-            let absolute = self.workspace.finder.absolute(path);
-            config.takes(config.for_globs(&absolute))
-        };
         if languages::is_template(path) {
             return self.is_list_of_changes();
         }
-        if FileType::recognize(path).is_some() || is_included() {
+        if FileType::recognize(path).is_some()
+            || config.takes(config.for_globs(&self.workspace.finder.absolute(path)))
+        {
             return false;
         }
+
         let parsed = || self.workspace.files().get::<ParsedFile>(&self.key(path));
         if languages::has_unrelated_name(path) {
             return !(entry.file_type.is_json && self.is_json_for_hcl(entry, &parsed()));
         }
+
+        // The name leaves it open, so the content decides.
         let parsed = parsed();
         languages::is_script(&parsed.text)
             || (!languages::has_hcl_name(path) && languages::is_environment(&parsed.text))
@@ -55,10 +56,14 @@ impl Project {
         let FileEntry { path, file_type, config, .. } = entry;
         let subject =
             Subject { schemas: &self.workspace.schemas, path, file_type: *file_type, config };
+
         // `$schema` usually refers to a JSON Schema.
-        let has_own_schema = parsed.document().and_then(|document| subject.schema_link(document));
+        let link = parsed.document().and_then(|document| subject.schema_link(document));
+        let links_hcl_schema =
+            link.is_some_and(|(_, schema)| FileType::recognize(&schema).is_some());
+
         subject.has_given_schema()
-            || has_own_schema.is_some_and(|(_, schema)| FileType::recognize(&schema).is_some())
+            || links_hcl_schema
             || analyzers::of(&self.key(path), self.workspace.files()).is_some()
     }
 }
@@ -73,12 +78,14 @@ fn may_be_hcl(file: &ParsedFile) -> bool {
         .skip_while(|kind| *kind == TokenKind::Newline)
         .take_while(|kind| *kind != TokenKind::Newline)
         .collect();
-    let ends_statements =
-        file.text.lines().filter(|line| line.trim_end().ends_with(';')).count() > 1;
     let starts_like_hcl = matches!(
         first_line[..],
         [TokenKind::Identifier, TokenKind::Equal, ..]
             | [TokenKind::Identifier, .., TokenKind::OpenBrace]
     );
-    file.valid_document().is_some() || (starts_like_hcl && !ends_statements)
+
+    let lines_with_semicolon = file.text.lines().filter(|line| line.trim_end().ends_with(';'));
+    let is_like_nginx = lines_with_semicolon.count() > 1;
+
+    file.valid_document().is_some() || (starts_like_hcl && !is_like_nginx)
 }

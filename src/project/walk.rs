@@ -42,48 +42,63 @@ pub(super) struct FoundFile {
 
 /// Result of a search, in no particular order.
 #[derive(Default)]
-pub(super) struct Harvest {
+pub(super) struct WalkResult {
     pub(super) files: Vec<FoundFile>,
     pub(super) problems: Vec<Problem>,
     /// Sources in directories outside of the root that a symlink refers to.
-    pub(super) outside: Vec<Outside>,
+    pub(super) outside: Vec<OutsideFile>,
     /// Whether the configuration excluded anything.
     pub(super) excluded: bool,
 }
 
 /// A source in a directory outside of the root that a symlink refers to.
-pub(super) struct Outside {
+pub(super) struct OutsideFile {
+    /// The path of the symlink.
     pub(super) link: PathBuf,
+    /// The absolute path of the source, without symlinks.
     pub(super) target: PathBuf,
+    /// The path of the source through the symlink.
     pub(super) file: PathBuf,
+    /// The index of the root that contains the symlink.
     pub(super) root: usize,
 }
 
+/// A file with a symlink in its path.
+struct Symlinked {
+    /// The nearest symlink, which may be the file itself.
+    link: PathBuf,
+    /// The absolute path of the file, without symlinks.
+    target: PathBuf,
+}
+
 /// Searches all `roots`.
-pub(super) fn walk(roots: &[Root], options: &Options<'_>, may_leave: MayLeave<'_>) -> Harvest {
-    let heed = options.leaves_out == LeavesOut::IgnoredAndExcluded;
+pub(super) fn walk(roots: &[Root], options: &Options<'_>, may_leave: MayLeave<'_>) -> WalkResult {
+    let uses_ignore_files = options.leaves_out == LeavesOut::IgnoredAndExcluded;
     let ignore_files = IgnoreFiles::default();
-    let mut walked =
-        roots.iter().filter(|root| !heed || ignore_files.allow(&root.path, &root.absolute));
+    let mut walked = roots
+        .iter()
+        .filter(|root| !uses_ignore_files || ignore_files.check_root(&root.path, &root.absolute));
     let Some(first) = walked.next() else {
-        return Harvest { problems: ignore_files.problems(), ..Harvest::default() };
+        return WalkResult { problems: ignore_files.take_problems(), ..WalkResult::default() };
     };
+
     let mut builder = WalkBuilder::new(&first.path);
     for root in walked {
         builder.add(&root.path);
     }
-    if heed {
-        ignore_files.watch(&mut builder);
+    if uses_ignore_files {
+        ignore_files.check_directories_of(&mut builder);
     }
     builder
         .threads(options.threads)
         .follow_links(true)
         .hidden(true)
-        .parents(heed)
-        .ignore(heed)
-        .git_ignore(heed)
-        .git_exclude(heed)
-        .git_global(heed);
+        .parents(uses_ignore_files)
+        .ignore(uses_ignore_files)
+        .git_ignore(uses_ignore_files)
+        .git_exclude(uses_ignore_files)
+        .git_global(uses_ignore_files);
+
     let by_path =
         roots.iter().enumerate().map(|(index, root)| (root.path.as_path(), index)).collect();
     let shared = Shared {
@@ -91,59 +106,61 @@ pub(super) fn walk(roots: &[Root], options: &Options<'_>, may_leave: MayLeave<'_
         by_path,
         options,
         may_leave,
-        followed: AtomicBool::new(false),
+        has_links: AtomicBool::new(false),
         links: RwLock::default(),
-        harvest: Mutex::default(),
+        result: Mutex::default(),
     };
     builder.build_parallel().visit(&mut &shared);
-    let mut harvest = shared.harvest.into_inner().unwrap_or_else(PoisonError::into_inner);
-    harvest.problems.extend(ignore_files.problems());
-    harvest
+
+    let mut result = shared.result.into_inner().unwrap_or_else(PoisonError::into_inner);
+    result.problems.extend(ignore_files.take_problems());
+    result
 }
 
 /// State that is shared by the threads of a search.
 struct Shared<'a> {
     roots: &'a [Root],
+    /// The indexes of the roots by their paths.
     by_path: HashMap<&'a Path, usize>,
     options: &'a Options<'a>,
     may_leave: MayLeave<'a>,
     /// Whether `links` is not empty. Avoids locking it if there are no symlinks.
-    followed: AtomicBool,
+    has_links: AtomicBool,
     /// The symlinks to directories, with their targets. A symlink is added before any entry behind
     /// it is visited.
     links: RwLock<HashMap<PathBuf, PathBuf>>,
-    harvest: Mutex<Harvest>,
+    result: Mutex<WalkResult>,
 }
 
 impl<'s, 'a: 's> ParallelVisitorBuilder<'s> for &'s Shared<'a> {
     fn build(&mut self) -> Box<dyn ParallelVisitor + 's> {
-        Box::new(Visitor { shared: self, here: None, harvest: Harvest::default() })
+        Box::new(Visitor { shared: self, directory: None, result: WalkResult::default() })
     }
 }
 
 /// One thread of a search.
 struct Visitor<'s, 'a> {
     shared: &'s Shared<'a>,
-    here: Option<Here>,
-    harvest: Harvest,
+    directory: Option<Directory>,
+    result: WalkResult,
 }
 
 /// The directory of the last entry. Entries of one directory are usually consecutive.
-struct Here {
+struct Directory {
     path: PathBuf,
     /// Its path [for the globs](Config::for_globs) of the configuration.
     below: PathBuf,
     config: Arc<Config>,
 }
 
-impl Here {
-    /// Checks whether it is the directory of the entry at `path`.
+impl Directory {
+    /// Checks whether this is the directory of the entry at `path`.
     ///
     /// Compares bytes, because comparing the components of paths would dominate the time of a
     /// search.
-    fn holds(&self, path: &Path) -> bool {
-        let here = self.path.as_os_str().as_encoded_bytes();
-        let below = path.as_os_str().as_encoded_bytes().strip_prefix(here);
+    fn is_parent_of(&self, path: &Path) -> bool {
+        let directory = self.path.as_os_str().as_encoded_bytes();
+        let below = path.as_os_str().as_encoded_bytes().strip_prefix(directory);
         let Some([b'/', name @ ..]) = below else { return false };
         !name.is_empty() && memchr(b'/', name).is_none()
     }
@@ -155,19 +172,19 @@ impl Here {
     }
 
     /// Checks whether the configuration includes the file with this name.
-    fn takes(&self, name: &OsStr) -> bool {
+    fn includes(&self, name: &OsStr) -> bool {
         self.config.takes(&self.below.join(name))
     }
 }
 
 impl Drop for Visitor<'_, '_> {
     fn drop(&mut self) {
-        let mut all = self.shared.harvest.lock().unwrap_or_else(PoisonError::into_inner);
-        let mine = mem::take(&mut self.harvest);
-        all.files.extend(mine.files);
-        all.problems.extend(mine.problems);
-        all.outside.extend(mine.outside);
-        all.excluded |= mine.excluded;
+        let mut all = self.shared.result.lock().unwrap_or_else(PoisonError::into_inner);
+        let own = mem::take(&mut self.result);
+        all.files.extend(own.files);
+        all.problems.extend(own.problems);
+        all.outside.extend(own.outside);
+        all.excluded |= own.excluded;
     }
 }
 
@@ -175,9 +192,9 @@ impl ParallelVisitor for Visitor<'_, '_> {
     fn visit(&mut self, entry: Result<DirEntry, ignore::Error>) -> WalkState {
         match entry {
             Ok(entry) if entry.depth() == 0 => WalkState::Continue,
-            Ok(entry) => self.entry(&entry),
+            Ok(entry) => self.visit_entry(&entry),
             Err(error) => {
-                self.failure(error);
+                self.visit_error(error);
                 WalkState::Continue
             }
         }
@@ -185,27 +202,27 @@ impl ParallelVisitor for Visitor<'_, '_> {
 }
 
 impl Visitor<'_, '_> {
-    fn entry(&mut self, entry: &DirEntry) -> WalkState {
+    /// Records an entry if it is a source, and tells the walker to skip it if it is excluded.
+    fn visit_entry(&mut self, entry: &DirEntry) -> WalkState {
         let Some(kind) = entry.file_type() else { return WalkState::Continue };
         let root = self.root_of(entry.path(), entry.depth());
-        let whole = self.shared.options.leaves_out == LeavesOut::Nothing;
+
+        let uses_exclude = self.shared.options.leaves_out != LeavesOut::Nothing;
         let name = file_name(entry.path()).unwrap_or_default();
-        if !whole && self.here(root, entry.path()).excludes(name) {
-            self.harvest.excluded = true;
+        if uses_exclude && self.directory_of(root, entry.path()).excludes(name) {
+            self.result.excluded = true;
             return WalkState::Skip;
         }
+
         if kind.is_dir() {
             if entry.path_is_symlink() {
-                self.follow(entry.path());
+                self.add_link(entry.path());
             }
-            return WalkState::Continue;
-        }
-        if let Some(file_type) = self.file_type(root, entry.path()) {
+        } else if let Some(file_type) = self.file_type(root, entry.path()) {
             if kind.is_file() {
-                self.take(root, entry, file_type);
+                self.add_file(root, entry, file_type);
             } else {
-                let path = shown(entry.path());
-                self.harvest.problems.push(Problem { path, kind: ProblemKind::NotRegular });
+                self.add_problem(entry.path(), ProblemKind::NotRegular);
             }
         }
         WalkState::Continue
@@ -213,105 +230,111 @@ impl Visitor<'_, '_> {
 
     /// Returns the type of the file at `path`, or `None` if it is not a source.
     fn file_type(&mut self, root: usize, path: &Path) -> Option<FileType> {
-        let here = self.here(root, path);
-        let known = selected_type(path, &here.config);
-        let is_included = || path.file_name().is_some_and(|name| here.takes(name));
-        known.or_else(|| is_included().then(|| FileType::of(path)))
+        let directory = self.directory_of(root, path);
+        if let Some(file_type) = selected_type(path, &directory.config) {
+            return Some(file_type);
+        }
+        directory.includes(path.file_name()?).then(|| FileType::of(path))
     }
 
-    fn take(&mut self, root: usize, entry: &DirEntry, file_type: FileType) {
-        let target = match self.target(entry) {
-            Ok(target) => target,
-            Err(error) => {
-                let kind = ProblemKind::Unreadable(error);
-                self.harvest.problems.push(Problem { path: shown(entry.path()), kind });
-                return;
-            }
+    /// Records a source, or why it is skipped.
+    fn add_file(&mut self, root: usize, entry: &DirEntry, file_type: FileType) {
+        let symlinked = match self.resolve_symlink(entry) {
+            Ok(symlinked) => symlinked,
+            Err(error) => return self.add_problem(entry.path(), ProblemKind::Unreadable(error)),
         };
-        let place = &self.shared.roots[root];
+
         let path = shown(entry.path());
-        if let Some((link, target)) = &target
-            && !target.starts_with(&place.canonical)
+        if let Some(Symlinked { link, target }) = &symlinked
+            && !target.starts_with(&self.shared.roots[root].canonical)
             && !(self.shared.may_leave)(&path, file_type)
         {
             let link = link.clone();
             let target = target.clone();
             if entry.path_is_symlink() {
-                let root = place.path.clone();
+                let root = self.shared.roots[root].path.clone();
                 let kind = ProblemKind::OutsideRoot { root, target, first: None, more: 0 };
-                self.harvest.problems.push(Problem { path, kind });
+                self.result.problems.push(Problem { path, kind });
             } else {
-                self.harvest.outside.push(Outside { link, target, file: path, root });
+                // All sources behind a symlink to a directory are combined into one problem later.
+                self.result.outside.push(OutsideFile { link, target, file: path, root });
             }
             return;
         }
-        let config = Arc::clone(&self.here(root, entry.path()).config);
-        let target = target.map(|(_, target)| target);
-        self.harvest.files.push(FoundFile { path, file_type, config, root, target });
+
+        let config = Arc::clone(&self.directory_of(root, entry.path()).config);
+        let target = symlinked.map(|symlinked| symlinked.target);
+        self.result.files.push(FoundFile { path, file_type, config, root, target });
     }
 
-    /// Returns the nearest symlink in the path of `entry`, which may be `entry` itself, and the
-    /// path of `entry` without symlinks. Returns `None` if there is no symlink.
-    fn target(&self, entry: &DirEntry) -> io::Result<Option<(PathBuf, PathBuf)>> {
+    fn add_problem(&mut self, path: &Path, kind: ProblemKind) {
+        self.result.problems.push(Problem { path: shown(path), kind });
+    }
+
+    /// Resolves the nearest symlink in the path of `entry`. Returns `None` if there is none.
+    fn resolve_symlink(&self, entry: &DirEntry) -> io::Result<Option<Symlinked>> {
         let path = entry.path();
         if entry.path_is_symlink() {
-            return Ok(Some((path.to_owned(), fs::canonicalize(path)?)));
+            return Ok(Some(Symlinked { link: path.to_owned(), target: fs::canonicalize(path)? }));
         }
-        if !self.shared.followed.load(Ordering::Acquire) {
+        if !self.shared.has_links.load(Ordering::Acquire) {
             return Ok(None);
         }
+
         let links = self.shared.links.read().unwrap_or_else(PoisonError::into_inner);
-        Ok(path.ancestors().skip(1).take(entry.depth()).find_map(|above| {
-            let target = links.get(above)?;
-            Some((above.to_owned(), target.join(path.strip_prefix(above).ok()?)))
-        }))
+        for link in path.ancestors().skip(1).take(entry.depth()) {
+            if let Some(target) = links.get(link)
+                && let Ok(below) = path.strip_prefix(link)
+            {
+                return Ok(Some(Symlinked { link: link.to_owned(), target: target.join(below) }));
+            }
+        }
+        Ok(None)
     }
 
     /// Records the target of the symlink at `path`.
-    fn follow(&mut self, path: &Path) {
+    fn add_link(&mut self, path: &Path) {
         match fs::canonicalize(path) {
             Ok(target) => {
                 let mut links = self.shared.links.write().unwrap_or_else(PoisonError::into_inner);
                 links.insert(path.to_owned(), target);
-                self.shared.followed.store(true, Ordering::Release);
+                self.shared.has_links.store(true, Ordering::Release);
             }
-            Err(error) => {
-                let kind = ProblemKind::Unreadable(error);
-                self.harvest.problems.push(Problem { path: shown(path), kind });
-            }
+            Err(error) => self.add_problem(path, ProblemKind::Unreadable(error)),
         }
     }
 
     /// Reports an error of the search. Cycles of symlinks, invalid lines in ignore files, and
     /// dangling symlinks without the name of a source are ignored.
-    fn failure(&mut self, error: ignore::Error) {
+    fn visit_error(&mut self, error: ignore::Error) {
         let depth = error.depth();
-        let Some((path, error)) = io_failure(error) else { return };
-        let problem = |kind| Problem { path: shown(&path), kind };
+        let Some((path, error)) = into_io_error(error) else { return };
         if depth == Some(0) || self.shared.by_path.contains_key(path.as_path()) {
-            self.harvest.problems.push(problem(ProblemKind::RootUnreadable(error)));
+            self.add_problem(&path, ProblemKind::RootUnreadable(error));
             return;
         }
+
         let Ok(metadata) = fs::symlink_metadata(&path) else {
             // It was removed during the search.
             return;
         };
         if !metadata.is_symlink() {
-            self.harvest.problems.push(problem(ProblemKind::Unreadable(error)));
+            self.add_problem(&path, ProblemKind::Unreadable(error));
             return;
         }
+
         let root = match depth {
             Some(depth) => self.root_of(&path, depth),
             None => 0,
         };
-        let here = self.here(root, &path);
-        let excluded = path.file_name().is_some_and(|name| here.excludes(name));
+        let directory = self.directory_of(root, &path);
+        let excluded = path.file_name().is_some_and(|name| directory.excludes(name));
         if !excluded && self.file_type(root, &path).is_some() {
             let kind = match error.kind() {
                 io::ErrorKind::PermissionDenied => ProblemKind::Unreadable(error),
                 _ => ProblemKind::Dangling,
             };
-            self.harvest.problems.push(problem(kind));
+            self.add_problem(&path, kind);
         }
     }
 
@@ -325,30 +348,30 @@ impl Visitor<'_, '_> {
     }
 
     /// Returns the directory of the entry at `path`.
-    fn here(&mut self, root: usize, path: &Path) -> &Here {
-        let known = self.here.take().filter(|here| here.holds(path));
-        let here = known.unwrap_or_else(|| {
+    fn directory_of(&mut self, root: usize, path: &Path) -> &Directory {
+        let cached = self.directory.take().filter(|directory| directory.is_parent_of(path));
+        let directory = cached.unwrap_or_else(|| {
             let parent = path.parent().unwrap_or(path);
             let root = &self.shared.roots[root];
             let below = parent.strip_prefix(&root.path).unwrap_or(Path::new(""));
             let absolute = root.absolute.join(below);
             let config = self.shared.options.finder.for_directory(&absolute);
             let below = config.for_globs(&absolute).to_owned();
-            Here { path: parent.to_owned(), below, config }
+            Directory { path: parent.to_owned(), below, config }
         });
-        self.here.insert(here)
+        self.directory.insert(directory)
     }
 }
 
 /// Returns the path and the error if it is an I/O error. The `ignore` crate can nest both in any
 /// order.
-fn io_failure(mut error: ignore::Error) -> Option<(PathBuf, io::Error)> {
-    let mut place = None;
+fn into_io_error(mut error: ignore::Error) -> Option<(PathBuf, io::Error)> {
+    let mut error_path = None;
     loop {
         error = match error {
-            ignore::Error::Io(error) => return Some((place?, error)),
+            ignore::Error::Io(error) => return Some((error_path?, error)),
             ignore::Error::WithPath { path, err } => {
-                place = Some(path);
+                error_path = Some(path);
                 *err
             }
             ignore::Error::WithDepth { err, .. } | ignore::Error::WithLineNumber { err, .. } => {

@@ -30,12 +30,18 @@ impl Project {
         errors
     }
 
-    /// Returns the path that the changes have in common which are written together.
+    /// Returns the key of the group that a change is written with: the path of its unit if the fixes in
+    /// there depend on each other, or else its own path.
     fn group_of<'a>(&'a self, change: &'a Change) -> &'a Path {
-        let unit = self.position(&change.path).and_then(|at| self.files[at].unit());
         // A file that was only formatted is right in any case.
-        let is_dependent = |unit: &&Path| change.fixes > 0 && self.interdependent.contains(*unit);
-        unit.filter(is_dependent).unwrap_or(&change.path)
+        if change.fixes > 0
+            && let Some(at) = self.position(&change.path)
+            && let Some(unit) = self.files[at].unit()
+            && self.interdependent.contains(unit)
+        {
+            return unit;
+        }
+        &change.path
     }
 }
 
@@ -45,20 +51,22 @@ fn write_group(group: &[&Change], replacer: &Replacer) -> Vec<ReplaceError> {
     for Change { path, before, after, .. } in group {
         all.push((Source { path: path.clone(), text: before.text.clone() }, after.text.as_str()));
     }
+
     if let [(source, new_text)] = &all[..] {
         return Vec::from_iter(replacer.replace(source, new_text).err());
     }
     let Err(mut errors) = replacer.replace_together(&all) else { return Vec::new() };
 
+    // The first error is the cause. The others are for files that could not be restored.
     let cause = errors[0].path.clone();
     for change in group.iter().filter(|change| change.path != cause) {
         let cause = cause.display();
         let failed_restore = errors.iter().position(|error| error.path == change.path);
-        let reason = match failed_restore.map(|at| errors.remove(at)) {
-            Some(_) => {
-                format!("it has fixes that depend on those in `{cause}`, and could not be restored")
-            }
-            None => format!("its fixes depend on those in `{cause}`"),
+        let reason = if let Some(at) = failed_restore {
+            errors.remove(at);
+            format!("it has fixes that depend on those in `{cause}`, and could not be restored")
+        } else {
+            format!("its fixes depend on those in `{cause}`")
         };
         let kind = ReplaceErrorKind::Io(io::Error::other(reason));
         errors.push(ReplaceError { path: change.path.clone(), kind });

@@ -9,10 +9,17 @@ struct Generator {
     name: &'static str,
     /// The path of its settings, relative to that directory.
     settings: &'static str,
-    /// Text that the settings contain, if other programs use their name too.
+    /// Text that the settings contain, if other programs use the same file name; otherwise empty.
     signature: &'static str,
-    /// The starts of its tags.
+    /// The opening delimiters of its tags.
     openings: &'static [&'static str],
+}
+
+impl Generator {
+    fn has_settings_in(&self, directory: &Path, files: Files<'_>) -> bool {
+        let Some(settings) = files.file(directory, self.settings) else { return false };
+        files.may_contain(&settings, self.signature)
+    }
 }
 
 const GENERATORS: [Generator; 5] = [
@@ -49,26 +56,23 @@ pub(super) fn by_path(path: &Path, files: Files<'_>) -> Option<Cause> {
     if !path.as_os_str().as_encoded_bytes().contains(&b'{') {
         return None;
     }
+
     let below = path.strip_prefix(files.repository(parent(path))).ok()?.to_string_lossy();
     let (_, after_opening) = below.split_once("{{")?;
     let (tag, _) = after_opening.split_once("}}")?;
-    Some(Cause::RenderedBy(if tag.contains("cookiecutter") {
-        "Cookiecutter"
-    } else {
-        "a generator"
-    }))
+    let generator = if tag.contains("cookiecutter") { "Cookiecutter" } else { "a generator" };
+    Some(Cause::RenderedBy(generator))
 }
 
-/// Recognizes a file with tags below the settings of a generator.
-pub(super) fn by_marker(path: &Path, text: &str, files: Files<'_>) -> Option<Cause> {
+/// Recognizes a file that contains tags of a generator whose settings are in a directory above it.
+pub(super) fn by_settings(path: &Path, text: &str, files: Files<'_>) -> Option<Cause> {
     let root = files.repository(parent(path));
-    let renders = |generator: &&Generator| {
-        let has_settings = |directory: &Path| {
-            let settings = files.file(directory, generator.settings);
-            settings.is_some_and(|settings| files.may_contain(&settings, generator.signature))
-        };
+    for generator in &GENERATORS {
+        let has_tags = generator.openings.iter().any(|opening| text.contains(opening));
         let mut above = parent(path).ancestors().take_while(|above| above.starts_with(&root));
-        generator.openings.iter().any(|opening| text.contains(opening)) && above.any(has_settings)
-    };
-    GENERATORS.iter().find(renders).map(|generator| Cause::RenderedBy(generator.name))
+        if has_tags && above.any(|directory| generator.has_settings_in(directory, files)) {
+            return Some(Cause::RenderedBy(generator.name));
+        }
+    }
+    None
 }

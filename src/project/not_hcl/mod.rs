@@ -1,4 +1,5 @@
-//! Files that are named like HCL, but are not HCL 2 or not HCL yet. All are recognized here.
+//! Recognizes files that are named like HCL but have to be skipped: HCL 1, templates, encrypted files
+//! and Git LFS pointers.
 //!
 //! A template is only skipped if it has an error that its tags explain. Other errors are typos.
 
@@ -58,11 +59,12 @@ pub(crate) enum Cause {
 impl Cause {
     pub(crate) const GIT_CRYPT: Self = Self::Encrypted("git-crypt");
 
-    /// Checks whether only the syntax suggests it. The errors of such a file are reported on request.
+    /// Checks whether the only evidence is the syntax. Such a file is still checked if the user names it.
     pub(crate) const fn is_guess(self) -> bool {
         matches!(self, Self::Hcl1 | Self::Tags)
     }
 
+    /// Returns the closest variant of the public [`OtherFormat`].
     pub(crate) const fn format(self) -> OtherFormat {
         if matches!(self, Self::Hcl1 | Self::OldTerraform) {
             OtherFormat::Hcl1
@@ -95,7 +97,8 @@ pub(crate) struct Candidate<'a> {
     pub(crate) text: &'a str,
     /// Its errors, of any lint.
     pub(crate) errors: &'a [&'a Diagnostic],
-    /// Whether a change or a warning is about to assume that its interpolations are those of HCL 2.
+    /// Whether a fix, a warning or the formatter relies on its interpolations being those of HCL 2.
+    /// If so, it can be skipped even without errors.
     pub(crate) has_suspect_interpolations: bool,
 }
 
@@ -105,14 +108,22 @@ impl Candidate<'_> {
         if is_template(self.path) {
             return Some(Cause::TemplateName);
         }
-        let cause = self.hidden_content().or_else(|| generators::by_path(self.path, files));
-        let has_errors = !self.errors.is_empty();
-        if cause.is_some() || !(has_errors || self.has_suspect_interpolations) {
-            return cause;
+        if let Some(cause) =
+            self.encrypted_or_lfs().or_else(|| generators::by_path(self.path, files))
+        {
+            return Some(cause);
         }
+
+        // The other causes only matter if treating the file as HCL 2 has a consequence.
+        let has_errors = !self.errors.is_empty();
+        if !has_errors && !self.has_suspect_interpolations {
+            return None;
+        }
+        // A merge conflict has to be reported.
         if has_errors && !conflict::find(self.text).is_empty() {
             return None;
         }
+
         let has_sequences = self.text.contains("${") || self.text.contains("%{");
         if has_sequences && rendered::is_rendered(self.path, files) {
             return Some(Cause::RenderedBy("`templatefile`"));
@@ -120,16 +131,19 @@ impl Candidate<'_> {
         if self.is_old_terraform(files) {
             return Some(Cause::OldTerraform);
         }
+
         if !has_errors {
             return None;
         }
-        generators::by_marker(self.path, self.text, files).or_else(|| self.by_syntax(files))
+        generators::by_settings(self.path, self.text, files).or_else(|| self.by_syntax(files))
     }
 
-    fn hidden_content(&self) -> Option<Cause> {
-        let header = HEADERS.iter().find(|(start, _)| self.text.starts_with(start));
-        let cause = header.map(|(_, cause)| *cause);
-        cause.or_else(|| self.is_sops().then_some(Cause::Encrypted("SOPS")))
+    /// Recognizes a file whose real content is encrypted or stored elsewhere.
+    fn encrypted_or_lfs(&self) -> Option<Cause> {
+        if let Some((_, cause)) = HEADERS.iter().find(|(start, _)| self.text.starts_with(start)) {
+            return Some(*cause);
+        }
+        self.is_sops().then_some(Cause::Encrypted("SOPS"))
     }
 
     /// Checks for the metadata of SOPS at the top level. A heredoc can contain it too.
@@ -142,6 +156,7 @@ impl Candidate<'_> {
             };
             return file_contains(text, SOPS_VALUE) && json::parse(text).is_ok_and(has_metadata);
         }
+
         let is_metadata = |line: &str| line == "sops:" || line.starts_with("sops_mac=");
         !self.errors.is_empty()
             && text.contains(SOPS_VALUE)
@@ -154,6 +169,7 @@ impl Candidate<'_> {
         errors.map(|error| error.span).collect()
     }
 
+    /// Checks whether the file is in a module for Terraform 0.11, and HCL 1 explains its syntax errors.
     fn is_old_terraform(&self, files: Files<'_>) -> bool {
         let errors = self.syntax_errors();
         self.file_type.semantics() == Semantics::Terraform
@@ -161,35 +177,49 @@ impl Candidate<'_> {
             && files.get::<IsForOldTerraform>(parent(self.path)).0
     }
 
+    /// Guesses from the errors whether the file is a template or HCL 1.
     fn by_syntax(&self, files: Files<'_>) -> Option<Cause> {
-        // After a typo such as `<EOT`, the tags in a text for another program cause errors too.
-        let mut syntax_errors = self.errors.iter().filter(|error| error.lint == syntax_error::NAME);
-        let first = syntax_errors.find_map(|error| self.is_in_tag(error));
-        let any = || self.errors.iter().any(|error| self.is_in_tag(error) == Some(true));
-        if first.unwrap_or_else(any) {
+        if self.has_errors_from_tags() {
             return Some(Cause::Tags);
         }
+        if self.file_type != FileType::HCL {
+            return None;
+        }
+
         let errors = self.syntax_errors();
-        let cause = if self.file_type != FileType::HCL {
-            None
-        } else if tags::are_hcl_sequences(self.text, &errors) {
-            Some(Cause::Tags)
+        let cause = if tags::are_hcl_sequences(self.text, &errors) {
+            Cause::Tags
+        } else if hcl1::explains(self.text, &errors) {
+            Cause::Hcl1
         } else {
-            hcl1::explains(self.text, &errors).then_some(Cause::Hcl1)
+            return None;
         };
-        cause.filter(|_| !self.has_known_reader(files))
+        if self.has_known_reader(files) { None } else { Some(cause) }
     }
 
-    /// Checks whether a tag causes an error. Returns `None` if the error does not show it.
-    fn is_in_tag(&self, error: &Diagnostic) -> Option<bool> {
+    /// Checks whether the tags of a template engine explain the errors.
+    fn has_errors_from_tags(&self) -> bool {
+        // The first conclusive syntax error decides. After a typo such as `<EOT`, the tags in a text for
+        // another program cause errors too.
+        for error in self.errors.iter().filter(|error| error.lint == syntax_error::NAME) {
+            if let Some(is_caused_by_tag) = self.is_caused_by_tag(error) {
+                return is_caused_by_tag;
+            }
+        }
+        self.errors.iter().any(|error| self.is_caused_by_tag(error) == Some(true))
+    }
+
+    /// Checks whether a tag causes an error. Returns `None` if that is ambiguous.
+    fn is_caused_by_tag(&self, error: &Diagnostic) -> Option<bool> {
         const CAUSED_BY_TAGS: [&str; 4] =
             [syntax_error::NAME, invalid_label::NAME, invalid_source::NAME, invalid_version::NAME];
+
         let Some(tag) = tags::at_error(self.text, error.span) else { return Some(false) };
         match (error.lint, tag.syntax) {
             (_, Syntax::Erb | Syntax::Token) => Some(true),
             // A string for consul-template or Helm whose quotes are not escaped looks the same.
             (syntax_error::NAME, Syntax::Braces) if tag.is_quoted => {
-                (self.file_type == FileType::HCL).then_some(true)
+                if self.file_type == FileType::HCL { Some(true) } else { None }
             }
             (lint, _) => Some(CAUSED_BY_TAGS.contains(&lint)),
         }
@@ -202,6 +232,7 @@ impl Candidate<'_> {
         let path = files.shown(self.path);
         let subject = Subject { schemas: files.schemas(), path, file_type: self.file_type, config };
         let parsed = files.get::<ParsedFile>(self.path);
+
         subject.has_given_schema()
             || parsed.document().is_some_and(|document| subject.schema_link(document).is_some())
             || self.text.lines().any(|line| line.trim_end() == "locals {")

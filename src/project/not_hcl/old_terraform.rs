@@ -6,7 +6,7 @@ use crate::languages::Semantics;
 use crate::syntax::hcl1;
 use crate::terraform::model::{FileDefinitions, VersionText, module_paths, pinned_version};
 use crate::version::Constraint;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 /// Checks whether a file is written like one for 0.11: it is valid HCL 1, and its module has a type in
 /// quotes, which no version since 0.15 accepts.
@@ -16,6 +16,7 @@ pub(crate) fn may_be_for_0_11(path: &Path, report: &FileReport, files: Files<'_>
         && hcl1::is_valid(&report.text)
 }
 
+/// The cached answer to whether the module in a directory has a type in quotes, such as `"string"`.
 #[derive(PartialEq, Eq)]
 struct HasQuotedType(bool);
 
@@ -28,6 +29,7 @@ impl Derived for HasQuotedType {
     }
 }
 
+/// The cached result of [`is_for_terraform_0_11`] for a directory.
 #[derive(PartialEq, Eq)]
 pub(super) struct IsForOldTerraform(pub(super) bool);
 
@@ -39,22 +41,30 @@ impl Derived for IsForOldTerraform {
     }
 }
 
-/// Checks whether a module is run with a version before 0.12, or excludes all others.
+/// Checks whether a module is pinned to a version before 0.12, or only allows such versions.
 fn is_for_terraform_0_11(directory: &Path, files: Files<'_>) -> bool {
-    let only_allows_old = |path: &PathBuf| {
-        let excludes_new = |versions: Constraint| {
-            let mut newer = versions.clone();
-            newer.clauses.extend(Constraint::parse(">= 0.12").unwrap_or_default().clauses);
-            newer.is_contradictory() && !versions.is_contradictory()
-        };
-        files.may_contain(path, "required_version")
-            && files
-                .get::<FileDefinitions>(path)
-                .required_versions
-                .iter()
-                .filter_map(VersionText::constraint)
-                .any(excludes_new)
-    };
-    pinned_version(directory, files).is_some_and(|pinned| (pinned.major, pinned.minor) < (0, 12))
-        || module_paths(directory, files).iter().any(only_allows_old)
+    if let Some(pinned) = pinned_version(directory, files)
+        && (pinned.major, pinned.minor) < (0, 12)
+    {
+        return true;
+    }
+    module_paths(directory, files).iter().any(|path| requires_old_version(path, files))
+}
+
+/// Checks whether a `required_version` in the file at `path` only allows versions before 0.12.
+fn requires_old_version(path: &Path, files: Files<'_>) -> bool {
+    if !files.may_contain(path, "required_version") {
+        return false;
+    }
+
+    let definitions = files.get::<FileDefinitions>(path);
+    let mut constraints = definitions.required_versions.iter().filter_map(VersionText::constraint);
+    constraints.any(|constraint| only_allows_old_versions(&constraint))
+}
+
+/// Checks whether `constraint` allows some version, but none from 0.12 on.
+fn only_allows_old_versions(constraint: &Constraint) -> bool {
+    let mut newer = constraint.clone();
+    newer.clauses.extend(Constraint::parse(">= 0.12").unwrap_or_default().clauses);
+    newer.is_contradictory() && !constraint.is_contradictory()
 }

@@ -21,6 +21,7 @@ pub(super) fn is_rendered(path: &Path, files: Files<'_>) -> bool {
 
 /// The templates of a repository.
 struct Templates {
+    /// The patterns of `paths`, which cannot be compared itself.
     globs: Vec<String>,
     paths: GlobSet,
 }
@@ -35,6 +36,7 @@ impl Derived for Templates {
         }
         globs.sort();
         globs.dedup();
+
         let parsed =
             globs.iter().flat_map(|glob| GlobBuilder::new(glob).literal_separator(true).build());
         Self { paths: GlobSet::new(parsed).unwrap_or_default(), globs }
@@ -60,20 +62,25 @@ impl Derived for RenderedFrom {
         if !texts.iter().any(|text| file_contains(text, "template")) {
             return Self { globs: Vec::new() };
         }
-        // These take the text of a template, which often passes through a local value.
+
+        // `template_file` and `templatestring` take the text of a template, which often passes through a
+        // local value. So any call of `file` may read a template.
         let renders_text = texts.iter().any(|text| {
             file_contains(text, "\"template_file\"") || file_contains(text, "templatestring(")
         });
         let functions: &[&str] =
             if renders_text { &["templatefile", "file"] } else { &["templatefile"] };
         texts.retain(|text| functions.iter().any(|name| file_contains(text, name)));
+
         let mut globs = Vec::new();
         for text in &texts {
             let mut tokens = lex(text);
             tokens.retain(|token| !is_trivia(token.kind));
-            let paths =
-                (0..tokens.len()).filter_map(|at| quoted_argument(text, &tokens[at..], functions));
-            globs.extend(paths.filter_map(|path| glob(directory, text, path)));
+            for at in 0..tokens.len() {
+                if let Some(path) = quoted_argument(text, &tokens[at..], functions) {
+                    globs.extend(glob(directory, text, path));
+                }
+            }
         }
         Self { globs }
     }
@@ -82,25 +89,44 @@ impl Derived for RenderedFrom {
 /// Returns the tokens in the quotes of the first argument, if `tokens` start with a call of one of
 /// `functions`.
 fn quoted_argument<'t>(text: &str, tokens: &'t [Token], functions: &[&str]) -> Option<&'t [Token]> {
-    let name = tokens.first()?;
-    let argument = tokens.get(2..)?;
-    let is_call = tokens[1].kind == T::OpenParen && argument.first()?.kind == T::OpenQuote;
+    let [name, parenthesis, argument @ ..] = tokens else { return None };
+    let is_call = parenthesis.kind == T::OpenParen && argument.first()?.kind == T::OpenQuote;
     if !is_call || !functions.contains(&name.text(text)) {
         return None;
     }
     argument.get(1..group(argument)? - 1)
 }
 
-/// Returns a glob for the absolute paths that a string can stand for, unless even their extension is
-/// not known.
-fn glob(directory: &Path, text: &str, mut parts: &[Token]) -> Option<String> {
-    parts.last().filter(|last| last.kind == T::QuotedText && last.text(text).contains('.'))?;
+/// Returns a glob for the absolute paths that the string with the tokens `parts` can evaluate to.
+/// Returns `None` if even their extension is not known.
+fn glob(directory: &Path, text: &str, parts: &[Token]) -> Option<String> {
+    let last = parts.last()?;
+    if last.kind != T::QuotedText || !last.text(text).contains('.') {
+        return None;
+    }
+    let pattern = relative_glob(text, parts)?;
+
+    // The directory is not known, so only an exact name is evidence.
+    if pattern.starts_with("*/") && !pattern[1..].contains('*') {
+        return Some(format!("*{pattern}"));
+    }
+
+    let directory = globset::escape(&directory.to_string_lossy().replace(MAIN_SEPARATOR, "/"));
+    let whole = absolute(directory.as_ref(), pattern.as_ref());
+    Some(whole.to_string_lossy().replace(MAIN_SEPARATOR, "/"))
+}
+
+/// Turns the tokens of a string into a glob: `${path.module}/${var.name}.hcl` becomes `./*.hcl`.
+fn relative_glob(text: &str, mut parts: &[Token]) -> Option<String> {
     let mut pattern = String::new();
     while let Some(first) = parts.first() {
-        let length = if first.kind == T::QuotedText { 1 } else { group(parts)? };
+        let is_literal = first.kind == T::QuotedText;
+        let length = if is_literal { 1 } else { group(parts)? };
         let (part, rest) = parts.split_at(length);
+        parts = rest;
+
         let source: String = part.iter().map(|token| token.text(text)).collect();
-        if first.kind == T::QuotedText {
+        if is_literal {
             pattern.push_str(&globset::escape(&source));
         } else if pattern.is_empty()
             && OWN_DIRECTORY.contains(&source.trim_matches(['$', '{', '}']))
@@ -109,13 +135,6 @@ fn glob(directory: &Path, text: &str, mut parts: &[Token]) -> Option<String> {
         } else if !pattern.ends_with('*') {
             pattern.push('*');
         }
-        parts = rest;
     }
-    // The directory is not known, so only an exact name is evidence.
-    if pattern.starts_with("*/") && !pattern[1..].contains('*') {
-        return Some(format!("*{pattern}"));
-    }
-    let directory = globset::escape(&directory.to_string_lossy().replace(MAIN_SEPARATOR, "/"));
-    let whole = absolute(directory.as_ref(), pattern.as_ref());
-    Some(whole.to_string_lossy().replace(MAIN_SEPARATOR, "/"))
+    Some(pattern)
 }

@@ -1,4 +1,4 @@
-//! What editors know of Terraform files: types, completion, symbols and renames.
+//! Editor support for Terraform files: completion, types, hover, symbols and renames.
 
 mod moved;
 mod occurrences;
@@ -30,7 +30,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 pub(super) use symbols::{follow, owning_module};
 
-const TYPES: [&str; 10] =
+/// Keywords that a type constraint can contain.
+const TYPE_KEYWORDS: [&str; 10] =
     ["string", "number", "bool", "any", "list", "set", "map", "object", "tuple", "optional"];
 
 impl Editor for Terraform {
@@ -38,9 +39,10 @@ impl Editor for Terraform {
         if let Some(items) = providers::items(cursor) {
             return items;
         }
+
         let Cursor { path, files, .. } = cursor;
         let label = cursor.blocks.last().and_then(|block| block.labels.first());
-        let directory = match (Role::of_file(path), &cursor.block_types()[..], label) {
+        let module_with_variables = match (Role::of_file(path), &cursor.block_types()[..], label) {
             (Role::Values, [], _) | (Role::Test, [.., "variables"], _) => {
                 owning_module(path, *files)
             }
@@ -51,35 +53,41 @@ impl Editor for Terraform {
                     .and_then(|call| module.target(call, *files).ok())
             }
             (_, [.., block_type], Some(label)) => {
-                let body = grammar::by_label(block_type).and_then(|bodies| bodies.named(label));
-                return body
-                    .map(|(schema, body)| schema.body(body).items.clone())
-                    .unwrap_or_default();
+                return items_by_label(block_type, label).unwrap_or_default();
             }
             _ => None,
         };
-        let inputs = directory.map(|directory| inputs(&directory, *files)).unwrap_or_default();
-        inputs.into_iter().map(Item::Attribute).collect()
+
+        let Some(directory) = module_with_variables else { return Vec::new() };
+        inputs(&directory, *files).into_iter().map(Item::Attribute).collect()
     }
 
     fn labels(&self, cursor: &Cursor<'_>, header: &Header) -> Vec<String> {
         if let Some(labels) = providers::labels(cursor, header) {
             return labels;
         }
-        let bodies = grammar::by_label(&header.block_type).filter(|_| header.labels.is_empty());
-        bodies.iter().flat_map(|bodies| bodies.names()).map(str::to_owned).collect()
+
+        match grammar::by_label(&header.block_type) {
+            Some(bodies) if header.labels.is_empty() => {
+                bodies.names().into_iter().map(str::to_owned).collect()
+            }
+            _ => Vec::new(),
+        }
     }
 
     fn values(&self, cursor: &Cursor<'_>, attribute: &str) -> Option<Vec<String>> {
         use SymbolKind::{Data, Ephemeral, Module, Provider, Resource};
+
         if let Some(actions) = policies::actions(cursor, attribute) {
             return Some(actions);
         }
+
+        // `None` allows any expression. An empty list offers nothing, for values that are literals.
         let words: &[&str] = match (&cursor.block_types()[..], attribute) {
             (["locals"], _) => return None,
             ([.., "module"], "source") => return cursor.directories(),
             ([], _) | (["variable"], "default") => &[],
-            (["variable" | "output"], "type") => &TYPES,
+            (["variable" | "output"], "type") => &TYPE_KEYWORDS,
             ([_], "depends_on") => return addresses(cursor, &[Resource, Data, Ephemeral, Module]),
             ([_], "provider" | "providers") => return addresses(cursor, &[Provider]),
             (["moved" | "import"], "to") => return addresses(cursor, &[Resource, Module]),
@@ -123,7 +131,8 @@ impl Editor for Terraform {
         let module = module_of(cursor);
         let position = position(cursor, &module)?;
         let type_of = |source: &str| typing::type_of(&module, cursor.files, position, source);
-        // These names are not values themselves.
+
+        // These names are not values themselves, so their type is built from those of their attributes.
         let names: &[&str] = match source {
             "each" => &["key", "value"],
             "count" => &["index"],
@@ -131,6 +140,7 @@ impl Editor for Terraform {
             "terraform" | "tofu" => &["workspace"],
             _ => return type_of(source),
         };
+
         let field = |name: &&str| Some(Field::new(*name, type_of(&format!("{source}.{name}"))?));
         Some(Type::object(names.iter().filter_map(field)))
     }
@@ -142,9 +152,16 @@ impl Editor for Terraform {
     fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
         let mut paths = module_paths(directory, files);
         paths.retain(|path| Role::of_file(path).is_configuration());
+
         let is_main = |path: &&PathBuf| matches!(Role::of(path), (_, "main"));
         paths.iter().find(is_main).or(paths.first()).cloned()
     }
+}
+
+/// Returns the items of a block whose label selects its body, such as `backend "s3"`.
+fn items_by_label(block_type: &str, label: &str) -> Option<Vec<Item>> {
+    let (schema, body) = grammar::by_label(block_type)?.named(label)?;
+    Some(schema.body(body).items.clone())
 }
 
 fn module_of(cursor: &Cursor<'_>) -> Arc<Module> {
@@ -154,7 +171,10 @@ fn module_of(cursor: &Cursor<'_>) -> Arc<Module> {
 /// Returns the module of the file at `path`, with the files that Terragrunt adds to it.
 fn whole_module(path: &Path, files: Files<'_>) -> Arc<Module> {
     let own = files.get::<Module>(module_directory(path));
-    with_added_files(&own, files).map_or(own, Arc::new)
+    match with_added_files(&own, files) {
+        Some(whole) => Arc::new(whole),
+        None => own,
+    }
 }
 
 fn position(cursor: &Cursor<'_>, module: &Module) -> Option<Position> {
@@ -166,10 +186,13 @@ fn position(cursor: &Cursor<'_>, module: &Module) -> Option<Position> {
 fn addresses(cursor: &Cursor<'_>, kinds: &[SymbolKind]) -> Option<Vec<String>> {
     let module = module_of(cursor);
     let Position { file, offset } = position(cursor, &module)?;
+
     let others = kinds
         .iter()
         .flat_map(|kind| module.symbols(*kind))
         .filter(|declaration| declaration.file != file || !declaration.span.contains(offset));
+
+    // A provider is referred to without a prefix, as in `provider = aws.west`.
     let mut addresses: Vec<String> = others
         .map(|other| other.symbol.address.trim_start_matches("provider.").to_owned())
         .collect();
@@ -184,6 +207,7 @@ pub(crate) fn inputs(directory: &Path, files: Files<'_>) -> Vec<Attribute> {
     module.symbols(SymbolKind::Variable).map(|variable| input(variable, &sources)).collect()
 }
 
+/// Describes a `variable` block as an attribute of a schema.
 fn input(variable: &Declaration, sources: &Sources<'_>) -> Attribute {
     let mut rules = AttributeRules::default();
     for item in sources.items(variable) {
@@ -198,6 +222,7 @@ fn input(variable: &Declaration, sources: &Sources<'_>) -> Attribute {
             _ => {}
         }
     }
+
     let name = variable.symbol.name().to_owned().into();
     Attribute {
         name,
@@ -207,9 +232,12 @@ fn input(variable: &Declaration, sources: &Sources<'_>) -> Attribute {
     }
 }
 
+/// Converts the `type` attribute of a variable to the type of a schema.
 fn schema_type(attribute: Node<'_>) -> Option<schema::types::Type> {
-    let of =
-        declared_type(&attribute.document().unquoted_tree(attribute.value()?)?, &mut Vec::new());
+    let tree = attribute.document().unquoted_tree(attribute.value()?)?;
+    let declared = declared_type(&tree, &mut Vec::new());
+
     // Printing it removes the defaults of optional attributes, which schemas do not have.
-    schema::types::Type::read(&expression(&of.to_string())?).ok()
+    let printed = expression(&declared.to_string())?;
+    schema::types::Type::read(&printed).ok()
 }

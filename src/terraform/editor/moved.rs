@@ -1,4 +1,4 @@
-//! The `moved` block with which a renamed resource or module call keeps its state.
+//! Adds a `moved` block to the rename of a resource or module call, so that it keeps its state.
 
 use crate::analysis::symbols::Rename;
 use crate::db::{Files, ParsedFile};
@@ -9,85 +9,108 @@ use crate::syntax::json::Value;
 use crate::syntax::token::TokenKind;
 use crate::terraform::model::{FileReferences, Role, SymbolKind};
 
-fn is_in(spans: &[Span], found: &Occurrence) -> bool {
-    spans.iter().any(|span| span.covers(found.name))
-}
-
-/// Adds the `moved` block, if the symbol has a state. Existing ones stay as they are, so that the new
-/// one extends their chain.
+/// Adds a `moved` block after the definition, if the symbol is a resource or a module call.
+///
+/// Fails if a `moved` or `removed` block already has the new address, or a `removed` block the old one.
 pub(super) fn add(rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), String> {
     let symbol = rename.symbol;
     if ![SymbolKind::Resource.noun(), SymbolKind::Module.noun()].contains(&symbol.kind) {
         return Ok(());
     }
+
     let prefix = symbol.type_name.as_deref().unwrap_or("module");
-    let [from, to] = [&symbol.name, rename.name].map(|name| format!("{prefix}.{name}"));
-    for (path, found) in rename.uses_of_new_name(files).all() {
-        let known = files.get::<FileReferences>(path);
-        if is_in(&known.moved, found) || is_in(&known.removed, found) {
+    let from = format!("{prefix}.{}", symbol.name);
+    let to = format!("{prefix}.{}", rename.name);
+
+    for (path, occurrence) in rename.uses_of_new_name(files).all() {
+        let references = files.get::<FileReferences>(path);
+        if is_in(&references.moved, occurrence) || is_in(&references.removed, occurrence) {
             let reason = format!("`{to}` is an earlier address in the block");
-            return Err(rename.refusal(&reason, path, found.name, files));
+            return Err(rename.refusal(&reason, path, occurrence.name, files));
         }
     }
-    for (path, found) in rename.uses.all() {
-        let known = files.get::<FileReferences>(path);
-        if is_in(&known.removed, found) {
+
+    for (path, occurrence) in rename.uses.all() {
+        let references = files.get::<FileReferences>(path);
+        if is_in(&references.removed, occurrence) {
             let reason = "its address is used by the `removed` block";
-            return Err(rename.refusal(reason, path, found.name, files));
+            return Err(rename.refusal(reason, path, occurrence.name, files));
         }
-        if let Some(block) =
-            found.role.definition().filter(|_| Role::of_file(path) != Role::Override)
+
+        // An override file cannot contain a `moved` block.
+        if let Some(definition) = occurrence.role.definition()
+            && Role::of_file(path) != Role::Override
         {
             let file = files.get::<ParsedFile>(path);
             let edits = match &file.json {
-                Some(tree) => in_json(&file.text, &tree.value, &from, &to),
-                None => vec![after(&file, block, &from, &to)],
+                Some(tree) => insert_in_json(&file.text, &tree.value, &from, &to),
+                None => vec![insert_after(&file, definition, &from, &to)],
             };
             rename.edits.extend(edits.into_iter().map(|edit| (path.to_owned(), edit)));
         }
     }
-    for (path, all) in &mut rename.uses.found {
-        let known = files.get::<FileReferences>(path);
-        all.retain(|found| !is_in(&known.moved, found));
+
+    // Existing `moved` blocks keep the old name, so that the new block extends their chain.
+    for (path, occurrences) in &mut rename.uses.found {
+        let references = files.get::<FileReferences>(path);
+        occurrences.retain(|occurrence| !is_in(&references.moved, occurrence));
     }
     Ok(())
 }
 
-/// Inserts the block at the end of the last line of `block`, after any comment.
-fn after(file: &ParsedFile, block: Span, from: &str, to: &str) -> Edit {
-    let mut tokens = file
+fn is_in(spans: &[Span], occurrence: &Occurrence) -> bool {
+    spans.iter().any(|span| span.covers(occurrence.name))
+}
+
+/// Returns the edit that inserts the block at the end of the last line of `definition`, after any
+/// comment.
+fn insert_after(file: &ParsedFile, definition: Span, from: &str, to: &str) -> Edit {
+    let line_end = file
         .native
         .iter()
         .flat_map(|reader| &reader.tokens)
-        .filter(|token| token.span.start >= block.end);
-    let last =
-        tokens.find(|token| matches!(token.kind, TokenKind::Newline | TokenKind::LineComment));
-    let before = &file.text[..last.map_or(file.text.len(), |token| token.span.end as usize)];
-    let text = format!("\n\nmoved {{\n  from = {from}\n  to   = {to}\n}}");
-    let text = if before.contains("\r\n") { text.replace('\n', "\r\n") } else { text };
-    Edit::insert(before.trim_end_matches(['\r', '\n']).len(), text)
+        .filter(|token| token.span.start >= definition.end)
+        .find(|token| matches!(token.kind, TokenKind::Newline | TokenKind::LineComment));
+    let end = match line_end {
+        Some(token) => token.span.end as usize,
+        None => file.text.len(),
+    };
+    let before = &file.text[..end];
+
+    let mut block = format!("\n\nmoved {{\n  from = {from}\n  to   = {to}\n}}");
+    if before.contains("\r\n") {
+        block = block.replace('\n', "\r\n");
+    }
+    Edit::insert(before.trim_end_matches(['\r', '\n']).len(), block)
 }
 
-fn in_json(text: &str, root: &Value, from: &str, to: &str) -> Vec<Edit> {
+/// Returns the edits that add the block to a JSON file, whose `root` is an object or an array of them.
+fn insert_in_json(text: &str, root: &Value, from: &str, to: &str) -> Vec<Edit> {
     let block = format!("{{ \"from\": \"{from}\", \"to\": \"{to}\" }}");
     let append = |value: &Value, text| Edit::insert(value.span.end as usize, text);
+
     let Some(properties @ [.., last]) = root.as_object() else {
-        let last = root.as_array().and_then(<[Value]>::last);
-        return Vec::from_iter(
-            last.map(|last| append(last, format!(", {{ \"moved\": {block} }}"))),
-        );
+        return match root.as_array() {
+            Some([.., last]) => vec![append(last, format!(", {{ \"moved\": {block} }}"))],
+            _ => Vec::new(),
+        };
     };
-    let Some(known) = properties.iter().find(|known| known.name.value(text) == "moved") else {
+
+    let Some(moved) = properties.iter().find(|property| property.name.value(text) == "moved")
+    else {
+        // The new property gets the line break and the indentation of the last one.
         let before = &text[..last.name.span.start as usize];
         let space = &before[before.trim_end().len()..];
         return vec![append(&last.value, format!(",{space}\"moved\": [{block}]"))];
     };
-    match (known.value.as_array(), known.value.as_object()) {
+
+    match (moved.value.as_array(), moved.value.as_object()) {
         (Some([.., last]), _) => vec![append(last, format!(", {block}"))],
+        // A single block becomes an array of two.
         (_, Some(_)) => vec![
-            Edit::insert(known.value.span.start as usize, "["),
-            append(&known.value, format!(", {block}]")),
+            Edit::insert(moved.value.span.start as usize, "["),
+            append(&moved.value, format!(", {block}]")),
         ],
-        _ => vec![Edit::replace(known.value.span, format!("[{block}]"))],
+        _ => vec![Edit::replace(moved.value.span, format!("[{block}]"))],
     }
 }

@@ -6,10 +6,11 @@ use crate::terraform::model::{
     self, FileDefinitions, FileReferences, Module, Selector, SymbolKind,
 };
 
-/// Returns all names in a file of `module`, except for those of configurations of providers.
+/// Returns the definitions and references in a file of `module`, sorted by position. Those of provider
+/// configurations are left out.
 ///
-/// The owner of a symbol of another module is a list of steps that are separated by line breaks: names
-/// of calls, and sources.
+/// If a symbol belongs to another module, its `owner` is the path to that module: sources and names of
+/// calls, one per line. For example, the owner of `id` in `module.db.id` is `db`.
 pub(crate) fn occurrences(
     file: &FileDefinitions,
     references: &FileReferences,
@@ -17,47 +18,55 @@ pub(crate) fn occurrences(
 ) -> Vec<Occurrence> {
     let mut found = Vec::new();
     let mut add = |symbol: Symbol, name: Span, role| found.push(Occurrence { symbol, name, role });
+
     for definition in &file.definitions {
-        add(own(&definition.symbol), definition.name, Role::Definition(definition.span));
-        for argument in definition.call().iter().flat_map(|call| &call.arguments) {
-            let variable =
-                named(SymbolKind::Variable, &argument.name.name, Some(definition.symbol.name()));
+        add(own_symbol(&definition.symbol), definition.name, Role::Definition(definition.span));
+
+        // The arguments of a call refer to the variables of the called module.
+        let Some(call) = definition.call() else { continue };
+        for argument in &call.arguments {
+            let owner = definition.symbol.name();
+            let variable = new_symbol(SymbolKind::Variable, &argument.name.name, Some(owner));
             add(variable, argument.name.span, Role::Reference);
         }
     }
+
     for value in &file.values {
-        add(named(SymbolKind::Variable, &value.name.name, None), value.name.span, Role::Reference);
+        let variable = new_symbol(SymbolKind::Variable, &value.name.name, None);
+        add(variable, value.name.span, Role::Reference);
     }
+
     for reference in &references.references {
-        add(own(&reference.symbol), reference.name, Role::Reference);
+        add(own_symbol(&reference.symbol), reference.name, Role::Reference);
     }
-    for used in &references.call_uses {
-        if let Some(Selector::Name(output)) = used.output(module) {
-            add(
-                named(SymbolKind::Output, &output.name, Some(&used.call.name)),
-                output.span,
-                Role::Reference,
-            );
+
+    for call_use in &references.call_uses {
+        if let Some(Selector::Name(name)) = call_use.output(module) {
+            let output = new_symbol(SymbolKind::Output, &name.name, Some(&call_use.call.name));
+            add(output, name.span, Role::Reference);
         }
     }
+
     for mention in &references.mentions {
         let steps: Vec<&str> =
             mention.source.iter().chain(&mention.calls).map(|step| &**step).collect();
-        let owner = (!steps.is_empty()).then(|| steps.join("\n"));
-        add(Symbol { owner, ..own(&mention.symbol) }, mention.name, Role::Reference);
+        let owner = if steps.is_empty() { None } else { Some(steps.join("\n")) };
+        add(Symbol { owner, ..own_symbol(&mention.symbol) }, mention.name, Role::Reference);
     }
-    found.retain(|found| found.symbol.kind != SymbolKind::Provider.noun());
-    found.sort_by_key(|found| found.name);
-    found.dedup_by_key(|found| found.name);
+
+    found.retain(|occurrence| occurrence.symbol.kind != SymbolKind::Provider.noun());
+    found.sort_by_key(|occurrence| occurrence.name);
+    found.dedup_by_key(|occurrence| occurrence.name);
     found
 }
 
-fn own(symbol: &model::Symbol) -> Symbol {
+/// Converts a symbol of the module itself to the form that all languages share.
+fn own_symbol(symbol: &model::Symbol) -> Symbol {
     let type_name = symbol.type_name().map(str::to_owned);
-    Symbol { type_name, ..named(symbol.kind, symbol.name(), None) }
+    Symbol { type_name, ..new_symbol(symbol.kind, symbol.name(), None) }
 }
 
-fn named(kind: SymbolKind, name: &str, owner: Option<&str>) -> Symbol {
+fn new_symbol(kind: SymbolKind, name: &str, owner: Option<&str>) -> Symbol {
     Symbol {
         kind: kind.noun(),
         type_name: None,

@@ -1,4 +1,4 @@
-//! What editors show of the schemas of providers.
+//! Completion and hover from the schemas of providers: resource types, arguments and functions.
 
 use super::module_of;
 use crate::analysis::editor::{Cursor, Header, PluginFunction};
@@ -9,17 +9,19 @@ use crate::terraform::model::{Definition, FileDefinitions, FileReferences, Symbo
 use crate::terraform::providers::Providers;
 use std::sync::Arc;
 
-/// The type of a resource, or the configuration of a provider.
-struct Subject {
+/// The schema of a resource type, or of the configuration of a provider.
+struct ResourceSchema {
     provider: Arc<Provider>,
     kind: Kind,
     member: Arc<Member>,
 }
 
-impl Subject {
-    fn new(cursor: &Cursor<'_>, local: &str, kind: Kind, label: &str) -> Option<Self> {
-        let provider = Providers::new(&module_of(cursor), cursor.files).get(local)?;
-        let member = provider.get(kind, if kind == Kind::Configuration { "" } else { label })?;
+impl ResourceSchema {
+    /// Looks up the type `label` in the provider that the module calls `local_name`.
+    fn new(cursor: &Cursor<'_>, local_name: &str, kind: Kind, label: &str) -> Option<Self> {
+        let provider = Providers::new(&module_of(cursor), cursor.files).get(local_name)?;
+        let type_name = if kind == Kind::Configuration { "" } else { label };
+        let member = provider.get(kind, type_name)?;
         Some(Self { provider, kind, member })
     }
 
@@ -30,37 +32,36 @@ impl Subject {
             SymbolKind::Provider => Kind::Configuration,
             _ => Kind::Resource,
         };
-        Self::new(
-            cursor,
-            definition.provider_name()?,
-            kind,
-            definition.symbol.type_name().unwrap_or_default(),
-        )
+        let type_name = definition.symbol.type_name().unwrap_or_default();
+        Self::new(cursor, definition.provider_name()?, kind, type_name)
     }
 
-    /// Returns the subject whose body contains the cursor, and the number of blocks up to its own.
+    /// Returns the schema of the resource or `provider` block around the cursor, and the depth of its
+    /// body: 1 at the top level, and 2 for a `data` block in a `check` block.
     fn around(cursor: &Cursor<'_>) -> Option<(Self, usize)> {
-        let skipped = usize::from(cursor.blocks.first()?.block_type == "check");
-        let outer = cursor.blocks.get(skipped)?;
-        let kind = Kind::of_block(&outer.block_type)?;
-        let label = outer.labels.first()?;
+        let index = usize::from(cursor.blocks.first()?.block_type == "check");
+        let block = cursor.blocks.get(index)?;
+        let kind = Kind::of_block(&block.block_type)?;
+        let label = block.labels.first()?;
+
+        // A block that is not closed yet can end before the cursor. Then the prefix of its type names
+        // the provider.
         let file = cursor.files.get::<FileDefinitions>(&cursor.path);
-        // A block that is not closed yet can end before the cursor.
         let definition =
             file.definitions.iter().find(|definition| definition.span.contains(cursor.offset));
-        let local = definition
+        let local_name = definition
             .and_then(|definition| definition.provider_name())
             .or(label.split('_').next())?;
-        Some((Self::new(cursor, local, kind, label)?, skipped + 1))
+
+        Some((Self::new(cursor, local_name, kind, label)?, index + 1))
     }
 
-    /// Returns the member that defines the body at the cursor. The subject is `depth` blocks deep.
+    /// Returns the member that defines the body at the cursor. `depth` is that of [`Self::around`].
     fn nested(&self, cursor: &Cursor<'_>, depth: usize) -> Option<&Member> {
-        let block_types = cursor.generated_block_types();
-        let member = block_types
-            .get(depth..)?
-            .iter()
-            .try_fold(&self.member, |member, name| member.get(name))?;
+        let mut member = &self.member;
+        for block_type in cursor.generated_block_types().get(depth..)? {
+            member = member.get(block_type)?;
+        }
         Some(member)
     }
 
@@ -74,15 +75,17 @@ impl Subject {
 
 /// Returns the arguments and blocks that the provider defines for the body at the cursor.
 pub(super) fn items(cursor: &Cursor<'_>) -> Option<Vec<Item>> {
-    let (subject, depth) = Subject::around(cursor)?;
-    Some(subject.nested(cursor, depth)?.described_items())
+    let (schema, depth) = ResourceSchema::around(cursor)?;
+    Some(schema.nested(cursor, depth)?.described_items())
 }
 
-/// Returns the types of resources or of `dynamic` blocks, or the names of providers.
+/// Returns the completions for the first label of a block: the types of resources or of `dynamic`
+/// blocks, or the names of providers.
 pub(super) fn labels(cursor: &Cursor<'_>, header: &Header) -> Option<Vec<String>> {
     if !header.labels.is_empty() {
         return None;
     }
+
     if header.block_type == "dynamic" {
         let block_type = |item| match item {
             Item::Block(block) => Some(block.block_type.to_string()),
@@ -90,6 +93,7 @@ pub(super) fn labels(cursor: &Cursor<'_>, header: &Header) -> Option<Vec<String>
         };
         return Some(items(cursor)?.into_iter().filter_map(block_type).collect());
     }
+
     let kind = Kind::of_block(&header.block_type)?;
     let module = module_of(cursor);
     let mut providers = Providers::new(&module, cursor.files);
@@ -97,13 +101,17 @@ pub(super) fn labels(cursor: &Cursor<'_>, header: &Header) -> Option<Vec<String>
     if kind == Kind::Configuration {
         return Some(names.into_iter().filter(|name| !name.is_empty()).collect());
     }
-    // A provider need not be declared: the start of the type selects it.
+
+    // A provider need not be declared: the start of the type selects it, such as `aws` in `"aws_s3`.
     let text = cursor.files.text(&cursor.path)?;
-    let written = text.get(..cursor.offset)?.rsplit('"').next()?.split('_').next()?;
-    names.extend([written, "terraform"].map(str::to_owned));
-    let all: Vec<_> = names.iter().filter_map(|name| providers.get(name)).collect();
-    let mut types: Vec<String> =
-        all.iter().flat_map(|provider| provider.names(kind)).map(str::to_owned).collect();
+    let typed_label = text.get(..cursor.offset)?.rsplit('"').next()?;
+    let prefix = typed_label.split('_').next()?;
+    names.extend([prefix, "terraform"].map(str::to_owned));
+
+    let mut types = Vec::new();
+    for provider in names.iter().filter_map(|name| providers.get(name)) {
+        types.extend(provider.names(kind).into_iter().map(str::to_owned));
+    }
     types.sort();
     types.dedup();
     Some(types)
@@ -113,42 +121,47 @@ pub(super) fn labels(cursor: &Cursor<'_>, header: &Header) -> Option<Vec<String>
 pub(super) fn functions(cursor: &Cursor<'_>) -> Vec<PluginFunction> {
     let module = module_of(cursor);
     let mut providers = Providers::new(&module, cursor.files);
-    let mut all = Vec::new();
-    for local in module.requirements.declared.keys() {
-        let Some(provider) = providers.get(local) else { continue };
+
+    let mut functions = Vec::new();
+    for local_name in module.requirements.declared.keys() {
+        let Some(provider) = providers.get(local_name) else { continue };
         let names = provider.names(Kind::Function).into_iter();
         for function in names.filter_map(|name| provider.get(Kind::Function, name)) {
-            let name = format!("provider::{local}::{}", function.name);
+            let name = format!("provider::{local_name}::{}", function.name);
+            // The first member is the result.
             let parameters: Vec<&str> =
                 function.members().iter().skip(1).map(|member| &*member.name).collect();
-            all.push(PluginFunction { label: format!("{name}({})", parameters.join(", ")), name });
+            let label = format!("{name}({})", parameters.join(", "));
+            functions.push(PluginFunction { name, label });
         }
     }
-    all.sort_by(|a, b| a.name.cmp(&b.name));
-    all
+
+    functions.sort_by(|a, b| a.name.cmp(&b.name));
+    functions
 }
 
-/// Returns what `ignore_changes` can contain.
+/// Returns the completions for `ignore_changes`: `all`, and the names that the resource can set.
 pub(super) fn ignorable(cursor: &Cursor<'_>) -> Vec<String> {
-    let subject = Subject::around(cursor);
-    let members = subject.iter().flat_map(|(subject, _)| subject.member.members());
-    let names = members.filter(|member| !member.is(flag::READ_ONLY)).map(|member| &*member.name);
-    ["all"].into_iter().chain(names).map(str::to_owned).collect()
+    let mut names = vec!["all".to_owned()];
+    if let Some((schema, _)) = ResourceSchema::around(cursor) {
+        let settable = schema.member.members().iter().filter(|member| !member.is(flag::READ_ONLY));
+        names.extend(settable.map(|member| member.name.to_string()));
+    }
+    names
 }
 
 /// Describes the resource type, argument or attribute whose name is at the cursor.
 pub(super) fn hover(cursor: &Cursor<'_>) -> Option<(String, Span)> {
     let text = cursor.files.text(&cursor.path)?;
     let word = word_at(&text, cursor.offset)?;
+
     let file = cursor.files.get::<FileDefinitions>(&cursor.path);
-    let description = match file
-        .definitions
-        .iter()
-        .find(|definition| definition.header.contains(cursor.offset))
-    {
+    let header_at_cursor =
+        file.definitions.iter().find(|definition| definition.header.contains(cursor.offset));
+    let description = match header_at_cursor {
         Some(definition) => {
-            let subject = Subject::of(cursor, definition)?;
-            subject.describe(&subject.member.notes())
+            let schema = ResourceSchema::of(cursor, definition)?;
+            schema.describe(&schema.member.notes())
         }
         None => describe_reference(cursor, &text, word)
             .or_else(|| describe_item(cursor, &text, word))?,
@@ -156,6 +169,7 @@ pub(super) fn hover(cursor: &Cursor<'_>) -> Option<(String, Span)> {
     Some((description, word))
 }
 
+/// Returns the span of the identifier that contains or touches `offset`.
 fn word_at(text: &str, offset: usize) -> Option<Span> {
     let is_name_part = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-');
     let (before, after) = text.split_at_checked(offset)?;
@@ -168,41 +182,50 @@ fn word_at(text: &str, offset: usize) -> Option<Span> {
 fn describe_reference(cursor: &Cursor<'_>, text: &str, word: Span) -> Option<String> {
     let module = module_of(cursor);
     let file = cursor.files.get::<FileReferences>(&cursor.path);
+
+    // The nearest reference can be in an index of the right one, as in `aws_instance.a[var.n].id`.
     let earlier = file.references.iter().filter(|reference| reference.span.start <= word.start);
     earlier.rev().find_map(|reference| {
-        let names = attributes(
-            text.get(reference.span.end as usize..word.end as usize).unwrap_or_default(),
-        )?;
-        let subject = Subject::of(cursor, module.symbol(&reference.symbol.address)?)?;
-        let member = names.iter().try_fold(&subject.member, |member, name| member.get(name))?;
-        Some(subject.describe(&member.notes()))
+        let traversal = text.get(reference.span.end as usize..word.end as usize);
+        let names = attribute_names(traversal.unwrap_or_default())?;
+
+        let schema = ResourceSchema::of(cursor, module.symbol(&reference.symbol.address)?)?;
+        let member = names.iter().try_fold(&schema.member, |member, name| member.get(name))?;
+        Some(schema.describe(&member.notes()))
     })
 }
 
 /// Describes the argument or the block whose name is `word`.
 fn describe_item(cursor: &Cursor<'_>, text: &str, word: Span) -> Option<String> {
-    let (subject, depth) = Subject::around(cursor)?;
-    let member = subject.nested(cursor, depth)?.get(&text[word.range()])?;
-    // The notes of the other members are shown as those of items.
+    let (schema, depth) = ResourceSchema::around(cursor)?;
+    let member = schema.nested(cursor, depth)?.get(&text[word.range()])?;
+
+    let before = text[..word.start as usize].trim_end_matches([' ', '\t']);
+    let starts_item = before.ends_with(['\n', '{']);
+    if !starts_item {
+        return None;
+    }
+
+    // For a member that can be set, the hover already shows the notes as the description from `items`.
     let notes = if member.is(flag::READ_ONLY) { member.notes() } else { String::new() };
-    let starts_item =
-        text[..word.start as usize].trim_end_matches([' ', '\t']).ends_with(['\n', '{']);
-    starts_item.then(|| subject.describe(&notes))
+    Some(schema.describe(&notes))
 }
 
-/// Returns the names in a path such as `[0].a[*].b`, or `None` if the text is not a path.
-fn attributes(mut path: &str) -> Option<Vec<&str>> {
+/// Returns the names in a traversal such as `[0].a[*].b`, or `None` if the text is not a traversal.
+fn attribute_names(mut rest: &str) -> Option<Vec<&str>> {
     let mut names = Vec::new();
-    while !path.is_empty() {
-        if let Some(index) = path.strip_prefix('[') {
-            path = index.split_once(']')?.1;
+    while !rest.is_empty() {
+        if let Some(index) = rest.strip_prefix('[') {
+            (_, rest) = index.split_once(']')?;
             continue;
         }
-        let step = path.strip_prefix('.')?;
-        path = step.trim_start_matches(|c: char| c.is_alphanumeric() || "_-*".contains(c));
-        names.extend(
-            step.starts_with(char::is_alphabetic).then(|| &step[..step.len() - path.len()]),
-        );
+
+        let step = rest.strip_prefix('.')?;
+        rest = step.trim_start_matches(|c: char| c.is_alphanumeric() || "_-*".contains(c));
+        // `.0` and `.*` select elements, not attributes.
+        if step.starts_with(char::is_alphabetic) {
+            names.push(&step[..step.len() - rest.len()]);
+        }
     }
     Some(names)
 }

@@ -1,4 +1,7 @@
-//! Possible uses of a symbol that cannot be resolved. Any of them prevents a rename.
+//! Refuses renames that could miss a use of the symbol.
+//!
+//! A use can be hidden by a syntax error, by a computed `source`, or in a file whose module is not known.
+//! Any place that may be such a use prevents the rename.
 
 use super::symbols::{follow, owning_module};
 use crate::analysis::symbols::Rename;
@@ -13,21 +16,24 @@ use crate::terraform::model::{
 use crate::text::find_word;
 use std::path::{Path, PathBuf};
 
-/// The reason and the place, if a rename is refused.
+/// The result of a check. The error is the message that refuses the rename, with reason and place.
 pub(crate) type Verdict = Result<(), String>;
 
-/// Refuses a rename from which a use may be missing.
+/// Refuses a rename if a use may have been missed, or if the rename would change other modules or
+/// values.
 pub(super) fn check_uses(rename: &Rename<'_>, files: Files<'_>) -> Verdict {
     for home in &rename.uses.homes {
         UseSearch { rename, home, files }.check()?;
     }
+
     for (path, found) in rename.uses.all() {
         if orchestrator(files).is_template(path, files) {
             let reason = "Terragrunt copies it into other modules from the file";
             return Err(rename.refusal(reason, path, found.name, files));
         }
     }
-    // A value for the new name has no effect today.
+
+    // A value that is set for the new name is ignored now, and would take effect after the rename.
     for (path, found) in rename.uses_of_new_name(files).all() {
         if !Role::of_file(path).is_configuration() {
             let reason = format!("`{}` is already used", rename.name);
@@ -46,6 +52,7 @@ pub(crate) struct UseSearch<'a> {
 }
 
 impl UseSearch<'_> {
+    /// Checks whether the renamed symbol is of this kind.
     pub(crate) fn is(&self, kind: SymbolKind) -> bool {
         self.rename.symbol.kind == kind.noun()
     }
@@ -68,27 +75,31 @@ impl UseSearch<'_> {
 
     /// Refuses the rename if there is a `span`.
     pub(crate) fn refuse(&self, reason: &str, path: &Path, span: Option<Span>) -> Verdict {
-        span.map_or(Ok(()), |span| Err(self.rename.refusal(reason, path, span, self.files)))
+        match span {
+            Some(span) => Err(self.rename.refusal(reason, path, span, self.files)),
+            None => Ok(()),
+        }
     }
 
     /// Refuses the rename if the file at `path` contains `word`.
     pub(crate) fn refuse_word(&self, reason: &str, path: &Path, word: &str) -> Verdict {
-        self.refuse(
-            reason,
-            path,
-            self.files.text(path).and_then(|text| find_word(&text, word)).map(Span::from),
-        )
+        let Some(text) = self.files.text(path) else { return Ok(()) };
+        self.refuse(reason, path, find_word(&text, word).map(Span::from))
     }
 
     fn check(&self) -> Verdict {
         self.check_module_is_readable(self.home)?;
         orchestrator(self.files).check_rename(self)?;
+
+        // Nothing outside of its module can refer to a local value.
         if self.is(SymbolKind::Local) {
             return Ok(());
         }
+
         for caller in callers(self.home, self.files).iter() {
             self.check_caller(caller)?;
         }
+
         for path in self.candidates() {
             let file_type = FileType::of(path);
             if file_type.semantics() == Semantics::Terraform {
@@ -99,6 +110,7 @@ impl UseSearch<'_> {
                 self.refuse_word("a stack may use it", path, self.name())?;
             }
         }
+
         if self.is(SymbolKind::Variable) {
             for path in hidden_value_files(self.home, self.files) {
                 self.refuse_word("a hidden file may set it", &path, self.name())?;
@@ -111,8 +123,10 @@ impl UseSearch<'_> {
         module_paths(directory, self.files).iter().try_for_each(|path| self.check_is_readable(path))
     }
 
+    /// Refuses the rename if a syntax error, or a value that cannot be parsed, may hide a use in a file.
     fn check_is_readable(&self, path: &Path) -> Verdict {
         self.rename.check_syntax(path, self.files)?;
+
         let text = self.files.text(path).unwrap_or_default();
         for value in &self.files.get::<FileReferences>(path).unread {
             let found = find_word(&text[value.range()], self.name())
@@ -122,11 +136,14 @@ impl UseSearch<'_> {
         Ok(())
     }
 
+    /// Checks a module that calls the one with the symbol. It may use an output without naming it, for
+    /// example by passing on the whole `module.NAME`.
     fn check_caller(&self, caller: &Path) -> Verdict {
         self.check_module_is_readable(caller)?;
         if !self.is(SymbolKind::Output) {
             return Ok(());
         }
+
         let module = self.files.get::<Module>(caller);
         for (file, used) in References::of(&module, self.files).call_uses() {
             let may_use_any = match used.output(&module) {
@@ -156,7 +173,11 @@ impl UseSearch<'_> {
         } else {
             self.check_foreign_file(path, owner.as_deref())?;
         }
-        if self.is(SymbolKind::Variable) { self.check_test(path, owner.as_deref()) } else { Ok(()) }
+
+        if self.is(SymbolKind::Variable) {
+            self.check_test(path, owner.as_deref())?;
+        }
+        Ok(())
     }
 
     /// Checks a file that belongs to another module, or to none.
@@ -164,16 +185,19 @@ impl UseSearch<'_> {
         let name = self.name();
         let file = self.files.get::<FileDefinitions>(path);
         let directory_name = self.home.file_name().unwrap_or_default().to_string_lossy();
+
         // A syntax error can hide the call.
         if file.is_broken() && self.files.may_contain(path, &format!("/{directory_name}")) {
             self.check_is_readable(path)?;
         }
+
         let module = self.files.get::<Module>(module_directory(path));
         if self.is_in_interface()
             && module.symbols(SymbolKind::Module).any(|call| call.source().is_none())
         {
             self.refuse_word("a module with a computed `source` may use it", path, name)?;
         }
+
         // Only a root module has a state, and takes values from any file.
         if !callers(self.home, self.files).is_empty() {
             return Ok(());
@@ -186,34 +210,42 @@ impl UseSearch<'_> {
             && !owner.is_some_and(|owner| self.has_variable(owner))
         {
             let value = file.values.iter().find(|value| *value.name.name == *name);
-            self.refuse(
-                "a file outside of the module may set it",
-                path,
-                value.map(|value| value.name.span),
-            )?;
+            let span = value.map(|value| value.name.span);
+            self.refuse("a file outside of the module may set it", path, span)?;
         }
         Ok(())
     }
 
-    /// Checks the variables at the top of a test, which apply to the modules of all its runs.
+    /// Refuses to rename a variable at the top of a test if it is also set for another module. Such
+    /// variables apply to the modules of all `run` blocks.
     fn check_test(&self, path: &Path, owner: Option<&Path>) -> Verdict {
         let references = self.files.get::<FileReferences>(path);
-        let is_own = owner == Some(self.home);
         let mentions = || {
             references.mentions.iter().filter(|mention| {
                 mention.symbol.kind == SymbolKind::Variable && mention.symbol.name() == self.name()
             })
         };
-        let run_modules = references.runs.iter().map(|run| follow(owner?, &run.source, self.files));
-        let is_mixed =
-            run_modules.filter(|module| module.as_deref() != owner).any(|module| match module {
-                Some(module) if is_own => {
-                    self.has_variable(&module) || mentions().any(|mention| mention.source.is_some())
-                }
-                Some(module) => module == self.home,
-                None => is_own,
-            });
-        let shared = mentions().find(|mention| is_mixed && mention.source.is_none());
+
+        let is_own_test = owner == Some(self.home);
+        let mut other_modules = references
+            .runs
+            .iter()
+            .map(|run| follow(owner?, &run.source, self.files))
+            .filter(|module| module.as_deref() != owner);
+        let is_shared = other_modules.any(|module| match module {
+            Some(module) if is_own_test => {
+                self.has_variable(&module) || mentions().any(|mention| mention.source.is_some())
+            }
+            Some(module) => module == self.home,
+            // A module that cannot be found may have any variable.
+            None => is_own_test,
+        });
+        if !is_shared {
+            return Ok(());
+        }
+
+        // A mention has a source if it is in a `run` block with a module of its own.
+        let shared = mentions().find(|mention| mention.source.is_none());
         self.refuse("a test sets it for several modules", path, shared.map(|mention| mention.name))
     }
 }

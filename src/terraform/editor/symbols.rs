@@ -1,4 +1,4 @@
-//! Symbols of Terraform modules.
+//! Finds the symbols of Terraform modules and the modules that own them, for navigation and renames.
 
 use super::{moved, occurrences, rename, whole_module};
 use crate::analysis::symbols::{Rename, Symbols, check_identifier};
@@ -15,31 +15,37 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// Returns the module whose names the file at `path` uses. For values and tests, this is the nearest
-/// one in their directory or above.
+/// Returns the directory of the module whose names the file at `path` uses. For values and tests, this
+/// is the nearest module in their directory or above.
 pub(crate) fn owning_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
     let is_configuration = |path: &Path| Role::of_file(path).is_configuration();
     let own = module_directory(path);
     if is_configuration(path) {
         return Some(own.to_owned());
     }
-    files.ancestors(own).find_map(|directory| {
+
+    for directory in files.ancestors(own) {
+        // The files in a Terragrunt unit belong to the module that it deploys.
         let deployment = orchestrator(files).deployment_in(directory, files);
         let module = deployment.modules.first().map_or(directory, PathBuf::as_path);
-        module_paths(module, files)
-            .iter()
-            .any(|path| is_configuration(path))
-            .then(|| module.to_owned())
-    })
+        if module_paths(module, files).iter().any(|path| is_configuration(path)) {
+            return Some(module.to_owned());
+        }
+    }
+    None
 }
 
-/// Returns the directory of the local module that a call or a source refers to in `directory`.
+/// Returns the directory of the local module that `step` leads to from `directory`. A step is a relative
+/// source such as `./db`, or the name of a call.
 pub(crate) fn follow(directory: &Path, step: &str, files: Files<'_>) -> Option<PathBuf> {
     if step.starts_with('.') {
         return files.directory(directory, step);
     }
+
     let module = files.get::<Module>(directory);
-    files.directory(directory, &*module.named(SymbolKind::Module, &[step])?.source()?.local_path()?)
+    let call = module.named(SymbolKind::Module, &[step])?;
+    let source = call.source()?.local_path()?;
+    files.directory(directory, &*source)
 }
 
 impl Symbols for Terraform {
@@ -54,33 +60,39 @@ impl Symbols for Terraform {
         if Arc::ptr_eq(file, &files.get(path)) {
             return occurrences(&files.get(path), &files.get(path), &module);
         }
-        // The text is not that of the workspace.
+
+        // The text is not that of the workspace, so the module is rebuilt with it in place of the file.
         let definitions = Arc::new(FileDefinitions::of_file(file, path));
         let mut members: Vec<_> =
             module.files.iter().filter(|member| member.path != path).cloned().collect();
         members.push(ModuleFile::own(path.to_owned(), Arc::clone(&definitions)));
-        occurrences(
-            &definitions,
-            &FileReferences::new(file.document(), path),
-            &module.with_files(members),
-        )
+
+        let references = FileReferences::new(file.document(), path);
+        occurrences(&definitions, &references, &module.with_files(members))
     }
 
     fn home(&self, path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<PathBuf> {
-        let mut steps = symbol.owner.iter().flat_map(|owner| owner.split('\n'));
-        steps.try_fold(owning_module(path, files)?, |directory, step| {
-            follow(&directory, step, files)
-        })
+        let mut directory = owning_module(path, files)?;
+
+        // See `occurrences` for the format of the owner.
+        if let Some(owner) = &symbol.owner {
+            for step in owner.split('\n') {
+                directory = follow(&directory, step, files)?;
+            }
+        }
+        Some(directory)
     }
 
     fn references(&self, path: &Path, _: &str, _: &str, files: Files<'_>) -> Vec<String> {
         let module = whole_module(path, files);
+
         let mut addresses = BTreeSet::new();
         for declaration in &module.declarations {
             let address = &declaration.symbol.address;
             if !matches!(declaration.symbol.kind, SymbolKind::Output | SymbolKind::Provider) {
                 addresses.insert(address.to_string());
             }
+
             if let Some(called) = module.called(declaration, files) {
                 let outputs = called.symbols(SymbolKind::Output);
                 addresses

@@ -1,4 +1,4 @@
-//! The values that a variable or a local value has in the scenarios of its module.
+//! Hover that shows the values of a variable or a local value in the scenarios of its module.
 
 use crate::analysis::editor::Cursor;
 use crate::span::Span;
@@ -15,9 +15,10 @@ const MAX_VALUES: usize = 8;
 /// Maximum number of characters of a value that are shown.
 const MAX_LENGTH: usize = 200;
 
-/// Returns a list of the values of the symbol at the cursor, if they depend on the scenario.
+/// Returns a Markdown list of the values of the symbol at the cursor, if they depend on the scenario.
 pub(super) fn hover(cursor: &Cursor<'_>) -> Option<(String, Span)> {
     let Cursor { path, files, offset, .. } = cursor;
+
     let definitions = files.get::<FileDefinitions>(path);
     let references = files.get::<FileReferences>(path);
     let defined =
@@ -29,22 +30,33 @@ pub(super) fn hover(cursor: &Cursor<'_>) -> Option<(String, Span)> {
     {
         return None;
     }
-    let mut scenarios: IndexMap<String, Vec<String>> = IndexMap::new();
+
+    let mut scenarios_by_value: IndexMap<String, Vec<String>> = IndexMap::new();
     for (scenario, value) in values_in_scenarios(module_directory(path), &symbol.address, *files) {
-        scenarios.entry(value.written()).or_default().push(scenario);
+        scenarios_by_value.entry(value.written()).or_default().push(scenario);
     }
-    let line = |(value, names): (&String, &Vec<String>)| {
-        let shown: String = value.chars().take(MAX_LENGTH).collect();
-        let rest = if shown.len() < value.len() { "…" } else { "" };
-        let others = match names.len() - 1 {
-            0 => String::new(),
-            count => format!(" and {}", counted(count, "other scenario")),
-        };
-        format!("- `` {shown}{rest} `` for {}{others}", names[0])
+    if scenarios_by_value.is_empty() {
+        return None;
+    }
+
+    let mut lines = Vec::new();
+    for (value, scenarios) in scenarios_by_value.iter().take(MAX_VALUES) {
+        lines.push(list_item(value, scenarios));
+    }
+    if scenarios_by_value.len() > MAX_VALUES {
+        let omitted = scenarios_by_value.len() - MAX_VALUES;
+        lines.push(format!("- and {}", counted(omitted, "other value")));
+    }
+    Some((lines.join("\n"), span))
+}
+
+/// Returns the line for one value. It names the first of its `scenarios`, and counts the others.
+fn list_item(value: &str, scenarios: &[String]) -> String {
+    let shown: String = value.chars().take(MAX_LENGTH).collect();
+    let ellipsis = if shown.len() < value.len() { "…" } else { "" };
+    let others = match scenarios.len() - 1 {
+        0 => String::new(),
+        count => format!(" and {}", counted(count, "other scenario")),
     };
-    let mut lines: Vec<String> = scenarios.iter().take(MAX_VALUES).map(line).collect();
-    if scenarios.len() > MAX_VALUES {
-        lines.push(format!("- and {}", counted(scenarios.len() - MAX_VALUES, "other value")));
-    }
-    (!lines.is_empty()).then(|| (lines.join("\n"), span))
+    format!("- `` {shown}{ellipsis} `` for {}{others}", scenarios[0])
 }

@@ -1,4 +1,7 @@
-//! The definitions that the resources and `provider` blocks of a module are instances of.
+//! Binds the resources and `provider` blocks of a module to their definitions in provider schemas.
+//!
+//! A binding links a name in the source, such as a resource or its argument `ami`, to the [`Member`] of
+//! the schema that defines it. Type inference looks the bindings up to check values and references.
 
 use super::bodies::{BodyChecker, Merging};
 use super::{Origin, Providers, is_used};
@@ -17,7 +20,7 @@ use std::borrow::Cow;
 use std::cell::LazyCell;
 use std::sync::Arc;
 
-/// The start of a name, without its quotes.
+/// The key of a binding: the start of a name, without its quotes.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) struct NamePosition {
     file: u32,
@@ -30,7 +33,7 @@ impl NamePosition {
     }
 }
 
-/// What a resource or an argument is an instance of.
+/// The definition of a resource or an argument in a schema.
 #[derive(Clone)]
 pub(super) struct Binding {
     pub(super) member: Arc<Member>,
@@ -46,10 +49,12 @@ pub(crate) struct Bound<'a> {
 }
 
 impl Bound<'_> {
-    /// Returns the identity of the type of a resource, if it has one.
+    /// Returns the schema of the identity of a managed resource, if its type has one.
     pub(crate) fn identity(self) -> Option<Arc<Member>> {
-        let is_managed = self.origin.kind == Kind::Resource;
-        self.origin.provider.get(Kind::Identity, &self.member.name).filter(|_| is_managed)
+        if self.origin.kind != Kind::Resource {
+            return None;
+        }
+        self.origin.provider.get(Kind::Identity, &self.member.name)
     }
 }
 
@@ -61,7 +66,7 @@ pub(crate) struct Suggestion {
     pub(crate) diagnostic: usize,
 }
 
-/// What the resources and arguments of a module are instances of. It does not borrow the syntax.
+/// The bindings of all resources and arguments of a module. They do not borrow the syntax.
 #[derive(Clone, Default)]
 pub(crate) struct Matches {
     pub(super) names: HashMap<NamePosition, Binding>,
@@ -96,6 +101,7 @@ pub(crate) struct Bindings<'m> {
     pub(super) suggestions: HashMap<NamePosition, Suggestion>,
     module: &'m Module,
     files: Files<'m>,
+    /// Limits the number of searches for similar names.
     searches: Budget,
 }
 
@@ -116,13 +122,16 @@ impl<'m> Bindings<'m> {
         }
     }
 
+    /// Checks the blocks of a module against the schemas of its providers, and binds their names.
     pub(crate) fn new(sources: &'m Sources<'m>, files: Files<'m>) -> Self {
         let module = sources.module;
         let mut bindings = Self::with(Cow::default(), module, files);
+
         for (file, definition) in module.definitions() {
             if definition.provider_name().is_none() || !module.files[file].role.is_configuration() {
                 continue;
             }
+            // With an unreadable export, no provider has a schema, so this is reported only once.
             if let Some(error) = &bindings.providers.catalog.error {
                 bindings.report(file, unresolved_schema::unreadable(definition.header, error));
                 break;
@@ -131,10 +140,11 @@ impl<'m> Bindings<'m> {
                 bindings.bind(block, definition);
             }
         }
-        for block in
-            ["action", "list"].iter().flat_map(|block_type| sources.blocks(block_type, |_| true))
-        {
-            bindings.bind_config(block);
+
+        for block_type in ["action", "list"] {
+            for block in sources.blocks(block_type, |_| true) {
+                bindings.bind_config(block);
+            }
         }
         bindings
     }
@@ -144,8 +154,8 @@ impl<'m> Bindings<'m> {
         self.suggestions.get(&NamePosition::new(argument.file, argument.name_span())).cloned()
     }
 
-    /// Returns the certainty of a mistake with the type of a value, which may be that of an attribute
-    /// in another version of its provider.
+    /// Returns how certain a type error with `value` is. The type may come from the schema of another
+    /// version of the provider than the one in use.
     pub(crate) fn certainty(&self, value: &Type) -> Certainty {
         let is_guess = self.has_guessed
             && !value.is_present()
@@ -160,72 +170,81 @@ impl<'m> Bindings<'m> {
     /// Matches a resource or a `provider` block with its schema.
     fn bind(&mut self, block: Node<'m>, definition: &Definition) {
         let module = self.module;
+        let files = self.files;
+
+        // An override file can select another provider.
         let merged =
             module.symbol(&definition.symbol.address).filter(|merged| !merged.overrides.is_empty());
-        let Some(provider) = merged.map_or(definition, |merged| merged).provider_name() else {
-            return;
+        let provider = match merged {
+            Some(merged) => merged.provider_name(),
+            None => definition.provider_name(),
         };
-        let Some(origin) = self.origin(block, definition, provider) else { return };
-        let Some(member) = self.member(block, definition, &origin) else { return };
-        let matches = self.matches.to_mut();
-        let index = matches.origins.len();
-        matches.origins.push(origin.clone());
-        matches.names.insert(
+        let Some(provider) = provider else { return };
+        let Some(origin) = self.find_origin(block, definition, provider) else { return };
+        let Some(member) = self.find_type(block, definition, &origin) else { return };
+
+        let origin_index = self.add_origin(&origin);
+        self.matches.to_mut().names.insert(
             NamePosition::new(block.file, definition.name),
-            Binding { member: Arc::clone(&member), origin: index },
+            Binding { member: Arc::clone(&member), origin: origin_index },
         );
-        let merging = match merged {
-            _ if module.files[block.file].role == Role::Override => Merging::Overrides,
-            Some(_) => Merging::IsOverridden,
-            None => Merging::None,
+
+        let merging = if module.files[block.file].role == Role::Override {
+            Merging::Overrides
+        } else if merged.is_some() {
+            Merging::IsOverridden
+        } else {
+            Merging::None
         };
-        let files = self.files;
         // Terraform only checks the configurations that it uses.
         let is_checked =
             LazyCell::new(|| definition.provider().is_none() || is_used(definition, module, files));
-        let label = definition
-            .symbol
-            .type_name()
-            .filter(|_| definition.resource().is_some())
-            .unwrap_or(provider);
+        let shown_name = match definition.symbol.type_name() {
+            Some(type_name) if definition.resource().is_some() => type_name,
+            _ => provider,
+        };
+
         let mut checker = BodyChecker {
             bindings: self,
             file: block.file,
             document: block.document(),
             origin: &origin,
-            origin_index: index,
+            origin_index,
             address: &definition.symbol.address,
             merging,
             is_checked: &|| *is_checked,
             path: Vec::new(),
             severity: Severity::Error,
         };
-        checker.check_body(&block.to_block(), label, &member);
+        checker.check_body(&block.to_block(), shown_name, &member);
     }
 
     /// Matches the `config` of an `action` or a `list` block with its schema.
-    fn bind_config(&mut self, block: Node<'m>) -> Option<()> {
-        let kind = Kind::of_block(&block.name())?;
-        let label = block.label()?;
-        let chosen = block.attribute("provider").map(Node::word);
-        let name =
-            chosen.map_or(label.text.split('_').next(), |provider| provider.split('.').next())?;
-        let origin = Origin {
-            provider: self.providers.get(name)?,
-            kind,
-            oldest: self.providers.oldest(name),
+    fn bind_config(&mut self, block: Node<'m>) {
+        let Some(kind) = Kind::of_block(&block.name()) else { return };
+        let Some(label) = block.label() else { return };
+
+        // The local name is `aws` both for `provider = aws.west` and for the type `aws_instance`.
+        let local_name = match block.attribute("provider") {
+            Some(attribute) => attribute.word().split('.').next(),
+            None => label.text.split('_').next(),
         };
+        let Some(local_name) = local_name else { return };
+        let Some(provider) = self.providers.get(local_name) else { return };
+        let origin = Origin { provider, kind, oldest: self.providers.oldest(local_name) };
+
         let Some(member) = origin.provider.get(kind, &label.text) else {
             // Exports of older versions of Terraform do not have these types at all.
             let span = block.document().without_quotes(label.span);
-            let unknown = self
-                .unknown_type(&origin, &label.text, span)
-                .filter(|_| !origin.provider.names(kind).is_empty());
-            self.report(block.file, unknown?);
-            return None;
+            if let Some(diagnostic) = self.unknown_type(&origin, &label.text, span)
+                && !origin.provider.names(kind).is_empty()
+            {
+                self.report(block.file, diagnostic);
+            }
+            return;
         };
-        let origin_index = self.matches.origins.len();
-        self.matches.to_mut().origins.push(origin.clone());
+
+        let origin_index = self.add_origin(&origin);
         let mut checker = BodyChecker {
             bindings: self,
             file: block.file,
@@ -238,15 +257,25 @@ impl<'m> Bindings<'m> {
             path: Vec::new(),
             severity: Severity::Error,
         };
-        block
-            .items()
-            .blocks("config", 0)
-            .for_each(|config| checker.check_body(&config.to_block(), &label.text, &member));
-        Some(())
+        for config in block.items().blocks("config", 0) {
+            checker.check_body(&config.to_block(), &label.text, &member);
+        }
+    }
+
+    /// Stores an origin, and returns its index for [`Binding::origin`].
+    fn add_origin(&mut self, origin: &Origin) -> usize {
+        let origins = &mut self.matches.to_mut().origins;
+        origins.push(origin.clone());
+        origins.len() - 1
     }
 
     /// Returns the schema of the provider with a local name, or records that there is none.
-    fn origin(&mut self, block: Node<'_>, definition: &Definition, name: &str) -> Option<Origin> {
+    fn find_origin(
+        &mut self,
+        block: Node<'_>,
+        definition: &Definition,
+        name: &str,
+    ) -> Option<Origin> {
         let kind = Kind::of_block(&block.name())?;
         match self.providers.schema(name) {
             Ok(provider) => {
@@ -269,7 +298,7 @@ impl<'m> Bindings<'m> {
     }
 
     /// Returns the definition of the type of a block, and reports a type that is unknown or deprecated.
-    fn member(
+    fn find_type(
         &mut self,
         block: Node<'_>,
         definition: &Definition,
@@ -278,11 +307,11 @@ impl<'m> Bindings<'m> {
         if origin.kind == Kind::Configuration {
             return origin.provider.get(origin.kind, "");
         }
+
         let type_name = definition.symbol.type_name()?;
-        let span = || {
-            block
-                .label()
-                .map_or(definition.header, |label| block.document().without_quotes(label.span))
+        let span = || match block.label() {
+            Some(label) => block.document().without_quotes(label.span),
+            None => definition.header,
         };
         let Some(member) = origin.provider.get(origin.kind, type_name) else {
             match self.unknown_type(origin, type_name, span()) {
@@ -291,6 +320,7 @@ impl<'m> Bindings<'m> {
             }
             return None;
         };
+
         if let Some(diagnostic) = origin.deprecated_type(span, &member) {
             self.report(block.file, diagnostic);
         }
@@ -308,14 +338,18 @@ impl<'m> Bindings<'m> {
         }
     }
 
+    /// Returns the diagnostic for a type that the provider lacks, unless a newer version may have it.
     fn unknown_type(&mut self, origin: &Origin, name: &str, span: Span) -> Option<Diagnostic> {
         let Origin { provider, kind, .. } = origin;
         let similar =
             if self.searches.spend() { provider.similar(*kind, name) } else { Vec::new() };
+
+        // The type may exist for another kind of block, such as `data` in place of `resource`.
         let has_type = |block_type: &&str| {
             Kind::of_block(block_type).and_then(|kind| provider.get(kind, name)).is_some()
         };
         let other_block = ["resource", "data", "ephemeral"].into_iter().find(has_type);
+
         let diagnostic = unknown_block::of_provider(
             span,
             kind.noun(),

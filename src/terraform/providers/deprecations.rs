@@ -1,4 +1,4 @@
-//! Diagnostics for what a provider deprecates.
+//! Diagnostics for the resource types and attributes that a provider deprecates.
 
 use super::Origin;
 use crate::diagnostic::Diagnostic;
@@ -13,24 +13,30 @@ impl Origin {
         span: impl FnOnce() -> Span,
         definition: &Member,
     ) -> Option<Diagnostic> {
+        if !definition.is(flag::DEPRECATED) || self.kind == Kind::Configuration {
+            return None;
+        }
+
         let noun = self.kind.noun();
-        let other = definition.replacement.as_deref();
-        (definition.is(flag::DEPRECATED) && self.kind != Kind::Configuration).then(|| {
-            self.named(deprecated_block::of_provider(span(), noun, &definition.name, other))
-        })
+        let replacement = definition.replacement.as_deref();
+        Some(self.named(deprecated_block::of_provider(span(), noun, &definition.name, replacement)))
     }
 
     /// Reports an output with a whole resource that has deprecated attributes.
     pub(crate) fn exported(&self, span: Span, definition: &Member) -> Option<Diagnostic> {
         let deprecated = definition.members().iter().filter(|member| member.is(flag::DEPRECATED));
         let names: Vec<&str> = deprecated.map(|member| &*member.name).collect();
-        (!names.is_empty()).then(|| self.named(deprecated_attribute::in_output(span, &names)))
+        if names.is_empty() {
+            return None;
+        }
+
+        Some(self.named(deprecated_attribute::in_output(span, &names)))
     }
 
     /// Reports the use of a deprecated attribute. Its new name is only a fix if `can_rename`.
     pub(crate) fn deprecated(&self, span: Span, member: &Member, can_rename: bool) -> Diagnostic {
-        let other = member.replacement.as_deref();
-        let new_name = member.new_name().filter(|_| can_rename);
-        self.named(deprecated_attribute::of_provider(span, &member.name, other, new_name))
+        let replacement = member.replacement.as_deref();
+        let new_name = if can_rename { member.new_name() } else { None };
+        self.named(deprecated_attribute::of_provider(span, &member.name, replacement, new_name))
     }
 }

@@ -1,4 +1,4 @@
-//! Check of calls such as `provider::aws::arn_parse(arn)`.
+//! Checks calls of the functions of providers, such as `provider::aws::arn_parse(arn)`.
 
 use super::{Origin, Providers};
 use crate::diagnostic::{Diagnostic, Severity};
@@ -22,17 +22,21 @@ pub(crate) fn check_call(
     if prefix.as_str() != "provider" {
         return None;
     }
+
     let origin =
         Origin { provider: providers.get(local_name)?, kind: Kind::Function, oldest: None };
     let name = call.name.name.as_str();
     let Some(function) = origin.provider.get(Kind::Function, name) else {
-        problems.extend(unknown(&origin, name, span).map(never_intended));
+        problems.extend(unknown(&origin, name, span).map(static_problem));
         return None;
     };
+
     let (result, parameters) = function.members().split_first()?;
+    // With `f(list...)`, the arguments cannot be matched with the parameters.
     if call.args.expand_final() {
         return None;
     }
+
     let signature = Signature { origin: &origin, name, parameters };
     if let Some(problem) =
         signature.check_count(arguments.len(), span).or_else(|| signature.check_types(arguments))
@@ -40,6 +44,7 @@ pub(crate) fn check_call(
         problems.push(problem);
         return None;
     }
+
     // In another version, an object can have other attributes.
     if origin.is_uncertain() && result.body().is_some() {
         return None;
@@ -49,10 +54,12 @@ pub(crate) fn check_call(
     Some(result.value().marked(Marks::DEFERRED.when(is_deferred)))
 }
 
-fn never_intended(diagnostic: Diagnostic) -> Problem {
+/// Returns a problem that is reported even where failures are intended, such as in `try`.
+fn static_problem(diagnostic: Diagnostic) -> Problem {
     Problem { diagnostic, certainty: Certainty::Always, is_static: true }
 }
 
+/// Returns the diagnostic for a function that the provider lacks, unless a newer version may have it.
 fn unknown(origin: &Origin, name: &str, span: Span) -> Option<Diagnostic> {
     let known = origin.provider.names(Kind::Function);
     // Older exports leave functions out, and with OpenTofu a configuration can add some.
@@ -61,6 +68,7 @@ fn unknown(origin: &Origin, name: &str, span: Span) -> Option<Diagnostic> {
     origin.unknown(diagnostic.at_most(severity), &[name], &known)
 }
 
+/// The parameters of a function of a provider.
 struct Signature<'a> {
     origin: &'a Origin,
     name: &'a str,
@@ -74,23 +82,25 @@ impl Signature<'_> {
 
     fn check_count(&self, found: usize, span: Span) -> Option<Problem> {
         let is_variadic = self.variadic().is_some();
-        let least = self.parameters.len() - usize::from(is_variadic);
-        if found == least || (is_variadic && found > least) {
+        let min = self.parameters.len() - usize::from(is_variadic);
+        if found == min || (is_variadic && found > min) {
             return None;
         }
+
         let names: Vec<&str> = self.parameters.iter().map(|parameter| &*parameter.name).collect();
-        let label =
-            format!("{}({}{})", self.name, names.join(", "), if is_variadic { "..." } else { "" });
-        let most = (!is_variadic).then_some(least);
-        let diagnostic =
-            invalid_call::argument_count(span, self.name, &label, (least, most), found);
-        Some(never_intended(self.origin.mistake(diagnostic)))
+        let ellipsis = if is_variadic { "..." } else { "" };
+        let label = format!("{}({}{ellipsis})", self.name, names.join(", "));
+        let max = if is_variadic { None } else { Some(min) };
+        let diagnostic = invalid_call::argument_count(span, self.name, &label, (min, max), found);
+        Some(static_problem(self.origin.mistake(diagnostic)))
     }
 
+    /// Returns the problem with the first argument that cannot be converted to its parameter.
     fn check_types(&self, arguments: &[(Type, Span)]) -> Option<Problem> {
         arguments.iter().enumerate().find_map(|(index, (value, span))| {
             let parameter = self.parameters.get(index).or(self.variadic())?;
             let mismatch = convert(value, &parameter.constraint()).err()?.swap_remove(0);
+
             let subject = format!("argument `{}` of `{}`", parameter.name, self.name);
             let diagnostic =
                 self.origin.mistake(wrong_type::in_expression(*span, &subject, &mismatch.reason));

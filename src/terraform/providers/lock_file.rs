@@ -1,4 +1,4 @@
-//! `.terraform.lock.hcl`: the versions of providers that `init` has selected.
+//! Reads `.terraform.lock.hcl`, which has the versions of providers that `init` has selected.
 
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
@@ -43,14 +43,18 @@ impl Derived for Locks {
                 ..Self::default()
             };
         };
+
         let mut locks = Self::default();
-        document.top_level().blocks("provider", 1).for_each(|block| locks.add(block));
+        for block in document.top_level().blocks("provider", 1) {
+            locks.add(block);
+        }
         locks.is_broken = !locks.errors.is_empty();
         locks
     }
 }
 
 impl Locks {
+    /// Adds the version in a `provider` block, or an error if it has no exact version.
     fn add(&mut self, block: Node<'_>) {
         let [source] = &block.labels()[..] else { return };
         let Some(attribute) = block.attribute("version") else {
@@ -60,14 +64,17 @@ impl Locks {
                 Some("provider"),
                 "version = …",
             );
-            return self.errors.push(Diagnostic { code: None, ..missing });
+            self.errors.push(Diagnostic { code: None, ..missing });
+            return;
         };
+
         let text = attribute.literal().map(|literal| literal.text).unwrap_or_default();
-        match Version::parse(&text).zip(Constraint::parse(&text).ok()) {
-            Some((version, exact)) => {
-                self.providers.push(Lock { address: address(&source.text), version, exact });
-            }
-            None => self.errors.push(invalid_version::not_exact(attribute.value_span())),
+        if let Some(version) = Version::parse(&text)
+            && let Ok(exact) = Constraint::parse(&text)
+        {
+            self.providers.push(Lock { address: address(&source.text), version, exact });
+        } else {
+            self.errors.push(invalid_version::not_exact(attribute.value_span()));
         }
     }
 }

@@ -6,6 +6,7 @@
 mod bindings;
 mod bodies;
 mod deprecations;
+mod faults;
 mod functions;
 mod lock_file;
 mod origin;

@@ -1,4 +1,7 @@
-//! The schema that a definition comes from, which decides how mistakes with it are reported.
+//! Adapts diagnostics to how well a schema fits the version of the provider that is in use.
+//!
+//! A diagnostic gets the name of the schema, such as `(hashicorp/aws 6.46.0)`. It becomes a warning, or
+//! is dropped, if the version in use may accept what the schema rejects.
 
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::unknown_attribute;
@@ -33,18 +36,18 @@ impl Origin {
             .is_none_or(|oldest| self.provider.exists_since(oldest, self.kind, &path))
     }
 
-    /// Returns why a name that the schema lacks is accepted.
+    /// Returns the reason that is shown when an unknown name is left unchecked.
     pub(super) fn may_be_newer(&self) -> String {
         let label = self.provider.label.replace(CORE, "Terraform");
         format!("it is not in {label}, but a newer version may be in use")
     }
 
-    /// Names the schema in a diagnostic that may not apply to older versions.
+    /// Appends the name of the newest schema to a diagnostic that may not apply to older versions.
     pub(super) fn named(&self, diagnostic: Diagnostic) -> Diagnostic {
         with_schema(diagnostic, &self.provider.newest_label())
     }
 
-    /// Completes the diagnostic of something that the schema rejects.
+    /// Appends the name of the schema to a diagnostic. Makes it a warning if the version is uncertain.
     pub(crate) fn mistake(&self, diagnostic: Diagnostic) -> Diagnostic {
         with_schema(diagnostic, &self.provider.label)
             .at_most(Severity::warning_if(self.is_uncertain()))
@@ -62,7 +65,7 @@ impl Origin {
         self.provider.fit <= Fit::Between
     }
 
-    /// Completes the diagnostic of something that breaks a rule of the provider.
+    /// Like [`Self::mistake`], for a violated rule. It is a warning unless the rules are certain.
     pub(crate) fn broken_rule(&self, diagnostic: Diagnostic) -> Diagnostic {
         with_schema(diagnostic, &self.provider.label)
             .at_most(Severity::error_if(self.has_certain_rules()))
@@ -77,23 +80,30 @@ impl Origin {
         known: &[&str],
     ) -> Option<Diagnostic> {
         let name = path.last()?;
-        if (self.provider.address() == CORE && NEWER_IN_CORE.contains(&path))
-            || (self.is_uncertain() && self.provider.is_in_next_major(self.kind, path))
-        {
+        if self.provider.address() == CORE && NEWER_IN_CORE.contains(&path) {
             return None;
         }
+        if self.is_uncertain() && self.provider.is_in_next_major(self.kind, path) {
+            return None;
+        }
+
         if let Some((major, former)) = self.provider.removed(self.kind, path) {
             diagnostic =
                 unknown_attribute::removed(diagnostic, major, former.replacement.as_deref());
         } else if self.provider.fit == Fit::Uncertain
             && !known.iter().any(|known| is_misspelled(name, known))
         {
-            return (!self.is_uncertain()).then(|| self.named(diagnostic).warning());
+            // The name is not a typo, so it may be new. It is only reported for Terraform's own provider.
+            if self.provider.address() != CORE {
+                return None;
+            }
+            return Some(self.named(diagnostic).warning());
         }
         Some(self.mistake(diagnostic))
     }
 }
 
+/// Appends the `label` of a schema to the message, in parentheses.
 fn with_schema(diagnostic: Diagnostic, label: &str) -> Diagnostic {
     let label = crate::text::on_one_line(label.replace(CORE, "Terraform"));
     Diagnostic { message: format!("{} ({label})", diagnostic.message), code: None, ..diagnostic }

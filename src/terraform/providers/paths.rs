@@ -1,4 +1,6 @@
-//! Check of the attributes and indexes that follow the address of a resource.
+//! Checks the attributes and indexes after the address of a resource against its schema.
+//!
+//! In `aws_instance.web.root_block_device[0].iops`, the path is `.root_block_device[0].iops`.
 
 use super::Origin;
 use crate::diagnostic::Diagnostic;
@@ -21,27 +23,36 @@ pub(crate) struct Followed {
     pub(crate) deprecation: Option<Diagnostic>,
 }
 
-/// What a step leads to.
+/// The result of one step of a path.
 #[expect(clippy::large_enum_variant, reason = "it is returned, and never stored")]
 enum Outcome {
-    Known,
+    /// The schema allows it.
+    Valid,
     /// The schema does not describe the rest of the path.
-    Open,
+    Unknown,
     /// The schema does not allow it. There is no diagnostic if a newer version probably does.
-    Wrong(Option<Diagnostic>),
+    Invalid(Option<Diagnostic>),
+}
+
+/// How the key of an index is written.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Key {
+    Literal,
+    Computed,
 }
 
 /// A position in the schema of a resource.
-struct Walk<'a> {
+struct SchemaCursor<'a> {
     origin: &'a Origin,
     member: &'a Member,
-    /// The collections around the member that are not selected from yet.
+    /// The collections around the member from which no element is selected yet, the outermost first.
     layers: &'a [Collection],
     /// The names of the type of the resource and of the members so far.
     path: SmallVec<[&'a str; 4]>,
-    /// The span of the reference so far, if a call can be written around it.
-    whole: Option<Span>,
+    /// The span of the reference so far, if a fix can wrap it in `tolist(…)`.
+    span_so_far: Option<Span>,
     marks: Marks,
+    /// Whether the path has passed a `.*`.
     is_in_legacy_splat: bool,
     /// Whether an instance of the resource was selected by its key.
     has_instance_key: bool,
@@ -50,7 +61,7 @@ struct Walk<'a> {
 
 impl Origin {
     /// Follows `steps` from an instance of `definition`. If the resource is repeated, `instances` is
-    /// their collection. `address` is the span of its address, if a call can be written around it.
+    /// their collection. `address` is the span of its address, if a fix can wrap it in a call.
     pub(crate) fn follow(
         &self,
         definition: &Member,
@@ -59,37 +70,42 @@ impl Origin {
         steps: &[Step<'_>],
     ) -> Followed {
         let deprecation = address.and_then(|span| self.deprecated_type(|| span, definition));
-        let mut walk = Walk {
+        let mut cursor = SchemaCursor {
             origin: self,
             member: definition,
             layers: instances.as_slice(),
             path: smallvec![&*definition.name],
-            whole: address,
+            span_so_far: address,
             marks: Marks::NONE,
             is_in_legacy_splat: false,
             has_instance_key: false,
             result: Followed { deprecation, ..Followed::default() },
         };
+
         for step in steps {
-            match walk.step(*step) {
-                Outcome::Known => walk.whole = walk.whole.map(|whole| whole.to(step.span)),
-                Outcome::Open => break,
-                Outcome::Wrong(mistake) => return Followed { mistake, ..walk.result },
+            match cursor.step(*step) {
+                Outcome::Valid => {
+                    cursor.span_so_far = cursor.span_so_far.map(|span| span.to(step.span));
+                }
+                Outcome::Unknown => break,
+                Outcome::Invalid(mistake) => return Followed { mistake, ..cursor.result },
             }
         }
+
         // In other versions, objects have other attributes. And `c ? a[0] : data.a[0]` is valid with
         // different objects, since one of the instances does not exist.
-        let is_object = walk.member.body().is_some();
-        if is_object && (walk.has_instance_key || self.is_uncertain()) {
-            return walk.result;
+        let is_object = cursor.member.body().is_some();
+        if is_object && (cursor.has_instance_key || self.is_uncertain()) {
+            return cursor.result;
         }
+
         let may_differ = self.is_uncertain() || (is_object && self.provider.fit.is_older());
-        let marks = walk.marks | Marks::DEFERRED.when(may_differ);
-        Followed { instance: Some(definition.value().marked(marks)), ..walk.result }
+        let marks = cursor.marks | Marks::DEFERRED.when(may_differ);
+        Followed { instance: Some(definition.value().marked(marks)), ..cursor.result }
     }
 }
 
-impl<'a> Walk<'a> {
+impl<'a> SchemaCursor<'a> {
     fn is_at_resource(&self) -> bool {
         self.path.len() == 1
     }
@@ -98,90 +114,90 @@ impl<'a> Walk<'a> {
         match access {
             // Such a step applies to the result of the splat.
             Access::Index(_) | Access::Splat | Access::LegacySplat if self.is_in_legacy_splat => {
-                Outcome::Open
+                Outcome::Unknown
             }
             Access::Splat | Access::LegacySplat
                 if self.layers.first() == Some(&Collection::Map) =>
             {
-                Outcome::Open
+                Outcome::Unknown
             }
             Access::Splat | Access::LegacySplat => {
                 self.is_in_legacy_splat = matches!(access, Access::LegacySplat);
                 self.result.is_computed = true;
-                self.whole = None;
-                self.enter_layer()
+                self.span_so_far = None;
+                self.enter_collection()
             }
             Access::Attribute(name) => self.attribute(name, span),
             Access::Index(Expression::Number(_) | Expression::String(_))
-            | Access::LegacyIndex(_) => self.index(span, false),
-            Access::Index(_) => self.index(span, true),
+            | Access::LegacyIndex(_) => self.index(span, Key::Literal),
+            Access::Index(_) => self.index(span, Key::Computed),
         }
     }
 
-    fn enter_layer(&mut self) -> Outcome {
+    /// Moves to the elements of the outermost collection.
+    fn enter_collection(&mut self) -> Outcome {
         self.layers = self.layers.get(1..).unwrap_or_default();
-        Outcome::Known
+        Outcome::Valid
     }
 
-    fn wrong(&self, diagnostic: Diagnostic) -> Outcome {
-        Outcome::Wrong(Some(self.origin.mistake(diagnostic)))
+    fn invalid(&self, diagnostic: Diagnostic) -> Outcome {
+        Outcome::Invalid(Some(self.origin.mistake(diagnostic)))
     }
 
+    /// Follows `.name`, which selects a member of an object or an element of a map.
     fn attribute(&mut self, name: &'a str, span: Span) -> Outcome {
         let noun = match (self.layers.first(), &self.member.leaf) {
             // The missing key is reported with the address.
-            (Some(_), _) if self.is_at_resource() => return Outcome::Open,
+            (Some(_), _) if self.is_at_resource() => return Outcome::Unknown,
             (None, Leaf::Object(body)) => return self.enter_member(body, name, span),
-            (Some(Collection::Map), _) => return self.enter_layer(),
-            (None, Leaf::Value(of)) if of.is_unknown() => return Outcome::Open,
+            (Some(Collection::Map), _) => return self.enter_collection(),
+            (None, Leaf::Value(of)) if of.is_unknown() => return Outcome::Unknown,
             (None, Leaf::Value(of)) => of.noun(),
             (Some(Collection::Set), _) => "a set",
             (Some(_), _) => "a list",
         };
-        self.wrong(unknown_attribute::of_other_value(
-            span,
-            name,
-            noun,
-            self.member.body().is_some(),
-        ))
+
+        let contains_objects = self.member.body().is_some();
+        self.invalid(unknown_attribute::of_other_value(span, name, noun, contains_objects))
     }
 
+    /// Moves to the member `name` of an object. Only the first deprecation on a path is kept.
     fn enter_member(&mut self, body: &'a Body, name: &'a str, span: Span) -> Outcome {
         let Some(member) = body.get(name) else {
             let known: Vec<&str> = body.members.iter().map(|member| &*member.name).collect();
             let diagnostic = unknown_attribute::of_named(span, &self.member.name, name, &known);
-            return Outcome::Wrong(self.origin.unknown(
-                diagnostic,
-                &[&self.path[..], &[name]].concat(),
-                &known,
-            ));
+            let path = [&self.path[..], &[name]].concat();
+            return Outcome::Invalid(self.origin.unknown(diagnostic, &path, &known));
         };
+
         if member.is(flag::DEPRECATED) && self.result.deprecation.is_none() {
             let can_rename = member
                 .new_name()
                 .is_some_and(|new| self.origin.is_in_all_versions(&self.path, new));
             self.result.deprecation = Some(self.origin.deprecated(span, member, can_rename));
         }
+
         self.path.push(name);
         self.member = member;
         self.layers = &member.layers;
         self.marks = self.marks | Marks::SENSITIVE.when(member.is(flag::SENSITIVE));
-        Outcome::Known
+        Outcome::Valid
     }
 
-    fn index(&mut self, span: Span, is_computed: bool) -> Outcome {
+    fn index(&mut self, span: Span, key: Key) -> Outcome {
         let mistake = match (self.layers.first(), &self.member.leaf) {
-            (None, Leaf::Object(_)) => return Outcome::Open,
-            (None, Leaf::Value(of)) if of.is_unknown() => return Outcome::Open,
+            (None, Leaf::Object(_)) => return Outcome::Unknown,
+            (None, Leaf::Value(of)) if of.is_unknown() => return Outcome::Unknown,
             (None, Leaf::Value(of)) => Some(invalid_index::not_indexable(span, of.noun())),
-            (Some(Collection::Set), _) => Some(invalid_index::of_set(span, self.whole)),
+            (Some(Collection::Set), _) => Some(invalid_index::of_set(span, self.span_so_far)),
             (Some(_), _) => None,
         };
+
         self.has_instance_key |= self.is_at_resource();
-        self.result.is_computed |= is_computed;
+        self.result.is_computed |= key == Key::Computed;
         match mistake {
-            Some(mistake) => self.wrong(mistake),
-            None => self.enter_layer(),
+            Some(mistake) => self.invalid(mistake),
+            None => self.enter_collection(),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Whether anything uses a `provider` block. Terraform does not evaluate the others.
+//! Finds out whether a `provider` block is used. Terraform does not evaluate unused ones.
 
 use crate::db::Files;
 use crate::terraform::model::{
@@ -8,6 +8,8 @@ use crate::terraform::model::{
 /// Checks whether the `provider` block with this definition is known to be used.
 pub(crate) fn is_used(provider: &Definition, module: &Module, files: Files<'_>) -> bool {
     let symbol = &provider.symbol;
+
+    // A configuration with an alias is only used through a reference, such as `provider = aws.west`.
     let has_alias = symbol.type_name().is_some();
     if has_alias {
         let references = References::of(module, files);
@@ -15,14 +17,21 @@ pub(crate) fn is_used(provider: &Definition, module: &Module, files: Files<'_>) 
             reference.symbol == *symbol && module.files[file].role.is_configuration()
         });
     }
-    let uses_it = |declaration: &Declaration| {
+
+    // The default configuration is used by the resources that do not select one.
+    let uses_default = |declaration: &Declaration| {
         declaration.resource().is_some_and(|resource| resource.provider.is_none())
             && declaration.provider_name() == Some(symbol.name())
     };
-    let inherits = |called: &Module| {
-        called.declarations.iter().any(uses_it) && called.symbol(&symbol.address).is_none()
-    };
-    let below = || reachable(&module.directory, |caller| local_calls(caller, files)).split_off(1);
-    module.declarations.iter().any(uses_it)
-        || below().iter().any(|directory| inherits(&files.get(directory)))
+    if module.declarations.iter().any(uses_default) {
+        return true;
+    }
+
+    // A called module inherits it, unless it has a configuration of its own. The first directory is
+    // that of `module`.
+    let directories = reachable(&module.directory, |caller| local_calls(caller, files));
+    directories.iter().skip(1).any(|directory| {
+        let called = files.get::<Module>(directory);
+        called.declarations.iter().any(uses_default) && called.symbol(&symbol.address).is_none()
+    })
 }

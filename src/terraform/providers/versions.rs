@@ -18,43 +18,53 @@ use std::sync::Arc;
 /// A root module with everything that it calls, and its lock file.
 #[derive(PartialEq, Eq)]
 struct Run {
-    /// The first is that of the root module.
+    /// The requirements of each module, starting with the root module.
     modules: Vec<Arc<Requirements>>,
     locks: Arc<Locks>,
 }
 
 impl Run {
-    /// Adds the locked version of a provider, and the constraint if no locked version satisfies it.
+    /// Adds the locked versions of a provider to `out`. If none of them satisfies the constraints of the
+    /// modules, also adds these constraints.
     fn add_versions(&self, address: &str, out: &mut Vec<Constraint>) {
         let mut allowed = Constraint::default();
         for module in &self.modules {
             module.constrain(address, &mut allowed);
         }
-        let locks = || self.locks.providers.iter().filter(|lock| lock.address == address);
-        let is_locked = locks().any(|lock| allowed.allows(&lock.version));
-        for version in locks().map(|lock| &lock.exact).chain((!is_locked).then_some(&allowed)) {
-            if !out.contains(version) {
-                out.push(version.clone());
+
+        let mut add = |constraint: &Constraint| {
+            if !out.contains(constraint) {
+                out.push(constraint.clone());
             }
+        };
+        let locks = || self.locks.providers.iter().filter(|lock| lock.address == address);
+        for lock in locks() {
+            add(&lock.exact);
+        }
+        if !locks().any(|lock| allowed.allows(&lock.version)) {
+            add(&allowed);
         }
     }
 
     /// Returns the run of the same modules from a deployment, which adds files to `root`.
     fn deployed(&self, root: &Module, deployment: &Deployment, files: Files<'_>) -> Self {
-        let beside = Some(files.get::<Module>(&deployment.directory))
-            .filter(|own| own.directory != root.directory);
-        let mut added: Vec<_> =
-            beside.iter().flat_map(|module| &module.files).map(ModuleFile::copied).collect();
+        // Terragrunt copies the files of the unit into the root module, and generates others.
+        let mut added = Vec::new();
+        let unit = files.get::<Module>(&deployment.directory);
+        if unit.directory != root.directory {
+            added.extend(unit.files.iter().map(ModuleFile::copied));
+        }
         let with_versions =
             deployment.generated.iter().filter(|file| file.text.contains("version"));
         added.extend(with_versions.map(|file| ModuleFile::generated(file, files)));
+
         let mut modules = self.modules.clone();
         modules[0] = Arc::new(Requirements::new(root.files.iter().chain(&added)));
-        let own = files.get::<Locks>(&deployment.directory);
-        Self {
-            modules,
-            locks: if own.providers.is_empty() { Arc::clone(&self.locks) } else { own },
-        }
+
+        let unit_locks = files.get::<Locks>(&deployment.directory);
+        let locks =
+            if unit_locks.providers.is_empty() { Arc::clone(&self.locks) } else { unit_locks };
+        Self { modules, locks }
     }
 }
 
@@ -70,25 +80,25 @@ impl Derived for Runs {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let deployments = orchestrator(files).deployments_of(directory, files);
         let locks = files.get::<Locks>(directory);
+
+        // A called module only counts as a root module if it is also deployed or has a lock file.
         if deployments.is_empty()
             && locks.providers.is_empty()
             && !callers(directory, files).is_empty()
         {
             return Self { all: Vec::new() };
         }
+
         let modules = reachable(directory, |caller| local_calls(caller, files));
         let direct =
             Run { modules: modules.iter().map(|module| files.get(module)).collect(), locks };
         if deployments.is_empty() {
             return Self { all: vec![direct] };
         }
+
         let root = files.get::<Module>(directory);
-        Self {
-            all: deployments
-                .iter()
-                .map(|deployment| direct.deployed(&root, deployment, files))
-                .collect(),
-        }
+        let runs = deployments.iter().map(|deployment| direct.deployed(&root, deployment, files));
+        Self { all: runs.collect() }
     }
 }
 
@@ -97,11 +107,11 @@ pub(crate) struct Providers<'m> {
     module: &'m Module,
     files: Files<'m>,
     pub(super) catalog: Arc<Catalog>,
-    chosen: HashMap<String, Chosen>,
+    resolutions: HashMap<String, Resolution>,
 }
 
-/// What was found out about a provider.
-struct Chosen {
+/// The schema and the oldest version that are selected for a local name.
+struct Resolution {
     schema: Result<Arc<Provider>, NoSchema>,
     /// The lower bound of the constraints of the module itself.
     oldest: Option<Version>,
@@ -110,7 +120,7 @@ struct Chosen {
 impl<'m> Providers<'m> {
     pub(crate) fn new(module: &'m Module, files: Files<'m>) -> Self {
         let catalog = Catalog::of(&module.directory.join(FILE_NAME), files);
-        Self { module, files, catalog, chosen: HashMap::default() }
+        Self { module, files, catalog, resolutions: HashMap::default() }
     }
 
     pub(crate) fn get(&mut self, name: &str) -> Option<Arc<Provider>> {
@@ -119,22 +129,23 @@ impl<'m> Providers<'m> {
 
     /// Returns the schema of the provider with a local name, or why there is none.
     pub(super) fn schema(&mut self, name: &str) -> Result<Arc<Provider>, NoSchema> {
-        self.chosen(name).schema.clone()
+        self.resolve(name).schema.clone()
     }
 
     /// Returns the lower bound of the constraints that the module itself has for a provider.
     pub(super) fn oldest(&mut self, name: &str) -> Option<Version> {
-        self.chosen(name).oldest.clone()
+        self.resolve(name).oldest.clone()
     }
 
-    fn chosen(&mut self, name: &str) -> &Chosen {
-        if !self.chosen.contains_key(name) {
+    /// Selects the schema for a local name, or returns the cached result.
+    fn resolve(&mut self, name: &str) -> &Resolution {
+        if !self.resolutions.contains_key(name) {
             let address = self.module.requirements.address(name);
             let schema = self.catalog.choose(&address, || self.versions(name));
             let oldest = self.module.requirements.oldest(&address);
-            self.chosen.insert(name.to_owned(), Chosen { schema, oldest });
+            self.resolutions.insert(name.to_owned(), Resolution { schema, oldest });
         }
-        &self.chosen[name]
+        &self.resolutions[name]
     }
 
     /// Returns the local names that the module declares or uses.
@@ -144,16 +155,19 @@ impl<'m> Providers<'m> {
         used.map(str::to_owned).chain(self.module.requirements.declared.keys().cloned()).collect()
     }
 
-    /// Returns a constraint for each way in which the module is run.
+    /// Returns the distinct constraints for a provider in all the ways in which the module is run.
     fn versions(&self, name: &str) -> Vec<Constraint> {
         let Self { module, files, .. } = *self;
         let address = module.requirements.address(name);
+
         let alone = Run {
             modules: vec![Arc::clone(&module.requirements)],
             locks: files.get(&module.directory),
         };
         let mut own = Vec::new();
         alone.add_versions(&address, &mut own);
+
+        // Skip the search of the repository if no caller or deployment can change the version.
         let is_exact = |constraint: &Constraint| {
             constraint.clauses.iter().any(|clause| clause.operator == Operator::Equal)
         };
@@ -162,16 +176,18 @@ impl<'m> Providers<'m> {
         if address == CORE || (own.iter().all(is_exact) && is_final && !module.is_deployed) {
             return own;
         }
+
         let is_declared = module.requirements.declared.contains_key(name);
         let mut all = Vec::new();
         for root in reachable(&module.directory, |called| callers(called, files)) {
             for run in &files.get::<Runs>(&root).all {
                 run.add_versions(&address, &mut all);
             }
-            let passes_another = || {
+
+            let passes_other_provider = || {
                 files.get::<Requirements>(&root).replaced.iter().any(|replaced| replaced == name)
             };
-            if !is_declared && root != module.directory && passes_another() {
+            if !is_declared && root != module.directory && passes_other_provider() {
                 // It can be a variant of the provider, such as `google-beta`.
                 return vec![Constraint::default()];
             }
@@ -204,7 +220,7 @@ impl<'m> Providers<'m> {
     }
 }
 
-/// Returns the providers of a module.
+/// Returns the address, the versions and the schema of each provider of a module.
 pub(crate) fn usage(module: &Module, files: Files<'_>) -> Vec<Use> {
     let providers = Providers::new(module, files);
     let describe = |name: String| {

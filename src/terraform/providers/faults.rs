@@ -1,0 +1,295 @@
+//! Reports the unknown, missing and repeated items in the body of a resource or `provider` block.
+//!
+//! The schema validator finds these faults. It does not know meta-arguments, `dynamic` blocks or
+//! override files, so its list is adjusted first.
+
+use super::bindings::Suggestion;
+use super::bodies::{BodyChecker, MatchedBody, Merging, as_generated};
+use crate::diagnostic::Diagnostic;
+use crate::edit::Fix;
+use crate::messages::{too_few_blocks, too_many_blocks};
+use crate::omission::OmissionKind;
+use crate::providers::{Kind, Member, flag, is_misspelled};
+use crate::schema::match_body::{self, Fault, FaultContext};
+use crate::span::Name;
+use crate::suggest::similar_name;
+use crate::syntax::document::{Attribute, Node};
+use crate::text::listed;
+use std::sync::Arc;
+
+/// Arguments that belong in a `lifecycle` block.
+const LIFECYCLE: [&str; 4] =
+    ["create_before_destroy", "ignore_changes", "prevent_destroy", "replace_triggered_by"];
+
+/// Maximum number of longer names that are suggested for an unknown one.
+const MAX_LONGER_NAMES: usize = 3;
+
+/// The special blocks that a body contains.
+#[derive(Default)]
+struct SpecialBlocks {
+    has_dynamic: bool,
+    /// Whether there is a `_` block, whose arguments count as those of the body.
+    has_escaping_block: bool,
+}
+
+impl<'m> BodyChecker<'_, 'm> {
+    /// Removes the faults that Terraform accepts, and adds those of the labels of `dynamic` blocks.
+    pub(super) fn adjust_faults(&self, matched: &mut MatchedBody<'_, 'm>) {
+        let special = self.accept_built_in_names(&mut matched.contents.faults);
+        if special.has_dynamic {
+            self.add_dynamic_blocks(matched);
+        }
+        self.accept_counts(matched, &special);
+    }
+
+    /// Removes the faults of meta-arguments and `dynamic` blocks, which no provider defines.
+    fn accept_built_in_names(&self, faults: &mut Vec<Fault<'m, '_>>) -> SpecialBlocks {
+        let mut special = SpecialBlocks::default();
+        faults.retain(|fault| {
+            let (name, is_block) = match fault {
+                Fault::NotABlock(block, _) | Fault::UnknownBlock(block) => {
+                    (&block.block_type, true)
+                }
+                Fault::NotAnAttribute(attribute, _) | Fault::UnknownAttribute(attribute) => {
+                    (&attribute.name, false)
+                }
+                _ => return true,
+            };
+
+            // In JSON, a block looks like an attribute.
+            let is_dynamic = name.text == "dynamic" && (is_block || self.document.is_json());
+            special.has_dynamic |= is_dynamic;
+            special.has_escaping_block |= name.text == "_";
+            !is_dynamic && !self.meta_arguments().contains(&&*name.text)
+        });
+        special
+    }
+
+    /// Collects the `dynamic` blocks of a body. Adds a fault for each whose label is not a block type.
+    fn add_dynamic_blocks(&self, matched: &mut MatchedBody<'_, 'm>) {
+        let items = self.document.items_of(self.file, matched.block.body);
+        matched.dynamic_blocks.extend(items.iter().flat_map(Node::dynamic_blocks));
+
+        let declared = matched.contents.declared;
+        for dynamic in &matched.dynamic_blocks {
+            if declared.block(&dynamic.label.text).is_some() {
+                continue;
+            }
+            let fault = match declared.attribute(&dynamic.label.text) {
+                Some(attribute) => Fault::NotABlock(as_generated(dynamic), attribute),
+                None => Fault::UnknownBlock(as_generated(dynamic)),
+            };
+            matched.contents.faults.push(fault);
+        }
+    }
+
+    /// Removes the faults of missing and surplus items where the body is not all that Terraform uses.
+    fn accept_counts(&self, matched: &mut MatchedBody<'_, 'm>, special: &SpecialBlocks) {
+        let declared = matched.contents.declared;
+        // A misspelled label is already reported, so the intended item is not also missing.
+        let is_generated = |name: &str| {
+            matched.dynamic_blocks.iter().any(|dynamic| {
+                let label = &*dynamic.label.text;
+                label == name || (declared.block(label).is_none() && is_misspelled(label, name))
+            })
+        };
+
+        let is_merged = self.is_outermost() && self.merging != Merging::None;
+        // The arguments of a provider can also come from the environment or from a prompt.
+        let is_partial = special.has_escaping_block
+            || (self.is_outermost() && self.merging == Merging::Overrides)
+            || self.origin.kind == Kind::Configuration;
+
+        matched.contents.faults.retain(|fault| match fault {
+            Fault::MissingAttribute(attribute) => !is_partial && !is_generated(&attribute.name),
+            Fault::TooFewBlocks(block) => {
+                !is_merged && !is_partial && !is_generated(&block.block_type)
+            }
+            Fault::TooManyBlocks { .. } => !is_merged,
+            Fault::DuplicateAttribute { .. } => false,
+            _ => true,
+        });
+    }
+
+    pub(super) fn report_faults(&mut self, matched: &MatchedBody<'_, 'm>) {
+        if matched.contents.faults.is_empty() {
+            return;
+        }
+
+        let full = matched.contents.full();
+        for fault in &matched.contents.faults {
+            let diagnostic = self.diagnostic(fault, matched, &full);
+            if let Fault::UnknownAttribute(attribute) = fault {
+                self.note_misspelling(attribute, diagnostic.as_ref(), matched.member);
+            }
+
+            if let Some(diagnostic) = diagnostic {
+                self.report(diagnostic);
+            } else if let Some((name, _)) = fault.unknown_name() {
+                self.omit(name);
+            }
+        }
+    }
+
+    /// Records which argument of `parent` an unknown one may be meant as.
+    ///
+    /// Call it just before `diagnostic` is reported, since it stores the index of the next diagnostic.
+    fn note_misspelling(
+        &mut self,
+        attribute: &Attribute<'m>,
+        diagnostic: Option<&Diagnostic>,
+        parent: &Member,
+    ) {
+        if let Some(fix) = diagnostic.and_then(|diagnostic| diagnostic.fix.as_ref())
+            && let [edit] = &fix.edits[..]
+            && let Some(member) = parent.get(edit.text.trim_matches('"'))
+        {
+            let suggestion =
+                Suggestion { member: Arc::clone(member), diagnostic: self.bindings.found.len() };
+            self.bindings.suggestions.insert(self.position(&attribute.name), suggestion);
+        }
+
+        let mut secrets = parent.members().iter().filter(|member| member.is(flag::SENSITIVE));
+        if secrets.any(|secret| is_misspelled(&attribute.name.text, &secret.name)) {
+            self.bindings.misspelled_secrets[self.file].push(attribute.value.span());
+        }
+    }
+
+    /// Records an unknown name that is not reported.
+    fn omit(&mut self, name: &Name<'_>) {
+        let path = [&[self.address], &self.path[1..], &[&*name.text]].concat().join(".");
+        self.bindings.omissions.add(OmissionKind::Arguments, &self.origin.may_be_newer(), [path]);
+    }
+
+    /// Returns the diagnostic for a fault, or `None` if it is not reported. `full` are the names that
+    /// must not be suggested.
+    fn diagnostic(
+        &self,
+        fault: &Fault<'m, '_>,
+        matched: &MatchedBody<'_, 'm>,
+        full: &[&str],
+    ) -> Option<Diagnostic> {
+        let diagnostic = self.describe(fault, matched, full)?;
+
+        match fault {
+            Fault::UnknownAttribute(attribute) if self.belongs_in_lifecycle(&attribute.name) => {
+                // No version of a provider makes this right.
+                let help = format!("move `{}` to a `lifecycle` block", attribute.name.text);
+                Some(Diagnostic { code: None, ..diagnostic }.help(help))
+            }
+            Fault::UnknownAttribute(_) | Fault::UnknownBlock(_) => {
+                self.unknown_name(diagnostic, fault, matched)
+            }
+            Fault::NotABlock(..) | Fault::NotAnAttribute(..) => {
+                Some(self.origin.wrong_shape(diagnostic))
+            }
+            // A variant of the provider can require less, and allow more blocks.
+            Fault::MissingAttribute(_) | Fault::TooFewBlocks(_) | Fault::TooManyBlocks { .. }
+                if self.origin.provider.is_of_variant =>
+            {
+                None
+            }
+            _ => Some(self.origin.mistake(diagnostic)),
+        }
+    }
+
+    /// Returns the diagnostic for a fault, without regard to the version of the provider.
+    fn describe(
+        &self,
+        fault: &Fault<'m, '_>,
+        matched: &MatchedBody<'_, 'm>,
+        full: &[&str],
+    ) -> Option<Diagnostic> {
+        let MatchedBody { block, schema, contents, .. } = matched;
+        let block_type = Some(matched.name);
+        let quoted = self.document.is_json();
+
+        match fault {
+            Fault::TooManyBlocks { declared, first, again } => {
+                let name = &declared.block_type;
+                let max = declared.max?;
+
+                // Only the first block beyond the limit is reported.
+                let first_surplus = contents.blocks(name).nth(max)?;
+                if first_surplus.span != again.span {
+                    return None;
+                }
+
+                let counts = (contents.blocks(name).count(), max);
+                let diagnostic =
+                    too_many_blocks::too_many(again.header, name, block_type, counts, None);
+                Some(diagnostic.related(*first, "first block"))
+            }
+            Fault::TooFewBlocks(declared) => {
+                let name = &declared.block_type;
+                let counts = (contents.blocks(name).count(), declared.min);
+                let example = declared.written(quoted);
+                Some(too_few_blocks::too_few(block.header, name, block_type, counts, &example))
+            }
+            _ => Some(fault.diagnostic(FaultContext {
+                block_type,
+                header: block.header,
+                body: contents.declared,
+                schema,
+                full,
+                quoted,
+            })),
+        }
+    }
+
+    /// Checks whether an argument of the current body should be in the `lifecycle` of the resource.
+    fn belongs_in_lifecycle(&self, name: &Name<'_>) -> bool {
+        self.is_outermost()
+            && self.origin.kind == Kind::Resource
+            && LIFECYCLE.contains(&&*name.text)
+    }
+
+    /// Completes the diagnostic of an unknown name, unless a newer version has probably added it.
+    fn unknown_name(
+        &self,
+        mut diagnostic: Diagnostic,
+        fault: &Fault<'m, '_>,
+        matched: &MatchedBody<'_, 'm>,
+    ) -> Option<Diagnostic> {
+        let (name, is_block) = fault.unknown_name()?;
+        let written = &*name.text;
+        let members = matched.member.members();
+
+        let has_help = diagnostic.fix.is_some()
+            || similar_name(written, &match_body::names(matched.contents.declared, is_block))
+                .is_some();
+        if !has_help {
+            diagnostic = self.with_suggestion(diagnostic, name, members);
+        }
+
+        let mut known: Vec<&str> = members.iter().map(|member| &*member.name).collect();
+        known.extend(self.meta_arguments());
+        let path = [&self.path[..], &[written]].concat();
+        self.origin.unknown(diagnostic, &path, &known)
+    }
+
+    /// Suggests a similar meta-argument for an unknown name, or else `members` that contain the name.
+    fn with_suggestion(
+        &self,
+        diagnostic: Diagnostic,
+        name: &Name<'_>,
+        members: &[Arc<Member>],
+    ) -> Diagnostic {
+        let written = &*name.text;
+        if let Some(meta_argument) = similar_name(written, self.meta_arguments()) {
+            let span = self.document.without_quotes(name.span);
+            return diagnostic.fix(Fix::rename(span, meta_argument));
+        }
+
+        let longer: Vec<&str> = members
+            .iter()
+            .filter(|member| !member.is(flag::READ_ONLY) && member.name.contains(written))
+            .map(|member| &*member.name)
+            .take(MAX_LONGER_NAMES)
+            .collect();
+        if longer.is_empty() {
+            return diagnostic;
+        }
+        diagnostic.help(format!("did you mean {}?", listed(&longer, "or")))
+    }
+}

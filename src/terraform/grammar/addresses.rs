@@ -1,4 +1,6 @@
-//! Attributes whose values are addresses or keywords.
+//! Checks attributes whose values are addresses or keywords, such as `depends_on` and `when`.
+//!
+//! Terraform reads these values as they are written, and does not evaluate them.
 
 use super::Rules;
 use crate::messages::value_not_permitted::{self, Accepted};
@@ -12,122 +14,135 @@ use crate::terraform::address::{Address, roots};
 use crate::terraform::{Role, SymbolKind};
 use crate::text::shorten;
 
-/// First names of references to what is neither a resource nor a module.
-const VALUES: [&str; 6] = ["var", "local", "each", "count", "path", "self"];
+/// The first names of references that are neither to a resource nor to a module.
+const VALUE_ROOTS: [&str; 6] = ["var", "local", "each", "count", "path", "self"];
+
+/// Whether an address can be in quotes, as in Terraform 0.11.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Quotes {
+    /// They are reported, but Terraform still accepts them.
+    Deprecated,
+    Rejected,
+}
 
 impl<'t> Rules<'_, 't> {
+    /// Returns the source text of a value.
     fn written(&self, value: ValueRef<'_>) -> &'t str {
         &self.document.text()[value.span().range()]
     }
 
     /// Returns the content of a string in native syntax.
     fn quoted(&self, value: ValueRef<'_>) -> Option<Name<'t>> {
-        value.string(self.document.text()).filter(|_| !self.document.is_json())
+        if self.document.is_json() { None } else { value.string(self.document.text()) }
     }
 
-    /// Returns the elements of a list that has to be written out.
-    pub(super) fn list(&mut self, name: &str, value: ValueRef<'t>) -> Vec<ValueRef<'t>> {
+    /// Returns the elements of the attribute `name`. Reports a value that is not a literal list.
+    pub(super) fn expect_list(&mut self, name: &str, value: ValueRef<'t>) -> Vec<ValueRef<'t>> {
         let text = self.document.text();
-        value.elements(text).filter(|_| self.written(value).starts_with('[')).unwrap_or_else(|| {
-            let is_element = Address::of(text, value)
-                .is_some_and(|address| !VALUES.contains(&address.name(0).unwrap_or_default()));
-            self.out.push(message::not_a_list(value.span(), name, is_element));
-            Vec::new()
-        })
+        if let Some(elements) = value.elements(text)
+            && self.written(value).starts_with('[')
+        {
+            return elements;
+        }
+
+        // A single resource or module only lacks the brackets.
+        let is_element = Address::of(text, value)
+            .is_some_and(|address| !VALUE_ROOTS.contains(&address.name(0).unwrap_or_default()));
+        self.out.push(message::not_a_list(value.span(), name, is_element));
+        Vec::new()
     }
 
-    /// Reads an address, and reports it unless it is `expected`. `allows_quotes` says whether the
-    /// syntax of Terraform 0.11 is still accepted.
-    pub(super) fn address(
+    /// Returns the address in `value` if it `is_valid`. Otherwise reports that `expected` was expected.
+    /// An address in quotes is reported, but still returned.
+    pub(super) fn expect_address(
         &mut self,
         value: ValueRef<'t>,
-        allows_quotes: bool,
+        quotes: Quotes,
         expected: &str,
         is_valid: impl Fn(&Address) -> bool,
     ) -> Option<Address> {
-        let address = Address::of(self.document.text(), value).filter(is_valid);
-        self.out.extend(match (&address, self.quoted(value)) {
-            (None, _) => Some(message::expected(value.span(), expected)),
-            (_, Some(string)) if allows_quotes => Some(quoted_reference::quoted(&string)),
-            (_, string) => string.as_ref().map(message::quoted),
-        });
-        address
+        let Some(address) = Address::of(self.document.text(), value).filter(is_valid) else {
+            self.out.push(message::expected(value.span(), expected));
+            return None;
+        };
+
+        if let Some(string) = self.quoted(value) {
+            self.out.push(match quotes {
+                Quotes::Deprecated => quoted_reference::quoted(&string),
+                Quotes::Rejected => message::quoted(&string),
+            });
+        }
+        Some(address)
     }
 
-    pub(super) fn keyword(&mut self, attribute: &Attribute<'t>, words: &[&str]) {
+    /// Reports a value that is not one of `words`, or that is in quotes.
+    pub(super) fn check_keyword(&mut self, attribute: &Attribute<'t>, words: &[&str]) {
         let value = attribute.value;
         let string = value.string(self.document.text());
-        let word = string.as_ref().map_or(self.written(value), |string| &string.text);
+        let word = match &string {
+            Some(string) => &string.text,
+            None => self.written(value),
+        };
+
         if words.contains(&word) {
-            self.address(value, self.role != Role::Test, "a keyword", |_| true);
+            let quotes =
+                if self.role == Role::Test { Quotes::Rejected } else { Quotes::Deprecated };
+            self.expect_address(value, quotes, "a keyword", |_| true);
         } else {
+            let name = &attribute.name.text;
             let words = Accepted::Values(words.iter().map(ToString::to_string).collect());
-            self.out.push(value_not_permitted::invalid(
-                value.span(),
-                &attribute.name.text,
-                &shorten(word),
-                words,
-            ));
+            self.out.push(value_not_permitted::invalid(value.span(), name, &shorten(word), words));
         }
     }
 
-    pub(super) fn references(&mut self, attribute: &Attribute<'t>) {
-        for element in self.list(&attribute.name.text, attribute.value) {
-            self.address(element, true, "a reference", |address| address.name(1).is_some());
-        }
-    }
-
-    pub(super) fn depends_on(&mut self, attribute: &Attribute<'t>) {
-        let elements = self.list("depends_on", attribute.value);
-        if self.role == Role::Override && !elements.is_empty() {
-            return self
-                .out
-                .push(unknown_attribute::not_allowed(&attribute.name, "an override file"));
-        }
-        let expected = "a whole resource or module, without attributes, splats or computed keys";
-        for element in elements {
-            self.address(element, true, expected, |address| {
-                let most = match address.object(0) {
-                    None => 0,
-                    _ if address.name(0).is_some_and(|root| VALUES.contains(&root)) => 2,
-                    // An output can follow.
-                    Some((SymbolKind::Module, end)) => end + 1,
-                    Some((_, end)) => end,
-                };
-                address.is_constant() && address.steps.len() <= most
+    /// Checks a list of references, such as `expect_failures`.
+    pub(super) fn check_references(&mut self, attribute: &Attribute<'t>) {
+        for element in self.expect_list(&attribute.name.text, attribute.value) {
+            self.expect_address(element, Quotes::Deprecated, "a reference", |address| {
+                address.name(1).is_some()
             });
         }
     }
 
-    pub(super) fn ignore_changes(&mut self, Attribute { name, value, .. }: &Attribute<'t>) {
-        if matches!(self.written(*value), "all" | "\"all\"") {
-            return self.out.extend(self.quoted(*value).as_ref().map(message::quoted));
+    pub(super) fn check_depends_on(&mut self, attribute: &Attribute<'t>) {
+        let elements = self.expect_list("depends_on", attribute.value);
+        if self.role == Role::Override && !elements.is_empty() {
+            self.out.push(unknown_attribute::not_allowed(&attribute.name, "an override file"));
+            return;
         }
-        for element in self.list(&name.text, *value) {
+
+        let expected = "a whole resource or module, without attributes, splats or computed keys";
+        for element in elements {
+            self.expect_address(element, Quotes::Deprecated, expected, is_dependency);
+        }
+    }
+
+    pub(super) fn check_ignore_changes(&mut self, Attribute { name, value, .. }: &Attribute<'t>) {
+        if matches!(self.written(*value), "all" | "\"all\"") {
+            if let Some(string) = self.quoted(*value) {
+                self.out.push(message::quoted(&string));
+            }
+            return;
+        }
+
+        for element in self.expect_list(&name.text, *value) {
             if self.written(element) == "\"*\"" {
                 self.out.push(message::wildcard(element.span()));
                 continue;
             }
+
             let expected = "an attribute of this resource, without splats or computed keys";
-            self.address(element, true, expected, |address| {
-                address.is_constant()
-                    && !(matches!(address.name(0), Some("var" | "self" | "each"))
-                        && address.name(1).is_some())
+            self.expect_address(element, Quotes::Deprecated, expected, |address| {
+                let is_reference = matches!(address.name(0), Some("var" | "self" | "each"))
+                    && address.name(1).is_some();
+                address.is_constant() && !is_reference
             });
         }
     }
 
-    pub(super) fn replace_triggered_by(&mut self, attribute: &Attribute<'t>) {
-        let is_trigger = |text: &str, tokens: &[Token]| {
-            let names = roots(tokens).map(|(root, name)| (root.text(text), name.text(text)));
-            let mut others = names
-                .filter(|names| !matches!(names, ("count", "index") | ("each", "key")))
-                .peekable();
-            others.peek().is_some()
-                && others.all(|(root, _)| root != "module" && !VALUES.contains(&root))
-        };
+    pub(super) fn check_replace_triggered_by(&mut self, attribute: &Attribute<'t>) {
         let text = self.document.text();
-        for element in self.list(&attribute.name.text, attribute.value) {
+        for element in self.expect_list(&attribute.name.text, attribute.value) {
             let is_valid = match element {
                 ValueRef::Native(tokens) => is_trigger(text, tokens),
                 ValueRef::Json(_) => element.string(text).is_some_and(|string| {
@@ -140,38 +155,40 @@ impl<'t> Rules<'_, 't> {
         }
     }
 
-    pub(super) fn provider(&mut self, value: ValueRef<'t>) {
+    /// Checks a reference to a configuration of a provider.
+    pub(super) fn check_provider(&mut self, value: ValueRef<'t>) {
         // OpenTofu also reads the key of an instance from a template.
         if self.document.is_json() && self.written(value).contains("${") {
             return;
         }
-        let address =
-            self.address(value, true, "a provider, such as `aws` or `aws.west`", |address| {
-                // An alias and the key of an instance can follow the name.
-                address.name(0) != Some("var")
-                    && address.steps.len() <= 3
-                    && address.name(2).is_none()
-            });
+
+        let expected = "a provider, such as `aws` or `aws.west`";
+        let address = self.expect_address(value, Quotes::Deprecated, expected, |address| {
+            // An alias and the key of an instance can follow the name.
+            address.name(0) != Some("var") && address.steps.len() <= 3 && address.name(2).is_none()
+        });
         if let Some(name) = address.as_ref().and_then(|address| address.name(0)) {
-            self.provider_name(&Name { text: name.into(), span: value.span() });
+            self.check_provider_name(&Name { text: name.into(), span: value.span() });
         }
     }
 
-    pub(super) fn providers(&mut self, Attribute { value, .. }: &Attribute<'t>) {
+    /// Checks the `providers` map of a `module` or `run` block.
+    pub(super) fn check_providers(&mut self, Attribute { value, .. }: &Attribute<'t>) {
         let Some(entries) = self.document.entries(*value) else {
-            return self.out.push(message::expected(
-                value.span(),
-                "a map of providers, such as `{ aws = aws.west }`",
-            ));
+            let expected = "a map of providers, such as `{ aws = aws.west }`";
+            self.out.push(message::expected(value.span(), expected));
+            return;
         };
+
         for (_, value) in entries {
-            self.provider(value);
+            self.check_provider(value);
         }
     }
 
     /// Checks the address of what a block moves, removes, imports or overrides.
-    pub(super) fn target(&mut self, block_type: &str, value: ValueRef<'t>) {
+    pub(super) fn check_target(&mut self, block_type: &str, value: ValueRef<'t>) {
         use SymbolKind::{Module, Resource};
+
         let (expected, is_valid): (_, fn(&Address) -> bool) = match block_type {
             "import" => ("the address of a resource", |address| address.kind() == Some(Resource)),
             "removed" => ("the address of a resource or module, without keys", |address| {
@@ -184,12 +201,14 @@ impl<'t> Rules<'_, 't> {
             _ if self.written(value).contains('*') => return,
             _ => ("the address of a resource or module", |address| address.kind().is_some()),
         };
-        self.address(value, false, expected, is_valid);
+        self.expect_address(value, Quotes::Rejected, expected, is_valid);
     }
 
-    pub(super) fn moved(&mut self, contents: &BodyContents<'t, '_>) {
+    /// Reports a `moved` block that moves a module to a resource, or a resource to a module.
+    pub(super) fn check_moved(&mut self, contents: &BodyContents<'t, '_>) {
         let text = self.document.text();
         let is_module = |value| Some(Address::of(text, value)?.kind()? == SymbolKind::Module);
+
         if let Some(from) = contents.attribute("from")
             && let Some(to) = contents.attribute("to")
             && let Some(moves_module) = is_module(from.value)
@@ -200,4 +219,30 @@ impl<'t> Rules<'_, 't> {
             self.out.push(message::expected(to.value.span(), expected));
         }
     }
+}
+
+/// Checks whether an address can be in `depends_on`: it is constant, and selects no attribute.
+fn is_dependency(address: &Address) -> bool {
+    let max_steps = match address.object(0) {
+        None => 0,
+        _ if address.name(0).is_some_and(|root| VALUE_ROOTS.contains(&root)) => 2,
+        // An output can follow.
+        Some((SymbolKind::Module, end)) => end + 1,
+        Some((_, end)) => end,
+    };
+    address.is_constant() && address.steps.len() <= max_steps
+}
+
+/// Checks whether an expression can be in `replace_triggered_by`: it refers to a resource, and besides
+/// resources only to `count.index` and `each.key`.
+fn is_trigger(text: &str, tokens: &[Token]) -> bool {
+    let mut has_resource = false;
+    for (root, name) in roots(tokens) {
+        match (root.text(text), name.text(text)) {
+            ("count", "index") | ("each", "key") => {}
+            (root, _) if root == "module" || VALUE_ROOTS.contains(&root) => return false,
+            _ => has_resource = true,
+        }
+    }
+    has_resource
 }

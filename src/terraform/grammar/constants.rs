@@ -1,4 +1,4 @@
-//! Values that are read before anything is evaluated.
+//! Checks values that Terraform reads before it evaluates the module, such as `source` and `alias`.
 
 use super::Rules;
 use crate::diagnostic::{Assumptions, Diagnostic};
@@ -9,73 +9,92 @@ use crate::syntax::parse::expression;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::address::roots;
 
-/// Reports the first name or function that the value of `name` depends on. In JSON, the strings of
-/// constant values are not templates.
+/// Whether a value that `init` needs can use variables and local values.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Variables {
+    Allowed,
+    OnlyInOpenTofu,
+}
+
+/// Returns a diagnostic for the first name or function that the value of the attribute `name` depends
+/// on, or `None` if the value is constant.
 pub(crate) fn non_constant(
     document: Document<'_>,
     name: &str,
     value: ValueRef<'_>,
 ) -> Option<Diagnostic> {
-    let (text, ValueRef::Native(tokens)) = (document.text(), value) else { return None };
-    let is_name = |(at, token): (usize, &Token)| {
-        token.kind == TokenKind::Identifier
-            && !matches!(token.text(text), "true" | "false" | "null")
-            && tokens.get(at + 1).is_none_or(|next| next.kind != TokenKind::Equal)
-    };
-    if !tokens.iter().enumerate().any(is_name) {
+    // In JSON, the strings of constant values are not templates.
+    let ValueRef::Native(tokens) = value else { return None };
+    let text = document.text();
+    if !may_contain_name(text, tokens) {
         return None;
     }
+
     let span = value.span();
     let source = &text[span.range()];
     let result = match document.expression(value) {
         Some(tree) => evaluate(tree, source),
         None => evaluate(&expression(source)?, source),
     };
-    let Constant::NotConstant(found) = result else { return None };
-    Some(message::not_constant(
-        found.span.map_or(span, |part| part.shifted(span.start)),
-        name,
-        found.is_function,
-    ))
+    let Constant::NotConstant(cause) = result else { return None };
+
+    let cause_span = match cause.span {
+        Some(part) => part.shifted(span.start),
+        None => span,
+    };
+    Some(message::not_constant(cause_span, name, cause.is_function))
+}
+
+/// Checks whether the tokens contain an identifier that is neither a literal nor the key of an object.
+/// If not, the value is constant, and need not be parsed.
+fn may_contain_name(text: &str, tokens: &[Token]) -> bool {
+    tokens.iter().enumerate().any(|(index, token)| {
+        token.kind == TokenKind::Identifier
+            && !matches!(token.text(text), "true" | "false" | "null")
+            && tokens.get(index + 1).is_none_or(|next| next.kind != TokenKind::Equal)
+    })
 }
 
 impl<'t> Rules<'_, 't> {
-    pub(super) fn constant(&mut self, attribute: &Attribute<'t>) {
+    pub(super) fn check_constant(&mut self, attribute: &Attribute<'t>) {
         self.out.extend(non_constant(self.document, &attribute.name.text, attribute.value));
     }
 
-    pub(super) fn constant_body(&mut self, body: BodyRef<'t>) {
+    pub(super) fn check_constant_body(&mut self, body: BodyRef<'t>) {
         for item in self.document.plain_items(body) {
             if let Item::Attribute(attribute) = item {
-                self.constant(&attribute);
+                self.check_constant(&attribute);
             }
         }
     }
 
-    /// Checks a value that `init` needs. It can use variables and local values in OpenTofu, and
-    /// `in_terraform` says whether it can there too.
-    pub(super) fn early(&mut self, attribute: &Attribute<'t>, in_terraform: bool) {
+    /// Checks a value that `init` needs. It cannot refer to anything that is only known later, such as
+    /// a resource.
+    pub(super) fn check_init_value(&mut self, attribute: &Attribute<'t>, variables: Variables) {
         let text = self.document.text();
         let name = &attribute.name.text;
         let ValueRef::Native(tokens) = attribute.value else { return };
         let Some(found) = non_constant(self.document, name, attribute.value) else { return };
-        let is_late = |root: &&Token| {
+
+        let late_root = roots(tokens).map(|(root, _)| root).find(|root| {
             !matches!(root.text(text), "var" | "local" | "path" | "terraform" | "tofu")
-        };
+        });
+        // In a `for` expression, the root can be a loop variable.
         let has_loop = tokens.iter().any(|token| token.text(text) == "for");
-        if let Some(late) = roots(tokens).map(|(root, _)| root).find(is_late).filter(|_| !has_loop)
-        {
-            self.out.push(message::not_known_yet(late.span, name));
-        } else if !in_terraform && !self.is_tofu {
-            self.out
-                .push(message::only_in_opentofu(found.span, name).given(Assumptions::TERRAFORM));
+
+        if !has_loop && let Some(root) = late_root {
+            self.out.push(message::not_known_yet(root.span, name));
+        } else if variables == Variables::OnlyInOpenTofu && !self.is_tofu {
+            let diagnostic = message::only_in_opentofu(found.span, name);
+            self.out.push(diagnostic.given(Assumptions::TERRAFORM));
         }
     }
 
-    pub(super) fn early_body(&mut self, body: BodyRef<'t>) {
+    /// Checks the settings of a `backend` or `cloud` block.
+    pub(super) fn check_init_body(&mut self, body: BodyRef<'t>) {
         for item in self.document.plain_items(body) {
             if let Item::Attribute(attribute) = item {
-                self.early(&attribute, false);
+                self.check_init_value(&attribute, Variables::OnlyInOpenTofu);
             }
         }
     }

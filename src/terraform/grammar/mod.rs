@@ -1,4 +1,7 @@
-//! The grammar of Terraform files: schema documents, and the rules that they cannot express.
+//! The grammar of Terraform files: which blocks and attributes a file can contain.
+//!
+//! The `*.schema.hcl` files describe the structure. [`Rules`] adds the checks that a schema cannot
+//! express, such as that a value is an address or a constant.
 
 mod addresses;
 mod constants;
@@ -16,13 +19,16 @@ use crate::schema::match_body::Fault;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item, Node};
+use addresses::Quotes;
+use constants::Variables;
+use foldhash::HashSet;
+use requirements::VersionSyntax;
+use std::path::Path;
+use std::sync::LazyLock;
+
 pub(super) use constants::non_constant;
 pub(crate) use names::RESERVED;
 pub(super) use names::is_provider_name;
-
-use foldhash::HashSet;
-use std::path::Path;
-use std::sync::LazyLock;
 
 static MODULE: BuiltIn = BuiltIn::new(include_str!("module.schema.hcl"));
 static TEST: BuiltIn = BuiltIn::new(include_str!("test.schema.hcl"));
@@ -31,22 +37,24 @@ static PROVISIONERS: BuiltIn = BuiltIn::new(include_str!("provisioners.schema.hc
 
 const REMOVED_PROVISIONERS: [&str; 4] = ["chef", "habitat", "puppet", "salt-masterless"];
 
-/// Returns the kind of a file, such as `tofu` or `tftest`.
-fn kind(path: &Path) -> &str {
+const BYTE_ORDER_MARK: char = '\u{feff}';
+
+/// Returns the extension of a file without `.json` or `.hcl`, such as `tftest` for `a.tftest.hcl`.
+fn file_kind(path: &Path) -> &str {
     let name = path.file_name().unwrap_or_default().to_str().unwrap_or_default();
     name.rsplit('.').find(|part| !matches!(*part, "json" | "hcl")).unwrap_or_default()
 }
 
 /// Returns the grammar of the file at `path`.
 pub(crate) fn of_file(path: &Path) -> Option<&'static BuiltIn> {
-    match kind(path) {
+    match file_kind(path) {
         "tf" | "tofu" => Some(&MODULE),
         "tftest" | "tofutest" => Some(&TEST),
         _ => None,
     }
 }
 
-/// Returns the bodies that the label of a block of this type selects from.
+/// Returns the schemas of all backends or of all provisioners. The label of a block selects one.
 pub(crate) fn by_label(block_type: &str) -> Option<&'static BuiltIn> {
     match block_type {
         "backend" => Some(&BACKENDS),
@@ -65,7 +73,7 @@ pub(crate) fn is_backend_setting(name: &str) -> bool {
     NAMES.contains(name)
 }
 
-/// Returns the keywords of which an attribute must be one.
+/// Returns the keywords that an attribute accepts, if it only accepts keywords.
 pub(crate) fn keywords(block_type: &str, attribute: &str) -> Option<&'static [&'static str]> {
     Some(match (block_type, attribute) {
         ("provisioner", "when") => &["create", "destroy"],
@@ -79,27 +87,32 @@ pub(crate) fn keywords(block_type: &str, attribute: &str) -> Option<&'static [&'
 /// Checks the structure of the file at `path`, as far as it does not depend on other files.
 pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
     let role = Role::of_file(path);
-    let is_tofu = kind(path) == "tofu";
+    let is_tofu = file_kind(path) == "tofu";
+
     let mut out = Vec::new();
     if let Some(grammar) = of_file(path) {
-        out =
-            grammar.check(document, &|body, out| Rules { document, role, is_tofu, out }.body(body));
+        out = grammar
+            .check(document, &|body, out| Rules { document, role, is_tofu, out }.check_body(body));
     } else if role == Role::Values {
-        Rules { document, role, is_tofu, out: &mut out }.only_attributes(document.root(), &[]);
+        Rules { document, role, is_tofu, out: &mut out }
+            .check_only_attributes(document.root(), &[]);
     }
-    if document.is_json() && document.text().starts_with('\u{feff}') {
-        out.push(syntax_error::byte_order_mark(Span::new(0, 3)));
+
+    if document.is_json() && document.text().starts_with(BYTE_ORDER_MARK) {
+        out.push(syntax_error::byte_order_mark(Span::new(0, BYTE_ORDER_MARK.len_utf8())));
     }
+
     if role == Role::Test {
         // Only Terraform rejects two `run` blocks with one name.
-        let is_rejected = |found: &Diagnostic| found.lint != duplicate_labels::NAME;
-        out = out
-            .into_iter()
-            .map(|found| if is_rejected(&found) { found } else { found.warning() })
-            .collect();
+        let downgrade_duplicate = |found: Diagnostic| {
+            if found.lint == duplicate_labels::NAME { found.warning() } else { found }
+        };
+        out = out.into_iter().map(downgrade_duplicate).collect();
     }
-    // The block that is overridden can set the attribute.
-    out.retain(|found| role != Role::Override || found.lint != missing_attribute::NAME);
+    if role == Role::Override {
+        // The block that is overridden can set the attribute.
+        out.retain(|found| found.lint != missing_attribute::NAME);
+    }
     out
 }
 
@@ -113,37 +126,42 @@ struct Rules<'a, 't> {
 }
 
 impl<'t> Rules<'_, 't> {
-    fn body(&mut self, body: &Visited<'_, 't>) {
+    /// Applies the rules for a body that the schema has been matched with.
+    fn check_body(&mut self, body: &Visited<'_, 't>) {
         let (Some(block), Some(&block_type)) = (body.block, body.path.last()) else { return };
-        self.labels(block);
+
+        self.check_labels(block);
         self.allow_attribute_named_dynamic(body);
         for (_, attribute) in &body.contents.attributes {
-            self.attribute(block_type, attribute);
+            self.check_attribute(block_type, attribute);
         }
+
         match body.path {
-            ["locals"] | [.., "variables"] => self.only_attributes(block.body, &[]),
-            [.., "required_providers"] => self.required_providers(block),
-            [.., "provider_meta"] => self.constant_body(block.body),
+            ["locals"] | [.., "variables"] => self.check_only_attributes(block.body, &[]),
+            [.., "required_providers"] => self.check_required_providers(block),
+            [.., "provider_meta"] => self.check_constant_body(block.body),
             ["provider"] => {
-                self.reserved(block, &["count", "depends_on", "source"], &["lifecycle", "locals"]);
+                let attributes = ["count", "depends_on", "source"];
+                let blocks = ["lifecycle", "locals"];
+                self.check_reserved_names(block, &attributes, &blocks);
             }
             ["resource" | "data" | "ephemeral"] => {
-                self.reserved(block, &[], &["locals"]);
-                self.enabled(body);
+                self.check_reserved_names(block, &[], &["locals"]);
+                self.check_enabled(body);
             }
             [.., "module"] => {
-                self.only_attributes(block.body, &["_", "lifecycle", "providers"]);
-                self.module_source(body.contents);
-                self.enabled(body);
+                self.check_only_attributes(block.body, &["_", "lifecycle", "providers"]);
+                self.check_module_source(body.contents);
+                self.check_enabled(body);
             }
-            [_, "dynamic"] => self.dynamic(block),
+            [_, "dynamic"] => self.check_dynamic_label(block),
             ["terraform", "backend" | "cloud", ..] => {
-                self.selected_by_label(block);
-                self.early_body(block.body);
+                self.check_by_label(block);
+                self.check_init_body(block.body);
             }
             [outer, "provisioner"] => {
-                self.selected_by_label(block);
-                self.one_source(block);
+                self.check_by_label(block);
+                self.check_provisioner_source(block);
                 if *outer == "removed" && !body.contents.stands("when") {
                     self.out.push(missing_attribute::missing(
                         block.header,
@@ -156,15 +174,16 @@ impl<'t> Rules<'_, 't> {
             ["moved" | "removed" | "import" | "check"] if self.role == Role::Override => {
                 self.out.push(unknown_block::not_allowed(&block.block_type, "an override file"));
             }
-            ["moved"] => self.moved(body.contents),
+            ["moved"] => self.check_moved(body.contents),
             _ => {}
         }
     }
 
-    fn attribute(&mut self, block_type: &str, attribute: &Attribute<'t>) {
+    /// Applies the rule for the value of an attribute, if it has one.
+    fn check_attribute(&mut self, block_type: &str, attribute: &Attribute<'t>) {
         match (block_type, &*attribute.name.text) {
             ("variable" | "output", "type" | "value") => {}
-            (_, "depends_on") => self.depends_on(attribute),
+            (_, "depends_on") => self.check_depends_on(attribute),
             // OpenTofu 1.12 evaluates it.
             (_, "prevent_destroy") if self.is_tofu => {}
             (_, "prevent_destroy") => {
@@ -172,39 +191,46 @@ impl<'t> Rules<'_, 't> {
                 self.out.extend(found.map(|found| found.given(Assumptions::TERRAFORM)));
             }
             ("variable" | "output", _) | (_, "create_before_destroy" | "destroy") => {
-                self.constant(attribute);
+                self.check_constant(attribute);
             }
-            (_, "alias") => self.alias(attribute),
-            ("module", "source" | "version") => self.early(attribute, true),
+            (_, "alias") => self.check_alias(attribute),
+            ("module", "source" | "version") => {
+                self.check_init_value(attribute, Variables::Allowed);
+            }
             ("provider", "version") | (_, "required_version" | "opentofu") => {
-                self.constant(attribute);
-                self.version(attribute.value, block_type == "provider");
+                let syntax = match block_type {
+                    "provider" => VersionSyntax::Strict,
+                    _ => VersionSyntax::Lenient,
+                };
+                self.check_constant(attribute);
+                self.check_version(attribute.value, syntax);
                 if attribute.name.text == "required_version" {
-                    self.only_releases(attribute.value);
+                    self.check_no_prerelease(attribute.value);
                 }
             }
-            (_, "provider") => self.provider(attribute.value),
-            (_, "providers") => self.providers(attribute),
-            (_, "ignore_changes") => self.ignore_changes(attribute),
-            (_, "replace_triggered_by") => self.replace_triggered_by(attribute),
+            (_, "provider") => self.check_provider(attribute.value),
+            (_, "providers") => self.check_providers(attribute),
+            (_, "ignore_changes") => self.check_ignore_changes(attribute),
+            (_, "replace_triggered_by") => self.check_replace_triggered_by(attribute),
             (_, "expect_failures") | ("plan_options", "target" | "replace") => {
-                self.references(attribute);
+                self.check_references(attribute);
             }
-            (_, "from" | "to" | "target") => self.target(block_type, attribute.value),
+            (_, "from" | "to" | "target") => self.check_target(block_type, attribute.value),
             (_, "edition") => {
-                self.address(attribute.value, false, "a keyword", |address| {
+                self.expect_address(attribute.value, Quotes::Rejected, "a keyword", |address| {
                     address.steps.len() == 1
                 });
             }
             (_, name) => {
                 if let Some(words) = keywords(block_type, name) {
-                    self.keyword(attribute, words);
+                    self.check_keyword(attribute, words);
                 }
             }
         }
     }
 
-    /// Withdraws the diagnostic of an attribute with the name of this block. A provider can define one.
+    /// Removes the diagnostic for `dynamic = …`. The grammar only knows `dynamic` blocks, but a provider
+    /// can define an attribute with that name.
     fn allow_attribute_named_dynamic(&mut self, body: &Visited<'_, 't>) {
         for fault in &body.contents.faults {
             if let Fault::NotAnAttribute(attribute, _) = fault
@@ -216,7 +242,7 @@ impl<'t> Rules<'_, 't> {
     }
 
     /// Reports the blocks in a body whose attributes have arbitrary names.
-    fn only_attributes(&mut self, body: BodyRef<'t>, except: &[&str]) {
+    fn check_only_attributes(&mut self, body: BodyRef<'t>, except: &[&str]) {
         if self.document.is_json() {
             return;
         }
@@ -227,8 +253,8 @@ impl<'t> Rules<'_, 't> {
         }
     }
 
-    /// Reports names that no provider can define.
-    fn reserved(&mut self, block: &Block<'t>, attributes: &[&str], blocks: &[&str]) {
+    /// Reports the `attributes` and `blocks` that Terraform reserves, so that no provider can define them.
+    fn check_reserved_names(&mut self, block: &Block<'t>, attributes: &[&str], blocks: &[&str]) {
         let place = || format!("`{}`", block.block_type.text);
         for item in self.document.items_of(0, block.body).iter() {
             let reserved = if item.is_block() { blocks } else { attributes };
@@ -243,51 +269,58 @@ impl<'t> Rules<'_, 't> {
         }
     }
 
-    fn dynamic(&mut self, block: &Block<'t>) {
-        let fixed =
-            block.labels.iter().filter(|label| matches!(&*label.text, "lifecycle" | "provisioner"));
-        self.out.extend(fixed.map(|label| unknown_block::not_allowed(label, "`dynamic`")));
+    /// Reports a `dynamic` block that generates `lifecycle` or `provisioner` blocks.
+    fn check_dynamic_label(&mut self, block: &Block<'t>) {
+        for label in &block.labels {
+            if matches!(&*label.text, "lifecycle" | "provisioner") {
+                self.out.push(unknown_block::not_allowed(label, "`dynamic`"));
+            }
+        }
     }
 
-    /// Reports `enabled` in the `lifecycle` of a block with several instances.
-    fn enabled(&mut self, Visited { contents, .. }: &Visited<'_, 't>) {
+    /// Reports `enabled` in the `lifecycle` of a block with `count` or `for_each`.
+    fn check_enabled(&mut self, Visited { contents, .. }: &Visited<'_, 't>) {
         let Some(repeated) = contents.attribute("count").or(contents.attribute("for_each")) else {
             return;
         };
-        for item in
-            contents.blocks("lifecycle").flat_map(|block| self.document.plain_items(block.body))
-        {
-            if item.name().text == "enabled" {
-                self.out.push(conflicting_attributes::conflict(&repeated.name, item.name()));
+
+        for lifecycle in contents.blocks("lifecycle") {
+            for item in self.document.plain_items(lifecycle.body) {
+                if item.name().text == "enabled" {
+                    self.out.push(conflicting_attributes::conflict(&repeated.name, item.name()));
+                }
             }
         }
     }
 
     /// Reports a provisioner with two sources. Unlike in a schema, one that is `null` does not count.
-    fn one_source(&mut self, block: &Block<'t>) {
+    fn check_provisioner_source(&mut self, block: &Block<'t>) {
         let names: &[&str] = match block.labels.first().map(|label| &*label.text) {
             Some("file") => &["source", "content"],
             Some("remote-exec") => &["inline", "script", "scripts"],
             _ => return,
         };
+
         let is_null = |item: &Node<'_>| item.text(item.value_span()) == "null";
         let items = self.document.items_of(0, block.body).iter();
         let mut sources =
             items.filter(|item| names.iter().any(|name| item.is(name)) && !is_null(item));
         if let (Some(first), Some(second)) = (sources.next(), sources.next()) {
+            // Any other expression may evaluate to `null`.
             let is_set = |item: Node<'_>| item.literal().is_some() || item.elements().is_some();
             let diagnostic = conflicting_attributes::conflict(&first.key(), &second.key());
             self.out.push(diagnostic.at_most(Severity::error_if(is_set(first) && is_set(second))));
         }
     }
 
-    /// Checks a backend or a provisioner. Newer versions and plugins can add others.
-    fn selected_by_label(&mut self, block: &Block<'t>) {
+    /// Checks a backend or a provisioner against the schema that its label selects.
+    fn check_by_label(&mut self, block: &Block<'t>) {
         let block_type = &*block.block_type.text;
         let (Some(bodies), [label]) = (by_label(block_type), &block.labels[..]) else { return };
         if let Some(found) = bodies.check_as(&label.text, self.document, block) {
             return self.out.extend(found);
         }
+
         let suggestion = similar_name(&label.text, &bodies.names());
         if REMOVED_PROVISIONERS.contains(&&*label.text) {
             self.out.push(invalid_label::invalid_name(
@@ -296,6 +329,7 @@ impl<'t> Rules<'_, 't> {
                 "it was removed in Terraform 0.15",
             ));
         } else if suggestion.is_some() || block_type == "backend" {
+            // A plugin can add a provisioner, so an unknown one is only reported if it looks like a typo.
             self.out.push(invalid_label::unknown_type(label, block_type, suggestion));
         }
     }

@@ -1,4 +1,4 @@
-//! Names of definitions.
+//! Checks that the labels of blocks and the aliases of providers are valid names.
 
 use super::Rules;
 use crate::messages::invalid_label::invalid_name;
@@ -26,31 +26,30 @@ pub(crate) fn is_provider_name(name: &str) -> bool {
 }
 
 impl<'t> Rules<'_, 't> {
-    pub(super) fn labels(&mut self, block: &Block<'t>) {
+    pub(super) fn check_labels(&mut self, block: &Block<'t>) {
         for label in &block.labels {
             match &*block.block_type.text {
-                "provider" | "provider_meta" | "mock_provider" => self.provider_name(label),
+                "provider" | "provider_meta" | "mock_provider" => self.check_provider_name(label),
                 "variable" if RESERVED.contains(&&*label.text) => {
-                    self.out.push(invalid_name(
-                        label,
-                        "variable",
-                        "it is reserved in `module` blocks",
-                    ));
+                    let reason = "it is reserved in `module` blocks";
+                    self.out.push(invalid_name(label, "variable", reason));
                 }
+                // These labels select a type, and do not define a name.
                 "backend" | "provisioner" | "dynamic" => {}
-                block_type => self.identifier(label, block_type),
+                block_type => self.check_identifier(label, block_type),
             }
         }
     }
 
-    pub(super) fn alias(&mut self, attribute: &Attribute<'t>) {
-        self.constant(attribute);
+    pub(super) fn check_alias(&mut self, attribute: &Attribute<'t>) {
+        self.check_constant(attribute);
         if let Some(alias) = attribute.value.string(self.document.text()) {
-            self.identifier(&alias, "alias");
+            self.check_identifier(&alias, "alias");
         }
     }
 
-    fn identifier(&mut self, name: &Name<'_>, noun: &str) {
+    /// Reports a name that is not an identifier. `noun` says what it names, such as `variable`.
+    fn check_identifier(&mut self, name: &Name<'_>, noun: &str) {
         let is_valid =
             |byte: u8| byte.is_ascii_alphanumeric() || !byte.is_ascii() || b"_-".contains(&byte);
         let reason = match name.text.as_bytes() {
@@ -61,13 +60,10 @@ impl<'t> Rules<'_, 't> {
         self.out.push(invalid_name(name, noun, reason));
     }
 
-    pub(super) fn provider_name(&mut self, name: &Name<'_>) {
+    pub(super) fn check_provider_name(&mut self, name: &Name<'_>) {
         if !is_provider_name(&name.text) || name.text.contains(char::is_uppercase) {
-            self.out.push(invalid_name(
-                name,
-                "provider",
-                "expected lower-case words and digits, separated by `-`",
-            ));
+            let reason = "expected lower-case words and digits, separated by `-`";
+            self.out.push(invalid_name(name, "provider", reason));
         }
     }
 }

@@ -1,6 +1,6 @@
-//! Sources and versions of providers and modules.
+//! Checks the syntax of the sources and version constraints of providers and modules.
 
-use super::{Rules, is_provider_name, non_constant};
+use super::{Quotes, Rules, is_provider_name, non_constant};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::edit::Edit;
 use crate::eval::Value;
@@ -13,48 +13,72 @@ use crate::suggest::similar_name;
 use crate::syntax::document::{Block, ValueRef};
 use crate::syntax::template::is_template;
 use crate::terraform::model::SourceKind;
-use crate::version::Constraint;
+use crate::version::{Clause, Constraint};
 
-const REQUIREMENT: [&str; 3] = ["source", "version", "configuration_aliases"];
+/// The keys of an entry in `required_providers`.
+const REQUIREMENT_KEYS: [&str; 3] = ["source", "version", "configuration_aliases"];
 
-/// Returns why the source of a provider is invalid.
+/// The syntax that a version constraint must have.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum VersionSyntax {
+    /// For providers. See [`is_strict`].
+    Strict,
+    /// For modules and for Terraform itself.
+    Lenient,
+}
+
+/// Checks whether a clause has at most three numbers, no two spaces in a row, and no `v` prefix.
+fn is_strict(written: &str, clause: &Clause) -> bool {
+    clause.precision <= 3
+        && !written.contains("  ")
+        && written.chars().find(char::is_ascii_alphanumeric) != Some('v')
+}
+
+/// Returns why the source of a provider is invalid, or `None` if it is valid.
 fn provider_source_error(source: &str) -> Option<&'static str> {
+    // The parts are reversed: type, namespace, host.
     let parts: Vec<&str> = source.rsplit('/').collect();
-    let has_namespace =
-        parts.get(1).is_none_or(|name| *name == "-" || is_provider_name(&name.replace('_', "-")));
-    if parts.len() > 3 || parts.contains(&"") || !has_namespace || !is_provider_name(parts[0]) {
+    let type_name = parts[0];
+    let namespace = parts.get(1);
+
+    let is_valid_namespace =
+        namespace.is_none_or(|name| *name == "-" || is_provider_name(&name.replace('_', "-")));
+    if parts.len() > 3 || parts.contains(&"") || !is_valid_namespace || !is_provider_name(type_name)
+    {
         return Some("expected `NAMESPACE/TYPE` or `HOST/NAMESPACE/TYPE`");
     }
-    (parts.len() > 1 && parts[0].starts_with("terraform-"))
-        .then_some("the type must not start with `terraform-`")
+    if namespace.is_some() && type_name.starts_with("terraform-") {
+        return Some("the type must not start with `terraform-`");
+    }
+    None
 }
 
 impl<'t> Rules<'_, 't> {
-    /// Checks a version constraint. The syntax for providers is stricter.
-    pub(super) fn version(&mut self, value: ValueRef<'t>, of_provider: bool) {
+    /// Reports a version constraint that is invalid, or that no version satisfies.
+    pub(super) fn check_version(&mut self, value: ValueRef<'t>, syntax: VersionSyntax) {
         let Some(Name { text, span }) = self.literal(value) else { return };
         let constraint = match Constraint::parse(&text) {
             Ok(constraint) => constraint,
             Err(clause) => return self.out.push(invalid_version::invalid(span, clause)),
         };
+
         let mut clauses = text.split(',').map(str::trim).zip(&constraint.clauses);
-        let loose = clauses.find(|(text, clause)| {
-            clause.precision > 3
-                || text.contains("  ")
-                || text.chars().find(char::is_ascii_alphanumeric) == Some('v')
-        });
-        if let Some((clause, _)) = loose.filter(|_| of_provider) {
-            self.out.push(invalid_version::invalid(span, clause));
+        if syntax == VersionSyntax::Strict
+            && let Some((written, _)) =
+                clauses.find(|(written, clause)| !is_strict(written, clause))
+        {
+            self.out.push(invalid_version::invalid(span, written));
         } else if constraint.is_contradictory() {
             self.out.push(invalid_version::contradictory(span));
         }
     }
 
     /// Reports a pre-release in `required_version`.
-    pub(super) fn only_releases(&mut self, value: ValueRef<'t>) {
+    pub(super) fn check_no_prerelease(&mut self, value: ValueRef<'t>) {
         let Some(Name { text, span }) = self.literal(value) else { return };
-        let clauses = Constraint::parse(&text).map(|all| all.clauses).unwrap_or_default();
-        let mut clauses = text.split(',').map(str::trim).zip(&clauses);
+        let Ok(constraint) = Constraint::parse(&text) else { return };
+
+        let mut clauses = text.split(',').map(str::trim).zip(&constraint.clauses);
         if let Some((written, clause)) =
             clauses.find(|(_, clause)| !clause.version.prerelease.is_empty())
         {
@@ -69,23 +93,27 @@ impl<'t> Rules<'_, 't> {
         value.string(self.document.text()).filter(|string| !is_template(&string.text))
     }
 
-    pub(super) fn module_source(&mut self, call: &BodyContents<'t, '_>) {
+    /// Checks the `source` and the `version` of a `module` block. Only a registry module has versions.
+    pub(super) fn check_module_source(&mut self, call: &BodyContents<'t, '_>) {
         let version =
             call.attribute("version").filter(|version| self.literal(version.value).is_some());
         if let Some(version) = version {
-            self.version(version.value, false);
+            self.check_version(version.value, VersionSyntax::Lenient);
         }
+
         let Some(source) = call.attribute("source").and_then(|source| self.literal(source.value))
         else {
             return;
         };
         let text = &*source.text;
-        let host = text.split('/').next().unwrap_or_default().trim_start_matches('.');
-        let is_remote = host.contains([':', '.', '@']) || text.starts_with(['/', '\\']);
         let kind = SourceKind::of(text);
         if kind == SourceKind::Registry {
             return;
         }
+
+        // A source such as `modules/db` is invalid: it has neither `./` nor a host.
+        let host = text.split('/').next().unwrap_or_default().trim_start_matches('.');
+        let is_remote = host.contains([':', '.', '@']) || text.starts_with(['/', '\\']);
         if !is_remote && kind != SourceKind::Local {
             self.out.push(invalid_source::module(source.span));
         } else if let Some(version) = version {
@@ -93,57 +121,58 @@ impl<'t> Rules<'_, 't> {
         }
     }
 
-    pub(super) fn required_providers(&mut self, block: &Block<'t>) {
-        self.only_attributes(block.body, &[]);
+    pub(super) fn check_required_providers(&mut self, block: &Block<'t>) {
+        self.check_only_attributes(block.body, &[]);
+
         for (name, value) in self.document.values(block.body) {
-            self.provider_name(&name);
+            self.check_provider_name(&name);
             if let Some(entries) = self.document.entries(value) {
                 for (key, value) in entries {
-                    self.requirement(&name.text, &key, value);
+                    self.check_requirement(&name.text, &key, value);
                 }
             } else if matches!(
                 value_of(self.document.text(), value),
                 Some(Value::Tuple(_) | Value::Object(_))
             ) {
-                self.out.push(wrong_type::mismatch(
-                    value.span(),
-                    &name.text,
-                    "expected `{ source = …, version = … }`",
-                    None,
-                ));
+                let reason = "expected `{ source = …, version = … }`";
+                self.out.push(wrong_type::mismatch(value.span(), &name.text, reason, None));
             } else {
+                // The short form only has a constraint: `aws = "~> 5.0"`.
                 self.out.extend(non_constant(self.document, &name.text, value));
-                self.version(value, true);
+                self.check_version(value, VersionSyntax::Strict);
             }
         }
     }
 
-    fn requirement(&mut self, provider: &str, key: &Name<'t>, value: ValueRef<'t>) {
+    /// Checks one key of the entry for `provider` in `required_providers`.
+    fn check_requirement(&mut self, provider: &str, key: &Name<'t>, value: ValueRef<'t>) {
         let name = &*key.text;
         if name == "configuration_aliases" {
-            for alias in self.list(name, value) {
+            for alias in self.expect_list(name, value) {
                 let expected = format!("`{provider}.ALIAS`");
-                self.address(alias, false, &expected, |address| {
+                self.expect_address(alias, Quotes::Rejected, &expected, |address| {
                     address.name(0) == Some(provider) && address.steps.len() <= 2
                 });
             }
-        } else if !REQUIREMENT.contains(&name) {
-            self.unknown_requirement(key);
+        } else if !REQUIREMENT_KEYS.contains(&name) {
+            self.report_unknown_key(key);
         } else if let Some(found) = non_constant(self.document, name, value) {
             self.out.push(found);
         } else if !matches!(value_of(self.document.text(), value), None | Some(Value::String(_))) {
             self.out.push(wrong_type::mismatch(value.span(), name, "expected a string", None));
         } else if name == "version" {
-            self.version(value, true);
-        } else if let Some(reason) =
-            self.literal(value).and_then(|source| provider_source_error(&source.text))
+            self.check_version(value, VersionSyntax::Strict);
+        } else if let Some(source) = self.literal(value)
+            && let Some(reason) = provider_source_error(&source.text)
         {
             self.out.push(invalid_source::provider(value.span(), reason));
         }
     }
 
-    fn unknown_requirement(&mut self, key: &Name<'t>) {
-        let suggestion = similar_name(&key.text, &REQUIREMENT);
+    /// Reports an unknown key in an entry of `required_providers`. It is only an error if it looks like a
+    /// typo.
+    fn report_unknown_key(&mut self, key: &Name<'t>) {
+        let suggestion = similar_name(&key.text, &REQUIREMENT_KEYS);
         let quote = if self.document.is_json() { "\"" } else { "" };
         let hint = match suggestion {
             Some(suggestion) => Hint::Rename(
@@ -153,9 +182,10 @@ impl<'t> Rules<'_, 't> {
             None => Hint::Other(Alternatives {
                 parents: Vec::new(),
                 at_top: false,
-                names: REQUIREMENT.to_vec(),
+                names: REQUIREMENT_KEYS.to_vec(),
             }),
         };
+
         let found = unknown_attribute::unknown(key, Some("required_providers"), hint);
         self.out.push(
             Diagnostic { code: None, ..found }.at_most(Severity::error_if(suggestion.is_some())),

@@ -1,4 +1,4 @@
-//! Calls of modules: their sources, and the providers that they pass.
+//! Checks `module` blocks: their local sources, and the providers that they pass.
 
 use super::Checker;
 use crate::db::{EntryKind, Listing};
@@ -17,8 +17,10 @@ impl Checker<'_> {
     /// Reports local sources that are not the directory of another module.
     pub(super) fn check_sources(&mut self) {
         for block in self.module.call_blocks() {
-            if let Some(found) = block.source().and_then(|source| self.check_source(source)) {
-                self.report(block.file, found);
+            if let Some(source) = block.source()
+                && let Some(diagnostic) = self.check_source(source)
+            {
+                self.report(block.file, diagnostic);
             }
         }
     }
@@ -29,6 +31,7 @@ impl Checker<'_> {
         if !self.module.is_complete {
             return;
         }
+
         let runs = self.sources.blocks("run", |file| file.role == Role::Test);
         for module in runs.into_iter().flat_map(|run| run.items().blocks("module", 0)) {
             let Some(literal) = module.attribute("source").and_then(Node::literal) else {
@@ -38,14 +41,16 @@ impl Checker<'_> {
             if self.files.directory(&self.module.directory, &*literal.text).is_some() {
                 continue;
             }
+
             let source = ModuleSource::new(Place { name: literal.text.into(), span: literal.span });
-            if let Some(found) = self.check_source(&source) {
-                self.report(module.file, found);
+            if let Some(diagnostic) = self.check_source(&source) {
+                self.report(module.file, diagnostic);
             }
         }
     }
 
-    /// Returns what is at a path from the module, with or without the symlinks on the way to it.
+    /// Resolves a path relative to the module: first from its real directory, and then from its
+    /// directory as it is named, which can contain symlinks.
     fn locate(&self, path: &Path) -> Option<(PathBuf, EntryKind)> {
         let directory = &self.module.directory;
         self.files
@@ -53,8 +58,13 @@ impl Checker<'_> {
             .or_else(|| self.files.locate(directory, path))
     }
 
+    /// Returns a diagnostic if a local source is missing, a file, or the module itself.
     fn check_source(&self, source: &ModuleSource) -> Option<Diagnostic> {
-        let path = source.local_path().filter(|_| source.kind == SourceKind::Local)?;
+        if source.kind != SourceKind::Local {
+            return None;
+        }
+
+        let path = source.local_path()?;
         match self.locate(Path::new(&*path)) {
             Some((_, EntryKind::File)) => Some(invalid_source::not_a_directory(source.span, &path)),
             Some((found, EntryKind::Directory))
@@ -67,6 +77,7 @@ impl Checker<'_> {
         }
     }
 
+    /// Returns the diagnostic for a source that does not exist, unless `init` or a build creates it.
     fn missing_source(&self, source: &str, span: Span) -> Option<Diagnostic> {
         let Self { module, files, .. } = *self;
         let path = Path::new(source);
@@ -79,32 +90,34 @@ impl Checker<'_> {
             return None;
         }
 
-        let (existing, missing) = path.ancestors().find_map(|missing| {
-            let (existing, _) = self.locate(missing.parent()?)?;
-            Some((existing, missing))
+        // Find the first part of the path that is missing, and the directory that should contain it.
+        let (parent, missing) = path.ancestors().find_map(|missing| {
+            let (parent, _) = self.locate(missing.parent()?)?;
+            Some((parent, missing))
         })?;
-        let listing = files.get::<Listing>(&existing);
+        let listing = files.get::<Listing>(&parent);
+
         // A submodule is empty until it is checked out.
         let is_submodule = listing.entries.is_empty()
-            && files.file(&files.repository(&existing), ".gitmodules").is_some();
+            && files.file(&files.repository(&parent), ".gitmodules").is_some();
         let may_be_created = is_submodule
             || !module.is_complete
             || module.is_deployed
             || source.contains("/.terraform")
             || files.is_skipped(&absolute(&directory, path));
+
         let directories = listing.entries.iter().filter(|entry| entry.kind == EntryKind::Directory);
         let names: Vec<&str> =
             directories.filter_map(|entry| entry.path.file_name()?.to_str()).collect();
         let suggestion = missing.file_name().and_then(|name| similar_name(name.to_str()?, &names));
-        Some(
-            invalid_source::missing(span, source, suggestion)
-                .at_most(Severity::warning_if(may_be_created)),
-        )
+
+        let diagnostic = invalid_source::missing(span, source, suggestion);
+        Some(diagnostic.at_most(Severity::warning_if(may_be_created)))
     }
 
-    /// Checks whether `init` may create a source that is `below` the `.terraform/modules` of the directory
-    /// `above`. Its first name is that of the call for which a package is downloaded.
+    /// Checks whether `init` may create the source `{above}.terraform/modules/{below}`.
     fn may_be_installed(&self, above: &str, below: &str) -> bool {
+        // A package is downloaded to a directory with the name of its call.
         let call = below.split(['/', '.']).next().unwrap_or_default();
         above != "./"
             || !self.module.is_complete
@@ -131,30 +144,33 @@ impl Checker<'_> {
             called
                 .declarations
                 .iter()
-                .filter(|found| called.files[found.file].is_primary())
-                .filter_map(|found| Some((found, found.provider()?)))
+                .filter(|declaration| called.files[declaration.file].is_primary())
+                .filter_map(|declaration| Some((declaration, declaration.provider()?)))
         };
+
         if providers().any(|(_, provider)| provider.has_settings) {
-            for item in self.sources.items(call) {
-                let has_elements = || item.elements().is_some_and(|elements| !elements.is_empty());
-                if item.is("count")
-                    || item.is("for_each")
-                    || (item.is("depends_on") && has_elements())
-                {
-                    self.report(
-                        call.file,
-                        conflicting_attributes::module_with_provider(&item.key()),
-                    );
-                }
-            }
+            self.reject_meta_arguments(call);
         }
-        // A `provider` block can stand in for an alias.
+
+        // A `provider` block can take the place of an alias that is not passed.
         if !providers().all(|(_, provider)| provider.is_passed) {
             return;
         }
-        for alias in providers().map(|(found, _)| found.symbol.full_name()) {
+        for (declaration, _) in providers() {
+            let alias = declaration.symbol.full_name();
             if !call.call().is_some_and(|call| call.may_pass(alias)) {
                 self.report(call.file, unknown_symbol::provider_not_passed(call.header, alias));
+            }
+        }
+    }
+
+    /// Reports `count`, `for_each` and `depends_on` in the call of a module that configures a provider.
+    fn reject_meta_arguments(&mut self, call: &Declaration) {
+        for item in self.sources.items(call) {
+            let has_elements = || item.elements().is_some_and(|elements| !elements.is_empty());
+            if item.is("count") || item.is("for_each") || (item.is("depends_on") && has_elements())
+            {
+                self.report(call.file, conflicting_attributes::module_with_provider(&item.key()));
             }
         }
     }

@@ -1,4 +1,6 @@
-//! Rules for the blocks of a module that depend on its other files, or on other modules, and not on types.
+//! Checks that need more than one file of a module, or other modules, but no types.
+//!
+//! Examples are a second `backend` block, a `source` that does not exist, and conflicting versions.
 
 mod calls;
 mod providers;
@@ -14,6 +16,7 @@ use crate::messages::{duplicate_block, unknown_symbol};
 use crate::span::Span;
 use foldhash::HashMap;
 
+/// Runs all of these checks on a module.
 pub(super) fn check(
     module: &Module,
     sources: &Sources<'_>,
@@ -21,6 +24,7 @@ pub(super) fn check(
     files: Files<'_>,
 ) -> Vec<FileDiagnostic> {
     let mut checker = Checker { module, sources, queries, files, found: Vec::new() };
+
     checker.check_settings();
     checker.check_values();
     checker.check_sources();
@@ -28,6 +32,8 @@ pub(super) fn check(
     checker.check_calls();
     checker.check_refactorings();
     checker.check_versions();
+
+    // These report missing definitions, so all definitions have to be known.
     if module.is_complete {
         checker.check_overrides();
         checker.check_aliases();
@@ -36,6 +42,7 @@ pub(super) fn check(
     checker.found
 }
 
+/// The module that is checked, and the diagnostics so far.
 struct Checker<'a> {
     module: &'a Module,
     sources: &'a Sources<'a>,
@@ -56,51 +63,56 @@ impl Checker<'_> {
         self.found.push(FileDiagnostic { file, diagnostic });
     }
 
-    /// Returns a position, for a diagnostic in the file `from`.
+    /// Converts a position to a related location of a diagnostic in the file `from`.
     fn location(&self, from: usize, Position { file, span }: Position) -> Location {
-        Location { file: (file != from).then(|| self.queries.related(file)), span }
+        let other_file = if file == from { None } else { Some(self.queries.related(file)) };
+        Location { file: other_file, span }
     }
 
-    /// Reports the settings that a module has more than once.
+    /// Reports a second `backend`, `cloud` or `required_providers` block in a module.
     fn check_settings(&mut self) {
         let mut seen = HashMap::default();
         let is_read = |file: &ModuleFile| {
             !file.settings.is_empty() && (file.role == Role::Override || file.is_primary())
         };
+
         for settings in self.sources.blocks("terraform", is_read) {
             let file = settings.file;
-            // Each override file can replace the backend.
-            let layer = (self.module.files[file].role == Role::Override).then_some(file);
+            // Each override file can replace the backend, so its blocks are counted separately.
+            let override_file = (self.module.files[file].role == Role::Override).then_some(file);
+
             for block in settings.items().iter().filter(|item| item.is_block()) {
                 let noun = match &*block.name() {
                     "backend" | "cloud" => "`backend` or `cloud`",
-                    "required_providers" if layer.is_none() => "`required_providers`",
+                    "required_providers" if override_file.is_none() => "`required_providers`",
                     _ => continue,
                 };
+
                 let position = Position { file, span: block.header() };
-                let first = *seen.entry((noun, layer)).or_insert(position);
+                let first = *seen.entry((noun, override_file)).or_insert(position);
                 if first != position {
-                    self.report(
-                        file,
-                        duplicate_block::in_module(position.span, noun, self.location(file, first)),
-                    );
+                    let first = self.location(file, first);
+                    self.report(file, duplicate_block::in_module(position.span, noun, first));
                 }
             }
         }
     }
 
-    /// Reports values in `*.tfvars` that are not constant. Those of unknown variables are not read.
+    /// Reports values in `*.tfvars` that are not constant.
     fn check_values(&mut self) {
-        let files = self.module.files.iter().enumerate();
-        for (index, _) in files.filter(|(_, file)| file.role == Role::Values && !file.is_broken()) {
+        for (index, file) in self.module.files.iter().enumerate() {
+            if file.role != Role::Values || file.is_broken() {
+                continue;
+            }
+
             for attribute in self.sources.top_level(index) {
                 let name = attribute.name();
-                if let Some(found) = attribute
-                    .value()
-                    .and_then(|value| non_constant(attribute.document(), &name, value))
+                if let Some(value) = attribute.value()
+                    && let Some(diagnostic) = non_constant(attribute.document(), &name, value)
                 {
-                    let is_read = self.module.named(SymbolKind::Variable, &[&name]).is_some();
-                    self.report(index, found.at_most(Severity::error_if(is_read)));
+                    // Terraform does not read the value of an undeclared variable.
+                    let is_declared = self.module.named(SymbolKind::Variable, &[&name]).is_some();
+                    self.report(index, diagnostic.at_most(Severity::error_if(is_declared)));
                 }
             }
         }
@@ -109,20 +121,21 @@ impl Checker<'_> {
     /// Reports definitions in override files that have nothing to override.
     fn check_overrides(&mut self) {
         let module = self.module;
-        // Without other files, they are probably copied into a module.
+        // Override files without other files are probably copied into a module.
         let severity = Severity::error_if(module.files.iter().any(ModuleFile::is_primary));
+
         for (file, definition) in module.definitions() {
             let symbol = &definition.symbol;
             if module.files[file].role == Role::Override
                 && symbol.kind != SymbolKind::Provider
                 && module.symbol(&symbol.address).is_some_and(|first| module.lacks_base(first))
             {
-                let found = unknown_symbol::nothing_to_override(
+                let diagnostic = unknown_symbol::nothing_to_override(
                     definition.header,
                     symbol.kind.noun(),
                     symbol.full_name(),
                 );
-                self.report(file, found.at_most(severity));
+                self.report(file, diagnostic.at_most(severity));
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Uses of providers that a module does not define.
+//! Reports undefined aliases of providers, and calls of functions of undeclared providers.
 
 use super::Checker;
 use crate::diagnostic::Severity;
@@ -15,7 +15,10 @@ use memchr::memmem;
 /// The start of the name of a function of a provider.
 const NAMESPACE: &str = "provider::";
 
-/// Invalid names are reported as such, and a resource can have an argument `providers`.
+/// Checks whether `name` can be the local name of a provider.
+///
+/// An invalid name has a diagnostic of its own. Names such as `var` start other references, which
+/// occur if a resource has an ordinary argument named `providers`.
 fn can_be_provider(name: &str) -> bool {
     is_provider_name(name) && !matches!(name, "var" | "local" | "each" | "data" | "module")
 }
@@ -39,8 +42,9 @@ impl Checker<'_> {
         let module = self.module;
         let severity =
             Severity::warning_if(module.files.iter().any(|file| file.role == Role::Override));
-        let mut passed = HashMap::default();
+        let mut is_passed_by_alias = HashMap::default();
         let mut searches = Budget::default();
+
         for (file, reference) in self.queries.references().all() {
             let symbol = &reference.symbol;
             let alias = symbol.full_name();
@@ -48,21 +52,25 @@ impl Checker<'_> {
                 || module.files[file].role == Role::Test
                 || !symbol.type_name().is_some_and(can_be_provider)
                 || module.symbol(&symbol.address).is_some()
-                || *passed.entry(alias).or_insert_with(|| self.is_passed(alias))
+                || *is_passed_by_alias.entry(alias).or_insert_with(|| self.is_passed(alias))
             {
                 continue;
             }
-            let intended = searches.spend().then(|| module.intended(symbol)).flatten();
-            let fix = intended
-                .filter(|intended| intended.kind == SymbolKind::Provider)
-                .map(|intended| (reference.name, intended.name()));
-            self.report(
-                file,
-                unknown_symbol::provider_alias(reference.span, alias, fix).at_most(severity),
-            );
+
+            let fix = if searches.spend()
+                && let Some(intended) = module.intended(symbol)
+                && intended.kind == SymbolKind::Provider
+            {
+                Some((reference.name, intended.name()))
+            } else {
+                None
+            };
+            let diagnostic = unknown_symbol::provider_alias(reference.span, alias, fix);
+            self.report(file, diagnostic.at_most(severity));
         }
     }
 
+    /// Checks whether any call in a module that calls this one may pass a provider as `alias`.
     fn is_passed(&self, alias: &str) -> bool {
         callers(&self.module.directory, self.files).iter().any(|caller| {
             self.files.get::<Module>(caller).call_blocks().any(|block| block.call.may_pass(alias))
@@ -75,19 +83,17 @@ impl Checker<'_> {
         for (file, _) in self.module.configuration() {
             let Some(document) = self.sources.valid_document(file) else { continue };
             let text = document.text();
-            for offset in
-                finder.find_iter(text.as_bytes()).filter(|offset| starts_name(document, *offset))
-            {
+
+            for offset in finder.find_iter(text.as_bytes()) {
+                if !starts_name(document, offset) {
+                    continue;
+                }
+
                 let start = offset + NAMESPACE.len();
                 let name = text[start..].split([':', '(']).next().unwrap_or_default();
                 if is_provider_name(name) && !self.module.requirements.declared.contains_key(name) {
-                    self.report(
-                        file,
-                        unknown_function::undeclared_provider(
-                            Span::new(start, start + name.len()),
-                            name,
-                        ),
-                    );
+                    let span = Span::new(start, start + name.len());
+                    self.report(file, unknown_function::undeclared_provider(span, name));
                 }
             }
         }

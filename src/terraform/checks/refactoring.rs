@@ -1,4 +1,4 @@
-//! `moved`, `removed` and `import` blocks.
+//! Checks the addresses in `moved`, `removed` and `import` blocks against the module and each other.
 
 use super::{Checker, Position};
 use crate::messages::{invalid_address, unknown_block};
@@ -11,13 +11,14 @@ use std::iter::successors;
 /// Maximum length of a cycle of moves that is found.
 const MAX_CHAIN: usize = 32;
 
-/// The value of `from` or `to`.
-struct End {
+/// The address in a `from` or `to` attribute.
+struct Endpoint {
     address: Address,
     position: Position,
 }
 
-impl End {
+impl Endpoint {
+    /// Reads the attribute `name` of a block, if it is the address of a resource or a module call.
     fn of(block: Node<'_>, name: &str) -> Option<Self> {
         let value = block.attribute(name)?.value()?;
         let address = Address::of(block.document().text(), value)
@@ -26,29 +27,29 @@ impl End {
     }
 }
 
-/// What a move starts or ends at.
+/// The key by which moves with the same `from`, or with the same `to`, are found.
 #[derive(PartialEq, Eq, Hash)]
-struct Moved {
+struct MoveKey {
     address: Address,
-    /// With a key at either end, a move is about one instance, and independent of moves of all.
+    /// Whether either end of the move has an instance key. Such a move is independent of a move of the
+    /// whole resource or call.
     is_instance: bool,
 }
 
-/// The first move that starts or ends at something.
+/// The first `moved` block with some [`MoveKey`].
 struct FirstMove {
     other_end: Address,
+    /// The position of the end that is the key.
     position: Position,
 }
+
+type Moves = HashMap<MoveKey, FirstMove>;
 
 impl<'a> Checker<'a> {
     pub(super) fn check_refactorings(&mut self) {
         self.check_moves();
         self.check_imports();
-        for block in self.primary_blocks("removed") {
-            if let Some(from) = End::of(block, "from").filter(|from| !from.address.has_keys()) {
-                self.require_gone(&from, "removed");
-            }
-        }
+        self.check_removals();
     }
 
     fn primary_blocks(&self, block_type: &str) -> Vec<Node<'a>> {
@@ -56,57 +57,73 @@ impl<'a> Checker<'a> {
     }
 
     /// Reports the `from` of a block if the module still defines it.
-    fn require_gone(&mut self, from: &End, block_type: &str) {
-        let Some(found) = from.address.symbol().and_then(|address| self.module.symbol(&address))
-        else {
+    fn check_is_undefined(&mut self, from: &Endpoint, block_type: &str) {
+        let Some(address) = from.address.symbol() else { return };
+        let Some(declaration) = self.module.symbol(&address) else { return };
+        if !self.module.files[declaration.file].is_primary() {
             return;
-        };
-        if self.module.files[found.file].is_primary() {
-            let Position { file, span } = from.position;
-            let definition = self.location(file, Position { file: found.file, span: found.header });
-            self.report(
-                file,
-                invalid_address::still_defined(span, &found.symbol.address, block_type, definition),
-            );
         }
+
+        let Position { file, span } = from.position;
+        let header = Position { file: declaration.file, span: declaration.header };
+        let definition = self.location(file, header);
+        let address = &declaration.symbol.address;
+        self.report(file, invalid_address::still_defined(span, address, block_type, definition));
     }
 
+    /// Reports moves that form a cycle, contradict an earlier move, or start at a defined address.
     fn check_moves(&mut self) {
-        let mut by_start: HashMap<Moved, FirstMove> = HashMap::default();
-        let mut by_end = HashMap::default();
+        let mut by_from = Moves::default();
+        let mut by_to = Moves::default();
+
         for block in self.primary_blocks("moved") {
-            let Some((from, to)) = End::of(block, "from").zip(End::of(block, "to")) else {
-                continue;
-            };
+            let Some(from) = Endpoint::of(block, "from") else { continue };
+            let Some(to) = Endpoint::of(block, "to") else { continue };
             let is_instance = from.address.is_instance() || to.address.is_instance();
-            let moved = |address: &Address| Moved { address: address.clone(), is_instance };
+            let key = |address: &Address| MoveKey { address: address.clone(), is_instance };
+
+            // The block closes a cycle if the earlier moves lead from `to` back to `from`.
             let chain = successors(Some(&to.address), |address| {
-                Some(&by_start.get(&moved(address))?.other_end)
+                Some(&by_from.get(&key(address))?.other_end)
             });
             if chain.take(MAX_CHAIN).any(|address| *address == from.address) {
                 self.report(block.file, invalid_address::cyclic_move(to.position.span));
                 continue;
             }
+
+            // After the move of one instance, the resource or call can still have others.
             if !is_instance {
-                self.require_gone(&from, "moved");
+                self.check_is_undefined(&from, "moved");
             }
-            for (seen, name, own, other) in
-                [(&mut by_start, "from", &from, &to), (&mut by_end, "to", &to, &from)]
-            {
-                let this_move =
-                    || FirstMove { other_end: other.address.clone(), position: own.position };
-                let first = seen.entry(moved(&own.address)).or_insert_with(this_move);
-                if first.other_end != other.address {
-                    let first = self.location(block.file, first.position);
-                    self.report(
-                        block.file,
-                        invalid_address::repeated(own.position.span, "moved", name, first),
-                    );
-                }
-            }
+
+            self.record_move(&mut by_from, key(&from.address), "from", &from, &to);
+            self.record_move(&mut by_to, key(&to.address), "to", &to, &from);
         }
     }
 
+    /// Records a move by the `end` in its `attribute`. Reports it if an earlier move has the same
+    /// address there, and a different one at the other end.
+    fn record_move(
+        &mut self,
+        moves: &mut Moves,
+        key: MoveKey,
+        attribute: &str,
+        end: &Endpoint,
+        other_end: &Endpoint,
+    ) {
+        let first = moves.entry(key).or_insert_with(|| FirstMove {
+            other_end: other_end.address.clone(),
+            position: end.position,
+        });
+
+        if first.other_end != other_end.address {
+            let Position { file, span } = end.position;
+            let first = self.location(file, first.position);
+            self.report(file, invalid_address::repeated(span, "moved", attribute, first));
+        }
+    }
+
+    /// Reports imports in a called module, to an undefined resource, or twice to the same address.
     fn check_imports(&mut self) {
         let mut seen = HashMap::default();
         for block in self.primary_blocks("import") {
@@ -114,11 +131,12 @@ impl<'a> Checker<'a> {
             if !callers(&self.module.directory, self.files).is_empty() {
                 self.report(file, unknown_block::import_in_called_module(block.header()));
             }
-            let Some(to) =
-                End::of(block, "to").filter(|to| to.address.kind() == Some(SymbolKind::Resource))
-            else {
+
+            let Some(to) = Endpoint::of(block, "to") else { continue };
+            if to.address.kind() != Some(SymbolKind::Resource) {
                 continue;
-            };
+            }
+
             let span = to.position.span;
             if self.module.is_complete
                 && let Some(address) = to.address.symbol()
@@ -126,14 +144,24 @@ impl<'a> Checker<'a> {
             {
                 self.report(file, invalid_address::undefined_import(span, &address));
             }
+
             if to.address.is_constant()
                 && block.attribute("for_each").is_none()
-                && let Some(first) = seen.insert(to.address, to.position)
+                && let Some(earlier) = seen.insert(to.address, to.position)
             {
-                self.report(
-                    file,
-                    invalid_address::repeated(span, "import", "to", self.location(file, first)),
-                );
+                let earlier = self.location(file, earlier);
+                self.report(file, invalid_address::repeated(span, "import", "to", earlier));
+            }
+        }
+    }
+
+    fn check_removals(&mut self) {
+        for block in self.primary_blocks("removed") {
+            // The grammar reports an address with keys.
+            if let Some(from) = Endpoint::of(block, "from")
+                && !from.address.has_keys()
+            {
+                self.check_is_undefined(&from, "removed");
             }
         }
     }

@@ -7,9 +7,10 @@ use crate::suggest::{MOST, similar_name};
 /// Maximum number of definitions that an undefined name is compared with.
 const MAX_CANDIDATES: usize = 10_000;
 
-/// How certain it is that a module lacks a name.
+/// The certainty that a module lacks a name, given the parts of it that cannot be read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Absence {
+    /// No part that cannot be read can define it.
     Certain,
     /// There is probably no part that cannot be read.
     Probable,
@@ -20,12 +21,14 @@ pub(crate) enum Absence {
 }
 
 impl Module {
-    /// Judges a name that the files of the module do not define, or do not use.
+    /// Returns how certain it is that the module lacks a name that its files do not define, or do not use.
     pub(crate) fn absence(&self, name: &str) -> Absence {
+        // No gap says why the module is incomplete, as when it has no configuration files.
         let is_unexplained = !self.is_complete && self.gaps.iter().all(Gap::is_doubtful);
         if self.is_excerpt || is_unexplained || self.gaps.iter().any(|gap| gap.mentions(name)) {
             return Absence::Unlikely;
         }
+
         match self.gaps.iter().map(|gap| gap.extent).max() {
             None | Some(Extent::Nothing) => Absence::Certain,
             Some(Extent::Doubtful) => Absence::Probable,
@@ -35,33 +38,56 @@ impl Module {
 
     /// Returns the symbol that an undefined one probably stands for: it has another prefix, or a similar name.
     pub(crate) fn intended(&self, symbol: &Symbol) -> Option<&Symbol> {
+        self.with_other_prefix(symbol)
+            .or_else(|| self.with_corrected_prefix(symbol))
+            .or_else(|| self.with_similar_name(symbol))
+            .or_else(|| self.with_added_prefix(symbol))
+    }
+
+    /// Finds `local.name` for `var.name`.
+    fn with_other_prefix(&self, symbol: &Symbol) -> Option<&Symbol> {
         use SymbolKind::{Data, Ephemeral, Local, Module, Resource, Variable};
-        let find = |kind: SymbolKind, name: &str| Some(&self.named(kind, &[name])?.symbol);
-        let with_other_prefix = || {
-            [Variable, Local, Module, Resource, Data, Ephemeral]
-                .into_iter()
-                .find_map(|kind| find(kind, symbol.full_name()))
+
+        [Variable, Local, Module, Resource, Data, Ephemeral]
+            .into_iter()
+            .find_map(|kind| self.find_symbol(kind, symbol.full_name()))
+    }
+
+    /// Finds `var.name` for `vars.name`, which is read as a resource of the type `vars`.
+    fn with_corrected_prefix(&self, symbol: &Symbol) -> Option<&Symbol> {
+        let prefix = similar_name(symbol.type_name()?, &["var", "variable", "local", "module"])?;
+        let kind = match prefix {
+            "local" => SymbolKind::Local,
+            "module" => SymbolKind::Module,
+            _ => SymbolKind::Variable,
         };
-        let with_misspelled_prefix =
-            || match similar_name(symbol.type_name()?, &["var", "variable", "local", "module"])? {
-                "local" => find(Local, symbol.name()),
-                "module" => find(Module, symbol.name()),
-                _ => find(Variable, symbol.name()),
-            };
-        let with_similar_name = || {
-            let of_kind = || self.symbols(symbol.kind).map(|known| &known.symbol);
-            let known = || of_kind().filter(|known| known.type_name() == symbol.type_name());
-            let names: Vec<_> = known().map(Symbol::name).take(MOST + 1).collect();
-            let name = similar_name(symbol.name(), &names)?;
-            known().find(|known| known.name() == name)
+        self.find_symbol(kind, symbol.name())
+    }
+
+    /// Finds `var.name` for `var.nmae`.
+    fn with_similar_name(&self, symbol: &Symbol) -> Option<&Symbol> {
+        let candidates = || {
+            self.symbols(symbol.kind)
+                .map(|declaration| &declaration.symbol)
+                .filter(|known| known.type_name() == symbol.type_name())
         };
-        let without_prefix = || {
-            [Module, Local, Variable].into_iter().find_map(|kind| find(kind, symbol.type_name()?))
-        };
-        with_other_prefix()
-            .or_else(with_misspelled_prefix)
-            .or_else(with_similar_name)
-            .or_else(without_prefix)
+
+        // One more than the limit is enough for `similar_name` to see that there are too many.
+        let names: Vec<_> = candidates().map(Symbol::name).take(MOST + 1).collect();
+        let name = similar_name(symbol.name(), &names)?;
+        candidates().find(|known| known.name() == name)
+    }
+
+    /// Finds `module.network` for `network.id`, which is read as a resource of the type `network`.
+    fn with_added_prefix(&self, symbol: &Symbol) -> Option<&Symbol> {
+        let name = symbol.type_name()?;
+        [SymbolKind::Module, SymbolKind::Local, SymbolKind::Variable]
+            .into_iter()
+            .find_map(|kind| self.find_symbol(kind, name))
+    }
+
+    fn find_symbol(&self, kind: SymbolKind, full_name: &str) -> Option<&Symbol> {
+        Some(&self.named(kind, &[full_name])?.symbol)
     }
 
     /// Returns a symbol from which an undefined one differs by a typo. This is evidence of a mistake
@@ -73,6 +99,7 @@ impl Module {
             Some((known_prefix, known)) => known == name && is_typo(prefix, known_prefix),
             None => false,
         };
+
         let known = self.definitions().map(|(_, definition)| &definition.symbol);
         known.take(MAX_CANDIDATES).find(is_close)
     }
@@ -85,13 +112,17 @@ impl Module {
 
 /// Checks whether two names are similar, and are not two of a series such as `zone_1` and `zone_2`.
 fn is_typo(name: &str, known: &str) -> bool {
-    let is_counter = |c: char| c.is_ascii_digit() || c == '_' || c == '-';
-    let stem = |name: &'_ str| {
-        let without_letter = name.rsplit_once(['_', '-']).filter(|(_, last)| last.len() == 1);
-        without_letter.map_or(name, |(start, _)| start).trim_end_matches(is_counter).to_owned()
-    };
     name != known
         && name.len().abs_diff(known.len()) <= 2
         && similar_name(name, &[known]).is_some()
-        && stem(name) != stem(known)
+        && without_counter(name) != without_counter(known)
+}
+
+/// Removes the number or letter at the end of a name: `zone_1` and `zone_a` both become `zone`.
+fn without_counter(name: &str) -> &str {
+    let without_letter = match name.rsplit_once(['_', '-']) {
+        Some((start, last)) if last.len() == 1 => start,
+        _ => name,
+    };
+    without_letter.trim_end_matches(|c: char| c.is_ascii_digit() || c == '_' || c == '-')
 }

@@ -1,4 +1,4 @@
-//! The calls between modules.
+//! The call graph: which directory a `module` block runs, and which modules call a directory.
 
 use super::files::terraform_files;
 use super::{Declaration, FileDefinitions, Module, SymbolKind, installed};
@@ -25,13 +25,15 @@ impl Module {
                 .directory(&self.directory, &*path)
                 .ok_or("the source is not a directory of the repository");
         }
+
         let version = match call.call().and_then(|call| call.version.as_ref()) {
             Some(version) if version.text.as_deref() == Some("") => None,
             Some(version) => Some(version.constraint().ok_or("the version is not a constant")?),
             None => None,
         };
-        let wanted = installed::Wanted { name: call.symbol.name(), source, version };
-        installed::find(&self.directory, &wanted, files)
+
+        let remote = installed::RemoteCall { name: call.symbol.name(), source, version };
+        installed::find(&self.directory, &remote, files)
             .ok_or("the module is not installed; run `terraform get`")
     }
 
@@ -42,6 +44,7 @@ impl Module {
         if !called.files.iter().any(|file| file.is_replaced) || !self.has_tofu_files() {
             return Some(called);
         }
+
         let read = called.files.iter().filter(|file| !file.is_replaced).cloned().collect();
         Some(Arc::new(called.with_files(read)))
     }
@@ -77,10 +80,12 @@ impl Derived for LocalCalls {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let mut called = Vec::new();
-        let listing = files.get::<Listing>(directory);
+        // A local source starts with a dot, as in `source = "./network"`.
         let may_call =
             |path: &&Path| files.may_contain(path, "\".") && files.may_contain(path, "module");
+
+        let mut called = Vec::new();
+        let listing = files.get::<Listing>(directory);
         for path in terraform_files(&listing).filter(may_call) {
             let file = files.get::<FileDefinitions>(path);
             let paths =
@@ -108,7 +113,7 @@ impl Derived for Callers {
     }
 }
 
-/// The calls in a repository.
+/// The callers of each local module in a repository.
 struct CallGraph {
     callers: HashMap<PathBuf, Vec<PathBuf>>,
 }
@@ -125,19 +130,26 @@ impl Derived for CallGraph {
     }
 }
 
-/// Returns `start`, followed by the directories that `next` leads to from it.
+/// Returns `start`, followed by the directories that `next` leads to from it, in breadth-first order.
 pub(crate) fn reachable(start: &Path, next: impl Fn(&Path) -> Directories) -> Vec<PathBuf> {
     let mut all = vec![start.to_owned()];
     let mut seen = HashSet::from_iter([start.to_owned()]);
+
+    // `all` is also the queue.
     let mut visited = 0;
     while let Some(directory) = all.get(visited) {
-        all.extend(next(directory).iter().filter(|next| seen.insert((*next).clone())).cloned());
+        for neighbor in next(directory).iter() {
+            if seen.insert(neighbor.clone()) {
+                all.push(neighbor.clone());
+            }
+        }
         visited += 1;
     }
     all
 }
 
-/// Returns those of the module in `directory` and of the local modules below it that have variables.
+/// Returns the modules that have variables, among the one in `directory` and the local modules that it
+/// calls, directly or not.
 pub(crate) fn modules_with_inputs(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
     let mut all = reachable(directory, |caller| local_calls(caller, files));
     all.retain(|module| files.get::<Module>(module).has_variables());
@@ -166,8 +178,8 @@ pub(crate) fn runs(caller: &Path, directory: &Path, files: Files<'_>) -> bool {
     files.get::<Targets>(caller).0.iter().any(|target| target.as_os_str() == directory.as_os_str())
 }
 
-/// Checks whether the calls below the module in `directory` end. If not, something that is computed
-/// from the called modules could wait for itself.
+/// Checks whether every chain of calls from the module in `directory` ends within [`MAX_DEPTH`] steps.
+/// If modules call each other, a value that is computed from the called modules could wait for itself.
 pub(crate) fn has_finite_calls(directory: &Path, files: Files<'_>) -> bool {
     files.get::<HasFiniteCalls>(directory).0
 }

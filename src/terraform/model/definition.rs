@@ -1,4 +1,4 @@
-//! What one block or attribute defines.
+//! Definitions: the block or attribute that defines a symbol, reduced to the facts that checks need.
 
 use super::{ModuleSource, Place, Symbol, Variable};
 use crate::span::Span;
@@ -37,6 +37,7 @@ impl Repetition {
     }
 }
 
+/// The part of a definition that depends on the kind of its symbol.
 #[derive(Clone, Debug)]
 pub(crate) enum Details {
     Local,
@@ -44,7 +45,7 @@ pub(crate) enum Details {
     Output {
         has_description: bool,
     },
-    /// Of a resource, a data source or an ephemeral resource.
+    /// A resource, a data source or an ephemeral resource.
     Resource(Resource),
     Call(Box<Call>),
     Provider(ProviderBlock),
@@ -75,7 +76,7 @@ pub(crate) struct Call {
     /// The source, if it is a literal.
     pub(crate) source: Option<ModuleSource>,
     pub(crate) version: Option<VersionText>,
-    /// What the module gets for its variables.
+    /// The arguments that set variables of the module.
     pub(crate) arguments: Vec<Argument>,
     pub(crate) providers: Option<PassedProviders>,
 }
@@ -98,7 +99,9 @@ pub(crate) enum PassedProviders {
 /// An entry such as `aws.source = aws.west`.
 #[derive(Clone, Debug)]
 pub(crate) struct PassedProvider {
+    /// The key, which is the name in the called module.
     pub(super) in_module: String,
+    /// The value, which is the name in the calling module.
     pub(super) in_caller: String,
 }
 
@@ -130,20 +133,22 @@ impl Call {
         }
     }
 
-    /// Returns the local names in the called module that get a provider with another name.
+    /// Returns the local names in the called module that get a provider with another name, such as
+    /// `google` in `google = google-beta`.
     pub(super) fn replaced_providers(&self) -> impl Iterator<Item = &str> {
         let listed = match &self.providers {
             Some(PassedProviders::Listed(all)) => &all[..],
             Some(PassedProviders::Unknown) | None => &[],
         };
         listed.iter().filter_map(|provider| {
-            let name = first_name(&provider.in_module);
-            (name != first_name(&provider.in_caller)).then_some(name)
+            let name = without_alias(&provider.in_module);
+            (name != without_alias(&provider.in_caller)).then_some(name)
         })
     }
 }
 
-fn first_name(address: &str) -> &str {
+/// Returns the local name in a provider configuration, such as `aws` in `aws.west`.
+fn without_alias(address: &str) -> &str {
     address.split_once('.').map_or(address, |(name, _)| name)
 }
 
@@ -174,7 +179,7 @@ impl Definition {
         match &self.details {
             Details::Resource(Resource { provider: Some(name), .. }) => Some(name),
             Details::Resource(_) => self.symbol.type_name()?.split('_').next(),
-            Details::Provider(_) => Some(first_name(self.symbol.full_name())),
+            Details::Provider(_) => Some(without_alias(self.symbol.full_name())),
             _ => None,
         }
     }
@@ -202,7 +207,7 @@ impl Definition {
 }
 
 impl Variable {
-    /// Adds what another definition of the variable has.
+    /// Merges the properties of another definition of the variable into these.
     pub(super) fn combine(&mut self, other: Self) {
         self.has_type |= other.has_type;
         self.collection = other.collection.or(self.collection);

@@ -1,4 +1,6 @@
-//! What a file defines and requires. This needs its outline, and hardly any trees.
+//! Reads the definitions and version requirements of one file.
+//!
+//! Nearly all of them are in the outline, so that hardly any expression has to be parsed.
 
 use super::definition::PassedProvider;
 use super::{
@@ -19,6 +21,7 @@ use std::sync::Arc;
 const META_ARGUMENTS: [&str; 6] =
     ["count", "depends_on", "for_each", "ignore_nested_deprecations", "lifecycle", "locals"];
 
+/// The definitions and requirements in one file, before override files are applied.
 #[derive(Default, Debug)]
 pub(crate) struct FileDefinitions {
     pub(crate) role: Role,
@@ -49,11 +52,13 @@ pub(crate) struct RequiredProvider {
     pub(crate) version: Option<VersionText>,
 }
 
+/// The `source` in an entry of `required_providers`.
 #[derive(Default, PartialEq, Eq, Debug)]
 pub(crate) enum ProviderSource {
     /// There is no `source`, so the name decides.
     Implied,
     Written(Box<str>),
+    /// The entry or its `source` is not a constant.
     #[default]
     Unknown,
 }
@@ -98,11 +103,13 @@ impl FileDefinitions {
     pub(crate) fn new(document: Option<Document<'_>>, path: &Path) -> Self {
         let (role, stem) = Role::of(path);
         let mut file = Self { role, stem: stem.into(), ..Self::default() };
+
         for item in document.iter().flat_map(|document| document.top_level().iter()) {
             if role == Role::Values {
                 file.values.push(argument(item));
                 continue;
             }
+
             let block_type = item.name();
             for block in item.blocks(label_count(&block_type)) {
                 file.add_block(&block_type, block);
@@ -119,7 +126,8 @@ impl FileDefinitions {
     fn add_block(&mut self, block_type: &str, block: Node<'_>) {
         match block_type {
             "variable" => {
-                let is_quoted = |of: Node<'_>| !of.is_json() && of.literal().is_some();
+                let is_quoted =
+                    |attribute: Node<'_>| !attribute.is_json() && attribute.literal().is_some();
                 self.has_quoted_type |= block.attribute("type").is_some_and(is_quoted);
                 self.define(SymbolKind::Variable, block, Details::Variable(variable(block)));
             }
@@ -154,6 +162,7 @@ impl FileDefinitions {
         if is_resource && labels.len() != 2 {
             return;
         }
+
         let names: SmallVec<[&str; 2]> = labels.iter().map(|label| &*label.text).collect();
         let can_repeat = is_resource || kind == SymbolKind::Module;
         self.definitions.push(Arc::new(Definition {
@@ -162,7 +171,7 @@ impl FileDefinitions {
             header: block.header(),
             span: block.extent(),
             node: Some(block.id()),
-            repetition: can_repeat.then(|| repetition(block)).flatten(),
+            repetition: if can_repeat { repetition(block) } else { None },
             details,
         }));
     }
@@ -172,24 +181,30 @@ impl FileDefinitions {
         let is_condition = |item: Node<'_>| item.is("precondition") || item.is("postcondition");
         for item in block.items().iter() {
             if item.is("provider") && !item.is_block() {
+                // The `aws` in `aws.west` or `aws.regions[each.key]`.
                 resource.provider = item.word().split(['.', '[']).next().map(Into::into);
             } else if item.is("lifecycle") {
                 resource.has_conditions |= item.items().iter().any(is_condition);
             }
         }
+
         self.define(kind, block, Details::Resource(resource));
     }
 
+    /// Adds a `terraform` block.
     fn add_settings(&mut self, block: Node<'_>) {
         self.settings.push(block.header());
         for item in block.items().iter() {
             match &*item.name() {
                 "required_version" => self.required_versions.push(version_text(item)),
                 "required_providers" => {
-                    item.items().iter().for_each(|entry| self.add_required_provider(entry));
+                    for entry in item.items().iter() {
+                        self.add_required_provider(entry);
+                    }
                 }
                 name @ ("backend" | "cloud") => {
-                    let blocks = item.blocks(usize::from(name == "backend"));
+                    let label_count = usize::from(name == "backend");
+                    let blocks = item.blocks(label_count);
                     self.backend = self.backend.or(blocks.first().map(|block| block.header()));
                 }
                 _ => {}
@@ -197,17 +212,13 @@ impl FileDefinitions {
         }
     }
 
+    /// Adds an entry of `required_providers`, and a definition for each of its `configuration_aliases`.
     fn add_required_provider(&mut self, entry: Node<'_>) {
         let document = entry.document();
         let value = infer_constant(entry).of;
-        let source = match value.field("source") {
-            Some(source) => source
-                .as_str()
-                .map_or(ProviderSource::Unknown, |text| ProviderSource::Written(text.into())),
-            None if value.fields().is_some() || value.is_constant() => ProviderSource::Implied,
-            None => ProviderSource::Unknown,
-        };
-        // The old form is only a version.
+        let source = provider_source(&value);
+
+        // The old form is only a version, as in `aws = "~> 2.0"`.
         let mut version = value.is_primitive().then(|| version_text(entry));
         for (key, written) in entry.entries().unwrap_or_default() {
             if key.text == "version" {
@@ -220,11 +231,24 @@ impl FileDefinitions {
                 );
             }
         }
+
         self.required_providers.push(RequiredProvider {
             name: place(entry, &entry.key()),
             source,
             version,
         });
+    }
+}
+
+/// Returns the `source` in the value of an entry of `required_providers`.
+fn provider_source(entry: &Type) -> ProviderSource {
+    match entry.field("source") {
+        Some(source) => match source.as_str() {
+            Some(text) => ProviderSource::Written(text.into()),
+            None => ProviderSource::Unknown,
+        },
+        None if entry.fields().is_some() || entry.is_constant() => ProviderSource::Implied,
+        None => ProviderSource::Unknown,
     }
 }
 
@@ -246,15 +270,18 @@ fn argument(item: Node<'_>) -> Argument {
     Argument { name: place(item, &item.key()), is_collection }
 }
 
+/// Converts a constant to a string, such as `1` to `"1"`.
 fn constant_text(value: &Type) -> Option<Box<str>> {
     Some(convert(value, &Type::STRING).ok()?.as_str()?.into())
 }
 
+/// Reads a version constraint, such as the value of `required_version`.
 fn version_text(attribute: Node<'_>) -> VersionText {
     let text = constant_text(&infer_constant(attribute).of).filter(|text| !text.contains("${"));
     VersionText { text, span: attribute.document().without_quotes(attribute.value_span()) }
 }
 
+/// Returns `count` or `for_each`, whichever a block sets first.
 fn repetition(block: Node<'_>) -> Option<Repetition> {
     block.items().iter().find_map(|item| {
         [Repetition::Count, Repetition::ForEach]
@@ -280,6 +307,7 @@ fn variable(block: Node<'_>) -> Variable {
     for item in block.items().iter() {
         match &*item.name() {
             "type" if item.value().is_some() => {
+                // The first word, such as `list` in `list(string)` or in the JSON string `"${list(string)}"`.
                 let written = item.word().trim_start_matches(['$', '{', ' ']);
                 let word = written.split(|c: char| !c.is_ascii_alphanumeric()).next();
                 variable.has_type = true;
@@ -306,6 +334,7 @@ fn local(item: Node<'_>) -> Definition {
     }
 }
 
+/// Reads a `module` block.
 fn call(block: Node<'_>) -> Call {
     let mut call = Call::default();
     for item in block.items().iter() {
@@ -315,7 +344,7 @@ fn call(block: Node<'_>) -> Call {
             }
             "version" => call.version = Some(version_text(item)),
             "providers" => call.providers = Some(passed_providers(item)),
-            // This block has the arguments that are named like those above.
+            // The escaping block `_` sets variables that have the name of a meta-argument.
             "_" if item.is_block() => call.arguments.extend(item.items().iter().map(argument)),
             name if META_ARGUMENTS.contains(&name) || item.value().is_none() => {}
             _ => call.arguments.push(argument(item)),
@@ -324,10 +353,12 @@ fn call(block: Node<'_>) -> Call {
     call
 }
 
+/// Reads the `providers` of a `module` block.
 fn passed_providers(attribute: Node<'_>) -> PassedProviders {
     let Some(entries) = attribute.entries().filter(|entries| !entries.is_empty()) else {
         return PassedProviders::Unknown;
     };
+
     let passed = entries.into_iter().map(|(key, value)| PassedProvider {
         in_module: key.text.replace(' ', ""),
         in_caller: attribute.text(value.span()).replace([' ', '"'], ""),
@@ -335,10 +366,12 @@ fn passed_providers(attribute: Node<'_>) -> PassedProviders {
     PassedProviders::Listed(passed.collect())
 }
 
+/// Reads a `provider` block. Its name is `aws`, or `aws.west` if it has an alias.
 fn provider(block: Node<'_>) -> Option<Definition> {
     let label = block.label()?;
     let alias = block.attribute("alias").and_then(Node::literal);
     let names: Vec<&str> = [&label].into_iter().chain(&alias).map(|name| &*name.text).collect();
+
     Some(Definition {
         symbol: Symbol::new(SymbolKind::Provider, &names),
         name: block.document().without_quotes(alias.as_ref().unwrap_or(&label).span),
@@ -359,6 +392,7 @@ fn passed_provider(document: Document<'_>, entry: ValueRef<'_>) -> Option<Defini
     let span = document.without_quotes(entry.span());
     let (provider, alias) = document.text()[span.range()].split_once('.')?;
     let alias = alias.trim_start();
+
     Some(Definition {
         symbol: Symbol::new(SymbolKind::Provider, &[provider.trim_end(), alias]),
         name: Span { start: span.end - alias.len() as u32, end: span.end },

@@ -1,4 +1,4 @@
-//! The files of a module.
+//! The files of a module: those in its directory, and those that Terragrunt copies or generates.
 
 use super::{FileDefinitions, FileReferences, Gap, Role};
 use crate::db::{Derived, Entry, EntryKind, Files, Listing, ParsedFile, parent};
@@ -23,7 +23,7 @@ pub(crate) struct ModuleFile {
     contents: Arc<FileDefinitions>,
 }
 
-/// Where a file of a module comes from. Something is only reported in the module's own files.
+/// The origin of a file of a module. Diagnostics are only reported in the module's own files.
 #[derive(Clone)]
 pub(crate) enum FileOrigin {
     Own,
@@ -37,6 +37,7 @@ pub(crate) enum FileOrigin {
 pub(crate) enum Audience {
     /// It depends on a Terragrunt unit, or OpenTofu reads another file in its place.
     Some,
+    /// All runs with OpenTofu.
     OpenTofu,
     All,
 }
@@ -60,6 +61,7 @@ impl Derived for RecentlyGenerated {
 }
 
 impl RecentlyGenerated {
+    /// Returns the parsed form of a generated file, from the cache if possible.
     fn get(&self, Generated { name, text, .. }: &Generated) -> Arc<GeneratedFile> {
         let mut recent = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(file) =
@@ -67,6 +69,7 @@ impl RecentlyGenerated {
         {
             return Arc::clone(file);
         }
+
         let parsed = Arc::new(ParsedFile::new(Arc::clone(text), FileType::of(name)));
         let file = Arc::new(GeneratedFile {
             name: name.clone(),
@@ -74,6 +77,7 @@ impl RecentlyGenerated {
             references: Arc::new(FileReferences::new(parsed.document(), name)),
             parsed,
         });
+
         recent.push_front(Arc::clone(&file));
         recent.truncate(MAX_GENERATED);
         file
@@ -155,7 +159,11 @@ impl ModuleFile {
 
     /// Returns the gap that the file leaves in its module, if it is broken.
     pub(super) fn gap(&self) -> Option<Gap> {
-        let text = self.broken_text.as_ref().filter(|_| self.role.is_configuration())?;
+        let text = self.broken_text.as_ref()?;
+        if !self.role.is_configuration() {
+            return None;
+        }
+
         let reason = if self.is_own() {
             format!("`{}` cannot be read as HCL", self.name())
         } else {
@@ -165,15 +173,18 @@ impl ModuleFile {
     }
 }
 
+/// Returns the paths of the configuration, test and `*.tfvars` files in a directory.
 pub(super) fn terraform_files(listing: &Listing) -> impl Iterator<Item = &Path> {
     let is_terraform =
         |entry: &&Entry| entry.file_type.map(FileType::semantics) == Some(Semantics::Terraform);
     listing.entries.iter().filter(is_terraform).map(|entry| &*entry.path)
 }
 
-/// Returns the directory of the module that the file at `path` belongs to.
+/// Returns the directory of the module that the file at `path` belongs to. For a test in `tests`, that
+/// is the directory above.
 pub(crate) fn module_directory(path: &Path) -> &Path {
     let directory = parent(path);
+    // Comparing bytes rules out most directories without splitting the path into components.
     let is_in_tests = directory.as_os_str().as_encoded_bytes().ends_with(b"tests")
         && directory.ends_with("tests");
     if is_in_tests && Role::of_file(path) == Role::Test { parent(directory) } else { directory }
@@ -182,9 +193,14 @@ pub(crate) fn module_directory(path: &Path) -> &Path {
 /// Returns the paths of the files of the module in `directory`, without reading them.
 pub(crate) fn module_paths(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
     let own = files.get::<Listing>(directory);
-    let tests =
-        own.entry(&directory.join("tests")).filter(|tests| tests.kind == EntryKind::Directory);
-    let tests = tests.map(|tests| files.get::<Listing>(&tests.path));
+    let tests = match own.entry(&directory.join("tests")) {
+        Some(entry) if entry.kind == EntryKind::Directory => {
+            Some(files.get::<Listing>(&entry.path))
+        }
+        _ => None,
+    };
+
+    // `tests` can be a module too: only its tests belong to the module above it.
     let paths = [&own].into_iter().chain(&tests).flat_map(|listing| terraform_files(listing));
     paths
         .filter(|path| module_directory(path).as_os_str() == directory.as_os_str())

@@ -1,4 +1,6 @@
-//! Parts of a module that cannot be read, and that may define the names which it lacks.
+//! Gaps: parts of a module that cannot be read, such as templates, encrypted files and generated files.
+//!
+//! A name that seems to be undefined may be defined in one of them.
 
 use super::Role;
 use crate::db::{Derived, Files, Listing, SMALL_FILE};
@@ -21,14 +23,14 @@ const ENCRYPTED_EXTENSIONS: [&str; 8] =
 /// A part of a module whose definitions are not known.
 #[derive(Clone, Debug)]
 pub(crate) struct Gap {
-    /// What it is, such as "`main.tf.j2` is a template".
+    /// The explanation for messages, such as "`main.tf.j2` is a template".
     pub(crate) reason: String,
     /// The text that it is made from.
     pub(super) text: Option<Arc<str>>,
     pub(super) extent: Extent,
 }
 
-/// What a gap can define besides the names in its text.
+/// The names that a gap can define besides those in its text.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Extent {
     Nothing,
@@ -43,14 +45,16 @@ impl Gap {
         Self { reason: reason.into(), text: None, extent: Extent::Anything }
     }
 
+    /// Returns the gap for a template. It only defines the names in its text, unless tags compute others.
     fn template(name: &str, text: Option<Arc<str>>) -> Self {
         // A tag in a value cannot add a definition.
         let computes_items = |line: &str| {
             let before_value = line.split('=').next().unwrap_or(line);
             tags::has_opening(before_value) || before_value.contains(['$', '@', '%'])
         };
-        let is_open = text.as_ref().is_none_or(|text| text.lines().any(computes_items));
-        let extent = if is_open { Extent::Anything } else { Extent::Nothing };
+
+        let may_define_anything = text.as_ref().is_none_or(|text| text.lines().any(computes_items));
+        let extent = if may_define_anything { Extent::Anything } else { Extent::Nothing };
         Self { reason: format!("`{name}` is a template"), text, extent }
     }
 
@@ -68,6 +72,21 @@ impl Gap {
 /// Returns the files that a build adds to the module in `directory`, and that are not there yet.
 pub(super) fn missing_files(directory: &Path, files: Files<'_>) -> Vec<Gap> {
     let listing = files.get::<Listing>(directory);
+
+    let mut gaps = templates_and_encrypted_files(directory, &listing, files);
+    for ignored in &files.get::<IgnoredFiles>(directory).0 {
+        gaps.extend(ignored.gap(directory, &listing));
+    }
+    gaps.extend(added_by_terraspace(directory, files).into_iter().flatten());
+    gaps
+}
+
+/// Returns a gap for each file such as `main.tf.j2` or `main.tf.enc` that has no `main.tf` next to it.
+fn templates_and_encrypted_files(
+    directory: &Path,
+    listing: &Listing,
+    files: Files<'_>,
+) -> Vec<Gap> {
     let mut gaps = Vec::new();
     for entry in listing.entries.iter().filter(|entry| entry.is_derived_name()) {
         let name = entry.path.file_name().unwrap_or_default().to_string_lossy();
@@ -75,39 +94,30 @@ pub(super) fn missing_files(directory: &Path, files: Files<'_>) -> Vec<Gap> {
         if !can_define_names(result) || listing.entry(&directory.join(result)).is_some() {
             continue;
         }
+
         if TEMPLATE_EXTENSIONS.contains(&extension) {
             gaps.push(Gap::template(&name, files.text_up_to(&entry.path, SMALL_FILE)));
         } else if ENCRYPTED_EXTENSIONS.contains(&extension) {
             gaps.push(Gap::unknown(format!("`{name}` is encrypted")));
         }
     }
-    for IgnoredFile { name, rule, is_for_all_directories } in
-        &files.get::<IgnoredFiles>(directory).0
-    {
-        let is_ignored = |path: &Path| rule.matched(path, false).is_ignore();
-        let is_missing = || !listing.entries.iter().any(|entry| is_ignored(&entry.path));
-        if is_ignored(&directory.join(name.replace('*', "x"))) && is_missing() {
-            let is_doubtful = *is_for_all_directories && rule.path() != directory;
-            let extent = if is_doubtful { Extent::Doubtful } else { Extent::Anything };
-            let reason = format!("`{name}` is in `.gitignore`, so it may be generated");
-            gaps.push(Gap { reason, text: None, extent });
-        }
-    }
-    gaps.extend(added_by_terraspace(directory, files).into_iter().flatten());
     gaps
 }
 
 /// Returns the files that Terraspace renders into the directory, if it is one of its stacks.
 fn added_by_terraspace(directory: &Path, files: Files<'_>) -> Option<Vec<Gap>> {
-    directory.parent().filter(|stacks| stacks.ends_with("app/stacks"))?;
-    files.file(directory, "../../../config/app.rb")?;
+    // A stack is `app/stacks/NAME` in a project that has `config/app.rb`.
+    let is_stack = directory.parent()?.ends_with("app/stacks")
+        && files.file(directory, "../../../config/app.rb").is_some();
+    if !is_stack {
+        return None;
+    }
+
     let shared = files.get::<Listing>(&files.directory(directory, "../../../config/terraform")?);
     let gaps = shared.entries.iter().filter_map(|entry| {
         let name = entry.path.file_name()?.to_str().filter(|name| can_define_names(name))?;
-        Some(Gap::template(
-            &format!("config/terraform/{name}"),
-            files.text_up_to(&entry.path, SMALL_FILE),
-        ))
+        let text = files.text_up_to(&entry.path, SMALL_FILE);
+        Some(Gap::template(&format!("config/terraform/{name}"), text))
     });
     Some(gaps.collect())
 }
@@ -136,32 +146,62 @@ struct IgnoredFile {
     is_for_all_directories: bool,
 }
 
+impl IgnoredFile {
+    /// Reads a line of the `.gitignore` in `directory`. Returns `None` unless it can be meant for a
+    /// generated file with definitions.
+    fn parse(line: &str, directory: &Path) -> Option<Self> {
+        let name = line.rsplit('/').next().unwrap_or(line);
+        if !can_define_names(name)
+            || !may_be_generated(name)
+            || name.starts_with("backend.")
+            || line.starts_with(['#', '!'])
+        {
+            return None;
+        }
+
+        let rule = GitignoreBuilder::new(directory).add_line(None, line).ok()?.build().ok()?;
+        Some(Self {
+            name: name.into(),
+            rule: Arc::new(rule),
+            is_for_all_directories: line.trim_start_matches("**/") == name,
+        })
+    }
+
+    /// Returns a gap if the line applies to `directory`, and no file there matches it yet.
+    fn gap(&self, directory: &Path, listing: &Listing) -> Option<Gap> {
+        let is_ignored = |path: &Path| self.rule.matched(path, false).is_ignore();
+        let example = directory.join(self.name.replace('*', "x"));
+        if !is_ignored(&example) || listing.entries.iter().any(|entry| is_ignored(&entry.path)) {
+            return None;
+        }
+
+        // A line for all directories in a `.gitignore` further up is probably meant for another module.
+        let is_doubtful = self.is_for_all_directories && self.rule.path() != directory;
+        Some(Gap {
+            reason: format!("`{}` is in `.gitignore`, so it may be generated", self.name),
+            text: None,
+            extent: if is_doubtful { Extent::Doubtful } else { Extent::Anything },
+        })
+    }
+}
+
 /// The lines for generated files in the `.gitignore` of a directory and in those above it.
 struct IgnoredFiles(Vec<IgnoredFile>);
 
 impl Derived for IgnoredFiles {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let above = directory.parent().filter(|_| files.repository(directory) != directory);
-        let mut ignored = above.map(|above| files.get::<Self>(above).0.clone()).unwrap_or_default();
-        let text = files
-            .file(directory, ".gitignore")
-            .and_then(|path| files.text_up_to(&path, SMALL_FILE));
-        for line in text.iter().flat_map(|text| text.lines()).map(str::trim_end) {
-            let name = line.rsplit('/').next().unwrap_or(line);
-            if can_define_names(name)
-                && may_be_generated(name)
-                && !name.starts_with("backend.")
-                && !line.starts_with(['#', '!'])
-                && let Ok(builder) = GitignoreBuilder::new(directory).add_line(None, line)
-                && let Ok(rule) = builder.build()
-            {
-                let is_for_all_directories = line.trim_start_matches("**/") == name;
-                ignored.push(IgnoredFile {
-                    name: name.into(),
-                    rule: Arc::new(rule),
-                    is_for_all_directories,
-                });
+        let mut ignored = match directory.parent() {
+            Some(parent) if files.repository(directory) != directory => {
+                files.get::<Self>(parent).0.clone()
             }
+            _ => Vec::new(),
+        };
+
+        if let Some(path) = files.file(directory, ".gitignore")
+            && let Some(text) = files.text_up_to(&path, SMALL_FILE)
+        {
+            let lines = text.lines().map(str::trim_end);
+            ignored.extend(lines.filter_map(|line| IgnoredFile::parse(line, directory)));
         }
         Self(ignored)
     }

@@ -14,6 +14,9 @@ use std::path::{Path, PathBuf};
 
 const DEFAULT_DATA_DIRECTORY: &str = ".terraform";
 
+/// Maximum size of `modules.json` in bytes.
+const MAX_MANIFEST_SIZE: usize = 16 * SMALL_FILE;
+
 /// The value of `TF_DATA_DIR`, as an option of a workspace. It can be relative to each root module.
 pub(crate) struct DataDirectory(pub(crate) PathBuf);
 
@@ -30,6 +33,7 @@ struct ManifestFile {
     modules: Vec<Record>,
 }
 
+/// An entry of `modules.json`: one call, and the directory of its module.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct Record {
@@ -60,11 +64,14 @@ impl Derived for Manifest {
 
 impl Manifest {
     fn read(root: &Path, data_directory: PathBuf, files: Files<'_>) -> Option<Self> {
-        let manifest = files.file(&data_directory, "modules/modules.json")?;
-        let text = files.text_up_to(&manifest, 16 * SMALL_FILE)?;
+        let path = files.file(&data_directory, "modules/modules.json")?;
+        let text = files.text_up_to(&path, MAX_MANIFEST_SIZE)?;
         let file: ManifestFile = serde_json::from_str(&text).ok()?;
+
+        // The root module has the empty key.
         let mut manifest = Self { data_directory, ..Self::default() };
         manifest.keys.insert(root.to_owned(), vec![String::new()]);
+
         for mut record in file.modules.into_iter().filter(|record| !record.key.is_empty()) {
             record.dir = absolute(root, &record.dir);
             manifest.keys.entry(record.dir.clone()).or_default().push(record.key.clone());
@@ -82,7 +89,7 @@ impl Manifest {
     }
 }
 
-/// The other root modules whose manifests may have the calls of a module. Searches the repository.
+/// The other root modules whose manifests may list the calls in a module. Searches the repository.
 #[derive(PartialEq, Eq)]
 struct InstallingRoots(Directories);
 
@@ -90,50 +97,56 @@ impl Derived for InstallingRoots {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let installed_for = data_directories(files).find_map(|data| {
-            let data: PathBuf =
-                data.components().skip_while(|part| part.as_os_str() == ".").collect();
-            let found = directory.ancestors().find(|above| above.ends_with(&data))?;
-            Some(found.ancestors().nth(data.components().count())?.to_owned())
-        });
-        let roots = match installed_for {
+        let roots = match root_of_installed(directory, files) {
             Some(root) => vec![root],
+            // The first one is the module itself.
             None => reachable(directory, |module| callers(module, files)).split_off(1),
         };
-        Self(
-            roots
-                .into_iter()
-                .filter(|root| !files.get::<Manifest>(root).records.is_empty())
-                .collect(),
-        )
+
+        let has_manifest = |root: &PathBuf| !files.get::<Manifest>(root).records.is_empty();
+        Self(roots.into_iter().filter(has_manifest).collect())
     }
 }
 
+/// Returns the root module whose data directory contains `directory`, such as `app` for
+/// `app/.terraform/modules/network`.
+fn root_of_installed(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
+    data_directories(files).find_map(|data| {
+        let data: PathBuf = data.components().skip_while(|part| part.as_os_str() == ".").collect();
+        let data_directory = directory.ancestors().find(|above| above.ends_with(&data))?;
+        let root = data_directory.ancestors().nth(data.components().count())?;
+        Some(root.to_owned())
+    })
+}
+
 /// A call of a module that is not local.
-pub(super) struct Wanted<'a> {
+pub(super) struct RemoteCall<'a> {
     pub(super) name: &'a str,
     pub(super) source: &'a ModuleSource,
     pub(super) version: Option<Constraint>,
 }
 
-impl Wanted<'_> {
-    /// Checks whether what was installed still has the source and a version that the call asks for.
+impl RemoteCall<'_> {
+    /// Checks whether an installed module still has the source and a version that the call asks for.
     fn accepts(&self, record: &Record) -> bool {
-        let allows = |constraint: &Constraint| {
-            Version::parse(&record.version).is_some_and(|installed| constraint.allows(&installed))
-        };
-        self.source.is_recorded_as(&record.source) && self.version.as_ref().is_none_or(allows)
+        if !self.source.is_recorded_as(&record.source) {
+            return false;
+        }
+
+        let Some(constraint) = &self.version else { return true };
+        Version::parse(&record.version).is_some_and(|installed| constraint.allows(&installed))
     }
 }
 
 /// Returns the directory that was installed for a call in the module in `directory`.
-pub(super) fn find(directory: &Path, wanted: &Wanted<'_>, files: Files<'_>) -> Option<PathBuf> {
+pub(super) fn find(directory: &Path, call: &RemoteCall<'_>, files: Files<'_>) -> Option<PathBuf> {
     let in_manifest_of = |root: &Path| {
         let manifest = files.get::<Manifest>(root);
         let mut current =
-            manifest.calls(directory, wanted.name).filter(|record| wanted.accepts(record));
+            manifest.calls(directory, call.name).filter(|record| call.accepts(record));
         current.find_map(|record| files.directory(&manifest.data_directory, &record.dir))
     };
+
     in_manifest_of(directory).or_else(|| {
         files.get::<InstallingRoots>(directory).0.iter().find_map(|root| in_manifest_of(root))
     })

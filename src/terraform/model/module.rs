@@ -15,6 +15,7 @@ use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+/// The declarations of all files in a directory, with override files applied.
 #[derive(Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(crate) struct Module {
@@ -26,12 +27,13 @@ pub(crate) struct Module {
     pub(crate) requirements: Arc<Requirements>,
     /// The parts that cannot be read.
     pub(crate) gaps: Vec<Gap>,
-    /// Whether all definitions are known, so that others are missing.
+    /// Whether all definitions are known, so that any other name is undefined.
     pub(crate) is_complete: bool,
-    /// Whether it is one text without a path, so that most names are defined elsewhere.
+    /// Whether it is standard input without a path, so that most names are defined elsewhere.
     pub(crate) is_excerpt: bool,
     /// Whether Terragrunt is known to run it.
     pub(crate) is_deployed: bool,
+    /// Whether an override file is broken, so that it may change any declaration.
     has_broken_override: bool,
     /// The id of the first declaration of each address.
     ids: HashMap<ByAddress, usize>,
@@ -127,19 +129,21 @@ impl Derived for Module {
         } else {
             gaps::missing_files(directory, files)
         };
+
         let read = |path: PathBuf| {
             let contents = files.get(&path);
             ModuleFile::own(path, contents)
         };
-        let own = module_paths(directory, files).into_iter().map(read).collect();
-        Self { is_excerpt, ..Self::new(directory.to_owned(), own, gaps) }
+        let own_files = module_paths(directory, files).into_iter().map(read).collect();
+        Self { is_excerpt, ..Self::new(directory.to_owned(), own_files, gaps) }
     }
 }
 
 impl Module {
-    /// Combines files. `gaps` are the parts besides them that cannot be read.
+    /// Combines `files` into a module. `gaps` are its missing files; those for broken files are added.
     pub(crate) fn new(directory: PathBuf, mut files: Vec<ModuleFile>, gaps: Vec<Gap>) -> Self {
         mark_replaced(&mut files);
+
         let count = files.iter().map(|file| file.definitions.len()).sum();
         let mut module = Self {
             directory,
@@ -155,19 +159,29 @@ impl Module {
             ids: HashMap::with_capacity(count),
             files: Vec::new(),
         };
+
+        // `missing_files` relies on the gaps of broken files being last.
         for gap in gaps.into_iter().chain(files.iter().filter_map(ModuleFile::gap)) {
             module.add_gap(gap);
         }
+
         for (index, file) in files.iter().enumerate() {
             if matches!(file.role, Role::Terraform | Role::OpenTofu) {
-                file.definitions.iter().for_each(|definition| module.declare(index, definition));
+                for definition in &file.definitions {
+                    module.declare(index, definition);
+                }
             }
         }
-        for (index, file) in
-            files.iter().enumerate().filter(|(_, file)| file.role == Role::Override)
-        {
-            file.definitions.iter().for_each(|definition| module.apply_override(index, definition));
+
+        // An override can change a declaration in any other file, so all of those come first.
+        for (index, file) in files.iter().enumerate() {
+            if file.role == Role::Override {
+                for definition in &file.definitions {
+                    module.apply_override(index, definition);
+                }
+            }
         }
+
         module.files = files;
         module
     }
@@ -178,7 +192,7 @@ impl Module {
         &self.gaps[..self.gaps.len() - broken]
     }
 
-    /// Returns the module in a directory with other files.
+    /// Returns a module with the same directory and missing files that consists of `files`.
     pub(crate) fn with_files(&self, files: Vec<ModuleFile>) -> Self {
         Self {
             is_excerpt: self.is_excerpt,
@@ -186,6 +200,7 @@ impl Module {
         }
     }
 
+    /// Adds a gap, which makes the module incomplete unless it is doubtful.
     pub(crate) fn add_gap(&mut self, gap: Gap) {
         self.is_complete &= gap.is_doubtful();
         self.gaps.push(gap);
@@ -205,12 +220,14 @@ impl Module {
         if first == id {
             return;
         }
+
         // The first declaration stands for all, so it only demands what all of them demand.
         let first = &mut self.declarations[first];
         first.alternatives.push(id);
         match (&mut Arc::make_mut(&mut first.definition).details, &definition.details) {
             (Details::Variable(variable), Details::Variable(other)) => variable.combine(*other),
             (Details::Call(call), Details::Call(other)) => {
+                // The source is only known if the calls agree on it.
                 call.source.take_if(|source| {
                     other.source.as_ref().is_none_or(|other| other.text != source.text)
                 });
@@ -219,11 +236,13 @@ impl Module {
         }
     }
 
+    /// Merges a definition from an override file into its declaration, or declares it if there is none.
     fn apply_override(&mut self, file: usize, definition: &Arc<Definition>) {
         let Some(first) = self.symbol(&definition.symbol.address) else {
             return self.declare(file, definition);
         };
-        // Each program reads at most one of them without an error.
+
+        // Without an error, Terraform and OpenTofu each read at most one declaration of an address.
         let ids = [Some(first.id), first.alternatives.first().copied()];
         for id in ids.into_iter().flatten() {
             let declaration = &mut self.declarations[id];
@@ -249,8 +268,10 @@ impl Module {
             address.push(b'.');
         }
         address.pop();
-        Some(&self.declarations[*self.ids.get(&address[..])?])
-            .filter(|found| found.symbol.kind == kind)
+
+        // Resources have no prefix, so `var.a` is also the address of a resource of the type `var`.
+        let found = &self.declarations[*self.ids.get(&address[..])?];
+        (found.symbol.kind == kind).then_some(found)
     }
 
     /// Returns the first declaration of each symbol of a kind.
@@ -260,7 +281,8 @@ impl Module {
             .filter(move |found| found.symbol.kind == kind && found.first == found.id)
     }
 
-    /// Returns the only declaration that a program reads of those for which `first` stands.
+    /// Returns the declaration that `flavor` reads among `first` and its alternatives, or `None` if it
+    /// reads none or several.
     pub(crate) fn resolve<'a>(
         &'a self,
         first: &'a Declaration,
@@ -269,10 +291,15 @@ impl Module {
         if first.alternatives.is_empty() {
             return Some(first);
         }
-        let all =
-            [&first.id].into_iter().chain(&first.alternatives).map(|id| &self.declarations[*id]);
-        let mut read = all.filter(|declaration| flavor.reads(&self.files[declaration.file]));
-        read.next().filter(|_| read.next().is_none())
+
+        let ids = [&first.id].into_iter().chain(&first.alternatives);
+        let mut read = ids
+            .map(|id| &self.declarations[*id])
+            .filter(|declaration| flavor.reads(&self.files[declaration.file]));
+        match (read.next(), read.next()) {
+            (Some(only), None) => Some(only),
+            _ => None,
+        }
     }
 
     /// Checks whether a declaration is in an override file, and so has nothing to override.
@@ -292,7 +319,7 @@ impl Module {
         self.files.iter().enumerate().filter(|(_, file)| file.role.is_configuration())
     }
 
-    /// Returns the definitions in all files as they are written, each after the index of its file.
+    /// Returns the definitions in all files as they are written, each with the index of its file.
     pub(crate) fn definitions(&self) -> impl Iterator<Item = (usize, &Definition)> {
         let files = self.files.iter().enumerate();
         files.flat_map(|(index, file)| {
@@ -311,18 +338,28 @@ impl Module {
 
     /// Returns the declarations that conflict with the first one of their address.
     pub(crate) fn duplicates(&self) -> impl Iterator<Item = &Declaration> {
-        self.declarations.iter().filter(|again| {
-            let first = &self.declarations[again.first];
-            let can_conflict = |declaration: &Declaration| {
-                let file = &self.files[declaration.file];
-                file.is_own()
-                    && !file.is_replaced
-                    && declaration.provider().is_none_or(|provider| !provider.is_passed)
-            };
-            // If the first file is a template, it may only have the definition under a condition.
-            let is_certain = || first.file == again.file || !self.files[first.file].is_broken();
-            again.id != first.id && can_conflict(first) && can_conflict(again) && is_certain()
-        })
+        self.declarations.iter().filter(|declaration| self.is_duplicate(declaration))
+    }
+
+    fn is_duplicate(&self, declaration: &Declaration) -> bool {
+        let first = &self.declarations[declaration.first];
+        if declaration.id == first.id
+            || !self.can_conflict(first)
+            || !self.can_conflict(declaration)
+        {
+            return false;
+        }
+
+        // If the first file is a template, it may only have the definition under a condition.
+        first.file == declaration.file || !self.files[first.file].is_broken()
+    }
+
+    /// Checks whether a second declaration of the same address would be an error.
+    fn can_conflict(&self, declaration: &Declaration) -> bool {
+        let file = &self.files[declaration.file];
+        file.is_own()
+            && !file.is_replaced
+            && declaration.provider().is_none_or(|provider| !provider.is_passed)
     }
 
     /// Returns what one of its `*.tfvars` files is for.
@@ -371,22 +408,30 @@ impl<'a> CallBlock<'a> {
     /// Returns its source, unless an override file replaces that.
     pub(crate) fn source(&self) -> Option<&'a ModuleSource> {
         let source = self.call.source.as_ref()?;
-        let is_last =
-            |merged: &ModuleSource| merged.span == source.span && merged.text == source.text;
-        (self.merged.overrides.is_empty() || self.merged.source().is_none_or(is_last))
-            .then_some(source)
+        if !self.merged.overrides.is_empty()
+            && let Some(merged) = self.merged.source()
+            && (merged.span != source.span || merged.text != source.text)
+        {
+            return None;
+        }
+        Some(source)
     }
 
     /// Returns its version, unless an override file replaces that.
     pub(crate) fn version(&self) -> Option<&'a VersionText> {
         let version = self.call.version.as_ref()?;
-        let merged = self.merged.call()?.version.as_ref();
-        let is_last =
-            |merged: &VersionText| merged.span == version.span && merged.text == version.text;
-        (self.merged.overrides.is_empty() || merged.is_none_or(is_last)).then_some(version)
+        let merged_call = self.merged.call()?;
+        if !self.merged.overrides.is_empty()
+            && let Some(merged) = &merged_call.version
+            && (merged.span != version.span || merged.text != version.text)
+        {
+            return None;
+        }
+        Some(version)
     }
 }
 
+/// Marks each `*.tf` file that OpenTofu skips because there is a `*.tofu` file with the same stem.
 fn mark_replaced(files: &mut [ModuleFile]) {
     let tofu_files = files.iter().filter(|file| file.role == Role::OpenTofu);
     let stems: HashSet<Box<str>> = tofu_files.map(|file| file.stem.clone()).collect();

@@ -1,15 +1,15 @@
-//! The `source` of a module call.
+//! The `source` of a module call: its kind, its parts, and whether two spellings mean the same module.
 
 use super::Place;
 use crate::span::Span;
 use std::borrow::Cow;
 
-/// The starts of the sources that are Git or Mercurial repositories.
-const REPOSITORIES: [&str; 6] =
+/// The prefixes of the sources that are Git or Mercurial repositories.
+const REPOSITORY_PREFIXES: [&str; 6] =
     ["git::", "git://", "hg::", "git@", "github.com/", "bitbucket.org/"];
 
-/// What Terraform adds in front of the short forms of sources.
-const IMPLIED_STARTS: [&str; 5] =
+/// The prefixes that Terraform adds to the short forms of sources.
+const IMPLIED_PREFIXES: [&str; 5] =
     ["registry.terraform.io/", "registry.opentofu.org/", "git::", "https://", "ssh://"];
 
 #[derive(Clone, Debug)]
@@ -38,7 +38,7 @@ impl SourceKind {
             |starts: &[&str]| starts.iter().any(|start| source.starts_with(start));
         if starts_with_any(&["./", "../", ".\\", "..\\"]) {
             Self::Local
-        } else if starts_with_any(&REPOSITORIES) {
+        } else if starts_with_any(&REPOSITORY_PREFIXES) {
             Self::Repository
         } else if is_in_registry(source) {
             Self::Registry
@@ -48,10 +48,12 @@ impl SourceKind {
     }
 }
 
+/// Checks whether a source has the form of [`SourceKind::Registry`].
 fn is_in_registry(source: &str) -> bool {
     let is_word = |word: &&str| {
         !word.is_empty() && word.chars().all(|c| c.is_alphanumeric() || "-_".contains(c))
     };
+
     let address = source.split_once("//").map_or(source, |(address, _)| address);
     match &address.split('/').collect::<Vec<_>>()[..] {
         names @ [_, _, _] => names.iter().all(is_word),
@@ -83,7 +85,12 @@ impl ModuleSource {
 
     /// Returns the directory in a remote package, which follows `//`.
     pub(crate) fn subdirectory(&self) -> Option<&str> {
-        let location = self.text.split('?').next().filter(|_| self.kind != SourceKind::Local)?;
+        if self.kind == SourceKind::Local {
+            return None;
+        }
+
+        // The `//` of a scheme such as `https://` does not start a directory.
+        let location = self.text.split('?').next()?;
         let address = location.split_once("://").map_or(location, |(_, address)| address);
         Some(address.split_once("//")?.1)
     }
@@ -109,7 +116,7 @@ impl ModuleSource {
     }
 }
 
-/// What all spellings of a remote source have in common.
+/// A remote source in a form that is the same for all of its spellings.
 #[derive(PartialEq, Eq)]
 struct NormalForm {
     /// The host, the repository and the directory in it.
@@ -119,17 +126,22 @@ struct NormalForm {
 }
 
 impl NormalForm {
-    fn of(source: &str) -> Self {
-        let source = IMPLIED_STARTS
-            .iter()
-            .fold(source, |rest, start| rest.strip_prefix(start).unwrap_or(rest));
+    fn of(mut source: &str) -> Self {
+        for prefix in IMPLIED_PREFIXES {
+            source = source.strip_prefix(prefix).unwrap_or(source);
+        }
         let (location, query) = source.split_once('?').unwrap_or((source, ""));
-        let segments = location.split(['/', ':']).filter(|segment| !matches!(*segment, "" | "."));
-        let segments =
-            segments.map(|segment| segment.trim_end_matches(".git").to_owned()).collect();
+
+        let segments = location
+            .split(['/', ':'])
+            .filter(|segment| !matches!(*segment, "" | "."))
+            .map(|segment| segment.trim_end_matches(".git").to_owned())
+            .collect();
+
         let decoded = query.replace("%2F", "/").replace("%2B", "+").replace("%40", "@");
         let mut parameters: Vec<_> = decoded.split('&').map(str::to_owned).collect();
         parameters.sort();
+
         Self { segments, parameters }
     }
 }

@@ -6,20 +6,19 @@ use std::path::Path;
 
 /// Returns the version in the nearest `.terraform-version` at or above `directory`.
 pub(crate) fn pinned_version(directory: &Path, files: Files<'_>) -> Option<Version> {
-    files.get::<Pinned>(directory).0.clone()
+    files.get::<PinnedVersion>(directory).0.clone()
 }
 
-struct Pinned(Option<Version>);
+struct PinnedVersion(Option<Version>);
 
-impl Derived for Pinned {
+impl Derived for PinnedVersion {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self(match files.file(directory, ".terraform-version") {
-            Some(path) => {
-                files.text_up_to(&path, SMALL_FILE).and_then(|text| Version::parse(text.trim()))
-            }
-            None => {
-                files.ancestors(directory).nth(1).and_then(|above| pinned_version(above, files))
-            }
-        })
+        if let Some(path) = files.file(directory, ".terraform-version") {
+            let text = files.text_up_to(&path, SMALL_FILE);
+            return Self(text.and_then(|text| Version::parse(text.trim())));
+        }
+
+        let parent = files.ancestors(directory).nth(1);
+        Self(parent.and_then(|parent| pinned_version(parent, files)))
     }
 }

@@ -1,7 +1,7 @@
-//! What a module demands of the versions of Terraform and of providers.
+//! The version constraints of a module, for Terraform and for its providers.
 
 use super::file_definitions::ProviderSource;
-use super::{Audience, Module, ModuleFile, Role, VersionText};
+use super::{Audience, Definition, Module, ModuleFile, Role, VersionText};
 use crate::db::{Derived, Files};
 use crate::providers::{CORE, address};
 use crate::span::Span;
@@ -9,6 +9,7 @@ use crate::version::{Constraint, Operator, Version};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+/// The providers and versions that a module requires, with override files applied.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(crate) struct Requirements {
     /// The addresses of the required providers by their local names. An unknown address is empty.
@@ -38,14 +39,66 @@ impl Derived for Requirements {
 }
 
 /// A constraint whose provider is only known by its local name.
-struct Written<'a> {
+struct LocalConstraint<'a> {
     name: &'a str,
     version: &'a VersionText,
     file: &'a ModuleFile,
 }
 
+/// The constraints in the files that were read so far. An override file replaces earlier ones.
+#[derive(Default)]
+struct LocalConstraints<'a> {
+    /// Those in `required_providers`, by local name.
+    required_providers: BTreeMap<&'a str, LocalConstraint<'a>>,
+    required_versions: Vec<LocalConstraint<'a>>,
+    /// Those in `provider` blocks, each with the address of its block.
+    provider_blocks: Vec<(&'a str, LocalConstraint<'a>)>,
+}
+
+impl<'a> LocalConstraints<'a> {
+    fn add_file(&mut self, file: &'a ModuleFile) {
+        for provider in &file.required_providers {
+            let name = &*provider.name.name;
+            if let Some(version) = &provider.version {
+                self.required_providers.insert(name, LocalConstraint { name, version, file });
+            } else {
+                self.required_providers.remove(name);
+            }
+        }
+
+        if file.role == Role::Override && !file.required_versions.is_empty() {
+            self.required_versions.clear();
+        }
+        for version in &file.required_versions {
+            self.required_versions.push(LocalConstraint { name: "terraform", version, file });
+        }
+
+        for definition in &file.definitions {
+            self.add_provider_block(definition, file);
+        }
+    }
+
+    /// Adds the `version` of a definition, if it is a `provider` block that has one.
+    fn add_provider_block(&mut self, definition: &'a Definition, file: &'a ModuleFile) {
+        let Some(provider) = definition.provider() else { return };
+        let Some(version) = &provider.version else { return };
+        let Some(name) = definition.provider_name() else { return };
+
+        let block = &*definition.symbol.address;
+        if file.role == Role::Override {
+            self.provider_blocks.retain(|(earlier, _)| *earlier != block);
+        }
+        self.provider_blocks.push((block, LocalConstraint { name, version, file }));
+    }
+
+    fn iter(&self) -> impl Iterator<Item = &LocalConstraint<'a>> {
+        let in_blocks = self.provider_blocks.iter().map(|(_, constraint)| constraint);
+        self.required_providers.values().chain(&self.required_versions).chain(in_blocks)
+    }
+}
+
 /// Returns the address of a provider without a `source`.
-fn implied(name: &str) -> String {
+fn implied_address(name: &str) -> String {
     if name == "terraform" { CORE.to_owned() } else { address(name) }
 }
 
@@ -53,56 +106,41 @@ impl Requirements {
     pub(crate) fn new<'a>(files: impl IntoIterator<Item = &'a ModuleFile>) -> Self {
         let mut files: Vec<_> =
             files.into_iter().filter(|file| file.role.is_configuration()).collect();
+        // Later files replace entries of earlier ones, so override files come last.
         files.sort_by_key(|file| (file.role == Role::Override, !file.is_own()));
+
         let mut requirements = Self::default();
-        let mut of_providers: BTreeMap<&str, Written<'_>> = BTreeMap::new();
-        let mut of_terraform = Vec::new();
-        let mut in_blocks: Vec<(&str, Written<'_>)> = Vec::new();
+        let mut constraints = LocalConstraints::default();
         for file in files {
-            for provider in &file.required_providers {
-                let name = &*provider.name.name;
-                let address = match &provider.source {
-                    ProviderSource::Implied => implied(name),
-                    ProviderSource::Written(source) => address(source),
-                    ProviderSource::Unknown => String::new(),
-                };
-                requirements.declared.insert(name.to_owned(), address);
-                match &provider.version {
-                    Some(version) => of_providers.insert(name, Written { name, version, file }),
-                    None => of_providers.remove(name),
-                };
-            }
-            if file.role == Role::Override && !file.required_versions.is_empty() {
-                of_terraform.clear();
-            }
-            of_terraform.extend(file.required_versions.iter().map(|version| Written {
-                name: "terraform",
-                version,
-                file,
-            }));
-            for definition in &file.definitions {
-                if let Some(call) = definition.call() {
-                    requirements.replaced.extend(call.replaced_providers().map(str::to_owned));
-                } else if let Some(version) =
-                    definition.provider().and_then(|provider| provider.version.as_ref())
-                    && let Some(name) = definition.provider_name()
-                {
-                    let block = &*definition.symbol.address;
-                    if file.role == Role::Override {
-                        in_blocks.retain(|(earlier, _)| *earlier != block);
-                    }
-                    in_blocks.push((block, Written { name, version, file }));
-                }
-            }
+            requirements.add_provider_names(file);
+            constraints.add_file(file);
         }
-        let in_blocks = in_blocks.into_iter().map(|(_, written)| written);
-        for written in of_providers.into_values().chain(of_terraform).chain(in_blocks) {
-            requirements.add(&written);
+
+        // The address for a local name is only known after all files are read.
+        for constraint in constraints.iter() {
+            requirements.add_demand(constraint);
         }
         requirements
     }
 
-    fn add(&mut self, Written { name, version, file }: &Written<'_>) {
+    /// Adds the local names that a file declares, and those that its calls replace.
+    fn add_provider_names(&mut self, file: &ModuleFile) {
+        for provider in &file.required_providers {
+            let name = &*provider.name.name;
+            let address = match &provider.source {
+                ProviderSource::Implied => implied_address(name),
+                ProviderSource::Written(source) => address(source),
+                ProviderSource::Unknown => String::new(),
+            };
+            self.declared.insert(name.to_owned(), address);
+        }
+
+        for call in file.definitions.iter().filter_map(|definition| definition.call()) {
+            self.replaced.extend(call.replaced_providers().map(str::to_owned));
+        }
+    }
+
+    fn add_demand(&mut self, LocalConstraint { name, version, file }: &LocalConstraint<'_>) {
         let Some(constraint) = version.constraint() else { return };
         self.demands.push(Demand {
             address: self.address(name),
@@ -115,13 +153,14 @@ impl Requirements {
 
     /// Returns the address of the provider with a local name.
     pub(crate) fn address(&self, name: &str) -> String {
-        self.declared.get(name).cloned().unwrap_or_else(|| implied(name))
+        self.declared.get(name).cloned().unwrap_or_else(|| implied_address(name))
     }
 
     /// Returns the lower bound of the constraints for a provider, if they have one.
     pub(crate) fn oldest(&self, address: &str) -> Option<Version> {
         let mut all = Constraint::default();
         self.constrain(address, &mut all);
+
         let is_upper_bound = |operator| {
             matches!(operator, Operator::Less | Operator::LessOrEqual | Operator::NotEqual)
         };
@@ -130,7 +169,7 @@ impl Requirements {
         lower_bounds.map(|clause| clause.version).max()
     }
 
-    /// Adds the clauses for a provider that `all` does not have yet.
+    /// Adds the clauses of the constraints for a provider to `all`, without duplicates.
     pub(crate) fn constrain(&self, address: &str, all: &mut Constraint) {
         let demands = self.demands.iter().filter(|demand| demand.address == address);
         for clause in demands.flat_map(|demand| &demand.constraint.clauses) {

@@ -1,8 +1,8 @@
-//! The part of a module that a file is, determined by its name.
+//! The role of a file in its module, such as configuration or test. Its name determines it.
 
 use std::path::Path;
 
-/// Part of a module.
+/// Role of a file in its module.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Role {
     /// Configuration: `*.tf`.
@@ -34,16 +34,17 @@ impl Role {
     pub fn of(path: &Path) -> (Self, &str) {
         let name = path.file_name().unwrap_or_default().to_str().unwrap_or_default();
         let native = name.strip_suffix(".json").unwrap_or(name);
-        let with = |end: &str| native.strip_suffix(end);
-        let (role, stem) = if let Some(stem) = with(".tf") {
+
+        let (role, stem) = if let Some(stem) = native.strip_suffix(".tf") {
             (Self::Terraform, stem)
-        } else if let Some(stem) = with(".tofu") {
+        } else if let Some(stem) = native.strip_suffix(".tofu") {
             (Self::OpenTofu, stem)
-        } else if let Some(stem) = with(".tfvars") {
+        } else if let Some(stem) = native.strip_suffix(".tfvars") {
             (Self::Values, stem)
         } else {
             (Self::Test, native)
         };
+
         let is_configuration = matches!(role, Self::Terraform | Self::OpenTofu);
         if is_configuration && (stem == "override" || stem.ends_with("_override")) {
             (Self::Override, stem)

@@ -1,4 +1,4 @@
-//! The syntax of the files of a module, and the way from a declaration to its nodes.
+//! The parsed files of a module, in which the block of a declaration can be looked up.
 
 use super::file_definitions::label_count;
 use super::{Declaration, Module, ModuleFile};
@@ -32,7 +32,8 @@ impl<'m> Sources<'m> {
 
     /// Returns the document of a file that has no syntax errors.
     pub(crate) fn valid_document(&self, file: usize) -> Option<Document<'_>> {
-        self.parsed[file].document().filter(|_| !self.module.files[file].is_broken())
+        let document = self.parsed[file].document()?;
+        if self.module.files[file].is_broken() { None } else { Some(document) }
     }
 
     /// Returns the items at the top level of a file, which can have syntax errors.
@@ -47,15 +48,17 @@ impl<'m> Sources<'m> {
         block_type: &str,
         is_wanted: impl Fn(&ModuleFile) -> bool,
     ) -> Vec<Node<'_>> {
-        let files = self
-            .module
-            .files
-            .iter()
-            .enumerate()
-            .filter(|(_, file)| file.is_own() && is_wanted(file));
-        let bodies = files
-            .filter_map(|(index, _)| Some(self.valid_document(index)?.top_level_of_file(index)));
-        bodies.flat_map(|body| body.blocks(block_type, label_count(block_type))).collect()
+        let mut blocks = Vec::new();
+        for (index, file) in self.module.files.iter().enumerate() {
+            if file.is_own()
+                && is_wanted(file)
+                && let Some(document) = self.valid_document(index)
+            {
+                let body = document.top_level_of_file(index);
+                blocks.extend(body.blocks(block_type, label_count(block_type)));
+            }
+        }
+        blocks
     }
 
     pub(crate) fn node(&self, file: usize, id: Option<NodeId>) -> Option<Node<'_>> {
@@ -74,6 +77,7 @@ impl<'m> Sources<'m> {
     pub(crate) fn items(&self, declaration: &Declaration) -> Vec<Node<'_>> {
         let mut items: Vec<Node<'_>> = Vec::with_capacity(8);
         for block in self.nodes(declaration) {
+            // An override replaces all earlier items with the same name.
             items.retain(|earlier| block.items().find(&earlier.name()).is_none());
             items.extend(block.items().iter());
         }

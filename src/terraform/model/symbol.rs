@@ -38,12 +38,12 @@ impl SymbolKind {
         }
     }
 
-    /// Whether the address contains a type, or for a provider with an alias its name.
+    /// Checks whether the address contains a type, or for a provider with an alias its name.
     const fn has_type(self) -> bool {
         matches!(self, Self::Resource | Self::Data | Self::Ephemeral | Self::Provider)
     }
 
-    /// Returns what precedes the names in an address.
+    /// Returns the text before the names in an address, such as `var.`.
     pub(crate) const fn prefix(self) -> &'static str {
         match self {
             Self::Variable => "var.",
@@ -94,11 +94,15 @@ impl Symbol {
         self.parts().0
     }
 
+    /// Splits the full name into the type, if there is one, and the name.
     fn parts(&self) -> (Option<&str>, &str) {
         let name = self.full_name();
-        let dot =
-            self.kind.has_type().then(|| name.bytes().rposition(|byte| byte == b'.')).flatten();
-        dot.map_or((None, name), |dot| (Some(&name[..dot]), &name[dot + 1..]))
+        if self.kind.has_type()
+            && let Some(dot) = name.bytes().rposition(|byte| byte == b'.')
+        {
+            return (Some(&name[..dot]), &name[dot + 1..]);
+        }
+        (None, name)
     }
 }
 

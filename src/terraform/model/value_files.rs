@@ -1,4 +1,4 @@
-//! What a `*.tfvars` file is for. Not all of them are inputs with which their module is run.
+//! Classifies `*.tfvars` files. Besides the inputs of a module, they can be samples or backend settings.
 
 use super::{Module, Role, SymbolKind};
 use crate::db::{EntryKind, Files, Listing};
@@ -28,8 +28,10 @@ const PLACEHOLDER_MARKS: [(&str, &str); 6] =
 const PLACEHOLDER_WORDS: [&str; 8] =
     ["changeme", "fillme", "fixme", "placeholder", "replaceme", "replacewith", "xxx", "your"];
 
+/// The purpose of a `*.tfvars` file.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Purpose {
+    /// The module is run with its values.
     Inputs,
     /// It shows which variables users have to set. Its values are blanks or examples.
     Sample,

@@ -1,5 +1,5 @@
-//! Names of other modules in expressions: the outputs that are selected from module calls, and the
-//! rest of addresses.
+//! References into other modules: the output in `module.network.id`, and the resource in an address such
+//! as `module.network.aws_vpc.main`.
 
 use super::expression::{ExpressionVisitor, Step, Word};
 use super::uses::{CallUse, Mention, Selector};
@@ -10,7 +10,7 @@ use hcl_edit::visit::Visit;
 /// Returns the only argument of a call of one of these functions.
 pub(super) fn only_argument<'e>(call: &'e FuncCall, functions: &[&str]) -> Option<&'e Expression> {
     let is_wanted = call.name.namespace.is_empty() && functions.contains(&call.name.name.as_str());
-    call.args.get(0).filter(|_| is_wanted && call.args.len() == 1)
+    if is_wanted && call.args.len() == 1 { call.args.get(0) } else { None }
 }
 
 /// Returns the argument of a call of `function`, if `expression` is one.
@@ -19,13 +19,15 @@ fn argument_of<'e>(function: &str, expression: &'e Expression) -> Option<&'e Exp
 }
 
 impl ExpressionVisitor<'_> {
-    /// Adds what follows the address of a module call. Returns the first attribute.
+    /// Records the `steps` that follow `module.NAME`. Returns the first attribute, which names the output,
+    /// unless the traversal is an address.
     pub(super) fn add_call(&mut self, call: Word<'_>, steps: &[Step<'_>]) -> Option<Place> {
         let mut names = steps.iter().filter_map(|step| step.attribute());
         if self.usage == Usage::Address {
             self.add_address(call, names);
             return None;
         }
+
         let selectors = steps.iter().map(|step| step.selector()).collect();
         self.found.call_uses.push(CallUse::direct(call.place(), selectors, self.usage));
         names.next().map(Word::place)
@@ -42,6 +44,7 @@ impl ExpressionVisitor<'_> {
                 _ => (SymbolKind::Resource, Some(first)),
             };
             let Some(last) = names.next() else { return };
+
             let parts: Vec<&str> = type_name.iter().chain([&last]).map(|part| part.text).collect();
             let symbol = Symbol::new(kind, &parts);
             self.found.mentions.push(Mention {
@@ -64,16 +67,20 @@ impl ExpressionVisitor<'_> {
             Step::Attribute(name) | Step::Key(name) => Some(name),
             Step::Index | Step::Splat => None,
         };
+
+        // The source of the module that has the output. `None` is the module of the enclosing `run` block.
         let source = match root {
             _ if !self.is_in_test => return,
             "output" => None,
             "run" => {
                 let Some(label) = next_name() else { return };
                 let run = self.found.runs.iter().find(|run| *run.label == *label.text);
+                // Only runs with a `module` block are recorded. The others run the module under test.
                 Some(run.map_or("./".into(), |run| run.source.clone()))
             }
             _ => return,
         };
+
         if let Some(output) = next_name() {
             let symbol = Symbol::new(SymbolKind::Output, &[output.text]);
             self.found.mentions.push(Mention {
@@ -85,24 +92,36 @@ impl ExpressionVisitor<'_> {
         }
     }
 
-    /// Visits a collection of which only the elements or keys are used. Returns its elements if they
-    /// are part of the value of a module call.
+    /// Visits a collection of which only the elements or keys are used. If it is part of the value of a
+    /// module call, as in `for m in module.app`, returns the use that stands for one element.
     pub(super) fn elements_of(&mut self, collection: &Expression) -> Option<CallUse> {
         let collection = argument_of("values", collection).unwrap_or(collection);
         let first = self.found.call_uses.len();
         self.visit_expr(collection);
-        let root = collection.as_traversal().map_or(collection, |traversal| &traversal.expr);
-        let is_call = |name: &str| match self.bound.iter().rfind(|binding| binding.name == name) {
-            Some(binding) => binding.element.is_some(),
-            None => name == "module",
-        };
-        root.as_variable().filter(|name| is_call(name))?;
+        if !self.starts_with_call(collection) {
+            return None;
+        }
+
+        // Uses in the indexes of a traversal are recorded after that of the traversal itself.
         let used = self.found.call_uses.get_mut(first)?;
         if !matches!(used.selectors.last(), Some(Selector::Splat)) {
             used.selectors.push(Selector::Element);
         }
+
+        // The collection itself is not passed on, but its elements may be.
         used.escapes = false;
         Some(CallUse { escapes: true, is_direct: false, ..used.clone() })
+    }
+
+    /// Checks whether an expression starts with `module`, or with a name that is bound to an element of a
+    /// module call.
+    fn starts_with_call(&self, expression: &Expression) -> bool {
+        let root = expression.as_traversal().map_or(expression, |traversal| &traversal.expr);
+        let Some(name) = root.as_variable() else { return false };
+        match self.binding(name) {
+            Some(binding) => binding.element.is_some(),
+            None => name.as_str() == "module",
+        }
     }
 
     /// Visits the start of a traversal that is not a name, as in `values(module.m)[*].id`.
@@ -115,6 +134,7 @@ impl ExpressionVisitor<'_> {
         } else {
             return self.visit_expr(start);
         };
+
         if let Some(mut element) = self.elements_of(collection) {
             element.selectors.extend(steps.iter().map(|step| step.selector()));
             self.found.call_uses.push(element);

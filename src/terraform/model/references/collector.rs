@@ -13,6 +13,7 @@ use crate::terraform::model::file_definitions::label_count;
 use crate::terraform::model::{Role, Usage};
 use hcl_edit::visit::Visit;
 
+/// The state of the walk over one file.
 pub(super) struct Collector<'t> {
     pub(super) document: Document<'t>,
     role: Role,
@@ -21,12 +22,12 @@ pub(super) struct Collector<'t> {
     bindings: Vec<Binding>,
 }
 
-/// The body that an item is in, which decides whether its name has a meaning.
+/// The kind of block that an item is in. It decides whether a name such as `provider` is a meta-argument.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Level {
-    /// That of a top-level block that cannot select providers, such as an output.
+    /// A top-level block that cannot select providers, such as an output.
     Plain,
-    /// That of a resource or a similar block.
+    /// A resource or a similar block.
     Resource,
     Lifecycle,
     Nested,
@@ -36,10 +37,12 @@ impl<'t> Collector<'t> {
     pub(super) fn collect(document: Document<'t>, role: Role) -> FileReferences {
         let mut collector =
             Self { document, role, found: FileReferences::default(), bindings: Vec::new() };
+
         for item in document.top_level().iter() {
             if !item.is_block() {
                 collector.attribute(item, Meaning::Expression);
             }
+
             let block_type = item.name();
             for block in item.blocks(label_count(&block_type)) {
                 collector.top_level_block(&block_type, block);
@@ -87,39 +90,48 @@ impl<'t> Collector<'t> {
 
     /// Visits a block in which `iterator` is the current element of its `for_each`.
     fn repeated(&mut self, block: Node<'t>, iterator: &str, level: Level) {
-        let may_be_call =
-            |for_each: &Node<'_>| !for_each.is_json() && for_each.word().contains("module");
-        let calls = block.attribute("for_each").filter(may_be_call).and_then(Node::tree);
-        let element = calls.as_ref().and_then(|tree| {
-            self.visitor(Some(tree), Meaning::Expression).elements_of(tree.expression())
-        });
+        // If `for_each` iterates over a module call, the iterator can select outputs of that call.
+        let mut visited_for_each = false;
+        let mut element = None;
+        if let Some(for_each) = block.attribute("for_each")
+            && !for_each.is_json()
+            && for_each.word().contains("module")
+            && let Some(tree) = for_each.tree()
+        {
+            element = self.visitor(Some(&tree), Meaning::Expression).elements_of(tree.expression());
+            visited_for_each = true;
+        }
+
         let outside = self.bindings.len();
         self.bindings.push(Binding { name: iterator.to_owned(), is_iterator: true, element });
-        for item in block.items().iter().filter(|item| calls.is_none() || !item.is("for_each")) {
+        for item in block.items().iter().filter(|item| !visited_for_each || !item.is("for_each")) {
             self.item(item, level);
         }
         self.bindings.truncate(outside);
     }
 
+    /// Visits a `check` block, which can contain data sources.
     fn check(&mut self, block: Node<'t>) {
         for item in block.items().iter() {
             if item.is("data") && item.is_block() {
-                item.blocks(2)
-                    .into_iter()
-                    .for_each(|data| self.repeated(data, "each", Level::Resource));
+                for data in item.blocks(label_count("data")) {
+                    self.repeated(data, "each", Level::Resource);
+                }
             } else {
                 self.item(item, Level::Plain);
             }
         }
     }
 
-    /// Visits a block that changes or imports resources, which may be gone or in a module.
+    /// Visits a `moved`, `removed` or `import` block. Its `from` and `to` are addresses, which need not
+    /// exist in this module.
     fn refactoring(&mut self, block_type: &str, block: Node<'t>) {
         for item in block.items().iter() {
             if item.is_block() || !(item.is("from") || item.is("to")) {
                 self.item(item, Level::Resource);
                 continue;
             }
+
             match block_type {
                 "moved" => self.found.moved.push(item.extent()),
                 "removed" => self.found.removed.push(item.extent()),
@@ -129,6 +141,7 @@ impl<'t> Collector<'t> {
         }
     }
 
+    /// Visits an attribute or a block, which may be a meta-argument such as `depends_on`.
     pub(super) fn item(&mut self, item: Node<'t>, level: Level) {
         let meaning = match (&*item.name(), level) {
             ("depends_on", Level::Plain | Level::Resource) => Meaning::Addresses(Usage::Value),
@@ -139,9 +152,15 @@ impl<'t> Collector<'t> {
             }
             _ => return self.content(item),
         };
+
         if item.is_block() {
-            return item.items().iter().for_each(|entry| self.attribute(entry, meaning));
+            for entry in item.items().iter() {
+                self.attribute(entry, meaning);
+            }
+            return;
         }
+
+        // A meta-argument only names a module call, and does not use the values of its outputs.
         let first = self.found.call_uses.len();
         self.attribute(item, meaning);
         for used in &mut self.found.call_uses[first..] {
@@ -150,29 +169,35 @@ impl<'t> Collector<'t> {
         }
     }
 
-    /// Visits an item whose name has no meaning in the language.
+    /// Visits an item that is not a meta-argument.
     pub(super) fn content(&mut self, item: Node<'t>) {
         if item.is_json() {
             // The name of a property is a template if the object is an expression.
-            self.json_string(
-                &JsonString { span: item.key().span, escaped: true },
-                Meaning::Expression,
-            );
+            let name = JsonString { span: item.key().span, escaped: true };
+            self.json_string(&name, Meaning::Expression);
         }
+
         if !item.is_block() {
             self.attribute(item, Meaning::Expression);
         } else if item.is("dynamic") {
             for block in item.blocks(1) {
-                match Dynamic::new(block) {
-                    Some(dynamic) if block.is_block() => {
-                        self.repeated(block, &dynamic.iterator, Level::Nested);
-                    }
-                    _ if block.is_block() => self.items(block, Level::Nested),
-                    _ => self.attribute(block, Meaning::Expression),
-                }
+                self.dynamic(block);
             }
+        } else if item.is("lifecycle") {
+            self.items(item, Level::Lifecycle);
         } else {
-            self.items(item, if item.is("lifecycle") { Level::Lifecycle } else { Level::Nested });
+            self.items(item, Level::Nested);
+        }
+    }
+
+    /// Visits a `dynamic` block with its iterator in scope.
+    fn dynamic(&mut self, block: Node<'t>) {
+        if !block.is_block() {
+            self.attribute(block, Meaning::Expression);
+        } else if let Some(dynamic) = Dynamic::new(block) {
+            self.repeated(block, &dynamic.iterator, Level::Nested);
+        } else {
+            self.items(block, Level::Nested);
         }
     }
 
@@ -191,19 +216,24 @@ impl<'t> Collector<'t> {
             }
             Some(value) => {
                 for address in attribute.elements().unwrap_or_else(|| vec![value]) {
-                    let document = self.document;
-                    if address.string(document.text()).is_none() {
-                        self.native_value(address, meaning, || document.tree(address));
-                    } else if let Some(tree) = document.unquoted_tree(address) {
-                        self.visit(&tree, meaning);
-                    }
+                    self.address(address, meaning);
                 }
             }
             None => {}
         }
     }
 
-    /// Visits a value in native syntax. Most need no tree.
+    /// Visits an address or a provider configuration in native syntax, which can be quoted.
+    fn address(&mut self, address: ValueRef<'t>, meaning: Meaning) {
+        let document = self.document;
+        if address.string(document.text()).is_none() {
+            self.native_value(address, meaning, || document.tree(address));
+        } else if let Some(tree) = document.unquoted_tree(address) {
+            self.visit(&tree, meaning);
+        }
+    }
+
+    /// Visits a value in native syntax. `tree` is only called if the tokens are not enough.
     fn native_value(
         &mut self,
         value: ValueRef<'t>,
@@ -212,14 +242,16 @@ impl<'t> Collector<'t> {
     ) {
         let ValueRef::Native(tokens) = value else { return };
         let tokens = trimmed(tokens);
+
         // Every reference contains a dot, but the names of providers can be quoted.
         if meaning != Meaning::Providers && !tokens.iter().any(|token| token.kind == TokenKind::Dot)
         {
             return;
         }
+
         let text = self.document.text();
         if !self.visitor(None, meaning).add_plain(text, tokens) {
-            self.visit_or_note(tree(), value.span(), meaning);
+            self.visit_or_mark_unread(tree(), value.span(), meaning);
         }
     }
 
@@ -227,7 +259,7 @@ impl<'t> Collector<'t> {
     fn json_string(&mut self, string: &JsonString, meaning: Meaning) {
         let text = self.document.text();
         if is_template(&string.value(text)) {
-            self.visit_or_note(ValueTree::of_template(text, string), string.span, meaning);
+            self.visit_or_mark_unread(ValueTree::of_template(text, string), string.span, meaning);
         } else if meaning != Meaning::Expression
             && let Some(tree) = ValueTree::of_json_string(text, string)
         {
@@ -236,7 +268,7 @@ impl<'t> Collector<'t> {
     }
 
     /// Visits the tree of the value at `span`, or records that it has none.
-    fn visit_or_note(&mut self, tree: Option<ValueTree<'_>>, span: Span, meaning: Meaning) {
+    fn visit_or_mark_unread(&mut self, tree: Option<ValueTree<'_>>, span: Span, meaning: Meaning) {
         match tree {
             Some(tree) => self.visit(&tree, meaning),
             None => self.found.unread.push(span),
@@ -254,9 +286,9 @@ impl<'t> Collector<'t> {
     ) -> ExpressionVisitor<'a> {
         ExpressionVisitor {
             tree,
-            bound: &mut self.bindings,
+            bindings: &mut self.bindings,
             usage: if let Meaning::Addresses(usage) = meaning { usage } else { Usage::Value },
-            to_providers: meaning == Meaning::Providers,
+            refers_to_providers: meaning == Meaning::Providers,
             is_in_test: self.role == Role::Test,
             found: &mut self.found,
         }

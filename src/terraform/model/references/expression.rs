@@ -1,4 +1,4 @@
-//! References in expressions.
+//! Finds the references in one expression, and skips the names that `for` or a block binds.
 
 use super::calls::only_argument;
 use super::{CallUse, FileReferences, Selector};
@@ -13,8 +13,8 @@ use hcl_edit::{Decorated, Ident};
 use smallvec::SmallVec;
 use std::mem;
 
-/// Checks whether the root of an expression is not the type of a resource. Only tests can refer to some
-/// of these.
+/// Checks whether the first name of a traversal is built in, like `path`, and so is not the type of a
+/// resource. Only tests can refer to some of these.
 fn is_built_in(root: &str) -> bool {
     matches!(
         root,
@@ -36,7 +36,7 @@ fn is_built_in(root: &str) -> bool {
     )
 }
 
-/// What a value stands for.
+/// The way in which Terraform interprets a value.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Meaning {
     Expression,
@@ -85,7 +85,7 @@ impl<'a> Step<'a> {
     }
 }
 
-/// A name that is defined around an expression.
+/// A name that a `for` or an enclosing block binds, such as `each`.
 pub(super) struct Binding {
     pub(super) name: String,
     /// Whether the element is in its attribute `value`, as in `each.value`.
@@ -95,32 +95,42 @@ pub(super) struct Binding {
 }
 
 impl Binding {
+    /// Creates a binding that has nothing to do with a module call.
     pub(super) fn plain(name: &str) -> Self {
         Self { name: name.to_owned(), is_iterator: false, element: None }
     }
 }
 
-/// Collects the references in an expression.
+/// A visitor that collects the references in an expression.
 pub(super) struct ExpressionVisitor<'a> {
-    /// The tree that is visited. Tokens need none.
+    /// The tree that is visited. It is `None` for [`Self::add_plain`], which reads tokens.
     pub(super) tree: Option<&'a ValueTree<'a>>,
     /// The iterators of the blocks around the expression, followed by the variables of `for` expressions.
-    pub(super) bound: &'a mut Vec<Binding>,
+    pub(super) bindings: &'a mut Vec<Binding>,
     pub(super) usage: Usage,
     /// Whether names refer to provider configurations.
-    pub(super) to_providers: bool,
+    pub(super) refers_to_providers: bool,
     pub(super) is_in_test: bool,
     pub(super) found: &'a mut FileReferences,
 }
 
 impl ExpressionVisitor<'_> {
-    /// Adds what a traversal refers to, if anything.
+    /// Returns the innermost binding of a name.
+    pub(super) fn binding(&self, name: &str) -> Option<&Binding> {
+        self.bindings.iter().rfind(|binding| binding.name == name)
+    }
+
+    /// Adds the reference in a traversal, if it has one.
     fn add<'s>(&mut self, root: Word<'s>, mut steps: impl Iterator<Item = Step<'s>>) {
-        if self.to_providers {
+        if self.refers_to_providers {
             return self.add_reference(SymbolKind::Provider, root, steps);
         }
-        if let Some(binding) = self.bound.iter().rfind(|binding| binding.name == root.text) {
+
+        // A bound name is not a reference, but it can stand for an element of a module call.
+        if let Some(binding) = self.binding(root.text) {
             let Some(mut element) = binding.element.clone() else { return };
+
+            // This consumes the `key` or `value` of an iterator, which is not a selector of the element.
             let is_key = binding.is_iterator
                 && steps.next().and_then(Step::attribute).is_some_and(|name| name.text == "key");
             if !is_key {
@@ -130,6 +140,7 @@ impl ExpressionVisitor<'_> {
             }
             return;
         }
+
         let kind = match root.text {
             "var" => SymbolKind::Variable,
             "local" => SymbolKind::Local,
@@ -142,6 +153,7 @@ impl ExpressionVisitor<'_> {
         self.add_reference(kind, root, steps);
     }
 
+    /// Adds a reference to the symbol that `root` and the first `steps` name.
     fn add_reference<'s>(
         &mut self,
         kind: SymbolKind,
@@ -160,9 +172,11 @@ impl ExpressionVisitor<'_> {
             Some(type_name) => Symbol::new(kind, &[type_name.text, name.text]),
             None => Symbol::new(kind, &[name.text]),
         };
-        let output = (kind == SymbolKind::Module)
-            .then(|| self.add_call(name, &steps.collect::<Vec<_>>()))
-            .flatten();
+
+        let output = match kind {
+            SymbolKind::Module => self.add_call(name, &steps.collect::<Vec<_>>()),
+            _ => None,
+        };
         self.found.references.push(Reference {
             symbol,
             span: root.span.to(name.span),
@@ -183,8 +197,10 @@ impl ExpressionVisitor<'_> {
         if root.kind != TokenKind::Identifier || !rest.chunks(2).all(is_step) {
             return false;
         }
+
         let word = |token: &Token| Word { text: token.text(text), span: token.span };
-        self.add(word(root), rest.iter().skip(1).step_by(2).map(word).map(Step::Attribute));
+        let names = rest.iter().skip(1).step_by(2).map(word);
+        self.add(word(root), names.map(Step::Attribute));
         true
     }
 
@@ -198,7 +214,8 @@ impl ExpressionVisitor<'_> {
             TraversalOperator::Index(Expression::String(key)) => {
                 let Span { start, end } = self.word(key, key).span;
                 // With escapes, the span is not that of the name.
-                if !key.is_empty() && (end - start) as usize == key.len() + 2 {
+                let has_escapes = (end - start) as usize != key.len() + 2;
+                if !key.is_empty() && !has_escapes {
                     Step::Key(Word { text: key, span: Span { start: start + 1, end: end - 1 } })
                 } else {
                     Step::Index
@@ -218,11 +235,12 @@ impl ExpressionVisitor<'_> {
         visit_body: impl FnOnce(&mut Self),
     ) {
         let element = self.elements_of(collection);
-        let outside = self.bound.len();
-        self.bound.extend(key.map(|key| Binding::plain(key)));
-        self.bound.push(Binding { element, ..Binding::plain(value) });
+
+        let outside = self.bindings.len();
+        self.bindings.extend(key.map(|key| Binding::plain(key)));
+        self.bindings.push(Binding { element, ..Binding::plain(value) });
         visit_body(self);
-        self.bound.truncate(outside);
+        self.bindings.truncate(outside);
     }
 }
 
@@ -233,39 +251,41 @@ impl Visit for ExpressionVisitor<'_> {
         match &node.expr {
             Expression::Variable(root) => self.add(self.word(root, root), steps.into_iter()),
             // There is a provider with this name.
-            Expression::Null(null) if self.to_providers => {
+            Expression::Null(null) if self.refers_to_providers => {
                 self.add(self.word("null", null), steps.into_iter());
             }
             start => self.select_from(start, &steps),
         }
-        let to_providers = mem::take(&mut self.to_providers);
+
+        // An index is an ordinary expression, even in `provider = aws.regions[var.region]`.
+        let refers_to_providers = mem::take(&mut self.refers_to_providers);
         for operator in &node.operators {
             if let TraversalOperator::Index(key) = operator.value() {
                 self.visit_expr(key);
             }
         }
-        self.to_providers = to_providers;
+        self.refers_to_providers = refers_to_providers;
     }
 
     fn visit_string(&mut self, node: &Decorated<String>) {
-        if self.to_providers
-            && let Some((provider, alias)) = node.split_once('.')
-        {
-            let after_quote = self.word(node, node).span.start + 1;
-            let word = |start: usize, text| Word {
-                text,
-                span: Span::new(start, start + str::len(text)).shifted(after_quote),
-            };
-            self.add(
-                word(0, provider),
-                [Step::Attribute(word(provider.len() + 1, alias))].into_iter(),
-            );
+        // A string is only a reference if it is a quoted provider configuration, such as `"aws.west"`.
+        if !self.refers_to_providers {
+            return;
         }
+        let Some((provider, alias)) = node.split_once('.') else { return };
+
+        let after_quote = self.word(node, node).span.start + 1;
+        let word_at = |start: usize, text| Word {
+            text,
+            span: Span::new(start, start + str::len(text)).shifted(after_quote),
+        };
+        let alias = word_at(provider.len() + 1, alias);
+        self.add(word_at(0, provider), [Step::Attribute(alias)].into_iter());
     }
 
     fn visit_object_key(&mut self, node: &ObjectKey) {
         // The keys of `providers` are names in the called module.
-        if !self.to_providers {
+        if !self.refers_to_providers {
             visit::visit_object_key(self, node);
         }
     }
@@ -275,6 +295,8 @@ impl Visit for ExpressionVisitor<'_> {
         if node.name.namespace.is_empty() && matches!(node.name.name.as_str(), "try" | "can") {
             self.usage = Usage::Fallback;
         }
+
+        // These functions do not use the values of the elements.
         match only_argument(node, &["keys", "length"]) {
             Some(collection) => drop(self.elements_of(collection)),
             None => visit::visit_func_call(self, node),
@@ -285,9 +307,13 @@ impl Visit for ExpressionVisitor<'_> {
     fn visit_for_expr(&mut self, node: &ForExpr) {
         let intro = &node.intro;
         self.iterate(intro.key_var.as_deref(), &intro.value_var, &intro.collection_expr, |body| {
-            node.key_expr.iter().for_each(|key| body.visit_expr(key));
+            if let Some(key) = &node.key_expr {
+                body.visit_expr(key);
+            }
             body.visit_expr(&node.value_expr);
-            node.cond.iter().for_each(|condition| body.visit_expr(&condition.expr));
+            if let Some(condition) = &node.cond {
+                body.visit_expr(&condition.expr);
+            }
         });
     }
 

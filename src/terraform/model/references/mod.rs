@@ -1,4 +1,6 @@
-//! What the expressions of a module refer to.
+//! The references in the expressions of a module, such as `var.region` or `module.network.id`.
+//!
+//! `collector` walks the blocks of a file, and `expression` finds the references in each value.
 
 mod calls;
 mod collector;
@@ -8,7 +10,7 @@ mod uses;
 
 pub(crate) use uses::{CallUse, Selector};
 
-use super::{Module, Place, Reference, Role, SymbolKind, Usage};
+use super::{Declaration, Module, Place, Reference, Role, SymbolKind, Usage};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::span::Span;
 use crate::syntax::document::Document;
@@ -17,7 +19,7 @@ use std::path::Path;
 use std::sync::Arc;
 use uses::{Mention, TestRun};
 
-/// What a file refers to.
+/// The references in one file.
 #[derive(Default, Debug)]
 pub(crate) struct FileReferences {
     pub(crate) references: Vec<Reference>,
@@ -53,7 +55,7 @@ impl FileReferences {
     }
 }
 
-/// What the files of a module refer to.
+/// The references in all files of a module.
 pub(crate) struct References {
     /// In the order of [`Module::files`].
     pub(crate) files: Vec<Arc<FileReferences>>,
@@ -74,7 +76,7 @@ impl References {
         Self { files: module.files.iter().map(|file| file.references(files)).collect() }
     }
 
-    /// Returns all references, each after the index of its file.
+    /// Returns all references, each with the index of its file.
     pub(crate) fn all(&self) -> impl Iterator<Item = (usize, &Reference)> {
         let files = self.files.iter().enumerate();
         files.flat_map(|(index, file)| {
@@ -82,7 +84,7 @@ impl References {
         })
     }
 
-    /// Returns all uses of the values of module calls, each after the index of its file.
+    /// Returns all uses of the values of module calls, each with the index of its file.
     pub(crate) fn call_uses(&self) -> impl Iterator<Item = (usize, &CallUse)> {
         let files = self.files.iter().enumerate();
         files.flat_map(|(index, file)| file.call_uses.iter().map(move |used| (index, used)))
@@ -93,17 +95,18 @@ impl References {
         &'a self,
         module: &'a Module,
     ) -> impl Iterator<Item = (usize, &'a Reference)> {
-        let of_tests = module.test_symbols();
+        let test_symbols = module.test_symbols();
         self.all().filter(move |(file, Reference { symbol, usage, .. })| {
             // A test defines variables by setting them.
-            let is_of_test = || {
+            let is_defined_by_test = || {
                 module.files[*file].role == Role::Test
-                    && (symbol.kind == SymbolKind::Variable || of_tests.contains(symbol))
+                    && (symbol.kind == SymbolKind::Variable || test_symbols.contains(symbol))
             };
+
             *usage != Usage::Address
                 && symbol.kind != SymbolKind::Provider
                 && module.symbol(&symbol.address).is_none()
-                && !is_of_test()
+                && !is_defined_by_test()
         })
     }
 
@@ -128,13 +131,14 @@ impl References {
     /// Returns the first use of a variable if there is neither a variable nor a `terraform` or
     /// `provider` block. Such files may be parts of modules that other programs put together.
     pub(crate) fn sign_of_fragment(&self, module: &Module) -> Option<(usize, &Reference)> {
-        let is_whole = module.files.iter().any(|file| !file.settings.is_empty())
-            || module.declarations.iter().any(|found| {
-                matches!(found.symbol.kind, SymbolKind::Variable | SymbolKind::Provider)
-            });
-        if is_whole {
+        let has_terraform_block = module.files.iter().any(|file| !file.settings.is_empty());
+        let is_variable_or_provider = |declaration: &Declaration| {
+            matches!(declaration.symbol.kind, SymbolKind::Variable | SymbolKind::Provider)
+        };
+        if has_terraform_block || module.declarations.iter().any(is_variable_or_provider) {
             return None;
         }
+
         self.all().find(|(file, found)| {
             found.symbol.kind == SymbolKind::Variable && module.files[*file].role.is_configuration()
         })

@@ -1,4 +1,4 @@
-//! The blocks of tests.
+//! References in the blocks that only test files have: `run`, `variables` and `override_module`.
 
 use super::collector::{Collector, Level};
 use super::uses::{Mention, TestRun};
@@ -12,28 +12,35 @@ impl<'t> Collector<'t> {
         let first_reference = self.found.references.len();
         let first_mention = self.found.mentions.len();
         let first_call_use = self.found.call_uses.len();
+
         let mut source: Option<Box<str>> = None;
         for item in block.items().iter() {
             match &*item.name() {
                 "module" if item.is_block() => {
                     let literal = item.attribute("source").and_then(Node::literal);
+                    // A source that is not a literal becomes the empty string.
                     source = Some(literal.map(|literal| literal.text.into()).unwrap_or_default());
                 }
                 "variables" | "override_module" if item.is_block() => {
-                    item.blocks(0).into_iter().for_each(|block| self.test_block(block));
+                    for nested in item.blocks(0) {
+                        self.test_block(nested);
+                    }
                 }
                 _ => self.item(item, Level::Resource),
             }
         }
+
+        // The names that were found belong to the module at `source`, not to the one under test.
         let Some(source) = source else { return };
         self.found.call_uses.truncate(first_call_use);
         self.references_to_mentions(first_reference);
         for mention in &mut self.found.mentions[first_mention..] {
             mention.source.get_or_insert_with(|| source.clone());
         }
-        self.found
-            .runs
-            .extend(block.label().map(|label| TestRun { label: label.text.into(), source }));
+
+        if let Some(label) = block.label() {
+            self.found.runs.push(TestRun { label: label.text.into(), source });
+        }
     }
 
     /// Turns the references from `first` on into mentions, except for those to providers.
@@ -42,13 +49,16 @@ impl<'t> Collector<'t> {
             .found
             .references
             .extract_if(first.., |found| found.symbol.kind != SymbolKind::Provider);
+
         for reference in foreign {
-            self.found.mentions.extend(reference.output.map(|output| Mention {
-                source: None,
-                calls: vec![reference.symbol.name().into()],
-                symbol: Symbol::new(SymbolKind::Output, &[&output.name]),
-                name: output.span,
-            }));
+            if let Some(output) = reference.output {
+                self.found.mentions.push(Mention {
+                    source: None,
+                    calls: vec![reference.symbol.name().into()],
+                    symbol: Symbol::new(SymbolKind::Output, &[&output.name]),
+                    name: output.span,
+                });
+            }
             self.found.mentions.push(Mention {
                 source: None,
                 calls: Vec::new(),
@@ -58,32 +68,37 @@ impl<'t> Collector<'t> {
         }
     }
 
-    /// Visits a block that sets variables, or the outputs of a module call.
+    /// Visits a `variables` or `override_module` block.
     pub(super) fn test_block(&mut self, block: Node<'t>) {
         if block.is("variables") {
-            for variable in block.items().iter() {
-                self.mention(
-                    &[],
-                    Symbol::new(SymbolKind::Variable, &[&variable.name()]),
-                    variable.name_span(),
-                );
-                self.content(variable);
-            }
-            return;
+            self.variables(block);
+        } else {
+            self.override_module(block);
         }
+    }
+
+    fn variables(&mut self, block: Node<'t>) {
+        for variable in block.items().iter() {
+            let symbol = Symbol::new(SymbolKind::Variable, &[&variable.name()]);
+            self.mention(&[], symbol, variable.name_span());
+            self.content(variable);
+        }
+    }
+
+    /// Visits a block that sets the outputs of the module call in its `target`.
+    fn override_module(&mut self, block: Node<'t>) {
         let calls = self.target_calls(block);
         for outputs in block.items().iter().filter(|item| !item.is("target")) {
             self.content(outputs);
-            let in_object =
-                outputs.entries().map(|entries| entries.into_iter().map(|(key, _)| key).collect());
-            let keys: Vec<_> =
-                in_object.unwrap_or_else(|| outputs.items().iter().map(Node::key).collect());
+
+            // The outputs are an object or a block.
+            let keys: Vec<_> = match outputs.entries() {
+                Some(entries) => entries.into_iter().map(|(key, _)| key).collect(),
+                None => outputs.items().iter().map(Node::key).collect(),
+            };
             for key in keys {
-                self.mention(
-                    &calls,
-                    Symbol::new(SymbolKind::Output, &[&key.text]),
-                    self.document.without_quotes(key.span),
-                );
+                let symbol = Symbol::new(SymbolKind::Output, &[&key.text]);
+                self.mention(&calls, symbol, self.document.without_quotes(key.span));
             }
         }
     }
@@ -95,6 +110,8 @@ impl<'t> Collector<'t> {
         if let Some(target) = block.items().find("target") {
             self.item(target, Level::Plain);
         }
+
+        // In `module.a.module.b`, `a` is recorded as a reference and `b` as a mention.
         let outermost = self.found.references[first_reference..].iter().map(|found| &found.symbol);
         let nested = self.found.mentions[first_mention..].iter().map(|found| &found.symbol);
         outermost.chain(nested).map(|call| call.name().into()).collect()

@@ -1,4 +1,4 @@
-//! The names of other modules that a file uses.
+//! Records of how a file uses other modules: through the values of calls, in addresses, and in tests.
 
 use crate::span::Span;
 use crate::terraform::model::{Module, Place, Repetition, Symbol, SymbolKind, Usage};
@@ -36,16 +36,20 @@ impl CallUse {
     }
 
     /// Returns the selector of the output. It follows the key of the instance, if the call in `module`
-    /// has several.
+    /// has several: it is `id` in both `module.a.id` and `module.a["x"].id`.
     pub(crate) fn output(&self, module: &Module) -> Option<&Selector> {
         let repetition =
             module.named(SymbolKind::Module, &[&self.call.name]).and_then(|call| call.repetition);
-        let (rest, keys) = match (repetition, &self.selectors[..]) {
-            (Some(Repetition::Count), [_, rest @ ..]) => (rest, 0),
-            (repetition, all) => (all, usize::from(repetition.is_some())),
-        };
+        let mut selectors = self.selectors.iter();
+
         // On anything but a list, a splat selects the value itself.
-        rest.iter().filter(|selector| !matches!(selector, Selector::Splat)).nth(keys)
+        let is_not_splat = |selector: &&Selector| !matches!(selector, Selector::Splat);
+        match repetition {
+            // The instances are a list, so the first step selects from them even if it is a splat.
+            Some(Repetition::Count) => selectors.skip(1).find(is_not_splat),
+            Some(Repetition::ForEach) => selectors.filter(is_not_splat).nth(1),
+            None => selectors.find(is_not_splat),
+        }
     }
 }
 

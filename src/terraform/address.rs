@@ -6,6 +6,7 @@ use crate::syntax::lexer::lex;
 use crate::syntax::literal::{group, is_trivia, quoted};
 use crate::syntax::token::{Token, TokenKind as T};
 
+/// A name or an index in an address.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Step {
     Name(String),
@@ -21,13 +22,45 @@ pub(super) struct Address {
     pub(super) steps: Vec<Step>,
 }
 
-/// Returns the first two names of each reference in an expression.
+/// Returns the first two names of each reference in an expression, such as `var` and `a` for `var.a.b`.
 pub(super) fn roots(tokens: &[Token]) -> impl Iterator<Item = (&Token, &Token)> {
-    tokens.windows(3).enumerate().filter_map(|(at, next)| {
+    tokens.windows(3).enumerate().filter_map(|(at, window)| {
+        let [root, dot, name] = window else { return None };
         let is_first = at == 0 || tokens[at - 1].kind != T::Dot;
-        (is_first && next[0].kind == T::Identifier && next[1].kind == T::Dot)
-            .then(|| (&next[0], &next[2]))
+        (is_first && root.kind == T::Identifier && dot.kind == T::Dot).then_some((root, name))
     })
+}
+
+impl Step {
+    /// Parses the `.name`, `.0` or `[key]` at the start of `tokens`. Returns it with the remaining tokens.
+    fn parse<'t>(text: &str, tokens: &'t [Token]) -> Option<(Self, &'t [Token])> {
+        let [first, second, rest @ ..] = tokens else { return None };
+        match (first.kind, second.kind) {
+            (T::Dot, T::Identifier) => Some((Self::Name(second.text(text).into()), rest)),
+            (T::Dot, T::Number) => Some((Self::Key(second.text(text).into()), rest)),
+            // `[*]` is a splat, which is not valid in an address.
+            (T::OpenBracket, kind) if kind != T::Star => {
+                let length = group(tokens)?;
+                let inside = tokens.get(1..length - 1)?;
+                Some((Self::index(text, inside), &tokens[length..]))
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the step for the tokens between `[` and `]`.
+    fn index(text: &str, tokens: &[Token]) -> Self {
+        if let [token] = tokens
+            && (token.kind == T::Number || matches!(token.text(text), "true" | "false" | "null"))
+        {
+            return Self::Key(token.text(text).into());
+        }
+
+        match quoted(text, tokens) {
+            Some(key) => Self::Key(format!("{key:?}")),
+            None => Self::Computed,
+        }
+    }
 }
 
 impl Address {
@@ -43,28 +76,21 @@ impl Address {
     fn parse(text: &str, tokens: &[Token]) -> Option<Self> {
         let tokens: Vec<Token> =
             tokens.iter().copied().filter(|token| !is_trivia(token.kind)).collect();
-        let (root, mut rest) =
-            tokens.split_first().filter(|(root, _)| root.kind == T::Identifier)?;
-        let mut steps = vec![Step::Name(root.text(text).into())];
-        while let [first, second, ..] = rest {
-            let length = if first.kind == T::OpenBracket { group(rest)? } else { 2 };
-            let word = second.text(text);
-            let inside = rest.get(1..length - 1)?;
-            let is_literal = second.kind == T::Number || matches!(word, "true" | "false" | "null");
-            steps.push(match (first.kind, second.kind) {
-                (T::Dot, T::Identifier) => Step::Name(word.into()),
-                (T::Dot, T::Number) => Step::Key(word.into()),
-                (T::OpenBracket, _) if length == 3 && is_literal => Step::Key(word.into()),
-                (T::OpenBracket, kind) if kind != T::Star => {
-                    quoted(text, inside).map_or(Step::Computed, |key| Step::Key(format!("{key:?}")))
-                }
-                _ => return None,
-            });
-            rest = &rest[length..];
+        let (root, mut rest) = tokens.split_first()?;
+        if root.kind != T::Identifier {
+            return None;
         }
-        rest.is_empty().then_some(Self { steps })
+
+        let mut steps = vec![Step::Name(root.text(text).into())];
+        while !rest.is_empty() {
+            let (step, after) = Step::parse(text, rest)?;
+            steps.push(step);
+            rest = after;
+        }
+        Some(Self { steps })
     }
 
+    /// Returns the step with the index `at`, if it is a name.
     pub(super) fn name(&self, at: usize) -> Option<&str> {
         match self.steps.get(at)? {
             Step::Name(name) => Some(name),
@@ -80,26 +106,32 @@ impl Address {
         (0..self.steps.len()).any(|at| self.name(at).is_none())
     }
 
+    /// Checks whether it ends with an index, as `aws_instance.a[0]` does.
     pub(super) fn is_instance(&self) -> bool {
         !matches!(self.steps.last(), Some(Step::Name(_)))
     }
 
-    /// Returns the kind of the module call or resource that starts at the step `from`, and the step
-    /// after its names and its key.
+    /// Returns the kind of the module call or resource that starts at the step `from`, and the index of
+    /// the step after its names and its key. For `module.a["x"].b` and 0, these are `Module` and 3.
     pub(super) fn object(&self, from: usize) -> Option<(SymbolKind, usize)> {
-        let (kind, names) = match self.name(from)? {
+        let (kind, name_count) = match self.name(from)? {
             "module" => (SymbolKind::Module, 2),
             "data" => (SymbolKind::Data, 3),
             "ephemeral" => (SymbolKind::Ephemeral, 3),
             "resource" | "action" if self.name(from + 2).is_some() => (SymbolKind::Resource, 3),
             _ => (SymbolKind::Resource, 2),
         };
-        let end = from + names;
+
+        let end = from + name_count;
+        if (from..end).any(|at| self.name(at).is_none()) {
+            return None;
+        }
+
         let has_key = end < self.steps.len() && self.name(end).is_none();
-        (from..end).all(|at| self.name(at).is_some()).then_some((kind, end + usize::from(has_key)))
+        Some((kind, end + usize::from(has_key)))
     }
 
-    /// Returns the kind of what the whole address names, which can be inside of module calls.
+    /// Returns the kind of the object that the whole address names, which can be inside of module calls.
     pub(super) fn kind(&self) -> Option<SymbolKind> {
         let (mut kind, mut end) = self.object(0)?;
         while kind == SymbolKind::Module && end < self.steps.len() {
@@ -108,10 +140,17 @@ impl Address {
         (end == self.steps.len()).then_some(kind)
     }
 
-    /// Returns the address of the symbol, if it names one of the module itself.
+    /// Returns the address without its key, such as `aws_instance.a` for `aws_instance.a[0]`, if it names
+    /// a symbol of the module itself.
     pub(super) fn symbol(&self) -> Option<String> {
-        let (_, end) = self.object(0).filter(|(_, end)| *end == self.steps.len())?;
+        let (_, end) = self.object(0)?;
+        if end != self.steps.len() {
+            return None;
+        }
+
+        // The optional prefix `resource.` is not a part of the address of a symbol.
         let start = usize::from(self.name(0) == Some("resource"));
-        Some((start..end).filter_map(|at| self.name(at)).collect::<Vec<_>>().join("."))
+        let names: Vec<&str> = (start..end).filter_map(|at| self.name(at)).collect();
+        Some(names.join("."))
     }
 }

@@ -1,5 +1,7 @@
-//! What a program that runs Terraform, which is Terragrunt, adds to modules. Terraform cannot import it,
-//! so the engine hands it over as an [`Orchestrator`].
+//! The files and inputs that Terragrunt adds to the modules that it runs.
+//!
+//! The code for Terraform must not import that for Terragrunt, so the engine passes it in as an
+//! [`Orchestrator`].
 
 use super::editor::UseSearch;
 use crate::db::Files;
@@ -44,7 +46,7 @@ pub(crate) struct Inputs {
     pub(crate) is_complete: bool,
 }
 
-/// A value for the variable with a name.
+/// An entry of `inputs`, which sets a variable.
 pub(crate) struct Input {
     pub(crate) name: Arc<str>,
     pub(crate) value: Type,
@@ -52,6 +54,7 @@ pub(crate) struct Input {
     pub(crate) value_span: Span,
 }
 
+/// A program that runs Terraform modules. Terragrunt is the only one.
 pub(crate) trait Orchestrator: Sync {
     /// Returns the deployment in a directory, which is empty if there is none.
     fn deployment_in(&self, directory: &Path, files: Files<'_>) -> Arc<Deployment>;
@@ -74,6 +77,7 @@ pub(crate) trait Orchestrator: Sync {
     fn check_rename(&self, search: &UseSearch<'_>) -> Result<(), String>;
 }
 
+/// Returns the orchestrator that the engine has passed to the workspace.
 pub(super) fn orchestrator(files: Files<'_>) -> &'static dyn Orchestrator {
     *files.option().expect("a project gives its workspace the orchestrator")
 }

@@ -1,5 +1,5 @@
-//! What can set the variables of a module in its repository: calls, Terragrunt units, stacks, tests,
-//! scripts and files of values. In doubt, a variable counts as set.
+//! Finds the places in a repository that can set the variables of a module: calls, Terragrunt units,
+//! stacks, tests, scripts and files of values. In doubt, a variable counts as set.
 
 use super::deployment::orchestrator;
 use super::editor::{follow, owning_module};
@@ -33,39 +33,42 @@ impl<'a> VariableSetters<'a> {
         let is_called = !callers(directory, files).is_empty();
         let arguments = files.get(directory);
         let elsewhere = files.get::<RepositoryAssignments>(&files.repository(directory));
+
+        // Files whose assignments are not read are searched for the name instead.
         let mut texts = orchestrator(files).texts_with_inputs(directory, files);
         let hidden = hidden_value_files(directory, files);
         let others = elsewhere.unread.iter().chain(&hidden).filter_map(|path| files.text(path));
         if let Some(texts) = &mut texts {
             texts.extend(others);
         }
+
         let scripts = Scripts::around(directory, files);
         Self { directory, files, is_called, arguments, texts, elsewhere, scripts }
     }
 
+    /// Checks whether anything in the repository may set the variable `name`.
     pub(crate) fn may_set(&self, name: &str) -> bool {
         let is_mentioned = |text: &Arc<str>| {
             find_word(text, name).is_some() || text.contains(&format!("TF_VAR_{name}"))
         };
         let mut receivers = self.elsewhere.by_name.get(name).into_iter().flatten();
+
         self.arguments.0.contains(name)
             || self.scripts.may_need(name)
             || receivers.any(|receiver| self.may_receive(receiver, name))
             || self.texts.as_ref().is_none_or(|texts| texts.iter().any(is_mentioned))
     }
 
+    /// Checks whether a value that is assigned to the variable `name` of `receiver` may reach this module.
     fn may_receive(&self, receiver: &Receiver, name: &str) -> bool {
         let has_variable = |directory: &PathBuf| {
             self.files.get::<Module>(directory).named(SymbolKind::Variable, &[name]).is_some()
         };
+
         match receiver {
             Receiver::Any => true,
-            Receiver::Module(directory) | Receiver::Nearest(Some(directory))
-                if directory == self.directory =>
-            {
-                true
-            }
-            Receiver::Module(_) => false,
+            Receiver::Module(directory) => directory == self.directory,
+            Receiver::Nearest(Some(directory)) if directory == self.directory => true,
             // A root module can be given any file of values.
             Receiver::Nearest(nearest) => {
                 !self.is_called && !nearest.as_ref().is_some_and(has_variable)
@@ -85,15 +88,10 @@ impl Derived for ReceivedArguments {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let mut names = HashSet::default();
         for caller in callers(directory, files).iter() {
-            names.extend(
-                files
-                    .get::<PassedArguments>(caller)
-                    .0
-                    .get(directory)
-                    .into_iter()
-                    .flatten()
-                    .cloned(),
-            );
+            let passed = files.get::<PassedArguments>(caller);
+            if let Some(arguments) = passed.0.get(directory) {
+                names.extend(arguments.iter().cloned());
+            }
         }
         Self(names)
     }
@@ -125,10 +123,11 @@ enum Receiver {
     Module(PathBuf),
     /// Probably the one at or above a file of values.
     Nearest(Option<PathBuf>),
+    /// The source of the call is computed.
     Any,
 }
 
-/// What the files in a directory set, besides the arguments of local calls.
+/// The variables that the files in a directory set, besides the arguments of local calls.
 #[derive(Default, PartialEq, Eq)]
 struct Assignments {
     named: Vec<(Box<str>, Receiver)>,
@@ -142,25 +141,15 @@ impl Derived for Assignments {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let mut assignments = Self::default();
         for entry in &files.get::<Listing>(directory).entries {
-            let path = &entry.path;
-            let is_terraform =
-                |of: &FileType| of.language.name == FileType::TERRAFORM.language.name;
-            let Some(file_type) = entry.file_type.filter(is_terraform) else { continue };
-            match Role::of_file(path) {
-                _ if file_type.semantics() != Semantics::Terraform => {
-                    assignments.unread.push(path.clone());
-                }
-                Role::Terraform | Role::OpenTofu | Role::Override => {
-                    assignments.add_other_calls(directory, path, files);
-                }
-                _ if files.get::<FileDefinitions>(path).is_broken() => {
-                    assignments.unread.push(path.clone());
-                }
-                Role::Values => {
-                    let receiver = Receiver::Nearest(owning_module(path, files));
-                    assignments.add(names(&files.get::<FileDefinitions>(path).values), &receiver);
-                }
-                Role::Test => assignments.add_test(path, files),
+            let Some(file_type) = entry.file_type else { continue };
+            if file_type.language.name != FileType::TERRAFORM.language.name {
+                continue;
+            }
+
+            if file_type.semantics() == Semantics::Terraform {
+                assignments.add_file(directory, &entry.path, files);
+            } else {
+                assignments.unread.push(entry.path.clone());
             }
         }
         assignments
@@ -168,6 +157,22 @@ impl Derived for Assignments {
 }
 
 impl Assignments {
+    fn add_file(&mut self, directory: &Path, path: &Path, files: Files<'_>) {
+        match Role::of_file(path) {
+            Role::Terraform | Role::OpenTofu | Role::Override => {
+                self.add_other_calls(directory, path, files);
+            }
+            Role::Values | Role::Test if files.get::<FileDefinitions>(path).is_broken() => {
+                self.unread.push(path.to_owned());
+            }
+            Role::Values => {
+                let receiver = Receiver::Nearest(owning_module(path, files));
+                self.add(names(&files.get::<FileDefinitions>(path).values), &receiver);
+            }
+            Role::Test => self.add_test(path, files),
+        }
+    }
+
     fn add(&mut self, names: impl Iterator<Item = Box<str>>, receiver: &Receiver) {
         self.named.extend(names.map(|name| (name, receiver.clone())));
     }
@@ -177,6 +182,7 @@ impl Assignments {
         if !files.text(path).is_some_and(|text| may_have_other_source(&text)) {
             return;
         }
+
         let file = files.get::<FileDefinitions>(path);
         for call in file.definitions.iter().filter_map(|definition| definition.call()) {
             let in_repository = |below| Receiver::Module(files.repository(directory).join(below));
@@ -194,6 +200,7 @@ impl Assignments {
     fn add_test(&mut self, path: &Path, files: Files<'_>) {
         let Some(owner) = owning_module(path, files) else { return };
         let references = files.get::<FileReferences>(path);
+
         let others = references.runs.iter().filter_map(|run| follow(&owner, &run.source, files));
         for module in others.chain([owner.clone()]) {
             let symbols = references.mentions.iter().map(|mention| &mention.symbol);
@@ -207,10 +214,11 @@ impl Assignments {
 fn may_have_other_source(text: &str) -> bool {
     memchr::memmem::find_iter(text.as_bytes(), "source").any(|start| {
         let rest = text[start + "source".len()..].trim_start_matches([' ', '\t', '"']);
-        let value = rest.strip_prefix(['=', ':']).and_then(|value| value.lines().next());
-        value.is_some_and(|value| {
-            !value.trim_start().starts_with('"') || value.contains("//") || value.contains("${")
-        })
+        let Some(after_separator) = rest.strip_prefix(['=', ':']) else { return false };
+        let Some(value) = after_separator.lines().next() else { return false };
+
+        let may_be_computed = !value.trim_start().starts_with('"') || value.contains("${");
+        may_be_computed || value.contains("//")
     })
 }
 

@@ -12,7 +12,7 @@ use std::sync::Arc;
 /// Maximum number of paths in scripts that are compared with the files. With more, all files may be copied.
 const MAX_SOURCES: usize = 1_000;
 
-/// The gap in a name for a wildcard or a variable; see [`may_equal`].
+/// The placeholder for a wildcard or a variable in a name, which matches any text; see [`may_equal`].
 const ANY: &str = "\0";
 
 /// The addresses that the copied files of a repository define or use.
@@ -24,7 +24,9 @@ impl Derived for CopiedNames {
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let scripts = Scripts::around(root, files);
-        let sources: HashSet<Source<'_>> = (scripts.copied.iter())
+        let sources: HashSet<Source<'_>> = scripts
+            .copied
+            .iter()
             .map(|(directory, path)| Source::new(directory, path, files))
             .collect();
         let is_copied = |path: &Path| {
@@ -38,8 +40,10 @@ impl Derived for CopiedNames {
             if !is_terraform || !is_copied(&entry.path) {
                 continue;
             }
+
             let defined = &files.get::<FileDefinitions>(&entry.path).definitions;
             addresses.extend(defined.iter().map(|definition| definition.symbol.address.clone()));
+
             let used = &files.get::<FileReferences>(&entry.path).references;
             addresses.extend(used.iter().map(|reference| reference.symbol.address.clone()));
         }
@@ -63,14 +67,14 @@ impl CopiedNames {
 struct Source<'a> {
     /// Their directory, if it is known.
     directory: Option<&'a Path>,
-    /// The last names of their paths, with gaps, starting with that of the file.
+    /// The last names of their paths, with [`ANY`] for unknown parts, starting with that of the file.
     names: Vec<String>,
 }
 
 impl<'a> Source<'a> {
     fn new(script_directory: &'a Path, path: &str, files: Files<'_>) -> Self {
         let all = path.rsplit(['/', '\\']).filter(|name| !matches!(*name, "" | "."));
-        let mut names: Vec<String> = all.take_while(|name| *name != "..").map(with_gaps).collect();
+        let mut names: Vec<String> = all.take_while(|name| *name != "..").map(to_pattern).collect();
         let is_bare = names.len() == 1 && !path.contains("..");
 
         // A variable at the start can stand for any number of directories.
@@ -94,12 +98,14 @@ impl<'a> Source<'a> {
     }
 }
 
-/// Replaces the wildcards and variables in the name of a file or directory with a gap. Where a variable
+/// Replaces the wildcards and variables in the name of a file or directory with [`ANY`]. Where a variable
 /// ends depends on the language, so only the extension is kept of what follows it.
-fn with_gaps(name: &str) -> String {
+fn to_pattern(name: &str) -> String {
     let Some(start) = name.find(['$', '{', '}', '%', '(', ')', '*', '?']) else {
         return name.to_owned();
     };
+
+    // If the first mark is a closing one, as in `NAME}.tf`, the text before it is a part of the variable.
     let is_variable_end = name[start..].starts_with(['}', ')']);
     let known_start = if is_variable_end { "" } else { &name[..start] };
     let extension = [".tf", ".tofu", ".json"].into_iter().find(|end| name.ends_with(end));

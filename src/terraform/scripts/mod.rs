@@ -1,6 +1,6 @@
-//! What the scripts and workflows of a repository do to its modules.
+//! Searches the scripts and workflows of a repository for variables that they set and files that they copy.
 //!
-//! They are searched as texts, and it is not known which module they are for. So what they show may only
+//! They are searched as texts, and it is not known which module they are for. So a match may only
 //! withhold a report or a fix.
 
 mod copies;
@@ -13,11 +13,11 @@ use script::{Names, Script};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// What all scripts of a repository contain.
+/// The names and paths in all scripts of a repository.
 #[derive(Default, PartialEq, Eq)]
 pub(crate) struct Scripts {
     names: Names,
-    /// The paths in scripts that may be the sources of copies, each after the directory of its script.
+    /// The paths in scripts that may be the sources of copies, each with the directory of its script.
     copied: Vec<(PathBuf, String)>,
 }
 

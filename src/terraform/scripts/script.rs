@@ -8,7 +8,8 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 /// Parts of words that show that a script has to do with Terraform.
-const SIGNS: [&str; 7] = ["erraform", "ERRAFORM", "erragrunt", "tofu", "TF_VAR_", "-var", ".tf"];
+const TERRAFORM_MARKERS: [&str; 7] =
+    ["erraform", "ERRAFORM", "erragrunt", "tofu", "TF_VAR_", "-var", ".tf"];
 
 /// Commands and functions that can put a file into another directory.
 const COPY_COMMANDS: [&str; 14] = [
@@ -34,6 +35,7 @@ const MODULE_FILES: [&str; 5] = [".tf", ".tf*", ".tf.json", ".tofu", ".tofu.json
 /// The ends of paths that stand for all files of a directory.
 const ALL_FILES: [&str; 4] = ["/", "/.", "/*", "/*.*"];
 
+/// Compiles a regular expression in which classes such as `\w` only match ASCII.
 fn pattern(source: &str) -> Regex {
     Regex::new(&format!("(?-u){source}")).expect("the pattern is valid")
 }
@@ -49,6 +51,7 @@ static ARGUMENT: LazyLock<Regex> =
 /// The name in `name = …`, `name: …` or `["name"] = …`.
 static ASSIGNMENT: LazyLock<Regex> = LazyLock::new(|| pattern(r#"([\w-]+)[\\"'\] \t]*[=:]"#));
 
+/// `var.name`, `local.name` or `data.type.name`.
 static ADDRESS: LazyLock<Regex> =
     LazyLock::new(|| pattern(r"\b(?:var|local|data\.[\w-]+)\.[\w-]+"));
 
@@ -78,15 +81,21 @@ impl Names {
 
     fn add_variables(&mut self, text: &str) {
         for found in ENVIRONMENT.captures_iter(text) {
-            match (found.get(1), found.get(2)) {
-                (Some(name), None) => drop(self.passed.insert(name.as_str().into())),
+            let name = found.get(1);
+            let computed_suffix = found.get(2);
+            match (name, computed_suffix) {
+                (Some(name), None) => {
+                    self.passed.insert(name.as_str().into());
+                }
                 _ => self.computes_environment = true,
             }
         }
 
         for found in ARGUMENT.captures_iter(text) {
             match found.get(1) {
-                Some(name) => drop(self.passed.insert(name.as_str().into())),
+                Some(name) => {
+                    self.passed.insert(name.as_str().into());
+                }
                 None => self.computes_arguments = true,
             }
         }
@@ -98,6 +107,7 @@ impl Names {
     }
 }
 
+/// The names and paths in one script.
 #[derive(Default, PartialEq, Eq)]
 pub(super) struct Script {
     pub(super) names: Names,
@@ -118,14 +128,12 @@ impl Script {
         let has_any = |parts: &[&str]| parts.iter().any(|part| file_contains(text, part));
         let mut script = Self::default();
 
-        if has_any(&SIGNS) {
+        if has_any(&TERRAFORM_MARKERS) {
             script.names.add_variables(text);
         }
         if has_any(&["var.", "local.", "data."]) {
-            script
-                .names
-                .addresses
-                .extend(ADDRESS.find_iter(text).map(|found| found.as_str().into()));
+            let addresses = ADDRESS.find_iter(text).map(|found| found.as_str().into());
+            script.names.addresses.extend(addresses);
         }
         if has_any(&[".tf", ".tofu", "cp ", "ln ", "rsync "]) {
             script.copied = copied_paths(text);
@@ -137,6 +145,7 @@ impl Script {
 /// Returns the paths of the files of modules that a script may copy.
 fn copied_paths(text: &str) -> Vec<String> {
     let is_separator = |c: char| c.is_whitespace() || ";|&<>,=[]`".contains(c);
+    // Join continued lines, and remove quotes.
     let text = text.replace("\\\r\n", " ").replace("\\\n", " ").replace(['"', '\''], "");
 
     let mut paths = Vec::new();
@@ -153,13 +162,14 @@ fn copied_paths(text: &str) -> Vec<String> {
         has_command = true;
 
         // The last argument is the destination.
-        let arguments = words[command + 1..].split_last().map_or(&[][..], |(_, sources)| sources);
-        for source in arguments {
+        let [sources @ .., _] = &words[command + 1..] else { continue };
+        for source in sources {
             if let Some(directory) = ALL_FILES.iter().find_map(|end| source.strip_suffix(end)) {
                 paths.push(format!("{directory}/*.tf"));
             }
         }
     }
+
     if has_command { paths } else { Vec::new() }
 }
 

@@ -6,39 +6,43 @@ use crate::fmt::skip::{MARK, is_skip};
 use crate::messages::unknown_directive;
 use crate::suggest::similar_name;
 
-/// Whether a `rf-fmt: skip` is at a place where it has an effect.
-pub(super) enum Stands {
+/// The place of a `rf-fmt: skip`, which decides whether it has an effect.
+pub(super) enum SkipPlacement {
     /// It applies to an item, or this is not known.
-    Right,
+    Valid,
     /// It has no effect: it is after code on its line, in a value, or not directly above an item.
-    InVain,
+    Misplaced,
     /// It is in JSON.
     InJson,
 }
 
-/// Checks a comment, if it is for the formatter, and returns a diagnostic if it is invalid.
+/// Returns a diagnostic if `text`, the content of a comment, begins with `rf-fmt:` and is invalid
+/// or has no effect.
 pub(super) fn check(
     text: &str,
-    place: ToSpan<'_>,
-    stands: impl FnOnce() -> Stands,
+    to_span: ToSpan<'_>,
+    placement: impl FnOnce() -> SkipPlacement,
 ) -> Option<Diagnostic> {
     let start = skip_blanks(text, 0);
-    let words = text[start..].strip_prefix(MARK)?;
+    let after_mark = text[start..].strip_prefix(MARK)?;
     let mark = start..start + MARK.len();
-    let at = skip_blanks(text, mark.end);
-    let word = at..end_of_word(text, at);
-    if is_skip(words) {
+    let word_start = skip_blanks(text, mark.end);
+    let word = word_start..end_of_word(text, word_start);
+
+    if is_skip(after_mark) {
         // An unused one is only a warning, because a fix may have removed the item below it.
-        let span = place(start..word.end);
-        return match stands() {
-            Stands::Right => None,
-            Stands::InVain => Some(unknown_directive::misplaced_skip(span)),
-            Stands::InJson => Some(unknown_directive::skip_in_json(span)),
+        let span = to_span(start..word.end);
+        return match placement() {
+            SkipPlacement::Valid => None,
+            SkipPlacement::Misplaced => Some(unknown_directive::misplaced_skip(span)),
+            SkipPlacement::InJson => Some(unknown_directive::skip_in_json(span)),
         };
     }
+
     if word.is_empty() {
-        return Some(unknown_directive::missing(place(mark), MARK));
+        return Some(unknown_directive::missing(to_span(mark), MARK));
     }
+
     let name = &text[word.clone()];
-    Some(unknown_directive::unknown(place(word), MARK, name, similar_name(name, &["skip"])))
+    Some(unknown_directive::unknown(to_span(word), MARK, name, similar_name(name, &["skip"])))
 }

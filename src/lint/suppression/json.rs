@@ -1,95 +1,127 @@
 //! Suppressions in JSON: a `"//"` property covers its object and the property that contains the
 //! object.
 
-use super::format::{self, Stands};
+use super::format::{self, SkipPlacement};
+use super::parse::Scope;
 use super::{Cover, Directives, parse, tflint};
 use crate::edit::Edit;
 use crate::span::Span;
 use crate::syntax::json::{Kind, Property, Value};
 
-/// Collects the suppressions in `text`.
+/// Collects the suppressions in `text`. `custom` are the names of the custom lints.
 pub(super) fn collect(text: &str, root: &Value, custom: &[&'static str]) -> Directives {
-    let mut found = Directives::default();
-    // Values to visit, in the order of the text, each with the span that a suppression in it
-    // covers.
-    let mut left = vec![(root, root.span)];
-    let mut top = true;
-    while let Some((value, cover)) = left.pop() {
-        let first_inside = left.len();
+    let mut directives = Directives::default();
+
+    // The values to visit, each with the cover of a suppression in it.
+    let mut stack = vec![(root, root.span)];
+    let mut is_root = true;
+    while let Some((value, cover)) = stack.pop() {
+        // Children are pushed in reverse, so that they are visited in the order of the text.
         match &value.kind {
             Kind::Object(properties) => {
-                object(text, value, properties, cover, top, custom, &mut found);
-                left.extend(properties.iter().map(|p| (&p.value, p.span())));
+                let object = Object { text, span: value.span, properties, cover, is_root };
+                object.collect(custom, &mut directives);
+
+                for property in properties.iter().rev() {
+                    stack.push((&property.value, property.span()));
+                }
             }
-            Kind::Array(elements) => left.extend(elements.iter().map(|e| (e, e.span))),
+            Kind::Array(elements) => {
+                stack.extend(elements.iter().rev().map(|element| (element, element.span)));
+            }
             _ => {}
         }
-        left[first_inside..].reverse();
-        top = false;
+        is_root = false;
     }
-    found
+    directives
 }
 
-/// Collects the suppressions among the `properties` of the object `value`.
-fn object(
-    text: &str,
-    value: &Value,
-    properties: &[Property],
+/// A JSON object that can contain suppressions.
+struct Object<'a> {
+    /// The text of the file.
+    text: &'a str,
+    span: Span,
+    properties: &'a [Property],
+    /// The span that an `allow` in this object covers.
     cover: Span,
-    top: bool,
-    custom: &[&'static str],
-    found: &mut Directives,
-) {
-    let is_comment = |property: &Property| property.name.value(text) == "//";
-    let leading = properties.iter().take_while(|property| is_comment(property)).count();
-    for (at, property) in properties.iter().enumerate().filter(|(_, p)| is_comment(p)) {
-        let Some(string) = property.value.as_string() else { continue };
-        let decoded = string.decode(text);
-        let place = |range| decoded.span(range);
-        found.faults.extend(format::check(&decoded.value, &place, || Stands::InJson));
-        if top && let Some((true, lints)) = tflint::read(&decoded.value) {
-            found.foreign.extend(lints.into_iter().map(|lint| (lint, Span::new(0, text.len()))));
+    is_root: bool,
+}
+
+impl Object<'_> {
+    /// Adds the suppressions in its own `"//"` properties to `directives`.
+    fn collect(&self, custom: &[&'static str], directives: &mut Directives) {
+        let whole_file = Span::new(0, self.text.len());
+        let mut is_at_start_of_file = self.is_root;
+
+        for (index, property) in self.properties.iter().enumerate() {
+            if property.name.value(self.text) != "//" {
+                is_at_start_of_file = false;
+                continue;
+            }
+            let Some(string) = property.value.as_string() else { continue };
+            let decoded = string.decode(self.text);
+            let content = &decoded.value;
+            let to_span = |range| decoded.span(range);
+
+            directives.errors.extend(format::check(content, &to_span, || SkipPlacement::InJson));
+
+            if self.is_root
+                && let Some(ignore) = tflint::parse(content)
+                && ignore.scope == Scope::File
+            {
+                let covers = ignore.lints.into_iter().map(|lint| (lint, whole_file));
+                directives.tflint_covers.extend(covers);
+            }
+
+            if let Some(parsed) = parse::parse_comment(content, &to_span, custom) {
+                let find_cover = |scope| match scope {
+                    Scope::Item => Cover::Span(self.cover),
+                    Scope::File if is_at_start_of_file => Cover::Span(whole_file),
+                    Scope::File => Cover::TooLate,
+                };
+                directives.add(parsed, &to_span, find_cover, || self.removal(index));
+            }
         }
-        let Some(words) = parse::read(&decoded.value, &place, custom) else { continue };
-        found.add(
-            words,
-            &place,
-            |file| match file {
-                true if top && at <= leading => Cover::Span(Span::new(0, text.len())),
-                true => Cover::TooLate,
-                false => Cover::Span(cover),
-            },
-            || removal(text, value, properties, at),
-        );
+    }
+
+    /// Returns the edit that removes the property at `index` and a comma.
+    ///
+    /// The first line break around it is kept: it may be the one that determines the line ending of
+    /// the text.
+    fn removal(&self, index: usize) -> Edit {
+        let property = self.properties[index].span();
+        let previous_end = match self.properties[..index].last() {
+            Some(previous) => previous.span().end,
+            None => self.span.start + 1,
+        };
+
+        // If another property follows, everything up to that one is removed.
+        if let Some(next) = self.properties.get(index + 1) {
+            let removed = Span { start: property.start, end: next.span().start };
+            let gap_before = Span { start: previous_end, end: property.start };
+            let starts_line = self.text[gap_before.range()].contains('\n');
+            let kept = if starts_line { None } else { line_break(&self.text[removed.range()]) };
+            return Edit::replace(removed, kept.unwrap_or_default());
+        }
+
+        // The last property is removed with the comma before it.
+        let closing_brace = self.span.end - 1;
+        let removed = Span { start: previous_end, end: closing_brace };
+        let kept = match line_break(&self.text[removed.range()]) {
+            Some(line_break) => line_break,
+            None if index == 0 => String::new(),
+            None => self.text[property.end as usize..closing_brace as usize].to_owned(),
+        };
+        Edit::replace(removed, kept)
     }
 }
 
-/// Returns the edit that removes the property with the index `at` and a comma.
-///
-/// The first line break around it is kept: it may be the one that determines the line ending of the
-/// text.
-fn removal(text: &str, object: &Value, properties: &[Property], at: usize) -> Edit {
-    let Span { start, end } = properties[at].span();
-    let inside = Span { start: object.span.start + 1, end: object.span.end - 1 };
-    let before = at.checked_sub(1).map(|at| properties[at].span().end);
-    let gap = Span { start: before.unwrap_or(inside.start), end: start };
-    if let Some(next) = properties.get(at + 1) {
-        let span = Span { start, end: next.span().start };
-        let broken = text[gap.range()].contains('\n');
-        let kept = if broken { None } else { line_break(&text[span.range()]) };
-        return Edit::replace(span, kept.unwrap_or_default());
-    }
-    let span = Span { start: gap.start, end: inside.end };
-    let kept = line_break(&text[span.range()]);
-    let blanks = || if before.is_some() { &text[end as usize..inside.end as usize] } else { "" };
-    Edit::replace(span, kept.unwrap_or_else(|| blanks().to_owned()))
-}
-
-/// Returns the first line break in `removed`, with the indentation of the next line.
+/// Returns the first line break in `removed`, with the indentation of the code after `removed`.
 fn line_break(removed: &str) -> Option<String> {
-    let at = removed.find('\n')?;
-    let first = if removed[..at].ends_with('\r') { "\r\n" } else { "\n" };
-    let blanks = &removed[removed.trim_end().len()..];
-    let indent = blanks.rsplit_once('\n').map_or("", |(_, indent)| indent);
-    Some(format!("{first}{indent}"))
+    let (first_line, _) = removed.split_once('\n')?;
+    let line_ending = if first_line.ends_with('\r') { "\r\n" } else { "\n" };
+
+    let trailing_whitespace = &removed[removed.trim_end().len()..];
+    let indent = trailing_whitespace.rsplit_once('\n').map_or("", |(_, indent)| indent);
+    Some(format!("{line_ending}{indent}"))
 }

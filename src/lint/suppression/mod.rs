@@ -1,9 +1,12 @@
 //! Suppressions: comments that disable lints in a file, `# rf-lint: allow(NAME) reason`.
 //!
 //! They are collected when a file is read, and applied when all of its diagnostics are known, so
-//! that unused ones can be reported. `parse` parses a suppression, `native` and `json` determine
-//! what it covers and how it is removed, and `format` checks comments for the formatter.
+//! that unused ones can be reported. The span in which a suppression applies is called its cover.
+//!
+//! `parse` parses a suppression, `native` and `json` determine its cover and how it is removed, and
+//! `apply` filters the diagnostics. `format` checks comments for the formatter.
 
+mod apply;
 mod cursor;
 mod format;
 mod insert;
@@ -22,16 +25,14 @@ pub(crate) use tflint::TflintComments;
 use super::Declaration;
 use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
-use crate::fmt::skip::MARK;
+use crate::fmt::skip;
 use crate::messages::unknown_directive;
-use crate::messages::unused_allow::{self, Reason};
 use crate::span::Span;
 use crate::syntax::json::Document;
 use crate::syntax::outline::Outline;
 use crate::syntax::token::Token;
 use memchr::memmem::Finder;
-use parse::{Target, ToSpan, Words};
-use spans::{Around, Inside};
+use parse::{ParsedComment, Scope, Target, ToSpan};
 use std::collections::HashMap;
 use std::sync::{Arc, LazyLock};
 
@@ -39,12 +40,12 @@ use std::sync::{Arc, LazyLock};
 #[derive(Clone, Default, Debug)]
 pub struct Directives {
     allows: Vec<Allow>,
-    faults: Vec<Diagnostic>,
-    /// The spans that comments for other linters cover, with the names of the lints.
-    foreign: Vec<(&'static str, Span)>,
-    /// The first suppression of each name, with its cover. The key is the end of the cover, whether
-    /// it is an `allow-file`, and the name.
-    said: HashMap<(u32, bool, &'static str), (Span, Span)>,
+    /// The diagnostics about invalid comments.
+    errors: Vec<Diagnostic>,
+    /// The names of the lints that comments for `tflint` suppress, each with a cover.
+    tflint_covers: Vec<(&'static str, Span)>,
+    /// The first name with each key, for detecting duplicates.
+    first_names: HashMap<NameKey, FirstName>,
 }
 
 /// An `allow` in a text.
@@ -65,9 +66,33 @@ struct Name {
     span: Span,
     /// The lints that it refers to; `None` if it is invalid, which is reported separately.
     target: Option<Target>,
-    /// An earlier suppression that covers the same code and has the same name, which makes this one
-    /// redundant.
-    first: Option<Span>,
+    /// The same name in an earlier place that covers the same code, which makes this one redundant.
+    duplicate_of: Option<Span>,
+}
+
+/// The properties that a name shares with its duplicates.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct NameKey {
+    name: &'static str,
+    scope: Scope,
+    /// The start is left out: the cover of a suppression above an item begins at its own comment.
+    cover_end: u32,
+}
+
+/// The first name with a [`NameKey`].
+#[derive(Clone, Copy, Debug)]
+struct FirstName {
+    span: Span,
+    cover: Span,
+}
+
+/// The code that a suppression covers.
+enum Cover {
+    /// There is no code after it that it could cover.
+    Nothing,
+    Span(Span),
+    /// It is for the whole file, but not before the first item.
+    TooLate,
 }
 
 impl Directives {
@@ -78,14 +103,14 @@ impl Directives {
         Self::native_with(text, tokens, outline, &[])
     }
 
-    /// Like [`Self::native`], where custom lints with these names exist.
+    /// Like [`Self::native`], but also accepts the names of the `custom` lints.
     pub(super) fn native_with(
         text: &str,
         tokens: &[Token],
         outline: &Outline,
         custom: &[&'static str],
     ) -> Self {
-        if may_hold_some(text) {
+        if may_contain_directives(text) {
             native::collect(text, tokens, outline, custom)
         } else {
             Self::default()
@@ -97,9 +122,9 @@ impl Directives {
         Self::json_with(text, document, &[])
     }
 
-    /// Like [`Self::json`], where custom lints with these names exist.
+    /// Like [`Self::json`], but also accepts the names of the `custom` lints.
     pub(super) fn json_with(text: &str, document: &Document, custom: &[&'static str]) -> Self {
-        if may_hold_some(text) {
+        if may_contain_directives(text) {
             json::collect(text, &document.value, custom)
         } else {
             Self::default()
@@ -108,235 +133,91 @@ impl Directives {
 
     /// Checks whether there are no suppressions, valid or invalid.
     pub fn is_empty(&self) -> bool {
-        self.allows.is_empty() && self.faults.is_empty()
+        self.allows.is_empty() && self.errors.is_empty()
     }
 
-    /// Prepares them to be kept. Most files have none, and share one value.
+    /// Moves the suppressions into an `Arc`. Most files have none, and share one allocation.
     pub(crate) fn shared(self) -> Arc<Self> {
         static NONE: LazyLock<Arc<Directives>> = LazyLock::new(Arc::default);
-        if self.is_empty() && self.foreign.is_empty() { Arc::clone(&NONE) } else { Arc::new(self) }
+
+        if self.is_empty() && self.tflint_covers.is_empty() {
+            Arc::clone(&NONE)
+        } else {
+            Arc::new(self)
+        }
     }
 
     /// Removes and returns the diagnostics of `unknown-directive`.
     pub fn take_faults(&mut self) -> Vec<Diagnostic> {
-        std::mem::take(&mut self.faults)
+        std::mem::take(&mut self.errors)
     }
 
-    /// Returns the `diagnostics` that are not suppressed, and a diagnostic of `unused-allow` for
-    /// each suppression with unused names.
-    ///
-    /// `ran` returns whether the lint with a name was run on the text. Names of other lints are not reported as
-    /// unused, and neither are any in a text with syntax errors.
-    pub(crate) fn suppress(
-        &self,
-        diagnostics: Vec<Diagnostic>,
-        ran: impl Fn(&str) -> bool,
-    ) -> (Vec<Diagnostic>, Vec<Diagnostic>) {
-        let (mut kept, unused) = self.apply_allows(diagnostics, ran);
-        if !self.foreign.is_empty() {
-            let covers = tflint::Covers::of(self);
-            kept.retain(|found| !covers.suppress(found));
-        }
-        (kept, unused)
-    }
-
-    fn apply_allows(
-        &self,
-        diagnostics: Vec<Diagnostic>,
-        ran: impl Fn(&str) -> bool,
-    ) -> (Vec<Diagnostic>, Vec<Diagnostic>) {
-        if self.allows.is_empty() {
-            return (diagnostics, Vec::new());
-        }
-        let unread = diagnostics
-            .iter()
-            .any(|f| Declaration::named(f.lint).is_some_and(|lint| lint.fixed_level));
-        let mut used: Vec<Vec<bool>> =
-            self.allows.iter().map(|allow| vec![false; allow.names.len()]).collect();
-        let kept = self.silence(diagnostics, &mut used);
-        if unread {
-            return (kept, Vec::new());
-        }
-        // A suppression can also apply to `unused-allow`, even to its own diagnostic. Those that do
-        // are checked after all others and from last to first, because a suppression comes before
-        // the ones that it covers.
-        let late = |target: Target| target.covers(unused_allow::NAME);
-        let allows = self.allows.iter().zip(&used);
-        let early = allows.filter_map(|(allow, used)| allow.unused(used, &ran, |t| !late(t)));
-        let early = early.collect();
-        let mut unused = self.silence(early, &mut used);
-        let around = Around::of(self.covers(late));
-        // A cover never begins or ends within a suppression, so its span can represent all names
-        // in it.
-        let mut found = Inside::among(self.allows.iter().map(|allow| allow.span.start));
-        for (at, (allow, used)) in self.allows.iter().zip(&mut used).enumerate().rev() {
-            if allow.cover.is_some_and(|cover| found.any_in(cover)) {
-                allow.mark(late, used);
-            }
-            if let Some(diagnostic) = allow.unused(used, &ran, late) {
-                found.insert(allow.span);
-                if !around.any(allow.span, Some(at)) {
-                    unused.push(diagnostic);
-                }
-            }
-        }
-        (kept, unused)
-    }
-
-    /// Returns the `diagnostics` that are not suppressed, and marks the names that suppress one in
-    /// `used`.
-    fn silence(&self, mut diagnostics: Vec<Diagnostic>, used: &mut [Vec<bool>]) -> Vec<Diagnostic> {
-        let mut places: HashMap<&'static str, Vec<Span>> = HashMap::new();
-        for diagnostic in &diagnostics {
-            places.entry(diagnostic.lint).or_default().push(diagnostic.span);
-        }
-        let mut silencing = HashMap::new();
-        for (name, spans) in places {
-            let named = |target: Target| target.covers(name);
-            let found = Inside::of(&spans);
-            for (allow, used) in self.allows.iter().zip(&mut *used) {
-                if allow.cover.is_some_and(|cover| found.any_in(cover)) {
-                    allow.mark(named, used);
-                }
-            }
-            silencing.insert(name, Around::of(self.covers(named)));
-        }
-        diagnostics.retain(|diagnostic| {
-            let around = silencing.get(diagnostic.lint);
-            around.is_none_or(|around| !around.any(diagnostic.span, None))
-        });
-        diagnostics
-    }
-
-    /// Returns the covers of the suppressions with a target that `named` accepts, with their
-    /// indices.
-    fn covers(&self, named: impl Fn(Target) -> bool) -> impl Iterator<Item = (Span, usize)> {
-        self.allows.iter().enumerate().filter_map(move |(at, allow)| {
-            let targets = &mut allow.names.iter().filter_map(|name| name.target);
-            targets.any(&named).then_some((allow.cover?, at))
-        })
-    }
-
-    /// Adds a parsed suppression. `place` converts ranges in the comment to spans in the text.
+    /// Adds the suppression and the errors of a comment. `find_cover` and `removal` depend on the
+    /// syntax around the comment, and are only called if they are needed.
     fn add(
         &mut self,
-        words: Words,
-        place: ToSpan<'_>,
-        cover: impl FnOnce(bool) -> Cover,
+        comment: ParsedComment,
+        to_span: ToSpan<'_>,
+        find_cover: impl FnOnce(Scope) -> Cover,
         removal: impl FnOnce() -> Edit,
     ) {
-        self.faults.extend(words.faults);
-        if let Some(range) = words.schema {
-            if matches!(cover(true), Cover::TooLate) {
-                self.faults.push(unknown_directive::too_late(place(range), "schema"));
+        self.errors.extend(comment.errors);
+
+        // Like `allow-file`, `schema(…)` has to come before the first item.
+        if let Some(range) = comment.schema {
+            if matches!(find_cover(Scope::File), Cover::TooLate) {
+                self.errors.push(unknown_directive::too_late(to_span(range), "schema"));
             }
             return;
         }
-        let Some(allow) = words.allow else { return };
-        let span = place(allow.range);
-        let cover = match cover(allow.file) {
+
+        let Some(allow) = comment.allow else { return };
+        let span = to_span(allow.range);
+        let cover = match find_cover(allow.scope) {
             Cover::Nothing => None,
             Cover::Span(span) => Some(span),
             Cover::TooLate => {
-                self.faults.push(unknown_directive::too_late(span, "allow-file"));
+                self.errors.push(unknown_directive::too_late(span, "allow-file"));
                 return;
             }
         };
-        if !allow.valid {
+        if allow.is_misspelled {
             return;
         }
-        let names = allow.names.into_iter().map(|name| {
-            let span = place(name.range);
-            let target = name.target;
-            let first = cover.zip(target).and_then(|(cover, target)| {
-                // The cover of a suppression above an item begins at the comment and ends with the
-                // item.
-                let said = self.said.entry((cover.end, allow.file, target.name()));
-                let (first, all) = *said.or_insert((span, cover));
-                (first != span && all.start <= cover.start).then_some(first)
-            });
-            Name { span, target, first }
-        });
-        let names = names.collect();
+
+        let mut names = Vec::with_capacity(allow.names.len());
+        for parse::Name { range, target } in allow.names {
+            let span = to_span(range);
+            let duplicate_of = match (target, cover) {
+                (Some(target), Some(cover)) => self.record_name(target, allow.scope, span, cover),
+                _ => None,
+            };
+            names.push(Name { span, target, duplicate_of });
+        }
         self.allows.push(Allow { span, cover, names, removal: removal() });
     }
+
+    /// Records the name at `span`. Returns the span of the earlier name that it duplicates, if any.
+    fn record_name(
+        &mut self,
+        target: Target,
+        scope: Scope,
+        span: Span,
+        cover: Span,
+    ) -> Option<Span> {
+        let key = NameKey { name: target.name(), scope, cover_end: cover.end };
+        let first = *self.first_names.entry(key).or_insert(FirstName { span, cover });
+
+        let is_duplicate = first.span != span && first.cover.start <= cover.start;
+        is_duplicate.then_some(first.span)
+    }
 }
 
-/// The code that a suppression covers.
-enum Cover {
-    /// There is no code after it that it could cover.
-    Nothing,
-    Span(Span),
-    /// It is an `allow-file`, but not before the first item.
-    TooLate,
-}
+/// Checks whether `text` contains the prefix of any directive, so that other texts can be skipped.
+/// A JSON string with escapes in the prefix is not a directive.
+fn may_contain_directives(text: &str) -> bool {
+    static PREFIXES: LazyLock<[Finder; 3]> =
+        LazyLock::new(|| [parse::MARK, skip::MARK, tflint::MARK].map(Finder::new));
 
-/// Fast check for texts without suppressions. A JSON string with escapes in the prefix is not a
-/// suppression.
-fn may_hold_some(text: &str) -> bool {
-    static MARKS: LazyLock<[Finder; 3]> =
-        LazyLock::new(|| [parse::MARK, MARK, tflint::MARK].map(Finder::new));
-    MARKS.iter().any(|mark| mark.find(text.as_bytes()).is_some())
-}
-
-impl Allow {
-    /// Marks the names with a target that `named` accepts as used, except for redundant ones.
-    fn mark(&self, named: impl Fn(Target) -> bool, used: &mut [bool]) {
-        for (name, used) in self.names.iter().zip(used) {
-            *used |= name.first.is_none() && name.target.is_some_and(&named);
-        }
-    }
-
-    /// Returns a diagnostic if there are unused names among those with a target that `looked_at`
-    /// accepts.
-    fn unused(
-        &self,
-        used: &[bool],
-        ran: impl Fn(&str) -> bool,
-        looked_at: impl Fn(Target) -> bool,
-    ) -> Option<Diagnostic> {
-        let in_vain = |name: &Name, used: bool| {
-            let target = name.target.filter(|target| !used && looked_at(*target));
-            target.is_some_and(|target| target.lints().all(&ran))
-        };
-        let names = self.names.iter().zip(used);
-        let vain: Vec<bool> = names.map(|(name, used)| in_vain(name, *used)).collect();
-        vain.contains(&true).then(|| self.in_vain(&vain))
-    }
-
-    /// Returns the diagnostic about the unused names, of which there is at least one.
-    fn in_vain(&self, vain: &[bool]) -> Diagnostic {
-        let names: Vec<&Name> =
-            self.names.iter().zip(vain).filter(|(_, vain)| **vain).map(|(name, _)| name).collect();
-        let firsts: Option<Vec<Span>> = names.iter().map(|name| name.first).collect();
-        let reason = match firsts {
-            Some(mut firsts) => {
-                firsts.dedup();
-                Reason::Allowed(firsts)
-            }
-            None if self.cover.is_some() => Reason::NoDiagnostic,
-            None => Reason::NoItem,
-        };
-        if names.len() == self.names.len() {
-            return unused_allow::comment(self.span, self.removal.clone(), reason);
-        }
-        let targets = names.iter().filter_map(|name| name.target);
-        let targets: Vec<&str> = targets.map(Target::name).collect();
-        unused_allow::names(names[0].span, &targets, self.without(vain), reason)
-    }
-
-    /// Returns the edits that remove the unused names and their commas. At least one name is kept.
-    fn without(&self, vain: &[bool]) -> Vec<Edit> {
-        let kept = vain.iter().position(|vain| !vain).unwrap_or(0);
-        let mut edits = Vec::new();
-        for (at, _) in vain.iter().enumerate().filter(|(_, vain)| **vain) {
-            let span = self.names[at].span;
-            edits.push(Edit::delete(if at < kept {
-                Span { start: span.start, end: self.names[at + 1].span.start }
-            } else {
-                Span { start: self.names[at - 1].span.end, end: span.end }
-            }));
-        }
-        edits
-    }
+    PREFIXES.iter().any(|prefix| prefix.find(text.as_bytes()).is_some())
 }

@@ -4,206 +4,284 @@
 //! value, the next element. After code on its line, it covers the innermost item that contains the
 //! code.
 
-use super::cursor::Way;
-use super::format::{self, Stands};
+use super::cursor::TokenCursor;
+use super::format::{self, SkipPlacement};
+use super::parse::Scope;
 use super::{Cover, Directives, parse, tflint};
 use crate::edit::Edit;
 use crate::fmt::skip::speaks_of;
 use crate::lints::missing_required_version;
+use crate::source::text::{BOM, has_bom};
 use crate::span::Span;
 use crate::syntax::outline::{Item, Outline};
 use crate::syntax::token::{Token, TokenKind};
-use std::cell::LazyCell;
+use std::cell::OnceCell;
+use std::cmp::Ordering;
 use std::ops::Range;
 
-/// Collects the suppressions in `text`.
+/// Collects the suppressions in `text`. `custom` are the names of the custom lints.
 pub(super) fn collect(
     text: &str,
     tokens: &[Token],
     outline: &Outline,
     custom: &[&'static str],
 ) -> Directives {
-    let mut found = Directives::default();
-    let mut open = OpenItems { outline, next: 0, stack: Vec::new() };
-    let mut way = Way::new(tokens);
-    let breaks = LazyCell::new(|| memchr::memchr_iter(b'\n', text.as_bytes()).collect::<Vec<_>>());
-    for (at, token) in tokens.iter().enumerate() {
+    let mut directives = Directives::default();
+    let mut locator = Locator {
+        text,
+        tokens,
+        items: ItemCursor { outline, next: 0, stack: Vec::new() },
+        cursor: TokenCursor::new(tokens),
+        line_breaks: OnceCell::new(),
+    };
+
+    for (index, token) in tokens.iter().enumerate() {
         if token.kind.is_comment() {
-            let (start, content) = content(token.text(text));
-            let start = token.span.start as usize + start;
-            let comment = Comment { text, tokens, at };
-            let place = |range: Range<usize>| Span::new(start + range.start, start + range.end);
-            let stands = || comment.stands(&mut open, &mut way);
-            found.faults.extend(format::check(content, &place, stands));
-            if let Some((is_file, lints)) = tflint::read(content) {
-                let cover = if is_file {
-                    comment.covers_file(outline)
-                } else {
-                    let lines = tflint::lines(text, &breaks, token.span.start as usize);
-                    found.foreign.extend(lints.iter().map(|lint| (*lint, lines)));
-                    comment.covers(&mut open, &mut way)
-                };
-                if let Cover::Span(cover) = cover {
-                    // A missing version does not belong to one item.
-                    let version = missing_required_version::NAME;
-                    let is_settings =
-                        way.after(at).is_some_and(|next| tokens[next].text(text) == "terraform");
-                    if lints.contains(&version)
-                        && (is_settings || content.contains("required_version"))
-                    {
-                        found.foreign.push((version, Span::new(0, text.len())));
-                    }
-                    found.foreign.extend(lints.into_iter().map(|lint| (lint, cover)));
-                }
+            let (delimiter_length, content) = strip_delimiters(token.text(text));
+            let start = token.span.start as usize + delimiter_length;
+            let to_span = |range: Range<usize>| Span::new(start + range.start, start + range.end);
+
+            let placement = || locator.skip_placement(index);
+            directives.errors.extend(format::check(content, &to_span, placement));
+
+            add_tflint_covers(index, content, &mut locator, &mut directives.tflint_covers);
+
+            if let Some(parsed) = parse::parse_comment(content, &to_span, custom) {
+                let find_cover = |scope| locator.cover(index, scope);
+                directives.add(parsed, &to_span, find_cover, || removal(text, tokens, index));
             }
-            let Some(words) = parse::read(content, &place, custom) else {
-                way.pass(at);
-                continue;
-            };
-            found.add(
-                words,
-                &place,
-                |file| {
-                    if file {
-                        comment.covers_file(outline)
-                    } else {
-                        comment.covers(&mut open, &mut way)
-                    }
-                },
-                || comment.removal(),
-            );
         }
-        way.pass(at);
+        locator.cursor.advance(index);
     }
-    found
+    directives
 }
 
-/// Returns the text of a comment without its delimiters, and its offset in the comment.
-fn content(comment: &str) -> (usize, &str) {
+/// Returns the length of the opening delimiter of a comment, and its text without delimiters.
+fn strip_delimiters(comment: &str) -> (usize, &str) {
     if let Some(block) = comment.strip_prefix("/*") {
-        return (2, block.strip_suffix("*/").unwrap_or(block));
-    }
-    let signs = if comment.starts_with('#') { 1 } else { 2 };
-    (signs, comment.get(signs..).unwrap_or_default().trim_end())
-}
-
-/// Finds the items that enclose a token. Tokens must be looked up in order.
-struct OpenItems<'a> {
-    outline: &'a Outline,
-    /// The first item that begins after the last token that was looked up.
-    next: usize,
-    stack: Vec<usize>,
-}
-
-impl<'a> OpenItems<'a> {
-    /// Returns the innermost item that contains the token with the index `at`.
-    fn innermost(&mut self, at: usize) -> Option<&'a Item> {
-        while self.next < self.outline.len() && self.outline.item(self.next).name <= at {
-            self.stack.push(self.next);
-            self.next += 1;
-        }
-        while self.stack.pop_if(|top| self.outline.item(*top).end <= at).is_some() {}
-        self.stack.last().map(|top| self.outline.item(*top))
+        return ("/*".len(), block.strip_suffix("*/").unwrap_or(block));
     }
 
-    /// Returns the item whose name is the token with the index `name`.
-    fn named(&self, name: usize) -> Option<&'a Item> {
-        let mut low = 0;
-        let mut high = self.outline.len();
-        while low < high {
-            let middle = low.midpoint(high);
-            if self.outline.item(middle).name < name { low = middle + 1 } else { high = middle }
-        }
-        (low < self.outline.len()).then(|| self.outline.item(low)).filter(|item| item.name == name)
-    }
+    let delimiter = if comment.starts_with('#') { "#" } else { "//" };
+    (delimiter.len(), comment.get(delimiter.len()..).unwrap_or_default().trim_end())
 }
 
-/// A comment that contains a suppression.
-struct Comment<'a> {
+/// Adds the covers of the token `comment` with this `content`, if it is a comment for `tflint`.
+fn add_tflint_covers(
+    comment: usize,
+    content: &str,
+    locator: &mut Locator<'_>,
+    covers: &mut Vec<(&'static str, Span)>,
+) {
+    let Some(tflint::Ignore { scope, lints }) = tflint::parse(content) else { return };
+
+    if scope == Scope::Item {
+        let lines = locator.line_and_next(comment);
+        covers.extend(lints.iter().map(|lint| (*lint, lines)));
+    }
+
+    // It also covers what an `allow` or `allow-file` in its place would.
+    let Cover::Span(cover) = locator.cover(comment, scope) else { return };
+
+    // A missing version does not belong to one item.
+    let missing_version = missing_required_version::NAME;
+    let is_before_terraform_block = locator.next_code_text(comment) == Some("terraform");
+    if lints.contains(&missing_version)
+        && (is_before_terraform_block || content.contains("required_version"))
+    {
+        covers.push((missing_version, Span::new(0, locator.text.len())));
+    }
+
+    covers.extend(lints.into_iter().map(|lint| (lint, cover)));
+}
+
+/// The state for finding the code that the comments of a file apply to.
+///
+/// The parameter `comment` of its methods is the index of the token that `cursor` is at.
+struct Locator<'a> {
     text: &'a str,
     tokens: &'a [Token],
-    /// The index of its token.
-    at: usize,
+    items: ItemCursor<'a>,
+    cursor: TokenCursor<'a>,
+    /// The offsets of all `\n`. Only comments for `tflint` need them.
+    line_breaks: OnceCell<Vec<usize>>,
 }
 
-impl Comment<'_> {
-    fn span(&self) -> Span {
-        self.tokens[self.at].span
+impl<'a> Locator<'a> {
+    /// Returns the code that a suppression in `comment` covers.
+    fn cover(&mut self, comment: usize, scope: Scope) -> Cover {
+        if scope == Scope::File {
+            return self.file_cover(comment);
+        }
+
+        match self.cursor.previous_code_on_line() {
+            Some(previous) => self.enclosing_item_cover(previous),
+            None => self.following_code_cover(comment),
+        }
     }
 
-    fn covers_file(&self, outline: &Outline) -> Cover {
-        if !outline.is_empty() && outline.item(0).name < self.at {
+    fn file_cover(&self, comment: usize) -> Cover {
+        let outline = self.items.outline;
+        if !outline.is_empty() && outline.item(0).name < comment {
             return Cover::TooLate;
         }
         Cover::Span(Span::new(0, self.text.len()))
     }
 
-    fn covers(&self, open: &mut OpenItems<'_>, way: &mut Way<'_>) -> Cover {
-        if let Some(before) = way.before_on_line() {
-            return match open.innermost(before) {
-                Some(item) => {
-                    let start = self.tokens[item.name].span.start;
-                    Cover::Span(Span { start, end: way.end_with_comments(item.end, self.text) })
-                }
-                None => Cover::Nothing,
-            };
-        }
-        let Some(after) = way.after(self.at) else { return Cover::Nothing };
-        let end = match open.named(after) {
-            Some(item) => item.end,
-            None if open.innermost(self.at).is_none_or(Item::is_block) => return Cover::Nothing,
-            None if self.tokens[after].kind.closes() => return Cover::Nothing,
-            None => way.end_of_element(after),
+    /// Returns the innermost item that contains the token `code`.
+    fn enclosing_item_cover(&mut self, code: usize) -> Cover {
+        let Some(item) = self.items.innermost(code) else { return Cover::Nothing };
+
+        let start = self.tokens[item.name].span.start;
+        let end = self.cursor.end_with_comments(item.end, self.text);
+        Cover::Span(Span { start, end })
+    }
+
+    /// Returns the span from `comment` to the end of the next item or element.
+    fn following_code_cover(&mut self, comment: usize) -> Cover {
+        let Some(next) = self.cursor.next_code(comment) else { return Cover::Nothing };
+
+        let end_token = if let Some(item) = self.items.starting_at(next) {
+            item.end
+        } else if self.items.is_in_attribute(comment) && !self.tokens[next].kind.closes() {
+            self.cursor.end_of_element(next)
+        } else {
+            return Cover::Nothing;
         };
-        let end = way.end_with_comments(end, self.text);
-        Cover::Span(Span { start: self.span().start, end })
+
+        let start = self.tokens[comment].span.start;
+        let end = self.cursor.end_with_comments(end_token, self.text);
+        Cover::Span(Span { start, end })
     }
 
-    /// Checks whether a `rf-fmt: skip` in this comment applies to an item.
-    fn stands(&self, open: &mut OpenItems<'_>, way: &mut Way<'_>) -> Stands {
-        let Some(after) = way.after(self.at) else { return Stands::InVain };
-        if way.before_on_line().is_some() || self.tokens[after].kind.closes() {
-            return Stands::InVain;
+    /// Returns whether a `rf-fmt: skip` in `comment` applies to an item.
+    fn skip_placement(&mut self, comment: usize) -> SkipPlacement {
+        let Some(next) = self.cursor.next_code(comment) else { return SkipPlacement::Misplaced };
+        if self.cursor.previous_code_on_line().is_some() || self.tokens[next].kind.closes() {
+            return SkipPlacement::Misplaced;
         }
-        match open.named(after) {
-            Some(item) if speaks_of(self.tokens, self.at, way.above(item.name)) => Stands::Right,
-            None if open.innermost(self.at).is_none_or(Item::is_block) => Stands::Right,
-            _ => Stands::InVain,
-        }
+
+        let is_valid = match self.items.starting_at(next) {
+            Some(item) => speaks_of(self.tokens, comment, self.cursor.comments_above(item.name)),
+            // Outside of attributes, code that does not start an item is a syntax error.
+            None => !self.items.is_in_attribute(comment),
+        };
+        if is_valid { SkipPlacement::Valid } else { SkipPlacement::Misplaced }
     }
 
-    /// Returns the edit that removes the comment: with its line if there is nothing else on it,
-    /// otherwise with the spaces before it.
-    fn removal(&self) -> Edit {
-        let Span { start, end } = self.span();
-        let before = self.at.checked_sub(1).map(|n| self.tokens[n]);
-        let next = self.tokens.get(self.at + 1);
-        let begins_line = before.is_none_or(|token| token.kind.ends_line());
-        let line_comment = self.tokens[self.at].kind == TokenKind::LineComment;
-        let ends_line = line_comment || next.is_none_or(|token| token.kind == TokenKind::Newline);
-        // A byte order mark is not part of a token.
-        let first =
-            if self.text.starts_with('\u{feff}') { '\u{feff}'.len_utf8() as u32 } else { 0 };
-        let gap = before.map_or(first, |token| token.span.end);
-        if begins_line && ends_line {
-            let line_break = next.filter(|_| !line_comment).map_or(end, |token| token.span.end);
-            return Edit::delete(Span { start: gap, end: line_break });
+    /// Returns the text of the next token that is neither a comment nor a line break.
+    fn next_code_text(&mut self, comment: usize) -> Option<&'a str> {
+        let next = self.cursor.next_code(comment)?;
+        Some(self.tokens[next].text(self.text))
+    }
+
+    /// Returns the span of the line in which `comment` begins and of the next line.
+    fn line_and_next(&self, comment: usize) -> Span {
+        let find_breaks = || memchr::memchr_iter(b'\n', self.text.as_bytes()).collect();
+        let breaks = self.line_breaks.get_or_init(find_breaks);
+
+        let offset = self.tokens[comment].span.start as usize;
+        let line = breaks.partition_point(|line_break| *line_break < offset);
+        let start = breaks[..line].last().map_or(0, |line_break| line_break + 1);
+        let end = breaks.get(line + 1).copied().unwrap_or(self.text.len());
+        Span::new(start, end)
+    }
+}
+
+/// A cursor for finding the items that enclose a token. Tokens must be looked up in order.
+struct ItemCursor<'a> {
+    outline: &'a Outline,
+    /// The first item that begins after the last token that was looked up.
+    next: usize,
+    /// The items before `next` that may not have ended yet.
+    stack: Vec<usize>,
+}
+
+impl<'a> ItemCursor<'a> {
+    /// Returns the innermost item that contains the token with the index `token`.
+    fn innermost(&mut self, token: usize) -> Option<&'a Item> {
+        while self.next < self.outline.len() && self.outline.item(self.next).name <= token {
+            self.stack.push(self.next);
+            self.next += 1;
         }
-        if line_comment {
-            // A `\r` without a `\n` is not a line break.
-            let comment = self.tokens[self.at].text(self.text);
-            let words = comment
-                .strip_suffix('\n')
-                .map_or(comment, |words| words.strip_suffix('\r').unwrap_or(words));
-            return Edit::delete(Span { start: gap, end: start + words.len() as u32 });
-        }
-        match next {
-            Some(next) if begins_line => Edit::delete(Span { start, end: next.span.start }),
-            Some(next) if next.span.start == end && next.kind != TokenKind::Newline => {
-                // A space keeps the tokens around the comment separate.
-                Edit::replace(Span { start: gap, end }, " ")
+
+        while let Some(&top) = self.stack.last() {
+            let item = self.outline.item(top);
+            if token < item.end {
+                return Some(item);
             }
-            _ => Edit::delete(Span { start: gap, end }),
+            self.stack.pop();
         }
+        None
+    }
+
+    fn is_in_attribute(&mut self, token: usize) -> bool {
+        self.innermost(token).is_some_and(|item| !item.is_block())
+    }
+
+    /// Returns the item whose name is the token with the index `token`, by binary search.
+    fn starting_at(&self, token: usize) -> Option<&'a Item> {
+        let mut low = 0;
+        let mut high = self.outline.len();
+        while low < high {
+            let middle = low.midpoint(high);
+            let item = self.outline.item(middle);
+            match item.name.cmp(&token) {
+                Ordering::Less => low = middle + 1,
+                Ordering::Equal => return Some(item),
+                Ordering::Greater => high = middle,
+            }
+        }
+        None
+    }
+}
+
+/// Returns the edit that removes the comment token at `index`: with its line if there is nothing
+/// else on it, otherwise with the spaces that separate it from the code.
+fn removal(text: &str, tokens: &[Token], index: usize) -> Edit {
+    let comment = tokens[index];
+    let Span { start, end } = comment.span;
+    let previous = tokens[..index].last();
+    let next = tokens.get(index + 1);
+
+    let is_line_comment = comment.kind == TokenKind::LineComment;
+    let begins_line = previous.is_none_or(|token| token.kind.ends_line());
+    let ends_line = is_line_comment || next.is_none_or(|token| token.kind == TokenKind::Newline);
+    let previous_end = match previous {
+        Some(token) => token.span.end,
+        // A byte order mark is not part of a token.
+        None if has_bom(text) => BOM.len_utf8() as u32,
+        None => 0,
+    };
+
+    if begins_line && ends_line {
+        // A line comment includes its line break.
+        let line_end = match next {
+            Some(line_break) if !is_line_comment => line_break.span.end,
+            _ => end,
+        };
+        return Edit::delete(Span { start: previous_end, end: line_end });
+    }
+
+    if is_line_comment {
+        let length = strip_line_break(comment.text(text)).len() as u32;
+        return Edit::delete(Span { start: previous_end, end: start + length });
+    }
+
+    match next {
+        Some(next) if begins_line => Edit::delete(Span { start, end: next.span.start }),
+        Some(next) if next.span.start == end && next.kind != TokenKind::Newline => {
+            // A space keeps the tokens around the comment separate.
+            Edit::replace(Span { start: previous_end, end }, " ")
+        }
+        _ => Edit::delete(Span { start: previous_end, end }),
+    }
+}
+
+/// Returns `line` without the LF or CRLF at its end. A CR alone is not a line break.
+fn strip_line_break(line: &str) -> &str {
+    match line.strip_suffix('\n') {
+        Some(line) => line.strip_suffix('\r').unwrap_or(line),
+        None => line,
     }
 }

@@ -18,7 +18,7 @@ pub(super) const MARK: &str = "rf-lint:";
 /// Converts a range in the text of a comment to a span in the file.
 pub(super) type ToSpan<'a> = &'a dyn Fn(Range<usize>) -> Span;
 
-/// What a name in an `allow` refers to.
+/// The lints that a name in an `allow` refers to.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Target {
     /// One lint.
@@ -32,7 +32,7 @@ pub(super) enum Target {
 }
 
 impl Target {
-    /// Returns the name.
+    /// Returns the name of the lint, group or rule.
     pub(super) fn name(self) -> &'static str {
         match self {
             Self::Lint(lint) => lint.name,
@@ -43,46 +43,57 @@ impl Target {
 
     /// Returns the names of the lints that it refers to, except for those that cannot be allowed.
     pub(super) fn lints(self) -> impl Iterator<Item = &'static str> {
-        let built_in = lints::CATALOGUE.iter().filter(move |lint| self.covers_built_in(lint));
+        let built_in = lints::CATALOGUE.iter().filter(move |lint| self.includes_built_in(lint));
         let custom = if let Self::Custom(name) = self { Some(name) } else { None };
         built_in.map(|lint| lint.name).chain(custom)
     }
 
-    /// Checks whether it refers to the lint with this name, and that can be allowed.
-    pub(super) fn covers(self, name: &str) -> bool {
+    /// Checks whether the lint with this name is one of its lints and can be allowed.
+    pub(super) fn includes(self, name: &str) -> bool {
         match self {
             Self::Custom(CustomLint::GROUP) => Declaration::named(name).is_none(),
             Self::Custom(own) => own == name,
-            _ => Declaration::named(name).is_some_and(|lint| self.covers_built_in(lint)),
+            _ => Declaration::named(name).is_some_and(|lint| self.includes_built_in(lint)),
         }
     }
 
-    fn covers_built_in(self, lint: &Declaration) -> bool {
-        !lint.fixed_level
-            && match self {
-                Self::Rule(rule) => lints::renamed::refers_to(rule, lint),
-                Self::Lint(own) => own.name == lint.name,
-                Self::Group(group) => group == lint.group,
-                Self::Custom(_) => false,
-            }
+    fn includes_built_in(self, lint: &Declaration) -> bool {
+        if lint.fixed_level {
+            return false;
+        }
+
+        match self {
+            Self::Rule(rule) => lints::renamed::refers_to(rule, lint),
+            Self::Lint(own) => own.name == lint.name,
+            Self::Group(group) => group == lint.group,
+            Self::Custom(_) => false,
+        }
     }
+}
+
+/// The kind of code that a suppression is for.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(super) enum Scope {
+    /// The item, element or JSON object at the comment, as for `allow`.
+    Item,
+    /// The whole file, as for `allow-file`.
+    File,
 }
 
 /// A name in the parentheses of an `allow`, with its range in the comment.
 #[derive(Debug)]
 pub(super) struct Name {
     pub(super) range: Range<usize>,
-    /// What it refers to; `None` if it is invalid.
+    /// The lints that it refers to; `None` if it is invalid.
     pub(super) target: Option<Target>,
 }
 
 /// An `allow(…)` or `allow-file(…)`.
 #[derive(Debug)]
 pub(super) struct Allow {
-    /// Whether it is `allow-file`.
-    pub(super) file: bool,
-    /// Whether the word is spelled correctly. Otherwise it was corrected.
-    pub(super) valid: bool,
+    pub(super) scope: Scope,
+    /// Whether the keyword is only similar, such as `alow`. Then it suppresses nothing.
+    pub(super) is_misspelled: bool,
     /// The range from the prefix to the closing parenthesis.
     pub(super) range: Range<usize>,
     pub(super) names: Vec<Name>,
@@ -90,133 +101,177 @@ pub(super) struct Allow {
 
 /// Result of parsing a comment that begins with the prefix.
 #[derive(Debug, Default)]
-pub(super) struct Words {
+pub(super) struct ParsedComment {
     /// The `allow`, if there is one.
     pub(super) allow: Option<Allow>,
     /// The range of `schema(…)`, which is only valid before all items.
     pub(super) schema: Option<Range<usize>>,
-    pub(super) faults: Vec<Diagnostic>,
-}
-
-impl Words {
-    fn invalid(faults: Vec<Diagnostic>) -> Self {
-        Self { faults, ..Self::default() }
-    }
+    pub(super) errors: Vec<Diagnostic>,
 }
 
 /// Parses the text of a comment. Returns `None` if it does not begin with the prefix, after
 /// optional spaces. `custom` are the names of the custom lints.
-pub(super) fn read(text: &str, place: ToSpan<'_>, custom: &[&'static str]) -> Option<Words> {
-    let start = text.len() - text.trim_start().len();
-    text[start..].strip_prefix(MARK)?;
-    let mark = start..start + MARK.len();
-    Some(after_mark(text, mark, place, custom))
-}
-
-/// Parses `schema(PATH)`, where `begin` is the range before the path.
-fn schema(text: &str, begin: Range<usize>, place: ToSpan<'_>) -> Words {
-    let inside = &text[begin.end..];
-    let path = inside.split_once(')').map_or("", |(path, _)| path);
-    if path.trim().is_empty() || path.contains('\n') {
-        return Words::invalid(vec![unknown_directive::missing_path(place(begin))]);
-    }
-    let end = begin.end + path.len() + 1;
-    Words { schema: Some(begin.start..end), ..Words::default() }
-}
-
-fn after_mark(text: &str, mark: Range<usize>, place: ToSpan<'_>, custom: &[&'static str]) -> Words {
-    let at = skip_blanks(text, mark.end);
-    let word = at..end_of_word(text, at);
-    let open = skip_blanks(text, word.end);
-    let is_open = text[open..].starts_with('(');
-    let mut faults = Vec::new();
-    let written = match &text[word.clone()] {
-        "" => return Words::invalid(vec![unknown_directive::missing(place(mark), MARK)]),
-        "schema" if is_open => return schema(text, mark.start..open + 1, place),
-        "schema" => return Words::invalid(vec![unknown_directive::missing_path(place(word))]),
-        known @ ("allow" | "allow-file") => known,
-        other => {
-            let span = place(word.clone());
-            let suggestion = similar_name(other, &["allow", "allow-file", "schema"]);
-            let suggestion = suggestion.filter(|_| is_open);
-            if suggestion == Some("schema") {
-                return Words::invalid(vec![unknown_directive::similar_to_schema(span, other)]);
-            }
-            faults.push(unknown_directive::unknown(span, MARK, other, suggestion));
-            // Further errors are reported once the word is correct.
-            let Some(suggestion) = suggestion else { return Words::invalid(faults) };
-            suggestion
-        }
-    };
-    let valid = faults.is_empty();
-    if !is_open {
-        faults.push(unknown_directive::missing_name(place(word), written));
-        return Words::invalid(faults);
-    }
-    let inside = open + 1;
-    let length = text[inside..].find([')', '\n']);
-    let Some(length) = length.filter(|length| text[inside + length..].starts_with(')')) else {
-        faults.push(unknown_directive::unclosed(place(open..inside), written));
-        return Words::invalid(faults);
-    };
-    let close = inside + length;
-    let mut names = Vec::new();
-    let mut at = inside;
-    for piece in text[inside..close].split(',') {
-        let begins = at + (piece.len() - piece.trim_start().len());
-        let name = piece.trim();
-        let range = begins..begins + name.len();
-        at += piece.len() + 1;
-        let target = if name.is_empty() {
-            faults.push(unknown_directive::missing_name(place(open..close + 1), written));
-            None
-        } else {
-            target(name, place(range.clone()), custom, &mut faults)
-        };
-        names.push(Name { range, target });
-    }
-    let file = written == "allow-file";
-    let allow = Some(Allow { file, valid, range: mark.start..close + 1, names });
-    Words { allow, faults, ..Words::default() }
-}
-
-/// Returns the group or lint with the name at `span`, or reports why it cannot be allowed.
-fn target(
-    name: &str,
-    span: Span,
+pub(super) fn parse_comment(
+    text: &str,
+    to_span: ToSpan<'_>,
     custom: &[&'static str],
-    faults: &mut Vec<Diagnostic>,
-) -> Option<Target> {
-    if let Some(name) = custom.iter().find(|known| **known == name) {
-        return Some(Target::Custom(name));
+) -> Option<ParsedComment> {
+    let start = text.len() - text.trim_start().len();
+    if !text[start..].starts_with(MARK) {
+        return None;
     }
-    if let Some(group) = Group::from_name(name) {
-        return Some(Target::Group(group));
+
+    let mut parser = Parser { text, to_span, custom, start, parsed: ParsedComment::default() };
+    parser.parse_directive();
+    Some(parser.parsed)
+}
+
+/// The parser of one comment. All offsets and ranges are in `text`.
+struct Parser<'a> {
+    text: &'a str,
+    to_span: ToSpan<'a>,
+    custom: &'a [&'static str],
+    /// The offset of the prefix.
+    start: usize,
+    parsed: ParsedComment,
+}
+
+impl Parser<'_> {
+    fn span(&self, range: Range<usize>) -> Span {
+        (self.to_span)(range)
     }
-    if let Some((rule, _)) = lints::tflint::rules().find(|(rule, _)| *rule == name) {
-        return Some(Target::Rule(rule));
+
+    fn report(&mut self, error: Diagnostic) {
+        self.parsed.errors.push(error);
     }
-    faults.push(match Declaration::named(name) {
-        Some(lint) if lint.fixed_level => unknown_directive::not_allowable(span, name),
-        Some(lint) => return Some(Target::Lint(lint)),
-        None => {
-            let names =
-                lints::CATALOGUE.iter().filter(|lint| !lint.fixed_level).map(|lint| lint.name);
-            let names: Vec<_> =
-                names.chain(Group::ALL.map(Group::name)).chain(custom.iter().copied()).collect();
-            unknown_directive::unknown_lint(span, name, similar_name(name, &names))
+
+    /// Parses the keyword after the prefix, and its arguments.
+    fn parse_directive(&mut self) {
+        let text = self.text;
+        let mark = self.start..self.start + MARK.len();
+        let keyword_start = skip_blanks(text, mark.end);
+        let keyword_end = end_of_word(text, keyword_start);
+        let keyword = &text[keyword_start..keyword_end];
+        let span = self.span(keyword_start..keyword_end);
+
+        let open = skip_blanks(text, keyword_end);
+        let has_parenthesis = text[open..].starts_with('(');
+
+        match (keyword, has_parenthesis) {
+            ("", _) => self.report(unknown_directive::missing(self.span(mark), MARK)),
+            ("schema", true) => self.parse_schema(open),
+            ("schema", false) => self.report(unknown_directive::missing_path(span)),
+            ("allow" | "allow-file", true) => self.parsed.allow = self.parse_allow(keyword, open),
+            ("allow" | "allow-file", false) => {
+                self.report(unknown_directive::missing_name(span, keyword));
+            }
+            (_, true) => self.parse_unknown(keyword, span, open),
+            // There is no suggestion, because correcting the keyword would not make it valid.
+            (_, false) => self.report(unknown_directive::unknown(span, MARK, keyword, None)),
         }
-    });
-    None
+    }
+
+    /// Reports the unknown `keyword` at `span`. If it is a misspelled `allow` or `allow-file`, also
+    /// checks the names after the parenthesis at `open`.
+    fn parse_unknown(&mut self, keyword: &str, span: Span, open: usize) {
+        let suggestion = similar_name(keyword, &["allow", "allow-file", "schema"]);
+        if suggestion == Some("schema") {
+            self.report(unknown_directive::similar_to_schema(span, keyword));
+            return;
+        }
+        self.report(unknown_directive::unknown(span, MARK, keyword, suggestion));
+
+        if let Some(corrected) = suggestion
+            && let Some(allow) = self.parse_allow(corrected, open)
+        {
+            self.parsed.allow = Some(Allow { is_misspelled: true, ..allow });
+        }
+    }
+
+    /// Parses the `(PATH)` after `schema`, which begins at `open`.
+    fn parse_schema(&mut self, open: usize) {
+        match self.closing_parenthesis(open) {
+            Some(close) if !self.text[open + 1..close].trim().is_empty() => {
+                self.parsed.schema = Some(self.start..close + 1);
+            }
+            _ => self.report(unknown_directive::missing_path(self.span(self.start..open + 1))),
+        }
+    }
+
+    /// Parses the `(NAME, …)` after `allow` or `allow-file`, which begins at `open`.
+    fn parse_allow(&mut self, keyword: &str, open: usize) -> Option<Allow> {
+        let Some(close) = self.closing_parenthesis(open) else {
+            self.report(unknown_directive::unclosed(self.span(open..open + 1), keyword));
+            return None;
+        };
+
+        let mut names = Vec::new();
+        let mut piece_start = open + 1;
+        for piece in self.text[open + 1..close].split(',') {
+            let name = piece.trim();
+            let name_start = piece_start + (piece.len() - piece.trim_start().len());
+            let range = name_start..name_start + name.len();
+            piece_start += piece.len() + ",".len();
+
+            let target = if name.is_empty() {
+                self.report(unknown_directive::missing_name(self.span(open..close + 1), keyword));
+                None
+            } else {
+                self.resolve_name(name, self.span(range.clone()))
+            };
+            names.push(Name { range, target });
+        }
+
+        let scope = if keyword == "allow-file" { Scope::File } else { Scope::Item };
+        Some(Allow { scope, is_misspelled: false, range: self.start..close + 1, names })
+    }
+
+    /// Returns the offset of the first `)` after `open`, if it is on the same line.
+    fn closing_parenthesis(&self, open: usize) -> Option<usize> {
+        let close = open + self.text[open..].find([')', '\n'])?;
+        self.text[close..].starts_with(')').then_some(close)
+    }
+
+    /// Returns the lints that the `name` at `span` refers to, or reports why it cannot be allowed.
+    fn resolve_name(&mut self, name: &str, span: Span) -> Option<Target> {
+        if let Some(name) = self.custom.iter().find(|known| **known == name) {
+            return Some(Target::Custom(name));
+        }
+        if let Some(group) = Group::from_name(name) {
+            return Some(Target::Group(group));
+        }
+        if let Some((rule, _)) = lints::tflint::rules().find(|(rule, _)| *rule == name) {
+            return Some(Target::Rule(rule));
+        }
+
+        let Some(lint) = Declaration::named(name) else {
+            let suggestion = similar_name(name, &allowable_names(self.custom));
+            self.report(unknown_directive::unknown_lint(span, name, suggestion));
+            return None;
+        };
+        if lint.fixed_level {
+            self.report(unknown_directive::not_allowable(span, name));
+            return None;
+        }
+        Some(Target::Lint(lint))
+    }
 }
 
-pub(super) fn skip_blanks(text: &str, at: usize) -> usize {
-    text.len() - text[at..].trim_start_matches([' ', '\t']).len()
+/// Returns the names of all lints and groups that can be allowed.
+fn allowable_names(custom: &[&'static str]) -> Vec<&'static str> {
+    let lints = lints::CATALOGUE.iter().filter(|lint| !lint.fixed_level).map(|lint| lint.name);
+    lints.chain(Group::ALL.map(Group::name)).chain(custom.iter().copied()).collect()
 }
 
-pub(super) fn end_of_word(text: &str, at: usize) -> usize {
-    let of_word = |c: char| c.is_alphanumeric() || c == '-' || c == '_';
-    text.len() - text[at..].trim_start_matches(of_word).len()
+/// Returns the offset after the spaces and tabs at `offset`.
+pub(super) fn skip_blanks(text: &str, offset: usize) -> usize {
+    text.len() - text[offset..].trim_start_matches([' ', '\t']).len()
+}
+
+/// Returns the offset after the letters, digits, `-` and `_` at `offset`.
+pub(super) fn end_of_word(text: &str, offset: usize) -> usize {
+    let is_word_part = |c: char| c.is_alphanumeric() || c == '-' || c == '_';
+    text.len() - text[offset..].trim_start_matches(is_word_part).len()
 }
 
 #[cfg(test)]
@@ -224,22 +279,22 @@ mod tests {
     use super::*;
     use crate::edit::Fix;
 
-    fn read(text: &str) -> Option<Words> {
-        super::read(text, &Span::from, &[])
+    fn read(text: &str) -> Option<ParsedComment> {
+        parse_comment(text, &Span::from, &[])
     }
 
     fn targets(text: &str) -> Vec<String> {
-        let words = read(text).expect("a directive");
-        assert!(words.faults.is_empty(), "{:?}", words.faults);
-        let allow = words.allow.expect("an allow");
+        let parsed = read(text).expect("a directive");
+        assert!(parsed.errors.is_empty(), "{:?}", parsed.errors);
+        let allow = parsed.allow.expect("an allow");
         allow.names.iter().map(|name| text[name.range.clone()].to_owned()).collect()
     }
 
-    fn faults(text: &str) -> Vec<(&str, String, Option<String>)> {
-        let words = read(text).expect("a directive");
+    fn errors(text: &str) -> Vec<(&str, String, Option<String>)> {
+        let parsed = read(text).expect("a directive");
         let suggestion = |fix: Fix| fix.edits[0].text.clone();
-        let fault = |f: Diagnostic| (&text[f.span.range()], f.message, f.fix.map(suggestion));
-        words.faults.into_iter().map(fault).collect()
+        let error = |f: Diagnostic| (&text[f.span.range()], f.message, f.fix.map(suggestion));
+        parsed.errors.into_iter().map(error).collect()
     }
 
     #[test]
@@ -247,7 +302,7 @@ mod tests {
         assert_eq!(targets("rf-lint: allow(duplicate-attribute) why"), ["duplicate-attribute"]);
         assert_eq!(targets("  rf-lint:allow ( style ,suspicious )"), ["style", "suspicious"]);
         let allow = read("rf-lint: allow-file(style): (x)").unwrap().allow.unwrap();
-        assert!(allow.file);
+        assert_eq!(allow.scope, Scope::File);
         assert_eq!(allow.range, 0..26);
     }
 
@@ -260,8 +315,8 @@ mod tests {
 
     #[test]
     fn schema_path_is_not_checked() {
-        let words = read("rf-lint: schema(a/b.schema.hcl)").unwrap();
-        assert!(words.allow.is_none() && words.faults.is_empty());
+        let parsed = read("rf-lint: schema(a/b.schema.hcl)").unwrap();
+        assert!(parsed.allow.is_none() && parsed.errors.is_empty());
     }
 
     #[test]
@@ -288,9 +343,9 @@ mod tests {
             ),
         ] {
             let (place, message, suggestion) = expected;
-            assert_eq!(faults(text), [(place, message.to_owned(), suggestion)], "{text}");
+            assert_eq!(errors(text), [(place, message.to_owned(), suggestion)], "{text}");
         }
-        let both: Vec<_> = faults("rf-lint: alow(stile)").into_iter().map(|f| f.2).collect();
+        let both: Vec<_> = errors("rf-lint: alow(stile)").into_iter().map(|f| f.2).collect();
         assert_eq!(both, [suggestion("allow"), suggestion("style")]);
     }
 }

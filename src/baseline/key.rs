@@ -1,5 +1,5 @@
-//! The key of a diagnostic in a baseline. It does not depend on positions, layout or sensitive
-//! values. Any change of how it is computed needs a new version of the file.
+//! The key that identifies a diagnostic in a baseline. It does not depend on positions, layout or
+//! sensitive values. Any change of how it is computed needs a new version of the file.
 
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::is_syntax_error;
@@ -30,21 +30,23 @@ pub(crate) struct Key {
 }
 
 impl Key {
-    /// Returns the keys of the diagnostics of a file. Those that cannot be allowed have none.
+    /// Returns the key of each diagnostic of a file, or `None` for a syntax error, which cannot be
+    /// in a baseline. `sensitive` are the spans of the sensitive values, in order.
     pub(crate) fn all(
         diagnostics: &[(Level, Diagnostic)],
         text: &str,
         document: Option<Document<'_>>,
         sensitive: &[Span],
     ) -> Vec<Option<Self>> {
-        let mut bodies = HashMap::default();
-        let key = |(_, found): &(Level, Diagnostic)| {
-            if is_syntax_error(found) {
-                return None;
+        let mut bodies = BodyCache::default();
+        let mut keys = Vec::with_capacity(diagnostics.len());
+        for (_, diagnostic) in diagnostics {
+            if is_syntax_error(diagnostic) {
+                keys.push(None);
+                continue;
             }
-            let Span { start, end } = found.span;
-            let secret = sensitive.get(sensitive.partition_point(|secret| secret.end <= start));
-            let visible = secret.map_or(u32::MAX, |secret| secret.start);
+
+            let start = diagnostic.span.start;
             let names = match document {
                 Some(Document::Native { tokens, outline, .. }) => {
                     native_names(tokens, outline, start, &mut bodies)
@@ -52,65 +54,97 @@ impl Key {
                 Some(Document::Json { value, .. }) => json_names(value, start),
                 None => Vec::new(),
             };
-            let names = names.iter().take(MAX_NAMES).filter(|name| name.end <= visible);
-            let item =
-                names.flat_map(|name| std::iter::once('.').chain(text[name.range()].chars()));
-            Some(Self {
-                item: item.skip(1).take(MAX_LENGTH).collect(),
-                lint: found.lint.to_owned(),
-                source: hash(text.get(start as usize..end.min(visible) as usize).unwrap_or("")),
-                message: hash(&found.message),
-            })
-        };
-        diagnostics.iter().map(key).collect()
+            keys.push(Some(Self::new(diagnostic, text, &names, sensitive)));
+        }
+        keys
+    }
+
+    /// Creates the key of a diagnostic in the item with these `names`.
+    fn new(diagnostic: &Diagnostic, text: &str, names: &[Span], sensitive: &[Span]) -> Self {
+        let Span { start, end } = diagnostic.span;
+
+        // Baselines are committed, so no text from the next sensitive value on is used.
+        let next_secret = sensitive.get(sensitive.partition_point(|secret| secret.end <= start));
+        let limit = next_secret.map_or(u32::MAX, |secret| secret.start);
+        let names = names.iter().take(MAX_NAMES).filter(|name| name.end <= limit);
+        let source = text.get(start as usize..end.min(limit) as usize).unwrap_or("");
+
+        // Each name gets a dot before it, and the first dot is skipped.
+        let dotted = names.flat_map(|name| std::iter::once('.').chain(text[name.range()].chars()));
+        Self {
+            item: dotted.skip(1).take(MAX_LENGTH).collect(),
+            lint: diagnostic.lint.to_owned(),
+            source: hash(source),
+            message: hash(&diagnostic.message),
+        }
     }
 }
 
 /// Returns the 32-bit FNV-1a hash of the bytes of `text`, without ASCII spaces and punctuation.
 fn hash(text: &str) -> String {
+    const OFFSET_BASIS: u32 = 0x811c_9dc5;
+    const PRIME: u32 = 0x0100_0193;
+
     let bytes = text.bytes().filter(|byte| byte.is_ascii_alphanumeric() || !byte.is_ascii());
-    let add = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
-    format!("{:08x}", bytes.take(MAX_LENGTH).fold(0x811c_9dc5, add))
+    let mut hash = OFFSET_BASIS;
+    for byte in bytes.take(MAX_LENGTH) {
+        hash = (hash ^ u32::from(byte)).wrapping_mul(PRIME);
+    }
+    format!("{hash:08x}")
 }
 
-/// Returns the names and labels of the items around `offset`. `bodies` caches the items of blocks.
+/// The indices of the items in each body, by the index of its block; `None` is the top level.
+type BodyCache = HashMap<Option<usize>, Vec<usize>>;
+
+/// Returns the names and labels of the items around `offset`, from the outside to the inside.
 fn native_names(
     tokens: &[Token],
     outline: &Outline,
     offset: u32,
-    bodies: &mut HashMap<Option<usize>, Vec<usize>>,
+    bodies: &mut BodyCache,
 ) -> Vec<Span> {
     let token = tokens.partition_point(|token| token.span.end <= offset);
+
     let mut names = Vec::new();
-    let mut block = None;
+    let mut parent = None;
     while names.len() < MAX_NAMES {
-        let body = bodies.entry(block).or_insert_with(|| outline.body(block).collect());
-        block = body.get(body.partition_point(|at| outline.item(*at).end <= token)).copied();
-        let item = block.map(|at| outline.item(at)).filter(|item| item.name <= token);
-        let Some(item) = item else { break };
+        // Only the first item that ends after the token can contain it.
+        let body = bodies.entry(parent).or_insert_with(|| outline.body(parent).collect());
+        let position = body.partition_point(|index| outline.item(*index).end <= token);
+        let Some(&index) = body.get(position) else { break };
+        let item = outline.item(index);
+        if token < item.name {
+            break;
+        }
+
         let header = tokens[item.name..item.labels().end].iter();
         let words = header
             .filter(|token| matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText));
         names.extend(words.take(MAX_NAMES).map(|word| word.span));
+        parent = Some(index);
     }
     names
 }
 
-/// Returns the names of the properties around `offset`.
+/// Returns the names of the properties around `offset`, from the outside to the inside.
 fn json_names(mut value: &json::Value, offset: u32) -> Vec<Span> {
     let mut names = Vec::new();
     for _ in 0..MAX_NAMES {
-        if let Some(all) = value.as_object()
-            && let Some(next) =
-                all.get(all.partition_point(|property| property.value.span.end <= offset))
-            && next.span().start <= offset
-        {
-            names.push(next.name.inner());
-            value = &next.value;
-        } else if let Some(all) = value.as_array()
-            && let Some(next) = all.get(all.partition_point(|element| element.span.end <= offset))
-        {
-            value = next;
+        if let Some(properties) = value.as_object() {
+            let position = properties.partition_point(|property| property.value.span.end <= offset);
+            let Some(property) = properties.get(position) else { break };
+            if offset < property.span().start {
+                break;
+            }
+
+            names.push(property.name.inner());
+            value = &property.value;
+        } else if let Some(elements) = value.as_array() {
+            let position = elements.partition_point(|element| element.span.end <= offset);
+            let Some(element) = elements.get(position) else { break };
+            value = element;
+        } else {
+            break;
         }
     }
     names

@@ -21,6 +21,7 @@ const VERSION: u64 = 1;
 #[derive(Default)]
 pub(crate) struct Baseline(pub(crate) BTreeMap<String, Vec<Key>>);
 
+/// The first line of the file.
 #[derive(Deserialize)]
 struct Header {
     version: u64,
@@ -39,23 +40,18 @@ impl Baseline {
     pub(crate) fn parse(text: &str) -> Result<Self, String> {
         let lines = strip_bom(text).lines().zip(1_usize..);
         let mut lines = lines.filter(|(line, _)| !line.trim().is_empty());
-        let invalid = |(line, number): (&str, usize), expected: &str| {
-            if line.starts_with(['<', '=', '>', '|']) {
-                format!("merge conflict in line {number}; keep the entries of both sides")
-            } else {
-                format!("expected {expected} in line {number}; restore or delete the file")
-            }
-        };
-        let first = lines.next().unwrap_or(("", 1));
+
+        let (line, number) = lines.next().unwrap_or(("", 1));
         let Header { version } =
-            serde_json::from_str(first.0).map_err(|_| invalid(first, "a `version`"))?;
+            serde_json::from_str(line).map_err(|_| invalid_line(line, number, "a `version`"))?;
         if version != VERSION {
             return Err(format!("expected version {VERSION}, found {version}; update `rf`"));
         }
+
         let mut baseline = Self::default();
-        for line in lines {
+        for (line, number) in lines {
             let Line::<String, Key> { path, mut key } =
-                serde_json::from_str(line.0).map_err(|_| invalid(line, "an entry"))?;
+                serde_json::from_str(line).map_err(|_| invalid_line(line, number, "an entry"))?;
             key.lint = String::from(renamed::current(&key.lint));
             baseline.0.entry(path).or_default().push(key);
         }
@@ -76,6 +72,16 @@ impl Baseline {
     }
 }
 
+/// Returns the message for a `line` that is not the `expected` JSON.
+fn invalid_line(line: &str, number: usize, expected: &str) -> String {
+    let is_conflict_marker = line.starts_with(['<', '=', '>', '|']);
+    if is_conflict_marker {
+        format!("merge conflict in line {number}; keep the entries of both sides")
+    } else {
+        format!("expected {expected} in line {number}; restore or delete the file")
+    }
+}
+
 /// Checks whether the same diagnostic of `lint` can appear in another item: it is about a comment,
 /// or is only reported at the first of several blocks.
 fn can_move(lint: &str) -> bool {
@@ -88,33 +94,73 @@ fn can_move(lint: &str) -> bool {
     .any(|known| known.name == lint)
 }
 
-/// Pairs the `known` keys of a file with the `found` ones. Returns for each found key whether it is
-/// known, and the known keys that remain.
-///
-/// One of the hashes can differ, since the formatter changes sources and releases change messages.
+/// A rule for when two keys belong to the same diagnostic.
+#[derive(Clone, Copy)]
+enum Comparison {
+    Exact,
+    /// Releases change messages.
+    IgnoreMessage,
+    /// The formatter changes sources.
+    IgnoreSource,
+    /// Also ignores the item, if the diagnostics of the lint [can move](can_move).
+    IgnoreSourceAndMove,
+}
+
+/// The fields of a [`Key`] that a [`Comparison`] uses. The ignored ones are empty.
+#[derive(PartialEq, Eq, Hash)]
+struct ComparedFields<'k> {
+    lint: &'k str,
+    item: &'k str,
+    source: &'k str,
+    message: &'k str,
+}
+
+impl Comparison {
+    /// All comparisons in the order in which they are tried, so that closer matches are preferred.
+    const ALL: [Self; 4] =
+        [Self::Exact, Self::IgnoreMessage, Self::IgnoreSource, Self::IgnoreSourceAndMove];
+
+    fn fields(self, key: &Key) -> ComparedFields<'_> {
+        let Key { lint, item, source, message } = key;
+        let all = ComparedFields { lint, item, source, message };
+
+        match self {
+            Self::Exact => all,
+            Self::IgnoreMessage => ComparedFields { message: "", ..all },
+            Self::IgnoreSourceAndMove if can_move(lint) => {
+                ComparedFields { item: "", source: "", ..all }
+            }
+            Self::IgnoreSource | Self::IgnoreSourceAndMove => ComparedFields { source: "", ..all },
+        }
+    }
+}
+
+/// Pairs each of the `known` keys of a file with at most one of the `found` ones. Returns for each
+/// found key whether it is known, and the known keys that remain.
 pub(crate) fn pair<'k>(
     known: impl IntoIterator<Item = &'k Key>,
     found: &[Option<Key>],
 ) -> (Vec<bool>, Vec<&'k Key>) {
     let mut is_known = vec![false; found.len()];
     let mut remaining: Vec<&Key> = known.into_iter().collect();
-    let passes: [fn(&Key) -> [&str; 4]; 4] = [
-        |key| [&key.lint, &key.item, &key.source, &key.message],
-        |key| [&key.lint, &key.item, &key.source, ""],
-        |key| [&key.lint, &key.item, "", &key.message],
-        |key| [&key.lint, if can_move(&key.lint) { "" } else { &key.item }, "", &key.message],
-    ];
-    for fields in passes {
+
+    for comparison in Comparison::ALL {
+        // The indices are pushed in reverse, so that `pop` returns the first.
         let mut unpaired: HashMap<_, Vec<usize>> = HashMap::default();
-        for (at, key) in found.iter().enumerate().rev().filter(|(at, _)| !is_known[*at]) {
-            if let Some(key) = key {
-                unpaired.entry(fields(key)).or_default().push(at);
+        for (index, key) in found.iter().enumerate().rev() {
+            if let Some(key) = key
+                && !is_known[index]
+            {
+                unpaired.entry(comparison.fields(key)).or_default().push(index);
             }
         }
+
         remaining.retain(|&key| {
-            let Some(at) = unpaired.get_mut(&fields(key)).and_then(Vec::pop) else { return true };
-            is_known[at] = true;
-            false
+            let partner = unpaired.get_mut(&comparison.fields(key)).and_then(Vec::pop);
+            if let Some(index) = partner {
+                is_known[index] = true;
+            }
+            partner.is_none()
         });
     }
     (is_known, remaining)

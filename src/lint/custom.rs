@@ -1,4 +1,4 @@
-//! Reading custom lints from `*.lint.hcl`.
+//! Reading custom lints, which users define in `*.lint.hcl` files, and reporting errors in them.
 
 use super::{Declaration, Level, known_names};
 use crate::analysis::custom::{BlockPattern, Condition, CustomLint};
@@ -24,7 +24,7 @@ static GRAMMAR: BuiltIn = BuiltIn::new(include_str!("custom.schema.hcl"));
 /// The end of the names of the files that have this grammar.
 const EXTENSION: &str = ".lint.hcl";
 
-/// Names that reports use besides those of lints and groups.
+/// Names that a custom lint cannot have, because reports use them besides those of lints and groups.
 const RESERVED: [&str; 3] = [CustomLint::GROUP, "unchecked-file", "unformatted-file"];
 
 /// Returns the grammar of the file at `path`, if its name is that of a file with custom lints.
@@ -46,6 +46,7 @@ impl Derived for CustomLints {
 }
 
 impl CustomLints {
+    /// Returns the cached custom lints of `config`.
     pub(crate) fn of(config: &LoadedConfig, files: Files<'_>) -> Arc<Self> {
         if config.lint_files.is_empty() {
             Arc::default()
@@ -54,41 +55,59 @@ impl CustomLints {
         }
     }
 
+    /// Reads the custom lints of `config`, without the cache.
     pub(crate) fn read(config: &LoadedConfig) -> Self {
         let mut lints = Self::default();
-        for LintFile { path, text, is_outside } in &config.lint_files {
-            let parsed = ParsedFile::new(Arc::clone(text), FileType::HCL);
-            let mut found: Vec<_> =
-                parsed.diagnostics.iter().filter(|found| super::is_error(found)).cloned().collect();
-            if let Some(document) = parsed.valid_document() {
-                found.extend(lints.add(document, !is_outside));
-            }
-            // A comment in the first line would hide all lints.
-            if let Some(at) = text.find('\r').filter(|_| !text.contains('\n')) {
-                let message = "lines must end with LF or CRLF, found CR";
-                lints.errors.push(ConfigError::new(path, text, Span::at(at), message));
-            }
-            found.sort_by_key(|found| found.span);
-            lints.errors.extend(found.into_iter().map(|found| ConfigError {
-                help: found.help.or(found.fix.map(|fix| fix.message)),
-                ..ConfigError::new(path, text, found.span, found.message)
-            }));
+        for file in &config.lint_files {
+            lints.add_file(file);
         }
         lints
     }
 
-    /// Adds the lints in a file, and returns its mistakes. `is_quoted` says whether their pages show them.
-    pub(super) fn add(&mut self, document: Document<'_>, is_quoted: bool) -> Vec<Diagnostic> {
+    /// Adds the lints and the errors of a file.
+    fn add_file(&mut self, file: &LintFile) {
+        let LintFile { path, text, is_outside } = file;
+        let parsed = ParsedFile::new(Arc::clone(text), FileType::HCL);
+
+        let mut errors: Vec<_> =
+            parsed.diagnostics.iter().filter(|found| super::is_error(found)).cloned().collect();
+        if let Some(document) = parsed.valid_document() {
+            let shows_source = !is_outside;
+            errors.extend(self.add(document, shows_source));
+        }
+
+        // A CR alone does not end a line, so a comment in the first line would hide all lints.
+        if let Some(offset) = text.find('\r')
+            && !text.contains('\n')
+        {
+            let message = "lines must end with LF or CRLF, found CR";
+            self.errors.push(ConfigError::new(path, text, Span::at(offset), message));
+        }
+
+        errors.sort_by_key(|error| error.span);
+        self.errors.extend(errors.into_iter().map(|error| ConfigError {
+            help: error.help.or(error.fix.map(|fix| fix.message)),
+            ..ConfigError::new(path, text, error.span, error.message)
+        }));
+    }
+
+    /// Adds the lints in a document, and returns its errors. If `shows_source`, the page of each
+    /// lint shows its definition.
+    pub(super) fn add(&mut self, document: Document<'_>, shows_source: bool) -> Vec<Diagnostic> {
         let mut reader = Reader { errors: GRAMMAR.check(document, &|_, _| {}) };
+
         for block in document.top_level().blocks("lint", 1) {
             let Some(mut lint) = reader.lint(block, &self.all) else { continue };
-            lint.source.take_if(|_| !is_quoted);
+            if !shows_source {
+                lint.source = None;
+            }
             self.all.push(Arc::new(lint));
         }
         reader.errors
     }
 }
 
+/// The reader of the `lint` blocks of a file, with the errors found so far.
 struct Reader {
     errors: Vec<Diagnostic>,
 }
@@ -98,15 +117,16 @@ impl Reader {
     fn lint(&mut self, block: Node<'_>, earlier: &[Arc<CustomLint>]) -> Option<CustomLint> {
         let name = block.label()?;
         self.check_name(&name, earlier);
+
+        // All attributes are read before a missing one ends the function, to report all errors.
         let level = self.text(block, "level").and_then(|name| Level::from_name(&name));
         let blocks =
             self.list(block, "blocks", "paths such as `resource.aws_*`", BlockPattern::parse);
-        let known = languages::names();
-        let language = |name: &str| known.contains(&name).then(|| name.to_owned());
-        let languages = self.list(block, "languages", &listed(&known, "or"), language);
+        let languages = self.languages(block);
         let message = self.text(block, "message");
         let help = self.text(block, "help");
         let condition = self.condition(block.attribute("condition")?)?;
+
         Some(CustomLint {
             name: interned(&name.text),
             level: level.unwrap_or(Level::Warn),
@@ -115,13 +135,15 @@ impl Reader {
             condition,
             message: message?,
             help,
-            source: Some(block.text(block.extent()).replace('\r', "").trim_end().to_owned()),
+            source: Some(normalize(block.text(block.extent()))),
         })
     }
 
+    /// Reports a name that is invalid or taken.
     fn check_name(&mut self, name: &Name<'_>, earlier: &[Arc<CustomLint>]) {
         let text = &*name.text;
         let is_name_part = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
+
         let reason = if text.is_empty() || !text.chars().all(is_name_part) {
             "expected letters, digits, `-` and `_`"
         } else if Declaration::named(text).is_some()
@@ -133,7 +155,14 @@ impl Reader {
         } else {
             return;
         };
+
         self.errors.push(invalid_label::invalid_name(name, "lint", reason));
+    }
+
+    fn languages(&mut self, block: Node<'_>) -> Option<Vec<String>> {
+        let known = languages::names();
+        let parse = |name: &str| known.contains(&name).then(|| name.to_owned());
+        self.list(block, "languages", &listed(&known, "or"), parse)
     }
 
     fn condition(&mut self, attribute: Node<'_>) -> Option<Condition> {
@@ -144,6 +173,7 @@ impl Reader {
         Some(Condition::new(&tree, &FUNCTIONS, &mut self.errors))
     }
 
+    /// Returns the value of the attribute `name`, if it is set to a constant string.
     fn text(&mut self, block: Node<'_>, name: &str) -> Option<String> {
         let attribute = block.attribute(name)?;
         let value = attribute.tree().map(|tree| evaluate(tree.expression(), tree.source()));
@@ -151,7 +181,7 @@ impl Reader {
             self.reject(attribute, "a constant string");
             return None;
         };
-        Some(text.replace('\r', "").trim_end().to_owned())
+        Some(normalize(&text))
     }
 
     /// Returns the elements of a constant list of strings, if `parse` accepts all of them.
@@ -166,13 +196,14 @@ impl Reader {
         let value = infer_constant(attribute).of;
         let parse_all = |items: &[Type]| items.iter().map(|item| parse(item.as_str()?)).collect();
         let parsed: Option<Vec<T>> = value.items().and_then(parse_all);
+
         if parsed.is_none() {
             self.reject(attribute, &format!("a list of {expected}"));
         }
         parsed
     }
 
-    /// Reports a value, unless the grammar has.
+    /// Reports the value of `attribute` as invalid, unless there already is an error in it.
     fn reject(&mut self, attribute: Node<'_>, expected: &str) {
         let span = attribute.value_span();
         if self.errors.iter().all(|error| !span.covers(error.span)) {
@@ -181,13 +212,21 @@ impl Reader {
     }
 }
 
-/// Returns a name that lives as long as the program, as those in diagnostics have to.
+/// Returns `text` without carriage returns and trailing whitespace.
+fn normalize(text: &str) -> String {
+    text.replace('\r', "").trim_end().to_owned()
+}
+
+/// Returns `name` as a `&'static str`, which diagnostics need. Each name is leaked only once.
 fn interned(name: &str) -> &'static str {
     static NAMES: Mutex<BTreeSet<&str>> = Mutex::new(BTreeSet::new());
+
     let mut names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
-    names.get(name).copied().unwrap_or_else(|| {
-        let name: &str = String::leak(name.to_owned());
-        names.insert(name);
-        name
-    })
+    if let Some(known) = names.get(name) {
+        return known;
+    }
+
+    let name: &str = String::leak(name.to_owned());
+    names.insert(name);
+    name
 }

@@ -1,11 +1,13 @@
-//! From everything that was found in a file to what is reported.
+//! Selecting the diagnostics of a file that are reported: those of enabled lints that are not
+//! suppressed.
 
 use super::{Declaration, Directives};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::schema::redact::hide;
 use crate::span::Span;
 
-/// Adds the diagnostics of the check of a unit to those of a file with these sensitive values.
+/// Appends the diagnostics `from_unit` to `all` those of a file, and hides the `sensitive` values of
+/// the file in them.
 pub(crate) fn add_from_unit(
     all: &mut Vec<Diagnostic>,
     from_unit: &[Diagnostic],
@@ -16,14 +18,14 @@ pub(crate) fn add_from_unit(
     hide(&mut all[first..], sensitive);
 }
 
-/// What decides whether a diagnostic of a file is reported.
+/// The criteria for reporting the diagnostics of a file.
 pub(crate) struct Filter<'a> {
     pub(crate) directives: &'a Directives,
     /// Checks whether the lint with a name is reported.
     pub(crate) is_wanted: &'a dyn Fn(&str) -> bool,
     /// Whether the whole unit was checked. If not, a suppression of a lint that needs it may be in use.
     pub(crate) has_unit: bool,
-    /// The assumptions of diagnostics that do not hold.
+    /// The assumptions that do not hold. A diagnostic that makes one of them is dropped.
     pub(crate) refuted: Assumptions,
 }
 
@@ -33,6 +35,7 @@ impl Filter<'_> {
         let is_wanted = |found: &Diagnostic| (self.is_wanted)(found.lint);
         let needs_unit = |name: &str| Declaration::named(name).is_none_or(Declaration::needs_unit);
         let has_run = |name: &str| (self.is_wanted)(name) && (self.has_unit || !needs_unit(name));
+
         diagnostics.retain(is_wanted);
         let (mut kept, unused) = self.directives.suppress(diagnostics, has_run);
         kept.retain(|found| !found.assumptions.meet(self.refuted));

@@ -23,33 +23,63 @@ pub fn apply_fixes<'d>(
     diagnostics: impl IntoIterator<Item = &'d Diagnostic>,
     allowed: Safety,
 ) -> Option<Fixed> {
-    let is_applicable = |fix: &&Fix| fix.safety <= allowed && !fix.edits.is_empty();
-    let candidates = diagnostics.into_iter().filter_map(|diagnostic| {
-        let fix = diagnostic.fix.as_ref().filter(is_applicable)?;
-        Some((Extent::of(&fix.edits, text), diagnostic.lint, fix))
-    });
-    let mut candidates: Vec<_> = candidates.collect();
-    candidates.sort_by_key(|(extent, lint, _)| (extent.start, Reverse(extent.end), *lint));
+    let mut candidates = Vec::new();
+    for diagnostic in diagnostics {
+        if let Some(fix) = &diagnostic.fix
+            && fix.safety <= allowed
+            && !fix.edits.is_empty()
+        {
+            let extent = Extent::of_fix(&fix.edits, text);
+            candidates.push(Candidate { lint: diagnostic.lint, fix, extent });
+        }
+    }
+    candidates
+        .sort_by_key(|Candidate { extent, lint, .. }| (extent.start, Reverse(extent.end), *lint));
+
     let mut edits: Vec<Edit> = Vec::new();
     let mut lints = BTreeMap::new();
     // The fixes that were chosen and may reach as far as the next one.
-    let mut near: Vec<(Extent, &str, &Vec<Edit>)> = Vec::new();
-    for (extent, lint, fix) in candidates {
-        near.retain(|(other, ..)| other.end >= extent.start);
-        let is_apart = |(other, of, edits): &(Extent, &str, &Vec<Edit>)| {
-            other.is_apart_from(extent) || (*of == lint && are_apart(edits, &fix.edits))
-        };
-        if near.iter().all(is_apart) {
-            near.push((extent, lint, &fix.edits));
-            edits.extend_from_slice(&fix.edits);
-            *lints.entry((lint, fix.safety)).or_default() += 1;
+    let mut active: Vec<Candidate<'_>> = Vec::new();
+    for candidate in candidates {
+        active.retain(|chosen| chosen.extent.end >= candidate.extent.start);
+        if active.iter().any(|chosen| chosen.conflicts_with(&candidate)) {
+            continue;
         }
+
+        edits.extend_from_slice(&candidate.fix.edits);
+        *lints.entry((candidate.lint, candidate.fix.safety)).or_default() += 1;
+        active.push(candidate);
     }
-    let text = apply(text, &edits).filter(|fixed| fixed != text)?;
-    Some(Fixed { text, lints })
+
+    let fixed = apply(text, &edits)?;
+    if fixed == text { None } else { Some(Fixed { text: fixed, lints }) }
 }
 
-/// The bytes from the first edit of a fix to the last.
+/// A fix that is applied unless it conflicts with an earlier one.
+struct Candidate<'d> {
+    lint: &'static str,
+    fix: &'d Fix,
+    extent: Extent,
+}
+
+impl Candidate<'_> {
+    /// Checks whether the two fixes cannot be applied together.
+    fn conflicts_with(&self, other: &Self) -> bool {
+        if !self.extent.touches(other.extent) {
+            return false;
+        }
+        if self.lint != other.lint {
+            return true;
+        }
+
+        // Fixes of the same lint may enclose each other, as long as their edits do not touch.
+        self.fix.edits.iter().map(Extent::of_edit).any(|edit| {
+            other.fix.edits.iter().any(|other_edit| edit.touches(Extent::of_edit(other_edit)))
+        })
+    }
+}
+
+/// The bytes of an edit, or those from the first edit of a fix to the last.
 #[derive(Clone, Copy)]
 struct Extent {
     start: u32,
@@ -57,27 +87,26 @@ struct Extent {
 }
 
 impl Extent {
-    fn of(edits: &[Edit], text: &str) -> Self {
-        // A fix that only changes line endings is applied before any other text is inserted.
+    fn of_edit(edit: &Edit) -> Self {
+        Self { start: edit.span.start, end: edit.span.end }
+    }
+
+    fn of_fix(edits: &[Edit], text: &str) -> Self {
+        // A fix that only changes line endings takes up the whole text, so that it is applied
+        // before any other text is inserted.
         if edits.iter().all(|edit| matches!(edit.text.as_str(), "\n" | "\r\n")) {
             return Self { start: 0, end: text.len() as u32 };
         }
+
         let start = edits.iter().map(|edit| edit.span.start).min().unwrap_or(0);
         let end = edits.iter().map(|edit| edit.span.end).max().unwrap_or(0);
         Self { start, end }
     }
 
-    /// Whether there is at least one byte between the two.
-    fn is_apart_from(self, other: Self) -> bool {
-        self.end < other.start || other.end < self.start
+    /// Checks whether the two overlap or are adjacent.
+    fn touches(self, other: Self) -> bool {
+        self.start <= other.end && other.start <= self.end
     }
-}
-
-/// Whether no edit of one fix touches one of the other. Fixes of the same lint may enclose each
-/// other.
-fn are_apart(edits: &[Edit], others: &[Edit]) -> bool {
-    let extent = |edit: &Edit| Extent { start: edit.span.start, end: edit.span.end };
-    edits.iter().all(|edit| others.iter().all(|other| extent(edit).is_apart_from(extent(other))))
 }
 
 #[cfg(test)]

@@ -6,13 +6,13 @@ use crate::diagnostic::{Diagnostic, Level, Severity};
 use crate::lints;
 use std::fmt;
 
-/// Names that refer to many lints, besides those of groups.
-const MANY: [&str; 2] = ["warnings", "all"];
+/// Names that refer to many lints, but are not a [`Group`].
+const SPECIAL_GROUPS: [&str; 2] = ["warnings", "all"];
 
 /// Returns every name that can be given a level: lints, groups, `warnings` and `all`.
 pub fn known_names() -> impl Iterator<Item = &'static str> {
     let lints = lints::CATALOGUE.iter().map(|lint| lint.name);
-    lints.chain(Group::ALL.map(Group::name)).chain(MANY)
+    lints.chain(Group::ALL.map(Group::name)).chain(SPECIAL_GROUPS)
 }
 
 /// Reason why a level cannot be set.
@@ -41,7 +41,7 @@ pub struct Levels {
     /// The levels, in the order of [`lints::ALL`].
     built_in: Vec<Level>,
     /// The levels of diagnostics that are only warnings by default, in the same order.
-    of_warnings: Vec<Level>,
+    built_in_warnings: Vec<Level>,
     /// The names and levels of the custom lints.
     custom: Vec<(&'static str, Level)>,
 }
@@ -50,8 +50,8 @@ impl Default for Levels {
     fn default() -> Self {
         let levels: Vec<Level> =
             lints::CATALOGUE.iter().map(|lint| lint.group.default_level()).collect();
-        let of_warnings = levels.iter().map(|level| (*level).min(Level::Warn)).collect();
-        Self { built_in: levels, of_warnings, custom: Vec::new() }
+        let built_in_warnings = levels.iter().map(|level| (*level).min(Level::Warn)).collect();
+        Self { built_in: levels, built_in_warnings, custom: Vec::new() }
     }
 }
 
@@ -82,12 +82,25 @@ impl Levels {
         {
             return if level == Level::Deny { Ok(()) } else { Err(LevelError::Fixed(lint.name)) };
         }
-        let group = Group::from_name(name);
-        let is_lint = Declaration::named(name).is_some() || self.of_custom(name).is_some();
-        if !is_lint && group.is_none() && !MANY.contains(&name) && name != CustomLint::GROUP {
+
+        let is_known = Declaration::named(name).is_some()
+            || self.custom_level(name).is_some()
+            || Group::from_name(name).is_some()
+            || SPECIAL_GROUPS.contains(&name)
+            || name == CustomLint::GROUP;
+        if !is_known {
             return Err(LevelError::Unknown(name.to_owned()));
         }
-        for levels in [&mut self.built_in, &mut self.of_warnings] {
+
+        self.set_built_in(name, level);
+        self.set_custom(name, level);
+        Ok(())
+    }
+
+    /// Sets the level of the built-in lints that `name` refers to.
+    fn set_built_in(&mut self, name: &str, level: Level) {
+        let group = Group::from_name(name);
+        for levels in [&mut self.built_in, &mut self.built_in_warnings] {
             for (lint, current) in lints::CATALOGUE.iter().zip(levels) {
                 let is_named = match name {
                     "all" => true,
@@ -99,6 +112,10 @@ impl Levels {
                 }
             }
         }
+    }
+
+    /// Sets the level of the custom lints that `name` refers to.
+    fn set_custom(&mut self, name: &str, level: Level) {
         for (custom, current) in &mut self.custom {
             if [*custom, CustomLint::GROUP, "all"].contains(&name)
                 || (name == "warnings" && *current == Level::Warn)
@@ -106,10 +123,9 @@ impl Levels {
                 *current = level;
             }
         }
-        Ok(())
     }
 
-    fn of_custom(&self, name: &str) -> Option<Level> {
+    fn custom_level(&self, name: &str) -> Option<Level> {
         self.custom.iter().find(|(custom, _)| *custom == name).map(|(_, level)| *level)
     }
 
@@ -117,16 +133,18 @@ impl Levels {
     /// diagnostic is lost.
     pub fn level(&self, name: &str) -> Level {
         let name = lints::renamed::current(name);
-        let at = lints::CATALOGUE.iter().position(|lint| lint.name == name);
-        at.map(|at| self.built_in[at]).or_else(|| self.of_custom(name)).unwrap_or(Level::Deny)
+        match lints::CATALOGUE.iter().position(|lint| lint.name == name) {
+            Some(at) => self.built_in[at],
+            None => self.custom_level(name).unwrap_or(Level::Deny),
+        }
     }
 
-    /// Returns the level of a diagnostic: that of its lint or, if it is a [warning](Diagnostic::warning),
-    /// at most a warning unless the level of the lint was set.
+    /// Returns the level of a diagnostic, which is usually that of its lint. For a
+    /// [warning](Diagnostic::warning) it is at most warn, unless the level of the lint was set.
     pub fn of(&self, diagnostic: &Diagnostic) -> Level {
         let at = lints::CATALOGUE.iter().position(|lint| lint.name == diagnostic.lint);
         match at {
-            Some(at) if diagnostic.severity() == Severity::Warning => self.of_warnings[at],
+            Some(at) if diagnostic.severity() == Severity::Warning => self.built_in_warnings[at],
             Some(at) => self.built_in[at],
             None => self.level(diagnostic.lint),
         }

@@ -1,4 +1,4 @@
-//! The options of lints for a file ([`Options`]), and validating those in a configuration.
+//! Reading the [`Options`] of lints from a configuration, and validating them.
 
 use super::{Declaration, known_names};
 use crate::analysis::Options;
@@ -16,17 +16,23 @@ impl Options {
         if config.all_lints().all(|setting| setting.options.is_empty()) {
             return options;
         }
+
         for lint in lints::CATALOGUE.iter().filter(|lint| !lint.options.is_empty()) {
             let settings =
                 config.lints_for(path).filter(|setting| current(&setting.name.value) == lint.name);
-            for set in settings.flat_map(|setting| &setting.options) {
-                let known = lint.options.iter().find(|option| option.name == set.name.value);
-                let Some(known) = known else { continue };
-                options.set(lint.name, known.name, set.value.value.clone());
+            for option in settings.flat_map(|setting| &setting.options) {
+                if let Some(entry) = find_entry(lint, &option.name.value) {
+                    options.set(lint.name, entry.name, option.value.value.clone());
+                }
             }
         }
         options
     }
+}
+
+/// Returns the declaration of the option `name` of `lint`.
+fn find_entry<'a>(lint: &'a Declaration, name: &str) -> Option<&'a OptionEntry> {
+    lint.options.iter().find(|entry| entry.name == name)
 }
 
 /// Reports options in `config` that do not exist or have an invalid value.
@@ -37,39 +43,48 @@ pub fn check_options(config: &Config) -> Vec<ConfigError> {
         let known: Vec<_> = options.map(|option| (option.name, option.kind())).collect();
         errors.extend(config.check_options(name, &known));
     }
-    errors.extend(lints::CATALOGUE.iter().flat_map(|lint| check_ranges(config, lint)));
+
+    errors.extend(lints::CATALOGUE.iter().flat_map(|lint| check_values(config, lint)));
     errors
 }
 
-fn check_ranges(config: &Config, lint: &Declaration) -> Vec<ConfigError> {
+/// Reports the options of `lint` whose value has the right type, but is not valid.
+fn check_values(config: &Config, lint: &Declaration) -> Vec<ConfigError> {
     let mut errors = Vec::new();
     let settings = config.all_lints().filter(|setting| current(&setting.name.value) == lint.name);
-    for set in settings.flat_map(|setting| &setting.options) {
-        let known = lint.options.iter().find(|option| option.name == set.name.value);
-        let Some(OptionEntry { name, default, .. }) = known else { continue };
-        let value = &set.value.value;
-        let message = match (default, value) {
-            (OptionDefault::Integer { within, .. }, OptionValue::Integer(value))
-                if !within.contains(value) =>
-            {
-                let first = within.start();
-                let last = within.end();
-                format!("`{name}` must be from {first} to {last}, found {value}")
-            }
-            (OptionDefault::OneOf { among: [], .. }, OptionValue::String(value)) => {
-                let Err(reason) = pattern::compile(value) else { continue };
-                format!("invalid regular expression in `{name}`: {reason}")
-            }
-            (OptionDefault::OneOf { among, .. }, OptionValue::String(value))
-                if !among.contains(&value.as_str()) =>
-            {
-                format!("`{name}` must be {}, found `{value}`", listed(among, "or"))
-            }
-            _ => continue,
-        };
-        errors.push(config.error(set.value.span, message));
+    for option in settings.flat_map(|setting| &setting.options) {
+        if let Some(entry) = find_entry(lint, &option.name.value)
+            && let Some(message) = invalid_value_message(entry, &option.value.value)
+        {
+            errors.push(config.error(option.value.span, message));
+        }
     }
     errors
+}
+
+/// Returns a message if `value` is not among the valid values of the option `entry`.
+fn invalid_value_message(entry: &OptionEntry, value: &OptionValue) -> Option<String> {
+    let name = entry.name;
+    match (&entry.default, value) {
+        (OptionDefault::Integer { within, .. }, OptionValue::Integer(value))
+            if !within.contains(value) =>
+        {
+            let first = within.start();
+            let last = within.end();
+            Some(format!("`{name}` must be from {first} to {last}, found {value}"))
+        }
+        // An option without a list of values is a regular expression.
+        (OptionDefault::OneOf { among: [], .. }, OptionValue::String(value)) => {
+            let reason = pattern::compile(value).err()?;
+            Some(format!("invalid regular expression in `{name}`: {reason}"))
+        }
+        (OptionDefault::OneOf { among, .. }, OptionValue::String(value))
+            if !among.contains(&value.as_str()) =>
+        {
+            Some(format!("`{name}` must be {}, found `{value}`", listed(among, "or")))
+        }
+        _ => None,
+    }
 }
 
 #[cfg(test)]

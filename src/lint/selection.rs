@@ -9,9 +9,9 @@ use crate::lints;
 pub struct Selection {
     run: LintSet,
     /// Whether `--select` was given.
-    asked: bool,
-    /// Whether the custom lints that are not named are left out.
-    lacks_custom: bool,
+    is_explicit: bool,
+    /// Whether a custom lint only runs if `--select` has its name.
+    excludes_custom: bool,
 }
 
 impl Selection {
@@ -21,26 +21,33 @@ impl Selection {
     /// Lints with a fixed level are always run. Without them, a file with syntax errors would seem
     /// to have no problems.
     pub fn new(select: &[String], ignore: &[String]) -> Result<Self, LevelError> {
-        let selection = Self::of_known(select, ignore)?;
-        let is_unknown = |name: &&String| !Self::is_known(name);
-        match select.iter().chain(ignore).find(is_unknown) {
+        let selection = Self::ignoring_unknown(select, ignore)?;
+
+        match select.iter().chain(ignore).find(|name| !Self::is_known(name)) {
             Some(name) => Err(LevelError::Unknown(name.clone())),
             None => Ok(selection),
         }
     }
 
     /// Like [`Self::new`], but unknown names have no effect.
-    pub(super) fn of_known(select: &[String], ignore: &[String]) -> Result<Self, LevelError> {
-        let asked = !select.is_empty();
-        let mut selection = Self { asked, lacks_custom: asked, ..Self::default() };
-        if asked {
+    pub(super) fn ignoring_unknown(
+        select: &[String],
+        ignore: &[String],
+    ) -> Result<Self, LevelError> {
+        let is_explicit = !select.is_empty();
+        let mut selection = Self { is_explicit, excludes_custom: is_explicit, ..Self::default() };
+        if is_explicit {
             selection.run = LintSet::matching(|lint| lint.fixed_level);
         }
+
         for name in select {
             selection.set(name, true);
         }
+
         for name in ignore {
-            if let Some(lint) = Declaration::named(name).filter(|lint| lint.fixed_level) {
+            if let Some(lint) = Declaration::named(name)
+                && lint.fixed_level
+            {
                 return Err(LevelError::Fixed(lint.name));
             }
             selection.set(name, false);
@@ -55,11 +62,13 @@ impl Selection {
             || Declaration::named(name).is_some()
     }
 
+    /// Sets whether the lints that `name` refers to are run, except for those with a fixed level.
     fn set(&mut self, name: &str, run: bool) {
-        let group = Group::from_name(name);
         if ["all", CustomLint::GROUP].contains(&name) {
-            self.lacks_custom = !run;
+            self.excludes_custom = !run;
         }
+
+        let group = Group::from_name(name);
         let before = self.run;
         self.run = LintSet::matching(|lint| {
             let is_named =
@@ -79,22 +88,23 @@ impl Selection {
         self.run
     }
 
-    /// Checks whether the custom lints that are not named are run.
-    pub(super) const fn has_custom(&self) -> bool {
-        !self.lacks_custom
+    /// Checks whether custom lints run even if `--select` does not have their names.
+    pub(super) const fn includes_custom(&self) -> bool {
+        !self.excludes_custom
     }
 
     /// Checks whether `--select` was given.
-    pub(super) const fn is_asked(&self) -> bool {
-        self.asked
+    pub(super) const fn is_explicit(&self) -> bool {
+        self.is_explicit
     }
 
     /// Raises the selected lints from allow to warn, if `--select` was given. Otherwise their
     /// diagnostics would not be reported.
     pub fn raise(&self, levels: &mut Levels) {
-        if !self.asked {
+        if !self.is_explicit {
             return;
         }
+
         for lint in lints::CATALOGUE {
             if self.run.has(lint.name) && levels.level(lint.name) == Level::Allow {
                 // This cannot fail: the lint exists, and lints with a fixed level are never at

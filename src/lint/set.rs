@@ -1,4 +1,4 @@
-//! Sets of lints.
+//! Bit sets of built-in lints, and the passes that have to run for them.
 
 use super::Declaration;
 use crate::analysis::{BuiltInLint, EnabledPass, Options, Passes};
@@ -9,7 +9,8 @@ use crate::lints::{self, CATALOGUE};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LintSet([u64; WORDS]);
 
-const WORDS: usize = lints::COUNT.div_ceil(64);
+const WORD_BITS: usize = u64::BITS as usize;
+const WORDS: usize = lints::COUNT.div_ceil(WORD_BITS);
 
 impl Default for LintSet {
     fn default() -> Self {
@@ -28,7 +29,7 @@ impl LintSet {
     pub(crate) fn matching(is_wanted: impl Fn(&Declaration) -> bool) -> Self {
         let mut set = Self::NONE;
         for (at, lint) in CATALOGUE.iter().enumerate() {
-            set.0[at / 64] |= u64::from(is_wanted(lint)) << (at % 64);
+            set.0[at / WORD_BITS] |= u64::from(is_wanted(lint)) << (at % WORD_BITS);
         }
         set
     }
@@ -55,10 +56,10 @@ impl LintSet {
     }
 
     const fn has_position(self, at: usize) -> bool {
-        (self.0[at / 64] >> (at % 64)) & 1 == 1
+        (self.0[at / WORD_BITS] >> (at % WORD_BITS)) & 1 == 1
     }
 
-    /// Returns what has to run for these lints.
+    /// Returns the passes that have to run for these lints.
     pub(crate) fn passes(self, options: Options) -> Passes {
         let mut passes = Passes {
             enabled: Vec::new(),
@@ -70,6 +71,7 @@ impl LintSet {
                 Declaration::named(name).is_some_and(|lint| lint.languages == [Family::All])
             },
         };
+
         for lint in self.iter() {
             passes.enabled.extend(lint.passes.iter().map(|&pass| EnabledPass {
                 lint: lint.name,

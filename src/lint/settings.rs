@@ -29,59 +29,74 @@ impl LintOverrides {
         Ok(Self { levels, selection, ..Self::default() })
     }
 
-    /// Like [`Self::new`], but an unknown name is taken for that of a custom lint.
+    /// Like [`Self::new`], but accepts unknown names, which can be those of custom lints.
     pub(crate) fn with_custom(
         levels: Vec<(String, Level)>,
         select: Vec<String>,
         ignore: Vec<String>,
     ) -> Result<Self, LevelError> {
-        let selection = Selection::of_known(&select, &ignore)?;
+        let selection = Selection::ignoring_unknown(&select, &ignore)?;
         let built_in = levels.iter().filter(|(name, _)| Declaration::named(name).is_some());
         Levels::resolve(built_in.map(|(name, level)| (name.as_str(), *level)))?;
         Ok(Self { levels, selection, select, ignore })
     }
 
+    /// Checks whether `--select` and `--ignore` let the custom lint with this name run.
     fn selects_custom(&self, name: &str) -> bool {
         let is_in = |names: &[String]| names.iter().any(|given| given == name);
-        (self.selection.has_custom() || is_in(&self.select)) && !is_in(&self.ignore)
+        (self.selection.includes_custom() || is_in(&self.select)) && !is_in(&self.ignore)
     }
 
     /// Returns the settings of the file at `path`, whose configuration is `config`.
     fn settings(&self, config: &Config, custom: &[Arc<CustomLint>], path: &Path) -> Settings {
         let path = in_current_directory(path);
-        let selected: Vec<_> =
-            custom.iter().filter(|lint| self.selects_custom(lint.name)).collect();
+        let levels = self.levels_for(config, custom, &path);
+
+        let is_enabled = |name: &str| levels.level(name) != Level::Allow;
+        let reported = LintSet::matching(|lint| {
+            self.selection.lints().has(lint.name) && is_enabled(lint.name)
+        });
+        let mut passes = reported.passes(Options::of(config, &path));
+
+        // An override can enable a lint for another file of the unit.
+        let has_overrides = !config.settings.overrides.is_empty();
+        for lint in custom {
+            passes.custom_names.push(lint.name);
+            if self.selects_custom(lint.name) && (is_enabled(lint.name) || has_overrides) {
+                passes.custom.push(Arc::clone(lint));
+            }
+        }
+        if !custom.is_empty() {
+            passes.custom_names.push(CustomLint::GROUP);
+        }
+
+        Settings { levels, reported, passes: Arc::new(passes) }
+    }
+
+    /// Returns the levels for the file at `path`. The configuration applies first, then `--select`,
+    /// and then the levels on the command line.
+    fn levels_for(&self, config: &Config, custom: &[Arc<CustomLint>], path: &Path) -> Levels {
         let mut levels =
             Levels::with_custom(custom.iter().map(|lint| (lint.name, lint.level)).collect());
-        // The names were validated before. One on the command line can be of another configuration.
-        let set = |levels: &mut Levels, name: &str, level| drop(levels.set(name, level));
-        for (name, level) in config.levels_for(&path) {
-            set(&mut levels, name, level);
+
+        // Errors of `set` are ignored: the names were validated before, but one on the command line
+        // can be that of a custom lint of another configuration.
+        for (name, level) in config.levels_for(path) {
+            let _ = levels.set(name, level);
         }
+
         self.selection.raise(&mut levels);
-        for lint in selected.iter().filter(|_| self.selection.is_asked()) {
-            let raised = levels.level(lint.name).max(Level::Warn);
-            set(&mut levels, lint.name, raised);
+        if self.selection.is_explicit() {
+            for lint in custom.iter().filter(|lint| self.selects_custom(lint.name)) {
+                let raised = levels.level(lint.name).max(Level::Warn);
+                let _ = levels.set(lint.name, raised);
+            }
         }
+
         for (name, level) in &self.levels {
-            set(&mut levels, name, *level);
+            let _ = levels.set(name, *level);
         }
-        let is_on = |name: &str| levels.level(name) != Level::Allow;
-        let reported =
-            LintSet::matching(|lint| self.selection.lints().has(lint.name) && is_on(lint.name));
-        // An override can enable a lint for another file of the unit.
-        let may_be_on =
-            |lint: &&&Arc<CustomLint>| is_on(lint.name) || !config.settings.overrides.is_empty();
-        let passes = Passes {
-            custom: selected.iter().filter(may_be_on).copied().cloned().collect(),
-            custom_names: custom
-                .iter()
-                .map(|lint| lint.name)
-                .chain(custom.first().map(|_| CustomLint::GROUP))
-                .collect(),
-            ..reported.passes(Options::of(config, &path))
-        };
-        Settings { levels, reported, passes: Arc::new(passes) }
+        levels
     }
 }
 
@@ -95,10 +110,13 @@ pub(crate) struct Settings {
 
 impl Derived for Settings {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        let default = LintOverrides::default();
+        // The empty path is the key for all files without a configuration; see `Settings::of`.
         let config = if path.as_os_str().is_empty() { Arc::default() } else { files.config(path) };
         let custom = CustomLints::of(&config, files);
-        files.option().unwrap_or(&default).settings(&config, &custom.all, path)
+
+        let default = LintOverrides::default();
+        let overrides = files.option().unwrap_or(&default);
+        overrides.settings(&config, &custom.all, path)
     }
 }
 
@@ -128,11 +146,13 @@ pub(crate) fn check_config(config: &LoadedConfig) -> Vec<ConfigError> {
     if !custom.errors.is_empty() {
         return custom.errors;
     }
+
     let custom_names = || custom.all.iter().map(|lint| lint.name).chain([CustomLint::GROUP]);
     let known: Vec<&str> =
         known_names().chain(lints::renamed::former()).chain(custom_names()).collect();
     let fixed: Vec<&str> =
         lints::CATALOGUE.iter().filter(|lint| lint.fixed_level).map(|lint| lint.name).collect();
+
     let mut errors = config.check_names(&known);
     errors.extend(config.check_levels(&fixed));
     errors.extend(lint::check_options(config));

@@ -8,21 +8,23 @@ use std::collections::hash_map::Entry;
 use std::hash::Hash;
 use std::iter::successors;
 
-/// Vertices of which each has an edge to the next, and the last one to the first.
+/// A cycle: each vertex has an edge to the next, and the last one has an edge to the first.
 pub(crate) struct Cycle<V, E> {
     pub(crate) vertices: Vec<V>,
     /// The edge that leaves the first vertex.
     pub(crate) edge: E,
 }
 
+/// The state of a vertex that a depth-first search has reached.
 enum State {
     /// It is at this position of the current path.
     OnPath(usize),
+    /// All of its edges have been followed.
     Finished,
 }
 
 /// Returns cycles that can be reached from `starts`, and that have no vertex in common. `edges_from`
-/// returns the edges of a vertex, each after its target.
+/// returns the edges of a vertex as `(target, edge)`.
 pub(crate) fn find_cycles<V, E, I>(
     starts: impl IntoIterator<Item = V>,
     edges_from: impl Fn(V) -> I,
@@ -33,30 +35,35 @@ where
 {
     let mut cycles = Vec::new();
     let mut states = HashMap::default();
+
     for start in starts {
         let Entry::Vacant(state) = states.entry(start) else { continue };
         state.insert(State::OnPath(0));
         let mut path = vec![(start, edges_from(start))];
-        // The length of the start of the path that ends in a known cycle.
-        let mut in_cycle = 0;
+        // A new cycle has to begin at this position of the path or later, so that it has no vertex
+        // in common with one that was found before.
+        let mut first_free = 0;
+
         while let Some((vertex, edges)) = path.last_mut() {
             let Some((target, edge)) = edges.next() else {
                 states.insert(*vertex, State::Finished);
                 path.pop();
-                in_cycle = in_cycle.min(path.len());
+                first_free = first_free.min(path.len());
                 continue;
             };
+
             match states.get(&target) {
                 None => {
                     states.insert(target, State::OnPath(path.len()));
                     path.push((target, edges_from(target)));
                 }
-                Some(&State::OnPath(first)) if first >= in_cycle => {
+                Some(&State::OnPath(first)) if first >= first_free => {
                     let mut vertices: Vec<V> =
                         path[first..].iter().map(|(vertex, _)| *vertex).collect();
+                    // `edge` leaves the last vertex of the path, so that one comes first.
                     vertices.rotate_right(1);
                     cycles.push(Cycle { vertices, edge });
-                    in_cycle = path.len();
+                    first_free = path.len();
                 }
                 Some(_) => {}
             }
@@ -65,7 +72,7 @@ where
     cycles
 }
 
-/// The search has given up.
+/// The error of a search that has exceeded its limit.
 pub(crate) struct TooManyVertices;
 
 /// Returns the shortest cycle that starts at `start`. Visits about `limit` vertices at most.
@@ -78,68 +85,90 @@ where
     V: Clone + Eq + Hash,
     E: Copy,
 {
-    let mut before: HashMap<V, V> = HashMap::default();
-    let mut left = VecDeque::from([(start.clone(), None)]);
-    while let Some((from, first_edge)) = left.pop_front() {
+    // A breadth-first search. Each queued vertex has the edge by which its path leaves `start`.
+    let mut queue = VecDeque::from([(start.clone(), None)]);
+    let mut predecessors: HashMap<V, V> = HashMap::default();
+
+    while let Some((from, first_edge)) = queue.pop_front() {
         for (target, edge) in edges_from(&from) {
-            let edge = first_edge.unwrap_or(edge);
+            let first_edge = first_edge.unwrap_or(edge);
+
             if target == *start {
-                let mut vertices: Vec<V> =
-                    successors(Some(&from), |vertex| before.get(*vertex)).cloned().collect();
+                let path_back = successors(Some(&from), |vertex| predecessors.get(*vertex));
+                let mut vertices: Vec<V> = path_back.cloned().collect();
                 vertices.reverse();
-                return Ok(Some(Cycle { vertices, edge }));
+                return Ok(Some(Cycle { vertices, edge: first_edge }));
             }
-            if let Entry::Vacant(entry) = before.entry(target.clone()) {
+
+            if let Entry::Vacant(entry) = predecessors.entry(target.clone()) {
                 entry.insert(from.clone());
-                left.push_back((target, Some(edge)));
+                queue.push_back((target, Some(first_edge)));
             }
         }
-        if before.len() > limit {
+
+        if predecessors.len() > limit {
             return Err(TooManyVertices);
         }
     }
     Ok(None)
 }
 
-/// Returns a number for each vertex that can be reached from `starts`. Vertices with the same number
-/// are on a cycle together. This is Kosaraju's algorithm.
+/// A pending step of a depth-first search.
+enum Step<V> {
+    Enter(V),
+    /// All edges of the vertex have been followed.
+    Leave(V),
+}
+
+/// Returns the number of the strongly connected component of each vertex that can be reached from
+/// `starts`. Vertices with the same number can reach each other. This is Kosaraju's algorithm.
 pub(crate) fn components<V: Clone + Eq + Hash>(
     starts: impl IntoIterator<Item = V>,
     targets_of: impl Fn(&V) -> Vec<V>,
 ) -> HashMap<V, usize> {
+    // List the vertices in post-order, and reverse the edges.
+    let mut post_order = Vec::new();
     let mut sources: HashMap<V, Vec<V>> = HashMap::default();
     let mut visited = HashSet::default();
-    let mut finished = Vec::new();
-    let mut stack: Vec<_> = starts.into_iter().map(|start| (start, false)).collect();
-    while let Some((vertex, is_finished)) = stack.pop() {
-        if is_finished {
-            finished.push(vertex);
-        } else if visited.insert(vertex.clone()) {
-            stack.push((vertex.clone(), true));
-            for target in targets_of(&vertex) {
-                sources.entry(target.clone()).or_default().push(vertex.clone());
-                stack.push((target, false));
+    let mut steps: Vec<_> = starts.into_iter().map(Step::Enter).collect();
+    while let Some(step) = steps.pop() {
+        match step {
+            Step::Enter(vertex) => {
+                if !visited.insert(vertex.clone()) {
+                    continue;
+                }
+
+                steps.push(Step::Leave(vertex.clone()));
+                for target in targets_of(&vertex) {
+                    sources.entry(target.clone()).or_default().push(vertex.clone());
+                    steps.push(Step::Enter(target));
+                }
             }
+            Step::Leave(vertex) => post_order.push(vertex),
         }
     }
+
+    // In reverse post-order, the vertices without a number that reach a vertex are its component.
+    // Edges are removed when they are followed, so each is followed once.
     let mut numbers = HashMap::default();
-    for (number, first) in finished.into_iter().rev().enumerate() {
-        let mut left = vec![first];
-        while let Some(vertex) = left.pop() {
-            left.extend(sources.remove(&vertex).into_iter().flatten());
+    for (number, root) in post_order.into_iter().rev().enumerate() {
+        let mut stack = vec![root];
+        while let Some(vertex) = stack.pop() {
+            stack.extend(sources.remove(&vertex).into_iter().flatten());
             numbers.entry(vertex).or_insert(number);
         }
     }
     numbers
 }
 
-/// The vertices of a graph, each after those that it has an edge to, except for edges that close a cycle.
+/// A topological order: each vertex comes after the targets of its edges, except for edges that
+/// close a cycle.
 pub(crate) struct Order {
     pub(crate) vertices: Vec<usize>,
     pub(crate) has_cycle: bool,
 }
 
-/// Orders the vertices `0..count`, without recursion.
+/// Sorts the vertices `0..count` topologically, with a depth-first search.
 pub(crate) fn dependencies_first<I: Iterator<Item = usize>>(
     count: usize,
     targets_of: impl Fn(usize) -> I,
@@ -148,12 +177,17 @@ pub(crate) fn dependencies_first<I: Iterator<Item = usize>>(
     let mut is_started = vec![false; count];
     let mut is_done = vec![false; count];
     let mut path = Vec::new();
+
     for start in 0..count {
-        if !std::mem::replace(&mut is_started[start], true) {
-            path.push((start, targets_of(start)));
+        if is_started[start] {
+            continue;
         }
+        is_started[start] = true;
+        path.push((start, targets_of(start)));
+
         while let Some((vertex, targets)) = path.last_mut() {
             match targets.next() {
+                // A vertex that is started and not done is on the path.
                 Some(target) if is_started[target] => order.has_cycle |= !is_done[target],
                 Some(target) => {
                     is_started[target] = true;

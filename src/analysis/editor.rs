@@ -1,4 +1,4 @@
-//! What a language tells an editor about a position: hover, completion and signatures.
+//! The interface through which a language provides hover, completion and signature help.
 
 use crate::db::{EntryKind, Files, Listing, parent};
 use crate::schema::Item;
@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 pub(crate) struct Cursor<'a> {
     pub(crate) path: PathBuf,
     pub(crate) offset: usize,
-    /// The blocks between whose braces it is, from the outside to the inside. Empty in JSON.
+    /// The blocks whose braces enclose the position, from the outside to the inside. Empty in JSON.
     pub(crate) blocks: Vec<Header>,
     pub(crate) files: Files<'a>,
 }
@@ -21,6 +21,7 @@ pub(crate) struct Header {
     pub(crate) labels: Vec<String>,
 }
 
+/// A function that a plugin defines, such as one of a Terraform provider.
 pub(crate) struct PluginFunction {
     /// The name with its namespaces.
     pub(crate) name: String,
@@ -29,42 +30,51 @@ pub(crate) struct PluginFunction {
 }
 
 impl Cursor<'_> {
-    /// Returns the names that can follow in a relative path of a directory, each in quotes, if the
-    /// string at the cursor starts like one.
+    /// Returns the completions for a relative path of a directory, each in quotes: after
+    /// `"../modules/`, the names of the directories in `../modules`.
+    ///
+    /// Returns `None` unless the string before the cursor starts with `.` and contains a `/`.
     pub(crate) fn directories(&self) -> Option<Vec<String>> {
         let text = self.files.text(&self.path)?;
-        let (_, written) = text.get(..self.offset)?.rsplit('\n').next()?.rsplit_once('"')?;
-        let (path, _) = written.rsplit_once('/').filter(|_| written.starts_with('.'))?;
-        let listing = self.files.get::<Listing>(&self.files.directory(parent(&self.path), path)?);
+        let line = text.get(..self.offset)?.rsplit('\n').next()?;
+        let (_, typed) = line.rsplit_once('"')?;
+        if !typed.starts_with('.') {
+            return None;
+        }
+
+        let (relative_path, _) = typed.rsplit_once('/')?;
+        let directory = self.files.directory(parent(&self.path), relative_path)?;
+        let listing = self.files.get::<Listing>(&directory);
+
         let directories = listing.entries.iter().filter(|entry| entry.kind == EntryKind::Directory);
         let names = directories.filter_map(|entry| entry.path.file_name()?.to_str());
         Some(names.map(|name| format!("\"{name}\"")).collect())
     }
 
+    /// Returns the types of the enclosing blocks, from the outside to the inside.
     pub(crate) fn block_types(&self) -> Vec<&str> {
         self.blocks.iter().map(|block| &*block.block_type).collect()
     }
 
-    /// Like [`Self::block_types`], with `x` in place of the `content` of each `dynamic "x"`.
+    /// Like [`Self::block_types`], but a `dynamic "x"` and its `content` count as one block `x`.
     pub(crate) fn generated_block_types(&self) -> Vec<&str> {
         let mut types = Vec::new();
         let mut blocks = self.blocks.iter().peekable();
         while let Some(block) = blocks.next() {
-            let is_content = |inner: &&Header| inner.block_type == "content";
-            types.push(match &block.labels[..] {
-                [label]
-                    if block.block_type == "dynamic" && blocks.next_if(is_content).is_some() =>
-                {
-                    label
-                }
-                _ => &*block.block_type,
-            });
+            if block.block_type == "dynamic"
+                && let [label] = &block.labels[..]
+                && blocks.next_if(|inner| inner.block_type == "content").is_some()
+            {
+                types.push(label.as_str());
+            } else {
+                types.push(block.block_type.as_str());
+            }
         }
         types
     }
 }
 
-/// What editors need besides the grammar and the symbols of a language.
+/// The editor features of a language that do not follow from its grammar and its symbols.
 pub(crate) trait Editor {
     /// Returns the attributes and blocks that the body at the cursor can have in addition to those of
     /// the grammar, such as the arguments of a called module. The bodies of the blocks are not used.
@@ -77,12 +87,12 @@ pub(crate) trait Editor {
         Vec::new()
     }
 
-    /// Returns all that can be written in the value of `attribute`, unless it takes any expression.
+    /// Returns all completions for the value of `attribute`, or `None` if it takes any expression.
     fn values(&self, _cursor: &Cursor<'_>, _attribute: &str) -> Option<Vec<String>> {
         None
     }
 
-    /// Returns the names of the language itself that a reference at the cursor can start with.
+    /// Returns the built-in names that a reference at the cursor can start with, such as `each`.
     fn roots(&self, _cursor: &Cursor<'_>) -> Vec<&'static str> {
         Vec::new()
     }
@@ -107,7 +117,7 @@ pub(crate) trait Editor {
         None
     }
 
-    /// Returns further text in Markdown about what is at the cursor, such as a link.
+    /// Returns additional hover text in Markdown, such as a link, and the span that it is about.
     fn hover(&self, _cursor: &Cursor<'_>) -> Option<(String, Span)> {
         None
     }
@@ -118,7 +128,7 @@ pub(crate) trait Editor {
     }
 }
 
-/// A language that only has a grammar and symbols.
+/// The [`Editor`] of a language that only has a grammar and symbols.
 pub(crate) struct Basic;
 
 impl Editor for Basic {}

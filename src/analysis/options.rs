@@ -1,4 +1,4 @@
-//! The values of the options of lints.
+//! The values of the options of lints, such as `percent` of `near-limit`, and how lints read them.
 
 use crate::config::{OptionDefault, OptionEntry, OptionValue};
 use crate::syntax::pattern;
@@ -8,6 +8,7 @@ use regex::Regex;
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Options(Vec<SetOption>);
 
+/// An option that the configuration sets.
 #[derive(Clone, PartialEq, Debug)]
 struct SetOption {
     lint: &'static str,
@@ -41,6 +42,7 @@ pub(crate) struct LintOptions<'a> {
 }
 
 impl<'a> LintOptions<'a> {
+    /// Returns the value of an integer option, or 0 if the lint does not have it.
     pub(crate) fn integer(self, name: &str) -> i64 {
         match (self.value(name), self.default(name)) {
             (Some(OptionValue::Integer(value)), _)
@@ -49,7 +51,7 @@ impl<'a> LintOptions<'a> {
         }
     }
 
-    /// Returns the value of an option that is one of several strings.
+    /// Returns the value of a string option, or an empty string if the lint does not have it.
     pub(crate) fn text(self, name: &str) -> &'a str {
         match (self.value(name), self.default(name)) {
             (Some(OptionValue::String(value)), _) => value,
@@ -64,6 +66,7 @@ impl<'a> LintOptions<'a> {
         if text.is_empty() { None } else { pattern::compile(text).ok() }
     }
 
+    /// Returns the value of an option, if the configuration sets it.
     fn value(self, name: &str) -> Option<&'a OptionValue> {
         let option =
             self.all.0.iter().find(|option| option.lint == self.lint && option.name == name)?;

@@ -1,6 +1,8 @@
-//! Symbols across files, for editors. Only files that contain a name are searched for it.
+//! Finding the occurrences of a symbol across files, and renaming it, for editors.
+//!
+//! The unit that defines a symbol is called its home. Only files that contain a name are searched
+//! for it.
 
-use super::Analyzer;
 use crate::db::{Files, ParsedFile, parent};
 use crate::edit::Edit;
 use crate::source::text::LineIndex;
@@ -37,12 +39,14 @@ pub(crate) trait Symbols {
         check_identifier(name)
     }
 
-    /// Adds what a rename needs besides the new name at each occurrence, or refuses it.
+    /// Adds the edits that a rename needs besides the new name at each occurrence. Returns an error
+    /// to refuse the rename.
     fn complete_rename(&self, _rename: &mut Rename<'_>, _files: Files<'_>) -> Result<(), String> {
         Ok(())
     }
 }
 
+/// Returns an error unless `name` is an HCL identifier.
 pub(crate) fn check_identifier(name: &str) -> Result<(), String> {
     match &lex(name)[..] {
         [token] if token.kind == TokenKind::Identifier && token.span.len() == name.len() => Ok(()),
@@ -68,14 +72,16 @@ pub(crate) struct Rename<'a> {
     pub(crate) uses: Uses,
     /// The files that were searched.
     pub(crate) searched: Vec<PathBuf>,
-    /// Further edits.
+    /// The edits besides those that replace the occurrences.
     pub(crate) edits: Vec<(PathBuf, Edit)>,
 }
 
 /// Returns all names that define or refer to a symbol in the file at `path`.
 pub(crate) fn occurrences(path: &Path, files: Files<'_>) -> Vec<Occurrence> {
-    let find = |analyzer: &dyn Analyzer| analyzer.occurrences(path, &files.get(path), files);
-    files.engine().analyzer(path, files).map(find).unwrap_or_default()
+    match files.engine().analyzer(path, files) {
+        Some(analyzer) => analyzer.occurrences(path, &files.get(path), files),
+        None => Vec::new(),
+    }
 }
 
 /// Returns the unit that defines a symbol of the file at `path`, if it is known.
@@ -85,9 +91,13 @@ pub(crate) fn home(path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<Pat
 
 /// Returns the files of the unit of the file at `path`.
 fn siblings(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
-    let members =
-        |analyzer: &dyn Analyzer| Some(analyzer.members(&analyzer.unit_of(path, files)?, files));
-    files.engine().analyzer(path, files).and_then(members).unwrap_or(vec![path.to_owned()])
+    if let Some(analyzer) = files.engine().analyzer(path, files)
+        && let Some(unit) = analyzer.unit_of(path, files)
+    {
+        analyzer.members(&unit, files)
+    } else {
+        vec![path.to_owned()]
+    }
 }
 
 /// Returns the files that can define or use a symbol of the file at `path`.
@@ -100,9 +110,41 @@ fn candidates(path: &Path, home: &Path, files: Files<'_>) -> Vec<PathBuf> {
     {
         all.extend(analyzer.members(home, files));
     }
+
     all.sort_by(|a, b| a.as_os_str().cmp(b.as_os_str()));
     all.dedup();
     all
+}
+
+/// An occurrence in the file at `path`, with the unit that defines its symbol.
+struct ResolvedOccurrence<'p> {
+    path: &'p Path,
+    occurrence: Occurrence,
+    home: PathBuf,
+}
+
+/// Returns the occurrences in `paths` that have the name of `symbol`, whatever unit defines them.
+///
+/// They are grouped by their place in the text. With symlinks, one place can belong to several
+/// units.
+fn occurrences_by_place<'p>(
+    symbol: &Symbol,
+    paths: &'p [PathBuf],
+    files: Files<'_>,
+) -> Vec<Vec<ResolvedOccurrence<'p>>> {
+    let mut places: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for path in paths.iter().filter(|path| files.may_contain(path, &symbol.name)) {
+        for occurrence in occurrences(path, files) {
+            if occurrence.symbol.has_same_name(symbol)
+                && let Some(home) = home(path, &occurrence.symbol, files)
+            {
+                let place = (files.real_path(path), occurrence.name);
+                let resolved = ResolvedOccurrence { path, occurrence, home };
+                places.entry(place).or_default().push(resolved);
+            }
+        }
+    }
+    places.into_values().collect()
 }
 
 impl Uses {
@@ -112,48 +154,42 @@ impl Uses {
         Some(Self::search(symbol, &candidates(path, &home, files), [home].into(), files))
     }
 
+    /// Finds the occurrences in `paths` of the `symbol` that is defined in `homes`.
     pub(crate) fn search(
         symbol: &Symbol,
         paths: &[PathBuf],
         mut homes: BTreeSet<PathBuf>,
         files: Files<'_>,
     ) -> Self {
-        // One name in the text can belong to several units.
-        let mut places: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for path in paths.iter().filter(|path| files.may_contain(path, &symbol.name)) {
-            for found in occurrences(path, files) {
-                if found.symbol.has_same_name(symbol)
-                    && let Some(home) = home(path, &found.symbol, files)
-                {
-                    places
-                        .entry((files.real_path(path), found.name))
-                        .or_default()
-                        .push((home, path, found));
-                }
-            }
-        }
-        let mut places: Vec<_> = places.into_values().collect();
-        let mut all: BTreeMap<PathBuf, Vec<Occurrence>> = BTreeMap::new();
+        let mut places = occurrences_by_place(symbol, paths, files);
+        let mut found: BTreeMap<PathBuf, Vec<Occurrence>> = BTreeMap::new();
+
+        // A place that is shared with another unit adds that unit to `homes`, whose other places
+        // are then found in the next round.
         loop {
-            let reached: Vec<_> = places
-                .extract_if(.., |place| place.iter().any(|(home, ..)| homes.contains(home)))
-                .collect();
+            let is_in_home = |resolved: &ResolvedOccurrence<'_>| homes.contains(&resolved.home);
+            let reached: Vec<_> =
+                places.extract_if(.., |place| place.iter().any(is_in_home)).collect();
             if reached.is_empty() {
-                return Self { homes, found: all };
+                return Self { homes, found };
             }
-            for (home, path, found) in reached.into_iter().flatten() {
+
+            for ResolvedOccurrence { path, occurrence, home } in reached.into_iter().flatten() {
                 homes.insert(home);
-                all.entry(path.clone()).or_default().push(found);
+                found.entry(path.to_owned()).or_default().push(occurrence);
             }
         }
     }
 
+    /// Returns each occurrence with the path of its file.
     pub(crate) fn all(&self) -> impl Iterator<Item = (&Path, &Occurrence)> {
         self.found.iter().flat_map(|(path, all)| all.iter().map(move |found| (&**path, found)))
     }
 
-    fn definition(&self) -> Option<&Path> {
-        Some(self.all().find(|(_, found)| found.role.definition().is_some())?.0)
+    /// Returns the first file that defines the symbol.
+    fn defining_file(&self) -> Option<&Path> {
+        let (path, _) = self.all().find(|(_, found)| found.role.definition().is_some())?;
+        Some(path)
     }
 
     /// Returns the occurrences by the paths without symlinks, in the order of the text.
@@ -179,19 +215,27 @@ impl<'a> Rename<'a> {
         files: Files<'_>,
     ) -> Result<Self, String> {
         let homes = BTreeSet::from_iter(home(path, symbol, files));
-        let searched = homes.first().map(|home| candidates(path, home, files)).unwrap_or_default();
+        let searched = match homes.first() {
+            Some(home) => candidates(path, home, files),
+            None => Vec::new(),
+        };
         let uses = Uses::search(symbol, &searched, homes, files);
-        if let Some(analyzer) = files.engine().analyzer(uses.definition().unwrap_or(path), files) {
+
+        // The language of the definition decides which names are valid.
+        let defining_file = uses.defining_file().unwrap_or(path);
+        if let Some(analyzer) = files.engine().analyzer(defining_file, files) {
             analyzer.check_name(symbol, name)?;
         }
+
         let rename = Self { symbol, name, uses, searched, edits: Vec::new() };
-        if let Some(path) = rename.uses_of_new_name(files).definition() {
+        if let Some(path) = rename.uses_of_new_name(files).defining_file() {
             let path = path.file_name().unwrap_or_default().display();
             return Err(format!("the {} `{name}` is already defined in `{path}`", symbol.kind));
         }
         Ok(rename)
     }
 
+    /// Returns the occurrences that the new name has before the rename.
     pub(crate) fn uses_of_new_name(&self, files: Files<'_>) -> Uses {
         let new = Symbol { name: self.name.to_owned(), ..self.symbol.clone() };
         Uses::search(&new, &self.searched, self.uses.homes.clone(), files)
@@ -214,15 +258,13 @@ impl<'a> Rename<'a> {
     /// Refuses the rename if a part of the file at `path` cannot be read.
     pub(crate) fn check_syntax(&self, path: &Path, files: Files<'_>) -> Result<(), String> {
         let file = files.get::<ParsedFile>(path);
-        match (file.errors().next(), file.document()) {
-            (Some(error), _) => {
-                Err(self.refusal("there is a syntax error", path, error.span, files))
-            }
-            (None, None) => {
-                Err(self.refusal("a file cannot be read", path, Span::default(), files))
-            }
-            (None, Some(_)) => Ok(()),
+        if let Some(error) = file.errors().next() {
+            return Err(self.refusal("there is a syntax error", path, error.span, files));
         }
+        if file.document().is_none() {
+            return Err(self.refusal("a file cannot be read", path, Span::default(), files));
+        }
+        Ok(())
     }
 
     /// Returns the edits by the paths without symlinks, or the reason why they would not be safe.
@@ -230,36 +272,51 @@ impl<'a> Rename<'a> {
         mut self,
         files: Files<'_>,
     ) -> Result<BTreeMap<PathBuf, Vec<Edit>>, String> {
-        let analyzer = self.uses.definition().and_then(|path| files.engine().analyzer(path, files));
-        let Some(analyzer) = analyzer else {
+        let defining_file = self.uses.defining_file();
+        let Some(analyzer) = defining_file.and_then(|path| files.engine().analyzer(path, files))
+        else {
             let Symbol { kind, name, .. } = self.symbol;
             return Err(format!("the {kind} `{name}` is not defined in these files"));
         };
-        let mut checked = BTreeSet::new();
+
+        self.check_syntax_of_units(files)?;
+        analyzer.complete_rename(&mut self, files)?;
+        Ok(self.into_edits(files))
+    }
+
+    /// Checks the syntax of all files of the units with an occurrence, since an error can hide
+    /// further occurrences.
+    fn check_syntax_of_units(&self, files: Files<'_>) -> Result<(), String> {
+        let mut members = BTreeSet::new();
         for path in self.uses.found.keys() {
-            if !checked.contains(path) {
-                checked.extend(siblings(path, files));
+            if !members.contains(path) {
+                members.extend(siblings(path, files));
             }
         }
-        checked.iter().try_for_each(|path| self.check_syntax(path, files))?;
-        analyzer.complete_rename(&mut self, files)?;
-        let mut all: BTreeMap<PathBuf, Vec<Edit>> = BTreeMap::new();
-        for (path, found) in self.uses.by_file(files) {
-            all.insert(
-                path,
-                found.iter().map(|found| Edit::replace(found.name, self.name)).collect(),
-            );
+
+        members.iter().try_for_each(|path| self.check_syntax(path, files))
+    }
+
+    /// Returns the sorted edits of each file that changes, by its path without symlinks.
+    fn into_edits(self, files: Files<'_>) -> BTreeMap<PathBuf, Vec<Edit>> {
+        let mut by_file: BTreeMap<PathBuf, Vec<Edit>> = BTreeMap::new();
+        for (path, occurrences) in self.uses.by_file(files) {
+            let edits = occurrences.iter().map(|found| Edit::replace(found.name, self.name));
+            by_file.insert(path, edits.collect());
         }
+
+        // A file with symlinks can get the same edit through each of its paths.
         for (path, edit) in self.edits {
-            let edits = all.entry(files.real_path(&path)).or_default();
+            let edits = by_file.entry(files.real_path(&path)).or_default();
             if !edits.contains(&edit) {
                 edits.push(edit);
             }
         }
-        all.retain(|_, edits| !edits.is_empty());
-        for edits in all.values_mut() {
+
+        by_file.retain(|_, edits| !edits.is_empty());
+        for edits in by_file.values_mut() {
             edits.sort_by_key(|edit| edit.span);
         }
-        Ok(all)
+        by_file
     }
 }

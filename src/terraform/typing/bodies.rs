@@ -1,4 +1,5 @@
-//! Nested blocks, conditions, outputs, and the blocks that declare no value.
+//! Checks the bodies of blocks: arguments, nested and `dynamic` blocks, conditions and outputs. Also
+//! checks the top-level blocks that have no value: `import`, `check`, `provider` and `action`.
 
 use super::checker::{Checker, Finding, find, flag};
 use super::context::{BlockIterator, Context, Evaluation, Section};
@@ -7,7 +8,7 @@ use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::{exposed_value, wrong_type};
 use crate::syntax::document::{Dynamic, Node, ValueRef};
 use crate::syntax::token::TokenKind;
-use crate::terraform::model::Declaration;
+use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::providers;
 use crate::types::{Certainty, Marks, Scope, Type, convert, infer};
 
@@ -33,27 +34,49 @@ fn is_literal(value: ValueRef<'_>) -> bool {
                 | T::CloseBracket
         )
     };
+
     let ValueRef::Native([first, rest @ ..]) = value else { return false };
     (is_plain(first.kind) || first.kind == T::OpenBracket)
         && rest.iter().all(|token| is_plain(token.kind))
 }
 
 impl<'m> Checker<'m> {
-    /// Checks an argument or a nested block that the language does not define.
+    /// Checks the block of a variable, an output, a module call or a resource.
+    pub(super) fn check_declared_block(&mut self, declaration: &'m Declaration) {
+        self.context = Context::of(declaration);
+        let items = || self.sources.items(declaration);
+        match declaration.symbol.kind {
+            SymbolKind::Variable => self.check_validations(declaration),
+            SymbolKind::Output => self.check_output(declaration, &items()),
+            SymbolKind::Module => self.check_call(declaration, &items()),
+            SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
+                let items = items();
+                self.check_resource(&items);
+                self.check_body_rules(declaration, &items);
+            }
+            SymbolKind::Local | SymbolKind::Provider => {}
+        }
+    }
+
+    /// Checks an argument or a nested block that Terraform itself does not define, such as `ami` in an
+    /// `aws_instance`.
     pub(super) fn check_item(&mut self, item: Node<'m>) {
         if (self.context.section == Section::Test && item.is("providers"))
             || !self.is_in_focus(item)
         {
             return;
         }
+
         self.note_if_optional(item);
         if self.check_provided_argument(item) {
             return;
         }
+
         self.check_suggested_name(item);
         if !item.is_block() {
             return self.check_unknown_argument(item);
         }
+
         if self.context.depth < MAX_DEPTH {
             self.context.depth += 1;
             if item.is("dynamic") {
@@ -74,6 +97,7 @@ impl<'m> Checker<'m> {
         }
     }
 
+    /// Checks arguments and nested blocks, except those with a name in `skipped`.
     pub(super) fn check_items_except(
         &mut self,
         items: impl Iterator<Item = Node<'m>>,
@@ -84,7 +108,8 @@ impl<'m> Checker<'m> {
         }
     }
 
-    /// Infers a value whose type is not needed, unless it cannot have a mistake.
+    /// Infers a value only to find the mistakes in it. A literal has none, so it is skipped and gives
+    /// `None`, unless an editor asks for types.
     pub(super) fn infer_unless_literal(&mut self, attribute: Node<'m>) -> Option<Type> {
         if self.query.is_none() && attribute.value().is_some_and(is_literal) {
             return None;
@@ -92,18 +117,24 @@ impl<'m> Checker<'m> {
         self.try_infer(attribute)
     }
 
+    /// Checks a `dynamic` block, with its iterator in scope.
     fn check_dynamic(&mut self, dynamic: &Dynamic<'m>) {
         if self.is_planning() {
             return self.plan_dynamic(dynamic);
         }
+
         self.in_section(self.context.section, |checker| {
-            let of = dynamic.for_each().map_or(Type::UNKNOWN, |for_each| {
-                checker.note_if_optional(for_each);
-                checker.check_iteration(for_each)
-            });
+            let of = match dynamic.for_each() {
+                Some(for_each) => {
+                    checker.note_if_optional(for_each);
+                    checker.check_iteration(for_each)
+                }
+                None => Type::UNKNOWN,
+            };
             if checker.context.evaluation == Evaluation::Guarded {
                 checker.guarded[dynamic.block.file].extend(dynamic.generated().map(Node::extent));
             }
+
             checker.context.iterators.push(BlockIterator { name: dynamic.iterator.clone(), of });
             checker.check_items_except(dynamic.block.items().iter(), &["for_each", "iterator"]);
         });
@@ -114,6 +145,7 @@ impl<'m> Checker<'m> {
         if self.is_planning() {
             return;
         }
+
         self.file = list.file;
         self.in_section(Section::Addresses, |checker| {
             for address in list.elements().unwrap_or_default() {
@@ -125,13 +157,15 @@ impl<'m> Checker<'m> {
         });
     }
 
-    /// Checks that the value of an attribute has a primitive type.
+    /// Reports the `value` of an attribute if it is `null`, or cannot be converted to the primitive type
+    /// `target`.
     pub(super) fn expect(&mut self, attribute: Node<'_>, value: &Type, target: &Type) {
         let reason = match convert(value, target) {
             Ok(_) if !value.is_null() => return,
             Ok(_) => value.instead_of(target.noun()),
             Err(mut mismatches) => mismatches.swap_remove(0).reason,
         };
+
         let when = if value.is_constant() { Certainty::Always } else { Certainty::Evaluated };
         let diagnostic =
             wrong_type::mismatch(attribute.value_span(), &attribute.name(), &reason, None);
@@ -156,24 +190,22 @@ impl<'m> Checker<'m> {
         }
     }
 
+    /// Checks that a condition is a boolean and refers to something. The condition of a `validation`
+    /// has to refer to its own variable.
     fn check_condition(&mut self, condition: Node<'m>, is_validation: bool) {
         let before = self.visited;
         let Some(value) = self.try_infer(condition) else { return };
         self.expect(condition, &value, &Type::BOOL);
+
         let span = condition.value_span();
-        match self.context.owner.filter(|_| is_validation) {
-            Some(variable)
-                if self.visited.to_owner == before.to_owner && self.can_be_named(variable) =>
-            {
-                self.report(invalid_reference::unrelated_validation(
-                    span,
-                    &variable.symbol.address,
-                ));
+        if is_validation && let Some(variable) = self.context.owner {
+            let refers_to_variable = self.visited.to_owner != before.to_owner;
+            if !refers_to_variable && self.can_be_named(variable) {
+                let address = &variable.symbol.address;
+                self.report(invalid_reference::unrelated_validation(span, address));
             }
-            None if self.visited.all == before.all => {
-                self.report(invalid_reference::constant_condition(span));
-            }
-            _ => {}
+        } else if self.visited.all == before.all {
+            self.report(invalid_reference::constant_condition(span));
         }
     }
 
@@ -183,6 +215,7 @@ impl<'m> Checker<'m> {
         named.is_some_and(|named| named.id == declaration.id)
     }
 
+    /// Checks an `output` block, and records the type of its value for callers.
     pub(super) fn check_output(&mut self, output: &Declaration, items: &[Node<'m>]) {
         for &item in items {
             match &*item.name() {
@@ -191,12 +224,15 @@ impl<'m> Checker<'m> {
                 _ => {}
             }
         }
+
         let Some(attribute) = find(items, "value") else { return };
         let target = find(items, "type").map(|declared| self.constraint(declared));
         let span = attribute.value_span();
         self.context.exported = Some(span);
         let mut value = self.infer(attribute);
+
         let marks = value.all_marks();
+        // The flags are `None` if they are not literals.
         let is_sensitive = flag(items, "sensitive", false);
         let is_ephemeral = flag(items, "ephemeral", false);
         if marks.has(Marks::EPHEMERAL) && is_ephemeral == Some(false) {
@@ -205,16 +241,21 @@ impl<'m> Checker<'m> {
         } else if is_ephemeral == Some(true) {
             self.report_in_root(output.file, exposed_value::ephemeral_output(output.name));
         } else if marks.has(Marks::SENSITIVE) && is_sensitive == Some(false) {
+            // The mark can come from the schema of another version of the provider.
             let is_guess = marks.has(Marks::DEFERRED) && self.bindings.has_guessed;
             let diagnostic = exposed_value::sensitive_output(span, output.symbol.name());
             self.report_in_root(attribute.file, diagnostic.at_most(Severity::warning_if(is_guess)));
         }
+
         if let Some(target) = target {
             value = self.assign(attribute, &value, &target).unwrap_or(Type::UNKNOWN);
         }
+
         if value.marks().has(Marks::SENSITIVE) && is_sensitive == Some(false) {
             self.unflagged.push(output.id);
         }
+
+        // Callers only see the marks that the output declares.
         let kept = Marks::SENSITIVE.when(is_sensitive == Some(true))
             | Marks::EPHEMERAL.when(is_ephemeral == Some(true) && marks.has(Marks::EPHEMERAL));
         self.values[output.id] =
@@ -226,7 +267,7 @@ impl<'m> Checker<'m> {
         self.findings.push(Finding { file, diagnostic, only_in_root: true });
     }
 
-    /// Checks the blocks of a file that declare no value.
+    /// Checks the `import`, `check`, `provider` and `action` blocks of a file.
     pub(super) fn check_other_blocks(&mut self, file: usize) {
         for item in self.sources.top_level(file) {
             let (label_count, check): (_, fn(&mut Self, Node<'m>)) = match &*item.name() {
@@ -236,6 +277,7 @@ impl<'m> Checker<'m> {
                 "action" => (2, Self::check_action),
                 _ => continue,
             };
+
             for block in item.blocks(label_count) {
                 self.context = Context::default();
                 check(self, block);
@@ -246,10 +288,12 @@ impl<'m> Checker<'m> {
     fn check_import(&mut self, block: Node<'m>) {
         self.context.each =
             block.attribute("for_each").map(|for_each| self.check_iteration(for_each));
+
         if let Some(id) = block.attribute("id") {
             let value = self.infer(id);
             self.expect(id, &value, &Type::STRING);
         }
+
         let skipped = ["for_each", "to", "provider", "id", "identity"];
         self.check_items_except(block.items().iter(), &skipped);
         self.check_identity(block);
@@ -263,14 +307,18 @@ impl<'m> Checker<'m> {
     }
 
     fn check_provider(&mut self, block: Node<'m>) {
-        let mut definitions = self.module.files[block.file].definitions.iter();
-        let definition = definitions.find(|definition| definition.node == Some(block.id()));
-        if !definition
-            .is_some_and(|definition| providers::is_used(definition, self.module, self.files))
-        {
+        let definitions = &self.module.files[block.file].definitions;
+        let is_used = match definitions.iter().find(|other| other.node == Some(block.id())) {
+            Some(definition) => providers::is_used(definition, self.module, self.files),
+            None => false,
+        };
+
+        // Terraform may never look at the arguments of an unused provider.
+        if !is_used {
             self.context.is_in_unused_provider = true;
             self.context.limit(Evaluation::Sometimes);
         }
+
         self.check_settings(block);
     }
 

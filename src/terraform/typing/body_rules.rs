@@ -1,4 +1,5 @@
-//! The rules of a provider for which arguments and blocks are set together.
+//! Checks the rules of a provider for the body of a resource: which arguments and blocks are required,
+//! conflict, or need each other, and how often a block can be repeated.
 
 use super::checker::Checker;
 use super::context::Evaluation;
@@ -7,16 +8,17 @@ use crate::messages::{
     attribute_group, conflicting_attributes, missing_attribute, missing_companion, too_many_blocks,
 };
 use crate::providers::{Kind, Member, Rules, flag};
-use crate::span::{Name, Span};
+use crate::span::Span;
 use crate::syntax::document::{Dynamic, Node};
 use crate::terraform::model::{Declaration, callers};
 use crate::terraform::providers::{Origin, meta_arguments};
 use crate::types::{Certainty, Scope, infer_constant};
 use std::sync::Arc;
 
-/// Whether a member is set.
+/// The state of an argument or a nested block in a body.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Presence {
+    /// It is not written, or is `null`.
     Absent,
     /// Its value is not known, and can be `null`.
     Unknown,
@@ -25,10 +27,18 @@ enum Presence {
     Set(Certainty),
 }
 
-/// A block that is checked.
+/// The number of members of a group that have to be set.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum GroupRule {
+    ExactlyOne,
+    AtLeastOne,
+}
+
+/// The body of a resource or of a nested block, with its schema.
 struct Body<'a, 'm> {
     items: &'a [Node<'m>],
     dynamic: &'a [Dynamic<'m>],
+    /// The schema of the block.
     member: &'a Member,
     origin: &'a Origin,
     file: usize,
@@ -50,8 +60,21 @@ impl<'m> Body<'_, 'm> {
         self.item(name).is_some() || self.has_dynamic(name)
     }
 
-    /// Checks whether it has a name that the schema lacks. That can be a typo for what seems to be missing,
-    /// or an alternative of a later version.
+    /// Returns the nested blocks with a name, without those that `dynamic` blocks generate.
+    fn written_blocks(&self, name: &str) -> impl Iterator<Item = Node<'m>> {
+        let items = self.items.iter().filter(move |item| item.is(name) && item.is_block());
+        items.flat_map(|item| item.blocks(0))
+    }
+
+    /// Returns whether the rules of the member `name` list `other` as a conflict.
+    fn lists_conflict(&self, name: &str, other: &str) -> bool {
+        let Some(member) = self.member.get(name) else { return false };
+        let Some(rules) = member.rules() else { return false };
+        rules.conflicts.iter().any(|conflict| conflict == other)
+    }
+
+    /// Returns whether the body has a name that the schema lacks. That can be a typo for what seems to be
+    /// missing, or an alternative of a later version.
     fn has_unknown_item(&self) -> bool {
         let written = self.items.iter().filter(|item| !item.is("dynamic")).map(|item| item.name());
         let mut names =
@@ -70,6 +93,7 @@ impl<'m> Checker<'m> {
     /// Checks the body of a resource, and the blocks in it.
     pub(super) fn check_body_rules(&mut self, resource: &Declaration, items: &[Node<'m>]) {
         let Some(bound) = self.bindings.matches.of_resource(resource) else { return };
+
         // Overrides are in other files, and `_` holds further arguments.
         if !bound.member.contains(flag::BODY_RULES)
             || !resource.overrides.is_empty()
@@ -77,6 +101,7 @@ impl<'m> Checker<'m> {
         {
             return;
         }
+
         let member = Arc::clone(bound.member);
         let origin = bound.origin.clone();
         self.check_body(&Body {
@@ -91,14 +116,25 @@ impl<'m> Checker<'m> {
     }
 
     fn check_body(&mut self, body: &Body<'_, 'm>) {
-        if let Some(rules) = body.member.rules().filter(|_| body.member.is(flag::BODY_RULES)) {
-            rules.exactly_one.iter().for_each(|group| self.check_group(body, group, true));
-            rules.at_least_one.iter().for_each(|group| self.check_group(body, group, false));
-        }
-        for member in
-            body.member.members().iter().filter(|member| member.contains(flag::BODY_RULES))
+        if let Some(rules) = body.member.rules()
+            && body.member.is(flag::BODY_RULES)
         {
-            if let Some(rules) = member.rules().filter(|_| member.is(flag::BODY_RULES)) {
+            for group in &rules.exactly_one {
+                self.check_group(body, group, GroupRule::ExactlyOne);
+            }
+            for group in &rules.at_least_one {
+                self.check_group(body, group, GroupRule::AtLeastOne);
+            }
+        }
+
+        for member in body.member.members() {
+            // `contains` includes the flags of nested members, and `is` does not.
+            if !member.contains(flag::BODY_RULES) {
+                continue;
+            }
+            if let Some(rules) = member.rules()
+                && member.is(flag::BODY_RULES)
+            {
                 self.check_member(body, member, rules);
             }
             if member.is(flag::BLOCK) && member.layers.iter().all(|layer| !layer.is_keyed()) {
@@ -107,174 +143,195 @@ impl<'m> Checker<'m> {
         }
     }
 
+    /// Checks the bodies of the nested blocks of one type, both written and generated ones.
     fn check_nested(&mut self, body: &Body<'_, 'm>, member: &Member) {
-        let written = body.items.iter().filter(|item| item.is(&member.name) && item.is_block());
-        let written = written.flat_map(|item| item.blocks(0)).map(|block| (block, false));
+        let written = body.written_blocks(&member.name).map(|block| (block, false));
         let dynamic = body.dynamic.iter().filter(|dynamic| *dynamic.label.text == *member.name);
         let generated = dynamic.flat_map(Dynamic::generated).map(|block| (block, true));
+
         for (block, is_generated) in written.chain(generated) {
             if !self.is_in_focus(block) {
                 continue;
             }
+
             let items: Vec<_> = block.items().iter().collect();
             self.in_section(self.context.section, |checker| {
-                checker.context.limit(if is_generated {
-                    Evaluation::Sometimes
-                } else {
-                    Evaluation::Always
-                });
-                let is_generated = is_generated || body.is_generated;
+                if is_generated {
+                    checker.context.limit(Evaluation::Sometimes);
+                }
                 checker.check_body(&Body {
                     items: &items,
                     dynamic: &dynamic_blocks(&items),
                     member,
                     header: block.header(),
-                    is_generated,
+                    is_generated: is_generated || body.is_generated,
                     ..*body
                 });
             });
         }
     }
 
+    /// Checks the rules of one argument or type of nested blocks.
     fn check_member(&mut self, body: &Body<'_, 'm>, member: &Member, rules: &Rules) {
         let name = &*member.name;
         let Some(item) = body.item(name) else {
-            if rules.is_required
-                && !member.is(flag::REQUIRED)
-                && member.min == 0
-                && !body.has_dynamic(name)
-            {
-                let example =
-                    format!("{name} {}", if member.is(flag::ATTRIBUTE) { "= …" } else { "{ … }" });
-                let diagnostic = missing_attribute::missing(
-                    body.header,
-                    name,
-                    Some(&body.member.name),
-                    &example,
-                );
-                self.break_rule(body, Certainty::Always, diagnostic);
-            }
-            return;
+            return self.check_missing_member(body, member, rules);
         };
+
         self.check_number_of_blocks(body, member, rules);
-        // Each pair is reported once, at the later one.
-        let others = rules.conflicts.iter().filter_map(|other| body.item(other));
-        for other in others {
-            let is_mutual = body
-                .member
-                .get(&other.name())
-                .and_then(|other| other.rules())
-                .is_some_and(|other| other.conflicts.iter().any(|known| known == name));
-            let is_later = other.name_span() < item.name_span();
-            if (is_later || !is_mutual)
-                && let Presence::Set(own) = self.presence(body, name)
-                && let Presence::Set(others) = self.presence(body, &other.name())
-            {
-                let [first, second]: [Name<'_>; 2] =
-                    if is_later { [other.key(), item.key()] } else { [item.key(), other.key()] };
-                self.break_rule(
-                    body,
-                    own.min(others),
-                    conflicting_attributes::conflict(&first, &second),
-                );
-            }
+        self.check_conflicts(body, item, name, rules);
+        self.check_companions(body, item, name, rules);
+    }
+
+    /// Reports a member that is not written if only the rules require it, and the schema does not.
+    fn check_missing_member(&mut self, body: &Body<'_, 'm>, member: &Member, rules: &Rules) {
+        let name = &*member.name;
+        let is_required_by_schema = member.is(flag::REQUIRED) || member.min != 0;
+        if !rules.is_required || is_required_by_schema || body.has_dynamic(name) {
+            return;
         }
-        for partner in &rules.requires {
-            if self.presence(body, partner) != Presence::Absent || body.has_unknown_item() {
+
+        let rest = if member.is(flag::ATTRIBUTE) { "= …" } else { "{ … }" };
+        let example = format!("{name} {rest}");
+        let diagnostic =
+            missing_attribute::missing(body.header, name, Some(&body.member.name), &example);
+        self.report_broken_rule(body, Certainty::Always, diagnostic);
+    }
+
+    /// Reports the members that are set although they conflict with `item`.
+    fn check_conflicts(&mut self, body: &Body<'_, 'm>, item: Node<'m>, name: &str, rules: &Rules) {
+        for other in rules.conflicts.iter().filter_map(|other| body.item(other)) {
+            // Each pair is reported once, at the later one.
+            let is_later = other.name_span() < item.name_span();
+            if !is_later && body.lists_conflict(&other.name(), name) {
                 continue;
             }
+
+            if let Presence::Set(certainty) = self.presence(body, name)
+                && let Presence::Set(other_certainty) = self.presence(body, &other.name())
+            {
+                let (first, second) = if is_later { (other, item) } else { (item, other) };
+                let diagnostic = conflicting_attributes::conflict(&first.key(), &second.key());
+                self.report_broken_rule(body, certainty.min(other_certainty), diagnostic);
+            }
+        }
+    }
+
+    /// Reports the members that are missing although they have to be set together with `item`.
+    fn check_companions(&mut self, body: &Body<'_, 'm>, item: Node<'m>, name: &str, rules: &Rules) {
+        for companion in &rules.requires {
+            if self.presence(body, companion) != Presence::Absent || body.has_unknown_item() {
+                continue;
+            }
+
             let certainty = match self.presence(body, name) {
                 Presence::Set(certainty) => certainty,
-                // `validate` demands it then too. In a called module, it knows the arguments.
+                // `validate` also demands the companion of an unknown value. In a called module, it
+                // knows the arguments, so the value may turn out to be `null`.
                 Presence::Unknown if callers(&self.module.directory, self.files).is_empty() => {
                     Certainty::Possible
                 }
                 _ => continue,
             };
-            self.break_rule(
-                body,
-                certainty,
-                missing_companion::missing(item.name_span(), name, partner),
-            );
+            let diagnostic = missing_companion::missing(item.name_span(), name, companion);
+            self.report_broken_rule(body, certainty, diagnostic);
         }
     }
 
+    /// Reports the first block above the maximum of the rules, unless the schema has its own maximum.
     fn check_number_of_blocks(&mut self, body: &Body<'_, 'm>, member: &Member, rules: &Rules) {
-        let Some(max) = rules.count.max.filter(|_| member.is(flag::BLOCK) && member.max.is_none())
-        else {
+        let Some(max) = rules.count.max else { return };
+        if !member.is(flag::BLOCK) || member.max.is_some() {
             return;
-        };
-        let written = body.items.iter().filter(|item| item.is(&member.name) && item.is_block());
-        let blocks: Vec<_> = written.flat_map(|item| item.blocks(0)).collect();
-        if let Some((allowed, block)) =
-            (0..).zip(&blocks).find(|(before, _)| f64::from(*before as u32) >= max)
-        {
-            let counts = (blocks.len(), allowed);
-            let diagnostic = too_many_blocks::too_many(
-                block.header(),
-                &member.name,
-                Some(&body.member.name),
-                counts,
-                None,
-            );
-            self.break_rule(body, Certainty::Always, diagnostic);
         }
+
+        let blocks: Vec<_> = body.written_blocks(&member.name).collect();
+        let first_excess = (0..blocks.len()).find(|index| f64::from(*index as u32) >= max);
+        let Some(allowed) = first_excess else { return };
+
+        let diagnostic = too_many_blocks::too_many(
+            blocks[allowed].header(),
+            &member.name,
+            Some(&body.member.name),
+            (blocks.len(), allowed),
+            None,
+        );
+        self.report_broken_rule(body, Certainty::Always, diagnostic);
     }
 
-    /// Checks that at least one of the members is set, and with `is_exclusive` at most one.
-    fn check_group(&mut self, body: &Body<'_, 'm>, group: &[String], is_exclusive: bool) {
+    /// Checks how many of the members in `group` are set.
+    fn check_group(&mut self, body: &Body<'_, 'm>, group: &[String], rule: GroupRule) {
         let written: Vec<&String> = group.iter().filter(|name| body.may_have(name)).collect();
         let mut items = written.iter().filter_map(|name| body.item(name));
         if self.is_planning() && !items.any(|item| self.is_in_focus(item)) {
             return;
         }
+
         let presences: Vec<Presence> =
             written.iter().map(|name| self.presence(body, name)).collect();
-        if presences.iter().all(|presence| *presence == Presence::Absent)
-            && !body.has_unknown_item()
-        {
+        let is_none_set = presences.iter().all(|presence| *presence == Presence::Absent);
+        if is_none_set && !body.has_unknown_item() {
             let diagnostic = attribute_group::missing(body.header, group, Some(&body.member.name));
             let certainty =
                 if written.is_empty() { Certainty::Always } else { Certainty::Evaluated };
-            return self.break_rule(body, certainty, diagnostic);
+            return self.report_broken_rule(body, certainty, diagnostic);
         }
-        let set = written.iter().zip(presences).filter_map(|(name, presence)| match presence {
-            Presence::Set(certainty) => Some((body.item(name)?.name_span(), certainty)),
-            _ => None,
-        });
-        let mut set: Vec<(Span, Certainty)> = set.collect();
+
+        let mut set = Vec::new();
+        for (name, presence) in written.iter().zip(presences) {
+            if let Presence::Set(certainty) = presence
+                && let Some(item) = body.item(name)
+            {
+                set.push((item.name_span(), certainty));
+            }
+        }
         set.sort_unstable();
-        if is_exclusive && let [(first, one), (second, other), ..] = set[..] {
-            self.break_rule(body, one.min(other), attribute_group::several(first, second, group));
+
+        if rule == GroupRule::ExactlyOne
+            && let [(first, first_certainty), (second, second_certainty), ..] = set[..]
+        {
+            let diagnostic = attribute_group::several(first, second, group);
+            self.report_broken_rule(body, first_certainty.min(second_certainty), diagnostic);
         }
     }
 
+    /// Returns whether the member `name` is set in a body. An argument that is `null` is not.
     fn presence(&mut self, body: &Body<'_, 'm>, name: &str) -> Presence {
         let Some(item) = body.item(name) else {
             return if body.has_dynamic(name) { Presence::Dynamic } else { Presence::Absent };
         };
+
         let is_block =
             body.member.get(name).is_some_and(|member| member.is(flag::BLOCK)) && item.is_block();
         if is_block && !item.blocks(0).is_empty() {
             return Presence::Set(Certainty::Always);
         }
+
         // The mistakes in the value are reported with its argument.
         let first_finding = self.findings.len();
         let value = if body.is_generated { infer_constant(item).of } else { self.infer(item) };
         self.findings.truncate(first_finding);
-        match value {
-            _ if body.is_generated && item.is_json() => Presence::Dynamic,
-            value if value.is_null() => Presence::Absent,
-            // `validate` takes a string that it does not know for one that may be `null`.
-            value if value.is_present() && !value.is_constant() && !self.is_planning() => {
-                Presence::Set(Certainty::Possible)
-            }
-            value if value.is_present() => Presence::Set(Certainty::of(&value)),
-            _ => Presence::Unknown,
+
+        if body.is_generated && item.is_json() {
+            Presence::Dynamic
+        } else if value.is_null() {
+            Presence::Absent
+        } else if !value.is_present() {
+            Presence::Unknown
+        } else if !value.is_constant() && !self.is_planning() {
+            // `validate` assumes that a string that it does not know may be `null`.
+            Presence::Set(Certainty::Possible)
+        } else {
+            Presence::Set(Certainty::of(&value))
         }
     }
 
-    fn break_rule(&mut self, body: &Body<'_, 'm>, certainty: Certainty, diagnostic: Diagnostic) {
+    fn report_broken_rule(
+        &mut self,
+        body: &Body<'_, 'm>,
+        certainty: Certainty,
+        diagnostic: Diagnostic,
+    ) {
         self.file = body.file;
         self.fail(certainty, body.origin.broken_rule(diagnostic));
     }

@@ -1,4 +1,5 @@
-//! State of the analysis of a module, and the order in which its values are inferred.
+//! The type checker of a module: its state, the order in which it infers values, and how it reports
+//! problems. The other files of this directory add the checks for each kind of block.
 
 use super::Typing;
 use super::context::{Context, Evaluation, Section};
@@ -27,20 +28,21 @@ use std::path::PathBuf;
 use std::rc::Rc;
 use std::sync::Arc;
 
+/// The state of type inference for one module, with or without a scenario.
 pub(super) struct Checker<'m> {
     pub(super) module: &'m Module,
     pub(super) sources: &'m Sources<'m>,
     pub(super) files: Files<'m>,
     pub(super) bindings: Bindings<'m>,
     pub(super) budget: Rc<StepBudget>,
-    /// What an editor wants to know.
+    /// The position that an editor asks about.
     pub(super) query: Option<Query<'m>>,
-    /// What is evaluated again, if the module is evaluated in a scenario.
+    /// The part of the module that is evaluated again in a scenario. It is `None` outside of scenarios.
     pub(super) focus: Option<Focus>,
 
     /// For each declaration, the type of its value once that is inferred.
     pub(super) values: Vec<Option<Type>>,
-    /// For each declaration of a variable, what it demands.
+    /// For each declaration of a variable, the requirements for its value.
     pub(super) inputs: Cow<'m, [Option<Box<Input>>]>,
     pub(super) given: GivenValues,
     /// The outputs that have a sensitive value, but no `sensitive = true`.
@@ -69,7 +71,7 @@ pub(super) struct Checker<'m> {
     pub(super) visited: ReferenceCounts,
 }
 
-/// The values that the module has for variables, after their conversion.
+/// The values for variables that are written in the module, converted to the types of the variables.
 #[derive(Default)]
 pub(super) struct GivenValues {
     /// By the id of the variable.
@@ -84,7 +86,7 @@ pub(super) struct GivenValues {
 pub(super) struct Finding {
     pub(super) file: usize,
     pub(super) diagnostic: Diagnostic,
-    /// Whether a called module may have it.
+    /// Whether it is only a mistake in a root module.
     pub(super) only_in_root: bool,
 }
 
@@ -94,7 +96,7 @@ impl Finding {
     }
 }
 
-/// The numbers of references that were visited.
+/// The numbers of references that were resolved so far. They show what a condition refers to.
 #[derive(Clone, Copy, Default)]
 pub(super) struct ReferenceCounts {
     pub(super) all: usize,
@@ -117,7 +119,10 @@ pub(super) fn find<'m>(items: &[Node<'m>], name: &str) -> Option<Node<'m>> {
 /// Returns the value of a boolean attribute, `default` if it is not set, or `None` if the value is not a
 /// literal.
 pub(super) fn flag(items: &[Node<'_>], name: &str, default: bool) -> Option<bool> {
-    find(items, name).map_or(Some(default), |attribute| attribute.word().parse().ok())
+    match find(items, name) {
+        Some(attribute) => attribute.word().parse().ok(),
+        None => Some(default),
+    }
 }
 
 impl<'m> Checker<'m> {
@@ -133,7 +138,7 @@ impl<'m> Checker<'m> {
         }
     }
 
-    /// Returns a checker that goes on from the types of a module, to evaluate it in scenarios.
+    /// Returns a checker that starts with the inferred types of a module, to evaluate it in scenarios.
     pub(super) fn resume(typing: &'m Typing, sources: &'m Sources<'m>, files: Files<'m>) -> Self {
         let bindings = Bindings::with(Cow::Borrowed(&typing.matches), sources.module, files);
         Self {
@@ -185,9 +190,11 @@ impl<'m> Checker<'m> {
     /// Infers all values. Only the types of local values depend on other values of the module.
     pub(super) fn run(&mut self) {
         let module = self.module;
-        // Without the block that it overrides, a block says too little.
+        // A block in an override file is incomplete without the block that it overrides.
         let declarations =
             || module.declarations.iter().filter(|declaration| !module.lacks_base(declaration));
+
+        // Any value can refer to variables and to the outputs of calls, so they come first.
         for declaration in declarations() {
             match declaration.symbol.kind {
                 SymbolKind::Variable => self.declare_variable(declaration),
@@ -195,26 +202,17 @@ impl<'m> Checker<'m> {
                 _ => {}
             }
         }
-        for local in
-            declarations().filter(|declaration| declaration.symbol.kind == SymbolKind::Local)
-        {
-            self.infer_local(local);
-        }
+
         for declaration in declarations() {
-            self.context = Context::of(declaration);
-            let items = || self.sources.items(declaration);
-            match declaration.symbol.kind {
-                SymbolKind::Variable => self.check_validations(declaration),
-                SymbolKind::Output => self.check_output(declaration, &items()),
-                SymbolKind::Module => self.check_call(declaration, &items()),
-                SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
-                    let items = items();
-                    self.check_resource(&items);
-                    self.check_body_rules(declaration, &items);
-                }
-                SymbolKind::Local | SymbolKind::Provider => {}
+            if declaration.symbol.kind == SymbolKind::Local {
+                self.infer_local(declaration);
             }
         }
+
+        for declaration in declarations() {
+            self.check_declared_block(declaration);
+        }
+
         for (index, file) in module.files.iter().enumerate() {
             self.context = Context::default();
             match file.role {
@@ -223,6 +221,7 @@ impl<'m> Checker<'m> {
                 Role::Terraform | Role::OpenTofu | Role::Override => self.check_other_blocks(index),
             }
         }
+
         if self.budget.is_exhausted() {
             self.omissions.add(OmissionKind::Values, StepBudget::REASON, None);
         }
@@ -249,19 +248,23 @@ impl<'m> Checker<'m> {
             read_files,
             ..
         } = self;
-        let finding =
-            |FileDiagnostic { file, diagnostic }| Finding { file, diagnostic, only_in_root: false };
+
         let schema = |declaration: &Declaration| {
             Some(Arc::clone(bindings.matches.of_resource(declaration)?.member))
         };
         let schemas = module.declarations.iter().map(schema).collect();
-        let guarded: Vec<Areas> = guarded.into_iter().map(Areas::of).collect();
         omissions.extend(&bindings.omissions);
-        findings.extend(bindings.found.into_iter().map(|FileDiagnostic { file, diagnostic }| {
-            let severity = Severity::warning_if(guarded[file].around(diagnostic.span).is_some());
-            finding(FileDiagnostic { file, diagnostic: diagnostic.at_most(severity) })
-        }));
-        findings.extend(graph.cycles(module).into_iter().map(finding));
+
+        // Schema errors are only warnings in a `dynamic` block that may never produce a block.
+        let guarded: Vec<Areas> = guarded.into_iter().map(Areas::of).collect();
+        for FileDiagnostic { file, diagnostic } in bindings.found {
+            let is_guarded = guarded[file].around(diagnostic.span).is_some();
+            let diagnostic = diagnostic.at_most(Severity::warning_if(is_guarded));
+            findings.push(Finding { file, diagnostic, only_in_root: false });
+        }
+        for FileDiagnostic { file, diagnostic } in graph.cycles(module) {
+            findings.push(Finding { file, diagnostic, only_in_root: false });
+        }
 
         let mut secret_spans = bindings.misspelled_secrets;
         for (file, span) in secrets.spans {
@@ -298,6 +301,7 @@ impl<'m> Checker<'m> {
         let module = self.module;
         let declaration =
             module.resolve(module.named(kind, names)?, Flavor::of(&module.files[self.file]))?;
+
         // An editor needs types most while the text has syntax errors.
         let is_usable = if self.query.is_some() {
             !module.lacks_base(declaration)
@@ -315,18 +319,23 @@ impl<'m> Checker<'m> {
             if !is_resumed && self.values[id].is_some() {
                 continue;
             }
+
             let declaration = &self.module.declarations[id];
             self.values[id] = Some(Type::UNKNOWN);
             self.context = Context::of(declaration);
             let Some(attribute) = self.sources.nodes(declaration).last() else { continue };
+
             let first_finding = self.findings.len();
             let first_type = self.types.position(attribute.file);
             let value = self.infer(attribute);
+
             let pending = mem::take(&mut self.pending);
             if pending.is_empty() || is_resumed {
                 self.values[id] = Some(value);
                 continue;
             }
+
+            // Discard the results of this attempt, and try again after the values that it needs.
             self.findings.truncate(first_finding);
             self.types.forget_since(attribute.file, first_type);
             self.graph.to_mut().forget_edges(id);
@@ -346,6 +355,7 @@ impl<'m> Checker<'m> {
         if let Some(query) = &mut self.query {
             query.enter(attribute, &self.context);
         }
+
         let inferred = infer_attribute(self, attribute)?;
         if attribute.is_json() {
             // Inference only records the expressions inside of its strings.
@@ -373,36 +383,53 @@ impl<'m> Checker<'m> {
         self.report_problem(Problem { diagnostic, certainty: Certainty::Always, is_static: true });
     }
 
-    /// Reports a problem in the current value, as far as Terraform evaluates it.
+    /// Reports a problem in the current value. Drops it, or makes it a warning, if Terraform may not
+    /// evaluate the value.
     pub(super) fn report_problem(&mut self, problem: Problem) {
-        let evaluation = self.context.evaluation;
-        let is_intended = match evaluation {
-            Evaluation::Tested => problem.certainty < Certainty::Always,
-            Evaluation::Guarded => true,
-            _ => false,
-        };
-        if (is_intended && !problem.is_static) || self.context.section == Section::Addresses {
+        if !self.should_report(&problem) {
             return;
         }
-        // The rest was reported without the scenario, or may not happen in it.
-        let fails_in_plan = !problem.is_static
-            && problem.certainty >= Certainty::Evaluated
-            && evaluation <= Evaluation::Validated;
-        if self.is_planning() && !fails_in_plan {
-            return;
-        }
+
         // Terraform does not even resolve the names in a `dynamic` block without elements.
+        let evaluation = self.context.evaluation;
         let severity = Severity::warning_if(evaluation >= Evaluation::Sometimes);
         let mut diagnostic =
             problem.into_diagnostic(evaluation == Evaluation::Always).at_most(severity);
+
+        // An excerpt of the file would show the secret, so point at the variable instead.
         let mut file = self.file;
-        // An excerpt of the file would show the secret.
         if let Some(variable) = self.context.secret_of {
             diagnostic.label = format!("set in `{}`", shorten(&self.module.files[file].name()));
             diagnostic.span = variable.name;
             file = variable.file;
         }
+
         self.findings.push(Finding { file, diagnostic, only_in_root: false });
+    }
+
+    /// Returns whether a problem is reported in the current context.
+    fn should_report(&self, problem: &Problem) -> bool {
+        if self.context.section == Section::Addresses {
+            return false;
+        }
+
+        // A test such as `fileexists` can keep Terraform from evaluating the value when it would fail.
+        let evaluation = self.context.evaluation;
+        let is_guarded = match evaluation {
+            Evaluation::Tested => problem.certainty < Certainty::Always,
+            Evaluation::Guarded => true,
+            _ => false,
+        };
+        if is_guarded && !problem.is_static {
+            return false;
+        }
+
+        // A scenario only reports what makes its plan fail. Other problems were reported without the
+        // scenario, or may not happen in it.
+        let fails_in_plan = !problem.is_static
+            && problem.certainty >= Certainty::Evaluated
+            && evaluation <= Evaluation::Validated;
+        !self.is_planning() || fails_in_plan
     }
 
     /// Runs `visit` in a section, and restores the context afterwards.

@@ -22,12 +22,13 @@ pub(super) struct Graph {
     nodes: Vec<Dependent>,
 }
 
+/// A declaration with its dependencies.
 #[derive(Clone, Default)]
 struct Dependent {
     edges: Vec<Edge>,
     /// For a call, the module.
     called: Option<Arc<Interface>>,
-    /// For an output, the variables that it depends on, in order.
+    /// For an output, the sorted ids of the variables that it depends on.
     variables: OnceLock<Box<[usize]>>,
 }
 
@@ -38,6 +39,7 @@ struct Vertex {
     part: Part,
 }
 
+/// The part of a declaration that a reference selects. Only module calls have several parts.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Part {
     Whole,
@@ -47,7 +49,7 @@ enum Part {
     Instances,
 }
 
-/// What depends on a reference, of the declaration that contains it.
+/// The part of a declaration that contains a reference, and so depends on its target.
 #[derive(Clone, Copy, Default)]
 pub(super) enum Carrier {
     #[default]
@@ -56,7 +58,7 @@ pub(super) enum Carrier {
     Argument { variable: Option<usize> },
 }
 
-/// A reference.
+/// A reference from one declaration to another.
 #[derive(Clone)]
 pub(super) struct Edge {
     target: Vertex,
@@ -69,6 +71,23 @@ impl Edge {
     /// Returns the id of the declaration that it refers to.
     pub(super) const fn target(&self) -> usize {
         self.target.id
+    }
+}
+
+impl Dependent {
+    /// Returns whether a part of this declaration depends on one of its references.
+    fn depends_on(&self, part: Part, edge: &Edge) -> bool {
+        let Carrier::Argument { variable } = edge.carrier else { return true };
+
+        match part {
+            Part::Whole => true,
+            Part::Instances => false,
+            Part::Output(output) => {
+                let Some(variable) = variable else { return false };
+                let Some(called) = &self.called else { return false };
+                called.graph.variables_of(output, &called.module).binary_search(&variable).is_ok()
+            }
+        }
     }
 }
 
@@ -86,39 +105,55 @@ impl Checker<'_> {
         reference: &Reference<'_>,
         steps: usize,
     ) {
-        let Some(owner) = self.context.owner.filter(|_| !self.is_planning()) else { return };
-        // The validation of a variable has to refer to it.
-        if owner.id == target.id && owner.variable().is_some() {
+        // Scenarios reuse the finished graph.
+        if self.is_planning() {
             return;
         }
+        let Some(owner) = self.context.owner else { return };
+
+        // The validation of a variable has to refer to it.
+        let is_self_reference = owner.id == target.id;
+        if is_self_reference && owner.variable().is_some() {
+            return;
+        }
+
         let span = reference.span_to(steps);
-        if owner.id == target.id && target.resource().is_some() {
+        if is_self_reference && target.resource().is_some() {
             if matches!(
                 self.context.section,
                 Section::Arguments | Section::Condition | Section::Postcondition
             ) {
-                self.fail(
-                    Certainty::Evaluated,
-                    reference_cycle::cycle(span, &[target.symbol.address.to_string()]),
-                );
+                let diagnostic = reference_cycle::cycle(span, &[target.symbol.address.to_string()]);
+                self.fail(Certainty::Evaluated, diagnostic);
             }
             return;
         }
-        let part = if target.symbol.kind == SymbolKind::Module && reference.steps.len() > steps {
-            let name = reference.name(steps + usize::from(target.repetition.is_some()));
-            let output =
-                name.and_then(|name| self.graph.called(target.id)?.find(SymbolKind::Output, name));
-            output.map_or(Part::Instances, Part::Output)
-        } else {
-            Part::Whole
-        };
+
         let edge = Edge {
-            target: Vertex { id: target.id, part },
+            target: Vertex { id: target.id, part: self.selected_part(target, reference, steps) },
             carrier: self.context.carrier,
             file: self.file,
             span,
         };
         self.graph.to_mut().nodes[owner.id].edges.push(edge);
+    }
+
+    /// Returns the part of `target` that a reference selects, such as the output `id` in `module.db.id`.
+    fn selected_part(&self, target: &Declaration, reference: &Reference<'_>, steps: usize) -> Part {
+        if target.symbol.kind != SymbolKind::Module || reference.steps.len() <= steps {
+            return Part::Whole;
+        }
+
+        // In a repeated call, the key of an instance comes first: `module.db[0].id`.
+        let key_steps = usize::from(target.repetition.is_some());
+        if let Some(name) = reference.name(steps + key_steps)
+            && let Some(called) = self.graph.called(target.id)
+            && let Some(output) = called.find(SymbolKind::Output, name)
+        {
+            Part::Output(output)
+        } else {
+            Part::Instances
+        }
     }
 }
 
@@ -131,6 +166,7 @@ impl Graph {
         self.nodes[call].called = Some(module);
     }
 
+    /// Returns the interface of the module that a call runs, if it is known.
     pub(super) fn called(&self, call: usize) -> Option<&Arc<Interface>> {
         self.nodes[call].called.as_ref()
     }
@@ -145,32 +181,26 @@ impl Graph {
         self.nodes[id].edges.clear();
     }
 
+    /// Returns the references that a vertex depends on.
     fn edges(&self, vertex: Vertex) -> impl Iterator<Item = &Edge> {
         let node = &self.nodes[vertex.id];
-        node.edges.iter().filter(move |edge| match (edge.carrier, vertex.part, &node.called) {
-            (Carrier::Whole, ..) | (_, Part::Whole, _) => true,
-            (
-                Carrier::Argument { variable: Some(variable) },
-                Part::Output(output),
-                Some(called),
-            ) => called.graph.variables_of(output, &called.module).binary_search(&variable).is_ok(),
-            _ => false,
-        })
+        node.edges.iter().filter(move |edge| node.depends_on(vertex.part, edge))
     }
 
-    /// Returns the variables that an output depends on, in order.
+    /// Returns the sorted ids of the variables that an output depends on.
     pub(super) fn variables_of(&self, output: usize, module: &Module) -> &[usize] {
         self.nodes[output].variables.get_or_init(|| {
-            let mut seen = HashSet::default();
-            let mut left = vec![Vertex::whole(output)];
-            while let Some(vertex) = left.pop() {
-                left.extend(
-                    self.edges(vertex)
-                        .map(|edge| edge.target)
-                        .filter(|target| seen.insert(*target)),
-                );
+            let mut reached = HashSet::default();
+            let mut stack = vec![Vertex::whole(output)];
+            while let Some(vertex) = stack.pop() {
+                for edge in self.edges(vertex) {
+                    if reached.insert(edge.target) {
+                        stack.push(edge.target);
+                    }
+                }
             }
-            let ids = seen.into_iter().map(|vertex| vertex.id);
+
+            let ids = reached.into_iter().map(|vertex| vertex.id);
             let mut variables: Box<[usize]> =
                 ids.filter(|id| module.declarations[*id].variable().is_some()).collect();
             variables.sort_unstable();
@@ -180,35 +210,44 @@ impl Graph {
 
     /// Returns the declarations that are in a cycle or are needed by one, if module calls count as a
     /// whole. Usually there are none, and the called modules need not be searched.
-    fn suspects(&self) -> impl Iterator<Item = Vertex> {
-        let mut users = vec![0_usize; self.nodes.len()];
+    fn cycle_candidates(&self) -> impl Iterator<Item = Vertex> {
+        let mut in_degrees = vec![0_usize; self.nodes.len()];
         for edge in self.nodes.iter().flat_map(|node| &node.edges) {
-            users[edge.target.id] += 1;
+            in_degrees[edge.target.id] += 1;
         }
-        let mut unused: Vec<usize> = (0..users.len()).filter(|id| users[*id] == 0).collect();
+
+        // As in a topological sort, remove the declarations that nothing refers to until none is left.
+        let mut unused: Vec<usize> =
+            (0..in_degrees.len()).filter(|id| in_degrees[*id] == 0).collect();
         while let Some(id) = unused.pop() {
             for target in self.nodes[id].edges.iter().map(|edge| edge.target.id) {
-                users[target] -= 1;
-                unused.extend((users[target] == 0).then_some(target));
+                in_degrees[target] -= 1;
+                if in_degrees[target] == 0 {
+                    unused.push(target);
+                }
             }
         }
-        (0..users.len()).filter(move |id| users[*id] > 0).map(Vertex::whole)
+
+        (0..in_degrees.len()).filter(move |id| in_degrees[*id] > 0).map(Vertex::whole)
     }
 
     /// Reports cycles that have no declaration in common.
     pub(super) fn cycles(&self, module: &Module) -> Vec<FileDiagnostic> {
         let edges_from = |vertex| self.edges(vertex).map(|edge| (edge.target, edge));
-        let cycles = find_cycles(self.suspects(), edges_from).into_iter().map(|cycle| {
+
+        let mut diagnostics = Vec::new();
+        for cycle in find_cycles(self.cycle_candidates(), edges_from) {
             let addresses: Vec<String> =
                 cycle.vertices.iter().map(|vertex| self.address(*vertex, module)).collect();
-            FileDiagnostic {
+            diagnostics.push(FileDiagnostic {
                 file: cycle.edge.file,
                 diagnostic: reference_cycle::cycle(cycle.edge.span, &addresses),
-            }
-        });
-        cycles.collect()
+            });
+        }
+        diagnostics
     }
 
+    /// Returns the address of a vertex for messages, such as `local.name` or `module.db.id`.
     fn address(&self, vertex: Vertex, module: &Module) -> String {
         let address = &module.declarations[vertex.id].symbol.address;
         match (vertex.part, self.called(vertex.id)) {

@@ -1,4 +1,5 @@
-//! The values that callers and `*.tfvars` files give to variables.
+//! Checks the values that module calls and `*.tfvars` files give to variables, against their types and
+//! validations.
 
 use super::FUNCTIONS;
 use super::checker::Checker;
@@ -21,7 +22,7 @@ use foldhash::HashSet;
 use std::ffi::OsStr;
 use std::path::Path;
 
-/// Maximum number of variables of further modules against which a value is checked.
+/// Maximum number of variables that a value is followed to, when modules pass it on unchanged.
 const MAX_FORWARDS: usize = 32;
 
 /// A value for a variable, with the place in a file where it is written.
@@ -58,18 +59,20 @@ pub(super) struct Conversion {
     pub(super) problems: Vec<Problem>,
 }
 
-/// Converts the `value` of an attribute to `target`.
+/// Converts the `value` of an attribute to `target`. The problems are the parts that do not fit, and the
+/// misspelled attributes that the conversion drops.
 pub(super) fn conversion(attribute: Node<'_>, value: &Type, target: &Type) -> Conversion {
     let text = attribute.document().text();
     let is_secret = value.all_marks().has(Marks::SECRET);
-    let span_of = |path: &[Key]| {
-        attribute
-            .value()
-            .map_or(attribute.name_span(), |whole| place(text, whole, &Step::path(path)))
+    let span_of = |path: &[Key]| match attribute.value() {
+        Some(whole) => place(text, whole, &Step::path(path)),
+        None => attribute.name_span(),
     };
+    // Messages must not show the keys of a secret.
     let name_of = |path: &[Key]| {
         format!("{}{}", attribute.name(), Key::written(if is_secret { &[] } else { path }))
     };
+
     let mut problems = Vec::new();
     let misspelled = if is_secret { Vec::new() } else { misspelled_attributes(value, target) };
     for (path, suggestion) in misspelled {
@@ -83,37 +86,42 @@ pub(super) fn conversion(attribute: Node<'_>, value: &Type, target: &Type) -> Co
         );
         problems.push(Problem { diagnostic, certainty: Certainty::Always, is_static: true });
     }
-    let converted = convert(value, target);
-    for mismatch in converted.as_ref().err().into_iter().flatten() {
-        let diagnostic = wrong_type::mismatch(
-            span_of(&mismatch.path),
-            &name_of(&mismatch.path),
-            &mismatch.reason,
-            None,
-        );
+
+    let mismatches = match convert(value, target) {
+        Ok(converted) => return Conversion { value: Some(converted), problems },
+        Err(mismatches) => mismatches,
+    };
+    for mismatch in &mismatches {
+        let path = &mismatch.path;
+        let diagnostic =
+            wrong_type::mismatch(span_of(path), &name_of(path), &mismatch.reason, None);
         let certainty = if mismatch.is_certain { Certainty::Always } else { Certainty::Possible };
         problems.push(Problem { diagnostic, certainty, is_static: false });
     }
-    Conversion { value: converted.ok(), problems }
+    Conversion { value: None, problems }
 }
 
 /// Returns the span of `key` if it is written right before the value at `span`.
 fn key_before(text: &str, span: Span, key: &Key) -> Option<Span> {
     let Key::Name(name) = key else { return None };
     let before = text[..span.start as usize].trim_end().strip_suffix(['=', ':'])?;
-    let start = before.trim_end().trim_end_matches('"').strip_suffix(&**name)?;
-    let is_whole = !start.ends_with(|c: char| c.is_alphanumeric() || c == '_' || c == '-');
-    is_whole.then(|| Span::new(start.len(), start.len() + name.len()))
+    let before_key = before.trim_end().trim_end_matches('"').strip_suffix(&**name)?;
+
+    // The name can be the end of a longer key.
+    if before_key.ends_with(|c: char| c.is_alphanumeric() || c == '_' || c == '-') {
+        return None;
+    }
+    Some(Span::new(before_key.len(), before_key.len() + name.len()))
 }
 
-/// Returns the key that sorts the files that Terraform loads by itself in the order in which it does:
+/// Returns a sort key for the order in which Terraform loads the automatic `*.tfvars` files:
 /// `terraform.tfvars` is first, and the others follow by name.
 pub(super) fn load_order(path: &Path) -> (bool, &OsStr) {
     let (_, stem) = Role::of(path);
     (stem != "terraform", path.as_os_str())
 }
 
-/// Makes the strings in a value unknown that only stand for the real ones.
+/// Replaces the placeholders in a value, such as `"CHANGE_ME"`, with unknown values.
 pub(super) fn without_placeholders(value: Type) -> Type {
     fn has_placeholder(value: &Type) -> bool {
         value.as_str().is_some_and(is_placeholder) || value.parts().any(has_placeholder)
@@ -122,6 +130,7 @@ pub(super) fn without_placeholders(value: Type) -> Type {
     if !has_placeholder(&value) {
         return value;
     }
+
     let part = |part: &Type| without_placeholders(part.clone());
     match (value.fields(), value.items()) {
         (Some(fields), _) => Type::object(fields.iter().map(|field| field.with(part(&field.of)))),
@@ -145,58 +154,71 @@ impl Checker<'_> {
         value
     }
 
-    /// Checks the value that an attribute gives a variable, and returns it after its conversion. It is
-    /// unknown if it is invalid.
+    /// Checks the value that an attribute gives a variable, and returns it after its conversion. Returns
+    /// an unknown value if it is invalid, and `null` if the default of the variable replaces it.
     pub(super) fn pass(&mut self, attribute: Node<'_>, value: &Type, input: &Input) -> Type {
         let first_finding = self.findings.len();
-        let Some(converted) = self.pass_once(attribute, value, input) else {
+        let Some(converted) = self.check_input_value(attribute, value, input) else {
             let is_ignored = value.is_null() && !input.is_nullable && input.has_default;
             return if is_ignored { Type::NULL } else { Type::UNKNOWN };
         };
+
+        // The module that passes the variable on has already checked its declared type, so only a more
+        // precise value can show a new mistake.
         let is_more_precise = converted.is_present() || input.constraint.is_open();
         if is_more_precise && !input.forwards.is_empty() && !self.is_planning() {
-            self.pass_on(attribute, converted.clone(), input);
+            self.check_forwards(attribute, converted.clone(), input);
         }
+
         if self.findings.len() == first_finding { converted } else { Type::UNKNOWN }
     }
 
     /// Checks the value of a variable against the variables that it is passed on to.
-    fn pass_on(&mut self, attribute: Node<'_>, value: Type, input: &Input) {
+    fn check_forwards(&mut self, attribute: Node<'_>, value: Type, input: &Input) {
         let evaluation = self.context.evaluation;
         self.context.limit(Evaluation::Sometimes);
-        let mut left = vec![(input, value)];
-        let mut allowed = MAX_FORWARDS;
-        while let Some((input, value)) = left.pop() {
-            for next in input.forwards.iter().filter_map(Forward::input).take(allowed) {
-                allowed -= 1;
-                left.extend(self.pass_once(attribute, &value, next).map(|value| (next, value)));
+
+        let mut stack = vec![(input, value)];
+        let mut forwards_left = MAX_FORWARDS;
+        while let Some((input, value)) = stack.pop() {
+            for next in input.forwards.iter().filter_map(Forward::input).take(forwards_left) {
+                forwards_left -= 1;
+                if let Some(converted) = self.check_input_value(attribute, &value, next) {
+                    stack.push((next, converted));
+                }
             }
         }
+
         self.context.evaluation = evaluation;
     }
 
-    /// Returns the value that a variable gets from an attribute, unless it is invalid or ignored.
-    fn pass_once(&mut self, attribute: Node<'_>, value: &Type, input: &Input) -> Option<Type> {
+    /// Checks a value against the type and the validations of one variable, and returns it after its
+    /// conversion. Returns `None` if it is invalid, or is a `null` that the default replaces.
+    fn check_input_value(
+        &mut self,
+        attribute: Node<'_>,
+        value: &Type,
+        input: &Input,
+    ) -> Option<Type> {
         if value.is_null() && !input.is_nullable {
             if !input.has_default {
-                self.fail(
-                    Certainty::of(value),
-                    wrong_type::not_nullable(attribute.value_span(), &input.name),
-                );
+                let diagnostic = wrong_type::not_nullable(attribute.value_span(), &input.name);
+                self.fail(Certainty::of(value), diagnostic);
             }
             return None;
         }
+
         let value = self.assign(attribute, &input.marked(value), &input.constraint)?.bounded();
         let Some(Rejection { message, .. }) = input.rejection(&value, &FUNCTIONS, &self.budget)
         else {
             return Some(value);
         };
+
         let is_known = value.is_constant() && !value.all_marks().has(Marks::DEFERRED);
         let certainty = if is_known { Certainty::Always } else { Certainty::Evaluated };
-        self.fail(
-            certainty,
-            failed_validation::failed(attribute.value_span(), &attribute.name(), &message),
-        );
+        let diagnostic =
+            failed_validation::failed(attribute.value_span(), &attribute.name(), &message);
+        self.fail(certainty, diagnostic);
         None
     }
 
@@ -204,7 +226,8 @@ impl Checker<'_> {
     pub(super) fn check_values_file(&mut self, file: usize) {
         let source = &self.module.files[file];
         let is_automatic = is_loaded_automatically(&source.path);
-        let replaced = if is_automatic { self.set_after(&source.path) } else { HashSet::default() };
+        let replaced =
+            if is_automatic { self.variables_set_after(&source.path) } else { HashSet::default() };
         let has_inputs = self.module.purpose_of(source) == Purpose::Inputs;
 
         for attribute in self.sources.top_level(file) {
@@ -230,8 +253,8 @@ impl Checker<'_> {
         }
     }
 
-    /// Returns the variables in the files that Terraform loads by itself after the one at `path`.
-    fn set_after(&self, path: &Path) -> HashSet<Box<str>> {
+    /// Returns the names of the variables in the files that Terraform loads automatically after `path`.
+    fn variables_set_after(&self, path: &Path) -> HashSet<Box<str>> {
         let own = self.module.files.iter().filter(|file| file.is_own()).map(|file| &file.path);
         let hidden = hidden_value_files(&self.module.directory, self.files);
 

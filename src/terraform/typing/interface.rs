@@ -1,4 +1,5 @@
-//! What the callers of a module know of it. It is kept when the rest of its types is freed.
+//! The interface of a module: its variables, its outputs, and the dependencies between them. Callers are
+//! checked against it, so it stays in the cache when the other types of the module are freed.
 
 use super::Typing;
 use super::cycles::Graph;
@@ -17,6 +18,7 @@ use std::path::Path;
 use std::rc::Rc;
 use std::sync::{Arc, OnceLock};
 
+/// The variables and outputs of a module, with their types.
 pub(crate) struct Interface {
     pub(super) module: Arc<Module>,
     pub(super) graph: Graph,
@@ -32,7 +34,7 @@ pub(crate) struct Interface {
     instance: OnceLock<Type>,
 }
 
-/// What a variable demands of its value.
+/// The requirements of a variable for its value.
 #[derive(Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(super) struct Input {
@@ -48,7 +50,7 @@ pub(super) struct Input {
     pub(super) validations: Vec<Validation>,
     /// The variables of called modules to which the value is passed on unchanged.
     pub(super) forwards: Vec<Forward>,
-    /// It is computed when a caller first passes a sensitive value.
+    /// The effect of a sensitive value on the module. It is computed when a caller first passes one.
     pub(super) exposure: OnceLock<Exposure>,
 }
 
@@ -72,10 +74,10 @@ impl Forward {
     }
 }
 
-/// The interface of the module in a directory, apart from its [`Typing`].
-struct Kept(Arc<Interface>);
+/// The cache entry for the interface of a module, which outlives its temporary [`Typing`].
+struct CachedInterface(Arc<Interface>);
 
-impl Derived for Kept {
+impl Derived for CachedInterface {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let interface = Arc::clone(&files.get::<Typing>(directory).interface);
         // No check is going to free an installed module, or one that was not asked for.
@@ -89,7 +91,7 @@ impl Derived for Kept {
 impl Interface {
     /// Returns the interface of the module in `directory`, whose calls have to be finite.
     pub(crate) fn of(directory: &Path, files: Files<'_>) -> Arc<Self> {
-        Arc::clone(&files.get::<Kept>(directory).0)
+        Arc::clone(&files.get::<CachedInterface>(directory).0)
     }
 
     pub(super) fn new(
@@ -100,10 +102,12 @@ impl Interface {
         graph: Graph,
         secrets: HashSet<usize>,
     ) -> Self {
-        let output = |(declaration, value): (&Declaration, &Option<Type>)| {
-            value.clone().filter(|_| declaration.symbol.kind == SymbolKind::Output)
-        };
-        let outputs = module.declarations.iter().zip(values).map(output).collect();
+        let mut outputs = Vec::with_capacity(values.len());
+        for (declaration, value) in module.declarations.iter().zip(values) {
+            let is_output = declaration.symbol.kind == SymbolKind::Output;
+            outputs.push(if is_output { value.clone() } else { None });
+        }
+
         Self { module, graph, inputs, outputs, unflagged, secrets, instance: OnceLock::new() }
     }
 
@@ -111,12 +115,25 @@ impl Interface {
     pub(super) fn find(&self, kind: SymbolKind, name: &str) -> Option<usize> {
         let first = self.module.named(kind, &[name])?;
         let chosen = self.module.resolve(first, Flavor::OpenTofu)?;
-        let of =
-            |id: usize| self.input(id).map(|input| &input.constraint).or(self.outputs[id].as_ref());
-        let agrees = |other: &Declaration| other.id == chosen.id || of(other.id) == of(chosen.id);
-        let is_certain = self.module.is_reliable(chosen)
-            && self.module.resolve(first, Flavor::Terraform).is_none_or(agrees);
-        is_certain.then_some(chosen.id)
+        if !self.module.is_reliable(chosen) {
+            return None;
+        }
+
+        if let Some(other) = self.module.resolve(first, Flavor::Terraform)
+            && other.id != chosen.id
+            && self.type_by_id(other.id) != self.type_by_id(chosen.id)
+        {
+            return None;
+        }
+        Some(chosen.id)
+    }
+
+    /// Returns the type constraint of a variable, or the type of an output.
+    fn type_by_id(&self, id: usize) -> Option<&Type> {
+        match self.input(id) {
+            Some(input) => Some(&input.constraint),
+            None => self.outputs[id].as_ref(),
+        }
     }
 
     pub(super) fn input(&self, id: usize) -> Option<&Input> {
@@ -147,7 +164,7 @@ impl Interface {
         self.graph.called(call.id).map(Arc::as_ref)
     }
 
-    /// Returns the declarations that one refers to.
+    /// Returns the declarations that `user` refers to.
     pub(crate) fn referenced_by(&self, user: &Declaration) -> impl Iterator<Item = &Declaration> {
         self.graph.references(user.id).iter().map(|edge| &self.module.declarations[edge.target()])
     }
@@ -157,19 +174,23 @@ impl Interface {
         if !self.module.is_complete {
             return open_object();
         }
+
         let field = |output: &Declaration| {
             let name = output.symbol.name();
-            let value = self.output_type(name);
-            let of = value.map_or(Type::UNKNOWN, |value| value.erased().marked(value.marks()));
+            let of = match self.output_type(name) {
+                Some(value) => value.erased().marked(value.marks()),
+                None => Type::UNKNOWN,
+            };
             Field::new(name, of.marked(Marks::DEFERRED))
         };
+
         // OpenTofu can disable a call, whose value is then `null`.
         let object = || Type::object(self.module.symbols(SymbolKind::Output).map(field)).or_null();
         self.instance.get_or_init(object).clone()
     }
 }
 
-/// Why a validation does not accept a value.
+/// The reason why a validation rejects a value.
 pub(super) struct Rejection {
     pub(super) message: String,
     /// Whether the condition cannot be evaluated. Otherwise it is false.
@@ -179,7 +200,8 @@ pub(super) struct Rejection {
 impl Input {
     /// Returns a value with the marks that it gets from the variable.
     pub(super) fn marked(&self, value: &Type) -> Type {
-        if self.is_secret { value.hidden() } else { value.clone() }.marked(self.marks)
+        let value = if self.is_secret { value.hidden() } else { value.clone() };
+        value.marked(self.marks)
     }
 
     /// Returns the result of the first validation that rejects a value of the right type.
@@ -189,14 +211,17 @@ impl Input {
         functions: &'static Functions,
         budget: &Rc<StepBudget>,
     ) -> Option<Rejection> {
-        if !(value.is_present() || value.is_null()) || budget.is_exhausted() {
+        let is_known = value.is_present() || value.is_null();
+        if !is_known || budget.is_exhausted() {
             return None;
         }
+
         self.validations
             .iter()
             .find_map(|validation| self.validate(validation, value, functions, budget))
     }
 
+    /// Evaluates the condition of one validation with `value` for the variable.
     fn validate(
         &self,
         validation: &Validation,
@@ -212,6 +237,7 @@ impl Input {
             infer_attribute(&mut scope, condition)
         };
         let result = infer_with(value)?;
+
         // A condition that fails for any value is reported where it is written.
         if result.problems.iter().any(|problem| problem.certainty == Certainty::Always)
             && infer_with(&self.constraint)?.problems.is_empty()
@@ -219,9 +245,11 @@ impl Input {
             let message = format!("`{}` fails for this value", shorten(condition.word()));
             return Some(Rejection { message, is_failure: true });
         }
+
         if result.of.as_bool() != Some(false) {
             return None;
         }
+
         let message = block.attribute("error_message").map(|message| infer_constant(message).of);
         let message = match message.as_ref().and_then(Type::as_str) {
             Some(message) => message.trim().to_owned(),

@@ -1,4 +1,4 @@
-//! Modules for versions of Terraform before 1.0, which have other rules.
+//! Detects modules that are written for Terraform before 1.0, whose rules for values are different.
 
 use super::checker::Finding;
 use crate::db::Files;
@@ -6,18 +6,15 @@ use crate::messages::unknown_function;
 use crate::providers::CORE;
 use crate::terraform::model::{Module, Requirements, callers, pinned_version, reachable};
 use crate::version::{Clause, Constraint, Operator, Version};
-use std::path::PathBuf;
 
-/// Checks whether a module with these mistakes is written for such a version. It is if it or a caller
-/// allows or selects no other, or if it names one and uses a function that 0.15 has removed.
+/// Returns whether a module is written for Terraform before 1.0. It is if it, or a module that calls it:
+///
+/// - requires or pins such a version, as in `required_version = "~> 0.13"`, or
+/// - has a minimum version before 0.15, and `findings` show a call of a function that 0.15 removed.
 pub(super) fn is_legacy(module: &Module, findings: &[Finding], files: Files<'_>) -> bool {
-    let uses_removed_function = findings.iter().any(|Finding { file, diagnostic, .. }| {
-        diagnostic.lint == unknown_function::NAME
-            && matches!(
-                module.files[*file].text(files).get(diagnostic.span.range()),
-                Some("list" | "map")
-            )
-    });
+    let uses_removed_function =
+        findings.iter().any(|finding| is_removed_function(finding, module, files));
+
     let is_old = |clause: &Clause| match clause.operator {
         _ if clause.version.major > 0 => false,
         Operator::NotEqual => false,
@@ -26,30 +23,47 @@ pub(super) fn is_legacy(module: &Module, findings: &[Finding], files: Files<'_>)
         }
         Operator::Equal | Operator::Less | Operator::LessOrEqual | Operator::Pessimistic => true,
     };
-    let requires_old = |requirements: &Requirements| {
-        let mut versions = Constraint::default();
-        requirements.constrain(CORE, &mut versions);
-        versions.clauses.iter().any(is_old)
-    };
-    let runs_old = |directory: &PathBuf| {
+    let requires_old =
+        |requirements: &Requirements| required_version(requirements).clauses.iter().any(is_old);
+    if requires_old(&module.requirements) {
+        return true;
+    }
+
+    let users = reachable(&module.directory, |called| callers(called, files));
+    users.iter().any(|directory| {
         pinned_version(directory, files).is_some_and(|pinned| pinned.major == 0)
             || requires_old(&files.get(directory))
-    };
-    requires_old(&module.requirements)
-        || reachable(&module.directory, |called| callers(called, files)).iter().any(runs_old)
+    })
 }
 
-/// Checks whether a module asks for a version before 0.12, in which all primitive values are strings.
+/// Returns whether a module asks for a version before 0.12, in which all primitive values are strings.
 pub(super) fn is_untyped(module: &Module, files: Files<'_>) -> bool {
     let is_old = |version: &Version| version.major == 0 && version.minor < 12;
-    let is_limit = |clause: &Clause| {
+    let is_upper_bound = |clause: &Clause| {
         !matches!(
             clause.operator,
             Operator::NotEqual | Operator::Greater | Operator::GreaterOrEqual
         )
     };
-    let mut versions = Constraint::default();
-    module.requirements.constrain(CORE, &mut versions);
-    versions.clauses.iter().any(|clause| is_limit(clause) && is_old(&clause.version))
+
+    let required = required_version(&module.requirements);
+    required.clauses.iter().any(|clause| is_upper_bound(clause) && is_old(&clause.version))
         || pinned_version(&module.directory, files).is_some_and(|pinned| is_old(&pinned))
+}
+
+/// Returns whether a finding is a call of `list` or `map`, which Terraform 0.15 removed.
+fn is_removed_function(finding: &Finding, module: &Module, files: Files<'_>) -> bool {
+    if finding.diagnostic.lint != unknown_function::NAME {
+        return false;
+    }
+
+    let text = module.files[finding.file].text(files);
+    matches!(text.get(finding.diagnostic.span.range()), Some("list" | "map"))
+}
+
+/// Returns the constraint on the version of Terraform itself.
+fn required_version(requirements: &Requirements) -> Constraint {
+    let mut versions = Constraint::default();
+    requirements.constrain(CORE, &mut versions);
+    versions
 }

@@ -1,4 +1,4 @@
-//! The attributes of resources that are named where their values are not inferred: in
+//! Finds unknown attributes of resources in references whose values are not inferred: in
 //! `replace_triggered_by`, and in the assertions of tests.
 
 use super::checker::Checker;
@@ -11,29 +11,30 @@ use crate::types::{Certainty, Problem, Reference, Scope, Type, infer_tree};
 impl<'m> Checker<'m> {
     /// Returns the problem of a reference that selects an attribute that its resource does not have.
     pub(super) fn unknown_attribute_in(&self, reference: &Reference<'_>) -> Option<Problem> {
+        let first = reference.name(0)?;
         let (resource, address_steps) = match reference.root {
-            "data" => {
-                (self.declaration(SymbolKind::Data, &[reference.name(0)?, reference.name(1)?])?, 2)
-            }
-            type_name => {
-                (self.declaration(SymbolKind::Resource, &[type_name, reference.name(0)?])?, 1)
-            }
+            "data" => (self.declaration(SymbolKind::Data, &[first, reference.name(1)?])?, 2),
+            type_name => (self.declaration(SymbolKind::Resource, &[type_name, first])?, 1),
         };
+
         let bound = self.bindings.matches.of_resource(resource)?;
         let instances = resource.repetition.map(collection_of);
-        let followed =
-            bound.origin.follow(bound.member, instances, None, &reference.steps[address_steps..]);
-        let diagnostic =
-            followed.mistake.filter(|mistake| mistake.lint == unknown_attribute::NAME)?;
+        let steps = &reference.steps[address_steps..];
+        let diagnostic = bound.origin.follow(bound.member, instances, None, steps).mistake?;
+        if diagnostic.lint != unknown_attribute::NAME {
+            return None;
+        }
+
         Some(Problem { diagnostic, certainty: Certainty::Possible, is_static: false })
     }
 
     /// Checks the attributes in `replace_triggered_by`. Only recent versions of OpenTofu reject unknown ones.
     pub(super) fn check_triggers(&mut self, list: Node<'m>) {
         self.add_dependencies(list);
+
         for address in list.elements().unwrap_or_default() {
             if let Some(tree) = list.document().unquoted_tree(address) {
-                let inferred = infer_tree(&mut Attributes(self), &tree);
+                let inferred = infer_tree(&mut AttributeScope(self), &tree);
                 self.accept(list, inferred);
             }
         }
@@ -41,9 +42,9 @@ impl<'m> Checker<'m> {
 }
 
 /// A scope that only checks the attributes of resources.
-struct Attributes<'a, 'm>(&'a Checker<'m>);
+struct AttributeScope<'a, 'm>(&'a Checker<'m>);
 
-impl Scope for Attributes<'_, '_> {
+impl Scope for AttributeScope<'_, '_> {
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
         problems.extend(self.0.unknown_attribute_in(reference));
         (Type::UNKNOWN, 0)

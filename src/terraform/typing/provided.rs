@@ -1,4 +1,5 @@
-//! Values that a provider defines the types of: arguments, references and `ignore_changes`.
+//! Checks values against the schemas of providers: the arguments of resources, references to their
+//! attributes, `ignore_changes`, and the `identity` of an `import` block.
 
 use super::checker::Checker;
 use super::inputs::conversion;
@@ -16,19 +17,22 @@ use crate::types::{
     infer_tree,
 };
 
-/// The flags of arguments whose use has to be looked at, whatever the value is.
+/// The flags of arguments that need more checks than that of their type.
 const RESTRICTED: u32 = flag::READ_ONLY | flag::DEPRECATED | flag::VALUE_RULES;
 
 /// Checks whether the value of an argument is certainly valid if it only consists of literals.
 fn accepts_literal(member: &Member, argument: Node<'_>) -> bool {
+    let holds_strings = matches!(&member.leaf, Leaf::Value(of) if *of == Type::STRING);
+    if !holds_strings || member.is(RESTRICTED) {
+        return false;
+    }
+
     let is_list = || argument.text(argument.value_span()).starts_with('[');
-    matches!(&member.leaf, Leaf::Value(of) if *of == Type::STRING)
-        && !member.is(RESTRICTED)
-        && match *member.layers {
-            [] => !is_list(),
-            [Collection::List | Collection::Set] => is_list(),
-            _ => false,
-        }
+    match *member.layers {
+        [] => !is_list(),
+        [Collection::List | Collection::Set] => is_list(),
+        _ => false,
+    }
 }
 
 /// Returns the collection that holds the instances of a repeated resource.
@@ -42,13 +46,15 @@ pub(super) const fn collection_of(repetition: Repetition) -> Collection {
 /// Checks whether a value or one of its elements is a primitive value, a list or a map where `target`
 /// needs another one of these.
 fn differs_in_shape(value: &Type, target: &Type) -> bool {
-    let shape = |of: &Type| (of.is_primitive(), of.is_keyed());
     if value.is_unknown() || value.is_null() || target.is_unknown() {
         return false;
     }
-    shape(value) != shape(target)
-        || (target.kind().is_some()
-            && value.parts().any(|part| differs_in_shape(part, &target.element())))
+    if value.is_primitive() != target.is_primitive() || value.is_keyed() != target.is_keyed() {
+        return true;
+    }
+
+    let is_collection = target.kind().is_some();
+    is_collection && value.parts().any(|part| differs_in_shape(part, &target.element()))
 }
 
 /// Checks quickly for the most common case: a primitive value of exactly the right type.
@@ -60,11 +66,13 @@ fn is_plainly_valid(member: &Member, value: &Type) -> bool {
 }
 
 impl<'m> Checker<'m> {
-    /// Checks the value of an attribute, and returns whether a provider defines it.
+    /// Checks an argument against the schema of its provider. Returns `false`, and checks nothing, if no
+    /// schema defines it.
     pub(super) fn check_provided_argument(&mut self, argument: Node<'m>) -> bool {
         let Some(Bound { member, .. }) = self.bindings.matches.of_argument(argument) else {
             return false;
         };
+
         let is_sensitive = member.contains(flag::SENSITIVE);
         let value = if accepts_literal(member, argument) {
             self.infer_unless_literal(argument)
@@ -74,95 +82,122 @@ impl<'m> Checker<'m> {
         if is_sensitive {
             self.add_secret(argument);
         }
-        let value = value.map(|value| if is_sensitive { value.hidden() } else { value });
 
-        let Some((value, Bound { origin, member })) =
-            value.zip(self.bindings.matches.of_argument(argument))
-        else {
-            return true;
-        };
-        // A module can pass on a variable that is `null`, for versions that let it be set.
-        let may_be_settable =
-            member.is(flag::READ_ONLY) && !value.is_present() && origin.is_uncertain();
-        if is_plainly_valid(member, &value) {
-            return true;
+        if let Some(value) = value {
+            let value = if is_sensitive { value.hidden() } else { value };
+            self.check_provided_value(argument, &value);
         }
-        let mut problems =
-            if may_be_settable { Vec::new() } else { self.problems_of(argument, &value, member) };
-        // An object can lack dozens of attributes.
-        problems.dedup_by_key(|problem| problem.diagnostic.span);
-        let has_wrong_shape = !problems.is_empty()
-            && !member.is(flag::READ_ONLY)
-            && differs_in_shape(&value, &member.constraint());
-        let complete = if has_wrong_shape { Origin::wrong_shape } else { Origin::mistake };
-        let mut problems: Vec<_> = problems
-            .into_iter()
-            .map(|problem| Problem { diagnostic: complete(origin, problem.diagnostic), ..problem })
-            .collect();
+        true
+    }
+
+    /// Reports the problems in the inferred value of an argument, and the use of a deprecated argument.
+    fn check_provided_value(&mut self, argument: Node<'m>, value: &Type) {
+        let Some(bound) = self.bindings.matches.of_argument(argument) else { return };
+        let Bound { origin, member } = bound;
+        if is_plainly_valid(member, value) {
+            return;
+        }
+
+        let mut problems = self.schema_problems(argument, value, bound);
         if problems.is_empty() {
-            problems = broken_rules(argument, &value, member, origin);
+            problems = broken_rules(argument, value, member, origin);
         }
-        let deprecation = (member.is(flag::DEPRECATED) && !value.is_null())
-            .then(|| origin.deprecated(argument.name_span(), member, true));
+        let deprecation = if member.is(flag::DEPRECATED) && !value.is_null() {
+            let can_rename = true;
+            Some(origin.deprecated(argument.name_span(), member, can_rename))
+        } else {
+            None
+        };
+
         for problem in problems {
             self.report_problem(problem);
         }
         if let Some(deprecation) = deprecation {
             self.report(deprecation);
         }
-        true
     }
 
-    /// Returns what is wrong with the value of an argument.
-    fn problems_of(&self, argument: Node<'_>, value: &Type, member: &Member) -> Vec<Problem> {
+    /// Returns the [`Self::value_problems`] of an argument, adjusted to how certain it is that the schema
+    /// is that of the provider version in use.
+    fn schema_problems(&self, argument: Node<'_>, value: &Type, bound: Bound<'_>) -> Vec<Problem> {
+        let Bound { origin, member } = bound;
+
+        // A module can pass on a variable that is `null`, for versions that let the argument be set.
+        if member.is(flag::READ_ONLY) && !value.is_present() && origin.is_uncertain() {
+            return Vec::new();
+        }
+
+        let mut problems = self.value_problems(argument, value, member);
+        // An object can lack dozens of attributes.
+        problems.dedup_by_key(|problem| problem.diagnostic.span);
+
+        let has_wrong_shape = !problems.is_empty()
+            && !member.is(flag::READ_ONLY)
+            && differs_in_shape(value, &member.constraint());
+        let complete = if has_wrong_shape { Origin::wrong_shape } else { Origin::mistake };
+        problems
+            .into_iter()
+            .map(|problem| Problem { diagnostic: complete(origin, problem.diagnostic), ..problem })
+            .collect()
+    }
+
+    /// Returns the problems in the value of an argument: a required argument is `null`, a read-only one is
+    /// set, an ephemeral value would be stored, or the type is wrong.
+    fn value_problems(&self, argument: Node<'_>, value: &Type, member: &Member) -> Vec<Problem> {
         // Providers only look into nested blocks once all their values are known.
         let when = if self.context.depth == 0 { Certainty::Always } else { Certainty::Evaluated };
         let certainty = Certainty::of(value).min(when);
         let failure =
             |certainty, diagnostic| vec![Problem { diagnostic, certainty, is_static: false }];
         let owner = self.context.owner.map(|owner| owner.symbol.kind);
-        let is_stored = matches!(owner, Some(SymbolKind::Resource | SymbolKind::Data))
-            && !member.contains(flag::WRITE_ONLY);
+
         if value.is_null() {
             if !member.is(flag::REQUIRED) || owner.is_none() {
                 return Vec::new();
             }
-            failure(certainty, missing_attribute::null(argument.value_span(), &member.name))
-        } else if member.is(flag::READ_ONLY) {
+            let diagnostic = missing_attribute::null(argument.value_span(), &member.name);
+            return failure(certainty, diagnostic);
+        }
+
+        if member.is(flag::READ_ONLY) {
             // A caller can pass `null`.
             let is_set = value.is_present()
                 || (!value.marks().has(Marks::GUARD)
                     && callers(&self.module.directory, self.files).is_empty());
             let certainty = if is_set { certainty } else { Certainty::Possible };
-            failure(certainty, unknown_attribute::read_only(argument.name_span(), &member.name))
-        } else if value.all_marks().has(Marks::EPHEMERAL) && is_stored {
-            failure(
-                certainty,
-                exposed_value::ephemeral(
-                    argument.value_span(),
-                    "an argument that is not write-only",
-                ),
-            )
-        } else if value.is_unknown() {
-            Vec::new()
-        } else {
-            let marks = Marks::SENSITIVE.when(member.contains(flag::SENSITIVE));
-            conversion(argument, &value.clone().marked(marks), &member.constraint()).problems
+            let diagnostic = unknown_attribute::read_only(argument.name_span(), &member.name);
+            return failure(certainty, diagnostic);
         }
+
+        let is_stored = matches!(owner, Some(SymbolKind::Resource | SymbolKind::Data))
+            && !member.contains(flag::WRITE_ONLY);
+        if value.all_marks().has(Marks::EPHEMERAL) && is_stored {
+            let place = "an argument that is not write-only";
+            return failure(certainty, exposed_value::ephemeral(argument.value_span(), place));
+        }
+
+        if value.is_unknown() {
+            return Vec::new();
+        }
+        let marks = Marks::SENSITIVE.when(member.contains(flag::SENSITIVE));
+        conversion(argument, &value.clone().marked(marks), &member.constraint()).problems
     }
 
-    /// Checks the `identity` of an `import` block.
+    /// Checks the `identity` of an `import` block against the resource that `to` names. Returns `None` if
+    /// there is nothing to check.
     pub(super) fn check_identity(&mut self, import: Node<'m>) -> Option<()> {
         let attribute = import.attribute("identity")?;
         let value = self.try_infer(attribute)?;
+
         let to = Address::of(import.document().text(), import.attribute("to")?.value()?)?;
-        let resource = self.bindings.matches.of_resource(self.module.symbol(&to.symbol()?)?)?;
+        let declaration = self.module.symbol(&to.symbol()?)?;
+        let resource = self.bindings.matches.of_resource(declaration)?;
         let origin = resource.origin.clone();
-        for problem in conversion(attribute, &value, &resource.identity()?.constraint()).problems {
-            self.report_problem(Problem {
-                diagnostic: origin.mistake(problem.diagnostic),
-                ..problem
-            });
+        let identity = resource.identity()?;
+
+        for problem in conversion(attribute, &value, &identity.constraint()).problems {
+            let diagnostic = origin.mistake(problem.diagnostic);
+            self.report_problem(Problem { diagnostic, ..problem });
         }
         Some(())
     }
@@ -170,10 +205,12 @@ impl<'m> Checker<'m> {
     /// Withdraws the fix of an unknown argument if its value does not fit the suggested name.
     pub(super) fn check_suggested_name(&mut self, argument: Node<'m>) {
         let Some(suggestion) = self.bindings.suggestion(argument) else { return };
+
         let first_finding = self.findings.len();
         let value = self.infer(argument);
         // The caller infers the value again.
         self.findings.truncate(first_finding);
+
         if convert(&value, &suggestion.member.constraint()).is_err() {
             self.bindings.found[suggestion.diagnostic].diagnostic.fix_in_words();
         }
@@ -192,17 +229,26 @@ impl<'m> Checker<'m> {
         let Some(Bound { origin, member }) = self.bindings.matches.of_resource(resource) else {
             return open_object().marked(marks);
         };
+
         let instances = resource.repetition.filter(|_| address_steps > 0).map(collection_of);
         let steps = &reference.steps[address_steps..];
         let address = reference.span_to(address_steps);
         let mut followed = origin.follow(member, instances, Some(address), steps);
-        if instances.is_none() && steps.is_empty() && self.context.exported == Some(address) {
-            followed.deprecation =
-                followed.deprecation.or_else(|| origin.exported(address, member));
+
+        // An output with the whole resource also exports its deprecated attributes.
+        let is_exported_whole =
+            instances.is_none() && steps.is_empty() && self.context.exported == Some(address);
+        if is_exported_whole && followed.deprecation.is_none() {
+            followed.deprecation = origin.exported(address, member);
         }
+
         // Editors also offer the attributes of a version that may not be the one in use.
-        let instance = followed.instance.or_else(|| self.query.as_ref().map(|_| member.value()));
+        let mut instance = followed.instance;
+        if instance.is_none() && self.query.is_some() {
+            instance = Some(member.value());
+        }
         self.bindings.has_guessed |= origin.is_uncertain() && instance.is_some();
+
         if let Some(diagnostic) = followed.deprecation {
             self.report(diagnostic);
         }
@@ -215,6 +261,7 @@ impl<'m> Checker<'m> {
             Some(diagnostic) => self.report(diagnostic),
             None => {}
         }
+
         instance.unwrap_or_else(open_object).marked(marks)
     }
 
@@ -224,19 +271,21 @@ impl<'m> Checker<'m> {
         let paths = list.elements().unwrap_or_default();
         let resource =
             self.context.owner.and_then(|owner| self.bindings.matches.of_resource(owner));
-        if paths.iter().any(|path| list.text(path.span()).trim_matches('"') == "all")
+        let unquoted = |span| list.text(span).trim_matches('"');
+
+        // The keyword `all` cannot be in a list, but a few resources have an attribute with this name.
+        if paths.iter().any(|path| unquoted(path.span()) == "all")
             && resource.is_none_or(|resource| resource.member.get("all").is_none())
         {
-            // A few resources have an attribute with this name.
             let severity = Severity::error_if(resource.is_some());
             let diagnostic = invalid_address::all_in_list(list.value_span(), list.is_json());
             return self.report(diagnostic.at_most(severity));
         }
+
         let Some(resource) = resource else { return };
         let mut scope = ResourceScope { resource, found: Vec::new() };
         for path in paths {
-            let is_attribute =
-                resource.member.get(list.text(path.span()).trim_matches('"')).is_some();
+            let is_attribute = resource.member.get(unquoted(path.span())).is_some();
             if !is_attribute
                 && let Some(tree) = list.document().unquoted_tree(path)
                 && (tree.expression().is_variable() || tree.expression().is_traversal())
@@ -244,6 +293,7 @@ impl<'m> Checker<'m> {
                 infer_tree(&mut scope, &tree);
             }
         }
+
         for diagnostic in scope.found {
             self.report(diagnostic);
         }

@@ -1,4 +1,5 @@
-//! `count`, `for_each` and `dynamic` blocks: their values, their iterators, and instance keys.
+//! Checks repeated blocks: the values of `count` and `for_each`, the types of their iterators, and the
+//! instance keys in references such as `aws_instance.web[0]`.
 
 use super::checker::{Checker, find};
 use super::context::Evaluation;
@@ -7,7 +8,7 @@ use crate::diagnostic::Diagnostic;
 use crate::eval::Number;
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::{exposed_value, invalid_repetition, late_repetition, missing_instance};
-use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Repetition};
 use crate::types::{
     Access, Certainty, Collection, Field, Marks, Problem, Reference, Scope, Shape, Type, convert,
@@ -21,21 +22,21 @@ fn iterator(key: Type, collection: &Type) -> Type {
         .marked(collection.marks() & Marks::ORIGIN)
 }
 
-/// Checks whether a block that is repeated for `value` is left out, or only used after a test.
+/// Returns whether the value of `count` or `for_each` is 0 or empty, or depends on a test such as
+/// `can(…)`. Failures in the block can then be intended.
 fn is_guard(value: &Type) -> bool {
     value.marks().has(Marks::GUARD)
         || value.length() == Some(0)
         || value.as_number().is_some_and(Number::is_zero)
 }
 
+/// Returns whether the value of an attribute is a call of `try`.
 fn is_try(attribute: Node<'_>) -> bool {
-    let is_call = |tree: ValueTree<'_>| {
-        tree.expression().as_func_call().is_some_and(|call| call.name.name.as_str() == "try")
-    };
-    attribute.tree().is_some_and(is_call)
+    let Some(tree) = attribute.tree() else { return false };
+    tree.expression().as_func_call().is_some_and(|call| call.name.name.as_str() == "try")
 }
 
-/// Checks whether native syntax can be added around a value.
+/// Returns whether a fix can wrap a value, as in `toset(…)`. It cannot in JSON, or around a heredoc.
 fn is_editable(attribute: Node<'_>) -> bool {
     !attribute.is_json() && !attribute.word().contains("<<")
 }
@@ -46,28 +47,33 @@ impl<'m> Checker<'m> {
     pub(super) fn check_repetition(&mut self, items: &[Node<'m>]) {
         let count = find(items, "count").map(|count| self.check_count(count));
         let collection = find(items, "for_each").map(|for_each| self.check_for_each(for_each));
+
         for value in count.iter().chain(&collection) {
-            if value.is_present() {
-                self.with_known_instances.extend(self.context.owner.map(|owner| owner.id));
+            if value.is_present()
+                && let Some(owner) = self.context.owner
+            {
+                self.with_known_instances.insert(owner.id);
             }
-            self.context.limit(if is_guard(value) {
-                Evaluation::Tested
-            } else {
-                Evaluation::Validated
-            });
+            let evaluation =
+                if is_guard(value) { Evaluation::Tested } else { Evaluation::Validated };
+            self.context.limit(evaluation);
         }
+
         self.context.index = count.map(|_| Type::NUMBER);
         self.context.each = collection.map(|collection| iterator(Type::STRING, &collection));
     }
 
+    /// Checks a `count`, and returns it as a number. It is unknown if it is invalid.
     pub(super) fn check_count(&mut self, attribute: Node<'m>) -> Type {
         let value = self.infer(attribute);
         let span = attribute.value_span();
         let is_invalid =
             |count: &Type| count.as_number().is_some_and(|number| number.as_index().is_none());
+
         let diagnostic = match convert(&value, &Type::NUMBER) {
             _ if value.is_null() => invalid_repetition::count(span, &value.instead_of("a number")),
             Err(_) if matches!(value.shape(), Shape::Bool(_)) => {
+                // The fix appends `? 1 : 0`, which would only apply to a part of a conditional.
                 let can_fix = is_editable(attribute) && !attribute.word().contains('?');
                 invalid_repetition::boolean_count(span, can_fix)
             }
@@ -81,15 +87,21 @@ impl<'m> Checker<'m> {
             Ok(_) if value.marks().has(Marks::LATE) => late_repetition::count(span),
             Ok(count) => return count,
         };
+
         self.fail(self.bindings.certainty(&value), diagnostic);
         Type::UNKNOWN
     }
 
+    /// Checks that a `for_each` is a map or a set of strings, and returns its value. It is unknown if it
+    /// is invalid.
     pub(super) fn check_for_each(&mut self, attribute: Node<'m>) -> Type {
         let value = self.infer(attribute);
         let span = attribute.value_span();
         let is_set = value.kind() == Some(Collection::Set);
         let has_strings = || matches!(value.element().shape(), Shape::String(_) | Shape::Unknown);
+        // The elements of a set are its keys, so they have to be known in the plan too.
+        let key_marks = if is_set { value.all_marks() } else { value.marks() };
+
         let mut certainty = Certainty::Always;
         let diagnostic = if value.is_null() {
             invalid_repetition::for_each(span, "`null`", false)
@@ -99,11 +111,8 @@ impl<'m> Checker<'m> {
         } else if is_set && !has_strings() && value.length() != Some(0) {
             // An empty set is valid, whatever its type is.
             certainty = if value.is_present() { Certainty::Always } else { Certainty::Possible };
-            invalid_repetition::for_each(
-                span,
-                &format!("a set with {}", value.element().noun()),
-                false,
-            )
+            let found = format!("a set with {}", value.element().noun());
+            invalid_repetition::for_each(span, &found, false)
         } else if is_set && value.parts().any(Type::is_null) {
             invalid_repetition::for_each(span, "a set with `null`", false)
         } else if value.marks().has(Marks::SENSITIVE) {
@@ -113,11 +122,12 @@ impl<'m> Checker<'m> {
             exposed_value::sensitive_keys(span)
         } else if value.marks().has(Marks::EPHEMERAL) {
             exposed_value::ephemeral(span, "`for_each`")
-        } else if (if is_set { value.all_marks() } else { value.marks() }).has(Marks::LATE) {
+        } else if key_marks.has(Marks::LATE) {
             late_repetition::keys(span)
         } else {
             return value;
         };
+
         self.fail(certainty.min(self.bindings.certainty(&value)), diagnostic);
         Type::UNKNOWN
     }
@@ -127,32 +137,40 @@ impl<'m> Checker<'m> {
         let value = self.infer(for_each);
         if value.is_null() || value.is_primitive() {
             let reason = value.instead_of("a collection");
-            self.fail(
-                Certainty::of(&value),
-                invalid_repetition::iteration(for_each.value_span(), &reason),
-            );
+            let diagnostic = invalid_repetition::iteration(for_each.value_span(), &reason);
+            self.fail(Certainty::of(&value), diagnostic);
         }
         value
     }
 
-    /// Like [`Self::collection`], but returns the type of the iterator.
+    /// Checks the `for_each` of a `dynamic` or `import` block, and returns the type of its iterator.
+    /// Records in the context when the content of the block is evaluated.
     pub(super) fn check_iteration(&mut self, for_each: Node<'m>) -> Type {
         let value = self.collection(for_each);
-        self.context.limit(match Certainty::of(&value) {
+
+        let evaluation = if is_guard(&value) {
             // `try` only hides failures in its arguments, not those in the content.
-            _ if is_guard(&value) && value.length() != Some(0) && is_try(for_each) => {
+            if value.length() != Some(0) && is_try(for_each) {
                 Evaluation::Sometimes
+            } else {
+                Evaluation::Guarded
             }
-            _ if is_guard(&value) => Evaluation::Guarded,
-            Certainty::Always if value.is_present() => Evaluation::Validated,
-            _ => Evaluation::Sometimes,
-        });
+        } else if value.is_present() && Certainty::of(&value) == Certainty::Always {
+            Evaluation::Validated
+        } else {
+            Evaluation::Sometimes
+        };
+        self.context.limit(evaluation);
+
         iterator(value.key().marked(Marks::DEFERRED), &value)
     }
 
     /// Returns the type of one instance of a call.
     pub(super) fn call_instance(&self, call: &Declaration) -> Type {
-        self.graph.called(call.id).map_or_else(open_object, |called| called.instance())
+        match self.graph.called(call.id) {
+            Some(called) => called.instance(),
+            None => open_object(),
+        }
     }
 
     /// Returns the value of a resource or a module call whose address ends after `address_steps` steps of
@@ -171,29 +189,30 @@ impl<'m> Checker<'m> {
             let instance = self.resource_type(declaration, reference, address_steps, problems);
             as_created(instance, declaration, reference)
         };
-        let planned = self.values[declaration.id].as_ref();
-        if let Some(diagnostic) =
-            planned.and_then(|all| absent_instance(declaration, all, reference, address_steps))
+
+        // Only a scenario records the instances of a resource or a call.
+        if let Some(planned) = &self.values[declaration.id]
+            && let Some(diagnostic) =
+                index_beyond_count(declaration, planned, reference, address_steps)
         {
             problems.push(Problem { diagnostic, certainty: Certainty::Always, is_static: false });
             return Type::UNKNOWN;
         }
-        match (wrong_key(declaration, reference, address_steps, &instance), declaration.repetition)
-        {
+
+        if let Some(problem) = wrong_key(declaration, reference, address_steps, &instance) {
             // References to resources are checked before anything is evaluated.
-            (Some(problem), _) if problem.certainty == Certainty::Always && !is_call => {
-                self.invalid(problem.diagnostic)
+            if problem.certainty == Certainty::Always && !is_call {
+                return self.invalid(problem.diagnostic);
             }
-            (Some(problem), _) => {
-                problems.push(problem);
-                Type::UNKNOWN
-            }
-            (None, repetition) => match (&self.values[declaration.id], repetition) {
-                (Some(planned), _) if is_call => planned.clone(),
-                (Some(keys), _) => with_instances(keys, &instance),
-                (None, None) => instance,
-                (None, Some(repetition)) => any_instances(repetition, instance),
-            },
+            problems.push(problem);
+            return Type::UNKNOWN;
+        }
+
+        match (&self.values[declaration.id], declaration.repetition) {
+            (Some(planned), _) if is_call => planned.clone(),
+            (Some(keys), _) => with_instances(keys, &instance),
+            (None, Some(repetition)) => any_instances(repetition, instance),
+            (None, None) => instance,
         }
     }
 }
@@ -208,17 +227,18 @@ pub(super) fn any_instances(repetition: Repetition, instance: Type) -> Type {
 
 /// Returns the tuple or the object `keys` with `instance` for each of its elements.
 pub(super) fn with_instances(keys: &Type, instance: &Type) -> Type {
-    match keys.fields() {
+    let instances = match keys.fields() {
         Some(fields) => Type::object(fields.iter().map(|field| field.with(instance.clone()))),
         None => Type::tuple(keys.parts().map(|_| instance.clone())),
-    }
-    .marked(keys.marks())
+    };
+    instances.marked(keys.marks())
 }
 
-/// Checks that a number after the address of a declaration is the index of one of `all` its instances.
-fn absent_instance(
+/// Returns the diagnostic for an index that no instance has, such as `aws_instance.web[2]` with
+/// `count = 2`.
+fn index_beyond_count(
     declaration: &Declaration,
-    all: &Type,
+    instances: &Type,
     reference: &Reference<'_>,
     address_steps: usize,
 ) -> Option<Diagnostic> {
@@ -227,14 +247,17 @@ fn absent_instance(
         Access::LegacyIndex(index) => index,
         _ => return None,
     };
-    let count = all.items()?.len();
+    let count = instances.items()?.len();
+    if index < count as u64 {
+        return None;
+    }
+
     let span = reference.span_to(address_steps + 1);
-    (index >= count as u64)
-        .then(|| missing_instance::beyond_count(span, &declaration.symbol.address, index, count))
+    Some(missing_instance::beyond_count(span, &declaration.symbol.address, index, count))
 }
 
-/// Checks that the step after the address of a declaration is the key of an instance if it has several,
-/// and only then.
+/// Returns the problem of a reference that lacks an instance key although its declaration is repeated,
+/// or that has one although it is not.
 fn wrong_key(
     declaration: &Declaration,
     reference: &Reference<'_>,
@@ -249,7 +272,9 @@ fn wrong_key(
     let failure = |certainty, diagnostic: Diagnostic| {
         Some(Problem { diagnostic, certainty, is_static: false })
     };
+
     let Some(repetition) = declaration.repetition else {
+        // On a call, a string or `each.key` can be the name of an output: `module.db["id"]`.
         let certainty = match access {
             Access::LegacyIndex(_) | Access::Index(Expression::Number(_)) => Certainty::Always,
             Access::Index(Expression::String(_)) if !is_call => Certainty::Always,
@@ -262,6 +287,7 @@ fn wrong_key(
         };
         return failure(certainty, invalid_reference::unexpected_key(span(), address));
     };
+
     let missing = || invalid_reference::missing_key(span(), address, repetition.argument());
     let selects_attribute = rest.len() == 2 && reference.name(address_steps + 1).is_some();
     match access {
@@ -272,13 +298,13 @@ fn wrong_key(
         Access::Attribute(name) if rest.len() == 1 && instance.field(name).is_some() => {
             failure(Certainty::Possible, missing())
         }
+        // A splat such as `aws_instance.web[*].id` does not iterate over a map.
         Access::Splat | Access::LegacySplat
             if repetition == Repetition::ForEach && selects_attribute =>
         {
-            failure(
-                Certainty::Possible,
-                invalid_reference::splat_of_map(span(), reference.span_to(address_steps)),
-            )
+            let diagnostic =
+                invalid_reference::splat_of_map(span(), reference.span_to(address_steps));
+            failure(Certainty::Possible, diagnostic)
         }
         _ => None,
     }

@@ -1,4 +1,4 @@
-//! Resources, data sources and ephemeral resources.
+//! Checks `resource`, `data` and `ephemeral` blocks, with their `lifecycle` blocks and provisioners.
 
 use super::checker::{Checker, find};
 use super::context::{Evaluation, Section};
@@ -8,7 +8,7 @@ use crate::terraform::model::{Declaration, SymbolKind};
 use crate::types::{Certainty, Collection, Field, Marks, Reference, Type};
 
 thread_local! {
-    /// Object with unknown attributes. Threads do not share it, since each use counts a reference.
+    /// Object with unknown attributes. Each thread has its own, since every use changes its reference count.
     static OBJECT: Type = Type::collection(Collection::Mapping, Type::UNKNOWN).unmarked(Marks::DEFERRED);
 }
 
@@ -26,14 +26,12 @@ pub(super) fn as_created(
     resource: &Declaration,
     reference: &Reference<'_>,
 ) -> Type {
-    let address = &resource.symbol.address;
-    let selects_result = || {
-        let mut names = (1..reference.steps.len()).filter_map(|step| reference.name(step));
-        names.next_back().is_some_and(|name| RANDOM_RESULTS.contains(&name))
-    };
     if resource.symbol.kind != SymbolKind::Resource {
-        instance
-    } else if address.starts_with("random_") && selects_result() {
+        return instance;
+    }
+
+    let address = &resource.symbol.address;
+    if address.starts_with("random_") && selects_random_result(reference) {
         instance.marked(Marks::LATE)
     } else if address.starts_with("terraform_data.")
         && let Some(fields) = instance.fields()
@@ -48,10 +46,18 @@ pub(super) fn as_created(
     }
 }
 
+/// Returns whether the last name in a reference is one of [`RANDOM_RESULTS`], as in `random_id.a.hex`.
+fn selects_random_result(reference: &Reference<'_>) -> bool {
+    let mut names = (1..reference.steps.len()).filter_map(|step| reference.name(step));
+    names.next_back().is_some_and(|name| RANDOM_RESULTS.contains(&name))
+}
+
 impl<'m> Checker<'m> {
+    /// Checks the arguments and nested blocks of a resource.
     pub(super) fn check_resource(&mut self, items: &[Node<'m>]) {
         self.check_repetition(items);
         self.check_lifecycle(items);
+
         let mut connection = None;
         let mut has_destroy_provisioner = false;
         for &item in items {
@@ -60,9 +66,8 @@ impl<'m> Checker<'m> {
                 "depends_on" => self.add_dependencies(item),
                 "provisioner" => {
                     for provisioner in item.blocks(1) {
-                        let is_destroy = provisioner
-                            .attribute("when")
-                            .is_some_and(|when| when.word() == "destroy");
+                        let when = provisioner.attribute("when");
+                        let is_destroy = when.is_some_and(|when| when.word() == "destroy");
                         has_destroy_provisioner |= is_destroy;
                         self.check_provisioner(provisioner, is_destroy);
                     }
@@ -71,20 +76,26 @@ impl<'m> Checker<'m> {
                 _ => self.check_item(item),
             }
         }
+
+        // All provisioners use the connection of the resource, so the rules of those that run on
+        // destroy also apply to it.
         if let Some(connection) = connection {
             self.check_provisioner(connection, has_destroy_provisioner);
         }
     }
 
-    /// Checks an argument of a provisioner or of a provider without a schema, at any depth.
+    /// Checks an argument that no schema defines, such as one of a provisioner or of an unknown provider.
+    /// Reports an ephemeral value that Terraform would store.
     pub(super) fn check_unknown_argument(&mut self, argument: Node<'m>) {
         let Some(value) = self.infer_unless_literal(argument) else { return };
         let Some(owner) = self.context.owner.map(|owner| &owner.symbol) else { return };
+
         let is_stored =
             self.context.section == Section::Arguments && owner.kind != SymbolKind::Ephemeral;
         if !is_stored || !value.all_marks().has(Marks::EPHEMERAL) {
             return;
         }
+
         let is_nested = self.context.depth > 0;
         let is_never_write_only = owner.kind == SymbolKind::Data
             || (owner.type_name() == Some("terraform_data") && !is_nested);
@@ -92,12 +103,11 @@ impl<'m> Checker<'m> {
         if !is_never_write_only && (is_nested || argument.name().contains("_wo")) {
             return;
         }
+
         let certainty =
             if is_never_write_only { Certainty::of(&value) } else { Certainty::Possible };
-        self.fail(
-            certainty,
-            exposed_value::ephemeral(argument.value_span(), "an argument that is not write-only"),
-        );
+        let place = "an argument that is not write-only";
+        self.fail(certainty, exposed_value::ephemeral(argument.value_span(), place));
     }
 
     /// Checks the `lifecycle` block among the items of a block.

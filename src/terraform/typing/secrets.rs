@@ -16,13 +16,14 @@ use hcl_edit::expr::Expression;
 pub(super) struct Secrets {
     /// The ids of the variables and local values.
     pub(super) declarations: HashSet<usize>,
-    /// The spans of the values that are written out, each after the index of its file.
+    /// The index of the file and the span of each value whose source can show a secret.
     pub(super) spans: Vec<(usize, Span)>,
 }
 
 /// Returns for each file of a module whether all values that are written in it are secret.
 pub(super) fn confidential_files(module: &Module, files: Files<'_>) -> Vec<bool> {
-    // Such a module is only reported if users ask for it. What it passes to others is still hidden.
+    // A skipped module is only reported if users ask for it. The values that it passes to other modules
+    // are still hidden.
     let is_skipped = files.is_skipped(&module.directory);
 
     let all = module.files.iter().map(|file| match file.origin {
@@ -33,7 +34,8 @@ pub(super) fn confidential_files(module: &Module, files: Files<'_>) -> Vec<bool>
     all.collect()
 }
 
-/// Checks whether a part of the value of an attribute may be in its text.
+/// Returns whether the source of an attribute may show a part of its value, as `"abc"` does and
+/// `var.password` does not.
 fn is_written_out(attribute: Node<'_>) -> bool {
     let Some(ValueRef::Native(tokens)) = attribute.value() else { return true };
 
@@ -46,7 +48,8 @@ fn is_written_out(attribute: Node<'_>) -> bool {
 }
 
 impl<'m> Checker<'m> {
-    /// Records that the value of an attribute is secret.
+    /// Records that the value of an attribute is secret, and with it the variables and local values that
+    /// it passes on unchanged.
     pub(super) fn add_secret(&mut self, attribute: Node<'m>) {
         if let Some(focus) = &mut self.focus {
             focus.has_secret = true;
@@ -54,14 +57,14 @@ impl<'m> Checker<'m> {
         }
 
         // Chains of local values can be too long for recursion.
-        let mut left = vec![attribute];
-        while let Some(attribute) = left.pop() {
+        let mut stack = vec![attribute];
+        while let Some(attribute) = stack.pop() {
             if is_written_out(attribute) {
                 self.secrets.spans.push((attribute.file, attribute.value_span()));
             }
             for source in self.passed_declarations(attribute) {
                 if self.secrets.declarations.insert(source.id) {
-                    left.extend(self.written_values(source));
+                    stack.extend(self.written_values(source));
                 }
             }
         }

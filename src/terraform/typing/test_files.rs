@@ -1,4 +1,5 @@
-//! Test files. Only `terraform test` evaluates them, and their names have no types.
+//! Checks test files such as `main.tftest.hcl`. Only `terraform test` evaluates them, and the references
+//! in them have unknown types.
 
 use super::checker::Checker;
 use super::context::{Evaluation, Section};
@@ -11,6 +12,7 @@ impl Checker<'_> {
     pub(super) fn check_test_file(&mut self, file: usize) {
         self.context.section = Section::Test;
         self.context.limit(Evaluation::Sometimes);
+
         for item in self.sources.top_level(file).filter(|item| !item.is("variable")) {
             self.context.is_in_own_run =
                 item.is("run") && !item.is_json() && item.items().find("module").is_none();
@@ -18,17 +20,24 @@ impl Checker<'_> {
         }
     }
 
-    /// Returns the problem of a reference in a test.
+    /// Returns the problem of a reference in a test: an unknown `run` block, or an unknown attribute of a
+    /// resource.
     pub(super) fn problem_in_test(&self, reference: &Reference<'_>) -> Option<Problem> {
         if reference.root != "run" {
-            return self.unknown_attribute_in(reference).filter(|_| self.context.is_in_own_run);
+            // A `run` block with a `module` block refers to the resources of that module.
+            if !self.context.is_in_own_run {
+                return None;
+            }
+            return self.unknown_attribute_in(reference);
         }
+
         let name = reference.name(0)?;
         let runs = self.sources.valid_document(self.file)?.top_level().blocks("run", 1);
         let labels: Vec<_> = runs.filter_map(|run| Some(run.label()?.text)).collect();
         if labels.iter().any(|label| label == name) {
             return None;
         }
+
         let labels: Vec<&str> = labels.iter().map(AsRef::as_ref).collect();
         let diagnostic =
             unknown_symbol::run(reference.steps[0].span, name, similar_name(name, &labels));

@@ -1,4 +1,8 @@
-//! The rules of a provider for the value of an argument: allowed values, limits, patterns and formats.
+//! Checks the value of an argument against the rules of its provider: allowed values, limits, patterns
+//! and formats.
+//!
+//! Finding the span of a part of a value is slow. The checks therefore return diagnostics with
+//! `Span::default()`, and [`RuleChecker::report`] sets the real span.
 
 use crate::diagnostic::Diagnostic;
 use crate::messages::value_not_permitted::{self, Accepted};
@@ -18,28 +22,30 @@ use std::sync::Arc;
 /// Maximum number of allowed values that are listed.
 const MAX_LISTED: usize = 12;
 
-/// Returns the rules that the value of an argument breaks. It has the right type.
+/// Returns a problem for each part of `value` that breaks a rule. The value must have the right type.
 pub(super) fn broken_rules(
     argument: Node<'_>,
     value: &Type,
     member: &Member,
     origin: &Origin,
 ) -> Vec<Problem> {
-    let mut search = Search { argument, origin, path: Vec::new(), problems: Vec::new() };
-    search.visit(value, member, 0);
-    search.problems
+    let mut checker = RuleChecker { argument, origin, path: Vec::new(), problems: Vec::new() };
+    checker.visit(value, member, 0);
+    checker.problems
 }
 
-struct Search<'a> {
+/// A visitor for the parts of the value of one argument.
+struct RuleChecker<'a> {
     argument: Node<'a>,
     origin: &'a Origin,
-    /// The way from the value of the argument to the current part.
+    /// The keys that lead from the value of the argument to the current part.
     path: Vec<Key>,
     problems: Vec<Problem>,
 }
 
-/// A string or a number, and the member that it is a value or an element of.
-struct Subject<'a> {
+/// A string or a number in the value of an argument, with the rules that apply to it.
+struct Primitive<'a> {
+    /// The name of the argument or attribute that contains it.
     name: &'a str,
     rules: &'a Rules,
     /// Its text, which has gaps unless it is constant.
@@ -48,24 +54,40 @@ struct Subject<'a> {
     is_secret: bool,
 }
 
-impl Search<'_> {
-    /// Checks a value that is inside of the first `depth` collections of a member.
+impl RuleChecker<'_> {
+    /// Checks a value and its parts. `depth` is the number of collections of `member` around the value:
+    /// for a `list(string)`, it is 0 for the list and 1 for its strings.
     fn visit(&mut self, value: &Type, member: &Member, depth: usize) {
         if !value.is_present() || !member.contains(flag::VALUE_RULES) {
             return;
         }
+
         if value.is_primitive() {
-            let found = member.rules().and_then(|rules| self.check_primitive(value, member, rules));
-            return self.report(found, value);
+            if let Some(rules) = member.rules()
+                && let Some(diagnostic) = self.check_primitive(value, member, rules)
+            {
+                self.report(diagnostic, value);
+            }
+            return;
         }
-        if depth == 0 && !member.layers.is_empty() {
-            let found = member.rules().and_then(|rules| check_count(value, member, rules));
-            self.report(found, value);
+
+        if depth == 0
+            && !member.layers.is_empty()
+            && let Some(rules) = member.rules()
+            && let Some(diagnostic) = check_count(value, member, rules)
+        {
+            self.report(diagnostic, value);
         }
+
         for (index, part) in value.parts().enumerate() {
             let name = value.fields().map(|fields| &fields[index].name);
+            let key = match name {
+                Some(name) => Key::Name(Arc::clone(name)),
+                None => Key::Index(index),
+            };
             let part = part.clone().marked(value.marks());
-            self.path.push(name.map_or(Key::Index(index), |name| Key::Name(Arc::clone(name))));
+
+            self.path.push(key);
             if depth < member.layers.len() {
                 self.visit(&part, member, depth + 1);
             } else if let Some(field) = name.and_then(|name| member.get(name)) {
@@ -75,93 +97,94 @@ impl Search<'_> {
         }
     }
 
+    /// Returns the span of the current part.
     fn span(&self) -> Span {
-        let text = self.argument.document().text();
-        let part = self.argument.value().map(|whole| place(text, whole, &Step::path(&self.path)));
-        part.unwrap_or_else(|| self.argument.name_span())
+        match self.argument.value() {
+            Some(whole) => place(self.argument.document().text(), whole, &Step::path(&self.path)),
+            None => self.argument.name_span(),
+        }
     }
 
-    /// Records a diagnostic for the current part. Finding its span takes a while, so it has none yet.
-    fn report(&mut self, found: Option<Diagnostic>, value: &Type) {
-        let Some(diagnostic) = found else { return };
-        let diagnostic = self.origin.broken_rule(Diagnostic { span: self.span(), ..diagnostic });
-        self.problems.push(if value.is_primitive() && !value.is_constant() {
-            // The provider only sees the whole string, and that can be after the apply.
-            Problem {
-                diagnostic: diagnostic.warning(),
-                certainty: Certainty::Evaluated,
-                is_static: false,
-            }
-        } else {
-            Problem { diagnostic, certainty: Certainty::of(value), is_static: false }
-        });
+    /// Records a diagnostic at the current part, whose value is `value`.
+    fn report(&mut self, diagnostic: Diagnostic, value: &Type) {
+        let mut diagnostic =
+            self.origin.broken_rule(Diagnostic { span: self.span(), ..diagnostic });
+        let mut certainty = Certainty::of(value);
+
+        // The provider only sees the whole string, and that can be after the apply.
+        if value.is_primitive() && !value.is_constant() {
+            diagnostic = diagnostic.warning();
+            certainty = Certainty::Evaluated;
+        }
+
+        self.problems.push(Problem { diagnostic, certainty, is_static: false });
     }
 
+    /// Returns the diagnostic for the first rule that a string or a number breaks.
     fn check_primitive(&self, value: &Type, member: &Member, rules: &Rules) -> Option<Diagnostic> {
         let is_number = member.is_number();
-        let converted =
-            convert(value, &if is_number { Type::NUMBER } else { Type::STRING }).ok()?;
-        let written =
+        let target = if is_number { Type::NUMBER } else { Type::STRING };
+        let converted = convert(value, &target).ok()?;
+        let as_string =
             if is_number { convert(&converted, &Type::STRING).ok()? } else { converted.clone() };
-        let subject = Subject {
+        let primitive = Primitive {
             name: &member.name,
             rules,
-            text: written.text()?,
-            is_constant: written.is_constant(),
+            text: as_string.text()?,
+            is_constant: as_string.is_constant(),
             is_secret: value.marks().has(Marks::SECRET) || member.is(flag::SENSITIVE),
         };
-        if rules.allows_empty && subject.text == if is_number { "0" } else { "" } {
+
+        let empty = if is_number { "0" } else { "" };
+        if rules.allows_empty && primitive.text == empty {
             return None;
         }
         if !rules.values.is_empty() {
-            return self.check_allowed(&subject);
+            return self.check_allowed(&primitive);
         }
         if matches!(converted.shape(), Shape::Number(_)) {
-            let limit = rules.range.broken_by(subject.text.parse().ok()?)?;
-            return Some(out_of_bounds::out_of_bounds(
-                Span::default(),
-                subject.name,
-                &limit,
-                None,
-                subject.shown().as_deref(),
-            ));
+            return primitive.check_range();
         }
-        subject
+
+        let diagnostic = primitive
             .check_length()
-            .or_else(|| subject.check_characters())
-            .or_else(|| subject.check_format())
-            .or_else(|| {
-                // Patterns change more often than the other rules.
-                self.origin.has_certain_rules().then(|| subject.check_pattern()).flatten()
-            })
+            .or_else(|| primitive.check_characters())
+            .or_else(|| primitive.check_format());
+
+        // Patterns change more often than the other rules.
+        if diagnostic.is_none() && self.origin.has_certain_rules() {
+            return primitive.check_pattern();
+        }
+        diagnostic
     }
 
-    fn check_allowed(&self, subject: &Subject<'_>) -> Option<Diagnostic> {
-        let Subject { name, rules, text, .. } = *subject;
-        if subject.is_constant && rules.values.iter().any(|known| known == text) {
+    /// Checks that a value is one of those that the rules list.
+    fn check_allowed(&self, primitive: &Primitive<'_>) -> Option<Diagnostic> {
+        let Primitive { name, rules, text, .. } = *primitive;
+
+        // Fast path: an exact match needs no list of strings.
+        if primitive.is_constant && rules.values.iter().any(|known| known == text) {
             return None;
         }
         let allowed = rules.allowed();
-        let is_same = |known: &String| match (subject.is_constant, rules.any_case) {
-            (true, false) => known == text,
-            (true, true) => known.eq_ignore_ascii_case(text),
-            (false, false) => may_equal(text, known),
-            (false, true) => may_equal(&text.to_lowercase(), &known.to_lowercase()),
-        };
-        if allowed.iter().any(is_same) {
+        if allowed.iter().any(|known| primitive.may_be(known)) {
             return None;
         }
+
+        // An allowed value that only differs in case or punctuation, such as `read-only` for `ReadOnly`.
         let letters = |text: &str| text.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
         let words: Vec<&str> = allowed.iter().map(String::as_str).collect();
         let respelled = words.iter().copied().find(|known| letters(known) == letters(text));
+
         // Newer versions add values, but rarely one that is so similar and has no number.
         let is_typo = !text.contains(|c: char| c.is_ascii_digit())
             && words.iter().any(|known| is_misspelled(text, known));
-        if self.origin.is_uncertain() && !(subject.is_constant && (respelled.is_some() || is_typo))
-        {
+        let is_near_miss = primitive.is_constant && (respelled.is_some() || is_typo);
+        if self.origin.is_uncertain() && !is_near_miss {
             return None;
         }
-        let Some(shown) = subject.shown() else {
+
+        let Some(shown) = primitive.shown() else {
             return Some(value_not_permitted::invalid_secret(Span::default(), name));
         };
         let accepted = match respelled.or_else(|| similar_name(text, &words)) {
@@ -172,16 +195,20 @@ impl Search<'_> {
         Some(value_not_permitted::invalid(Span::default(), name, &shown, accepted))
     }
 
-    /// Returns the span of `text` if the current part is written as that in quotes.
+    /// Returns the span between the quotes if the current part is written as the literal `"text"`.
     fn inside_quotes(&self, text: &str) -> Option<Span> {
         let span = self.span();
-        let is_written = self.argument.text(span).strip_prefix('"')?.strip_suffix('"')? == text;
-        is_written.then(|| Span { start: span.start + 1, end: span.end - 1 })
+        let content = self.argument.text(span).strip_prefix('"')?.strip_suffix('"')?;
+        if content != text {
+            return None;
+        }
+        Some(Span { start: span.start + 1, end: span.end - 1 })
     }
 }
 
+/// Checks the number of elements of a collection.
 fn check_count(value: &Type, member: &Member, rules: &Rules) -> Option<Diagnostic> {
-    // A set has each element once.
+    // The conversion to a set removes duplicates.
     let length = convert(value, &member.constraint()).ok()?.length()?;
     let limit = rules.count.broken_by(f64::from(length as u32))?;
     Some(out_of_bounds::out_of_bounds(
@@ -193,53 +220,87 @@ fn check_count(value: &Type, member: &Member, rules: &Rules) -> Option<Diagnosti
     ))
 }
 
-impl Subject<'_> {
-    /// Returns it for a message, unless it is a secret.
+impl Primitive<'_> {
+    /// Returns the text for a message, with `…` for its unknown parts, or `None` if it is a secret.
     fn shown(&self) -> Option<String> {
+        if self.is_secret {
+            return None;
+        }
+        if self.text.is_empty() {
+            return Some("\"\"".to_owned());
+        }
+
         let parts: Vec<&str> = known_parts(self.text).collect();
-        (!self.is_secret).then(|| {
-            if self.text.is_empty() { "\"\"".to_owned() } else { spelled(&parts.join("…")) }
-        })
+        Some(spelled(&parts.join("…")))
     }
 
-    /// Checks whether the rules that were found by trying names apply.
-    fn may_be_name(&self) -> bool {
+    /// Returns whether the value is `allowed`, or can be once its unknown parts are known.
+    fn may_be(&self, allowed: &str) -> bool {
+        match (self.is_constant, self.rules.any_case) {
+            (true, false) => allowed == self.text,
+            (true, true) => allowed.eq_ignore_ascii_case(self.text),
+            (false, false) => may_equal(self.text, allowed),
+            (false, true) => may_equal(&self.text.to_lowercase(), &allowed.to_lowercase()),
+        }
+    }
+
+    /// Returns whether the rules for the length and the characters apply. Some only hold for names, and
+    /// not for ARNs and paths.
+    fn name_rules_apply(&self) -> bool {
         !self.rules.is_name || !self.text.contains([':', '/'])
     }
 
-    fn check_length(&self) -> Option<Diagnostic> {
-        let bytes: usize = known_parts(self.text).map(str::len).sum();
-        let characters: usize = known_parts(self.text).map(|part| part.chars().count()).sum();
-        let limits = Some(self.rules.length).filter(|_| self.may_be_name())?;
-        // `limit-exceeded` reports this for all versions.
-        if self.name == "user_data" && limits.max == Some(f64::from(USER_DATA.max as u32)) {
-            return None;
-        }
-        let length = if self.rules.in_bytes { bytes } else { characters };
-        let is_too_long = limits.max.is_some_and(|max| f64::from(length as u32) > max);
-        let is_too_short =
-            self.is_constant && limits.min.is_some_and(|min| f64::from(bytes as u32) < min);
-        let limit =
-            limits.broken_by(f64::from(length as u32)).filter(|_| is_too_long || is_too_short)?;
-        let found =
-            if self.is_constant { length.to_string() } else { format!("at least {length}") };
-        let unit = if self.rules.in_bytes && bytes != characters { "byte" } else { "character" };
+    fn check_range(&self) -> Option<Diagnostic> {
+        let limit = self.rules.range.broken_by(self.text.parse().ok()?)?;
+        let shown = self.shown();
         Some(out_of_bounds::out_of_bounds(
             Span::default(),
             self.name,
             &limit,
-            Some(unit),
-            (!self.is_secret).then_some(&*found),
+            None,
+            shown.as_deref(),
         ))
     }
 
+    fn check_length(&self) -> Option<Diagnostic> {
+        if !self.name_rules_apply() {
+            return None;
+        }
+
+        // `limit-exceeded` reports this for all versions.
+        let limits = self.rules.length;
+        if self.name == "user_data" && limits.max == Some(f64::from(USER_DATA.max as u32)) {
+            return None;
+        }
+
+        // If the unit is not known, the value has to break the limit both in bytes and in characters.
+        // Unknown parts can only make it longer.
+        let bytes: usize = known_parts(self.text).map(str::len).sum();
+        let characters: usize = known_parts(self.text).map(|part| part.chars().count()).sum();
+        let length = if self.rules.in_bytes { bytes } else { characters };
+        let is_too_long = limits.max.is_some_and(|max| f64::from(length as u32) > max);
+        let is_too_short =
+            self.is_constant && limits.min.is_some_and(|min| f64::from(bytes as u32) < min);
+        if !is_too_long && !is_too_short {
+            return None;
+        }
+
+        let limit = limits.broken_by(f64::from(length as u32))?;
+        let found =
+            if self.is_constant { length.to_string() } else { format!("at least {length}") };
+        let shown = if self.is_secret { None } else { Some(found.as_str()) };
+        let unit = if self.rules.in_bytes && bytes != characters { "byte" } else { "character" };
+        Some(out_of_bounds::out_of_bounds(Span::default(), self.name, &limit, Some(unit), shown))
+    }
+
     fn check_characters(&self) -> Option<Diagnostic> {
+        // In the rules, `A` stands for all capital letters.
         let class = |c: char| if c.is_ascii_uppercase() { 'A' } else { c };
-        let forbidden = self
-            .text
-            .chars()
-            .map(class)
-            .find(|c| self.rules.forbidden.contains(*c) && self.may_be_name())?;
+        let forbidden = self.text.chars().map(class).find(|c| self.rules.forbidden.contains(*c))?;
+        if !self.name_rules_apply() {
+            return None;
+        }
+
         let expected = match forbidden {
             _ if self.is_secret => "a name with other characters".to_owned(),
             'A' => "a name without capital letters".to_owned(),
@@ -250,16 +311,20 @@ impl Subject<'_> {
     }
 
     fn check_format(&self) -> Option<Diagnostic> {
-        let format =
-            self.rules.format.filter(|format| self.is_constant && !format.accepts(self.text))?;
+        let format = self.rules.format?;
+        if !self.is_constant || format.accepts(self.text) {
+            return None;
+        }
         Some(invalid_value::expected(Span::default(), self.name, format.noun()))
     }
 
     fn check_pattern(&self) -> Option<Diagnostic> {
-        let pattern = self.rules.pattern.as_ref().filter(|_| self.is_constant)?;
-        let is_match = self.rules.regex()?.is_match(self.text);
-        (!is_match).then(|| {
-            pattern_mismatch::mismatch(Span::default(), self.name, pattern, self.shown().as_deref())
-        })
+        let pattern = self.rules.pattern.as_ref()?;
+        if !self.is_constant || self.rules.regex()?.is_match(self.text) {
+            return None;
+        }
+
+        let shown = self.shown();
+        Some(pattern_mismatch::mismatch(Span::default(), self.name, pattern, shown.as_deref()))
     }
 }

@@ -1,4 +1,4 @@
-//! The declarations of variables: their types, defaults and validations.
+//! Reads and checks `variable` blocks: their types, defaults and validations.
 
 use super::OLDER_FUNCTIONS;
 use super::checker::{Checker, find, flag};
@@ -10,14 +10,14 @@ use crate::terraform::model::Declaration;
 use crate::types::{Collection, Marks, Type, declared_type, infer_constant};
 use std::sync::{Arc, OnceLock};
 
-/// The default of a variable, if nothing is reported for it.
+/// The valid default of a variable, converted to its type.
 pub(super) struct DefaultValue {
     pub(super) value: Type,
     /// Whether it is written as `null` or is empty. Validations may then reject it on purpose.
     pub(super) is_empty: bool,
 }
 
-/// Returns the type that is written as one word. Most are, and need no tree.
+/// Returns the type for a single word such as `string`. Most types are written so, and need no parsing.
 fn shorthand(word: &str) -> Option<Type> {
     match word {
         "list" => Some(Type::collection(Collection::List, Type::UNKNOWN)),
@@ -38,6 +38,7 @@ impl<'m> Checker<'m> {
         if let Some(of) = shorthand(written) {
             return of;
         }
+
         let Some(tree) = attribute.tree() else {
             // Other texts can be valid types that the parser rejects.
             if attribute.is_json() && (written.starts_with('$') || !written.contains('(')) {
@@ -45,6 +46,7 @@ impl<'m> Checker<'m> {
             }
             return Type::UNKNOWN;
         };
+
         let mut errors = Vec::new();
         let of = declared_type(&tree, &mut errors);
         for error in errors {
@@ -53,10 +55,16 @@ impl<'m> Checker<'m> {
         of
     }
 
+    /// Reads a `variable` block, checks its default, and records its type and requirements.
     pub(super) fn declare_variable(&mut self, variable: &'m Declaration) {
         let items = self.sources.items(variable);
         let is_set = |name| flag(&items, name, false) == Some(true);
         let default = find(&items, "default");
+        let constraint = match find(&items, "type") {
+            Some(declared) => self.constraint(declared),
+            None => Type::UNKNOWN,
+        };
+
         let blocks =
             items.iter().filter(|item| item.is("validation")).flat_map(|item| item.blocks(0));
         let validation = |block: Node<'_>| Validation {
@@ -65,6 +73,7 @@ impl<'m> Checker<'m> {
         };
         let input = Input {
             name: variable.symbol.name().into(),
+            constraint,
             marks: Marks::SENSITIVE.when(is_set("sensitive"))
                 | Marks::EPHEMERAL.when(is_set("ephemeral")),
             is_secret: is_set("sensitive") || is_set("ephemeral"),
@@ -74,26 +83,29 @@ impl<'m> Checker<'m> {
             validations: blocks.map(validation).collect(),
             forwards: Vec::new(),
             exposure: OnceLock::new(),
-            constraint: find(&items, "type")
-                .map_or(Type::UNKNOWN, |declared| self.constraint(declared)),
         };
+
         if input.is_secret {
             self.add_secret_variable(variable);
         }
-        if let Some(default) = default {
-            let valid = self.check_default(default, &input);
-            self.given.defaults.extend(valid.map(|valid| (variable.id, valid)));
+        if let Some(default) = default
+            && let Some(valid) = self.check_default(default, &input)
+        {
+            self.given.defaults.insert(variable.id, valid);
         }
+
         self.values[variable.id] = Some(input.constraint.without_defaults().marked(input.marks));
         self.inputs.to_mut()[variable.id] = Some(Box::new(input));
     }
 
+    /// Checks a default against the type and the validations of its variable, and returns it if it is valid.
     fn check_default(&mut self, default: Node<'m>, input: &Input) -> Option<DefaultValue> {
         let given = input.marked(&self.accept(default, infer_constant(default)));
         if given.is_null() && !input.is_nullable {
             self.report(wrong_type::not_nullable(default.value_span(), &input.name));
             return None;
         }
+
         // An empty default for which a condition is false is a way to require a value.
         let is_empty = given.is_null() || given.as_str() == Some("") || given.length() == Some(0);
         let value = self.assign(default, &given, &input.constraint)?;
@@ -101,18 +113,20 @@ impl<'m> Checker<'m> {
             input.rejection(&value, &OLDER_FUNCTIONS, &self.budget)
             && (is_failure || !is_empty)
         {
-            self.report(
-                failed_validation::failed(default.value_span(), &input.name, &message).warning(),
-            );
+            let diagnostic = failed_validation::failed(default.value_span(), &input.name, &message);
+            self.report(diagnostic.warning());
             return None;
         }
+
         Some(DefaultValue { value, is_empty })
     }
 
+    /// Checks the conditions and messages in the `validation` blocks of a variable.
     pub(super) fn check_validations(&mut self, variable: &Declaration) {
         if self.inputs[variable.id].as_ref().is_some_and(|input| input.validations.is_empty()) {
             return;
         }
+
         for item in self.sources.items(variable).into_iter().filter(|item| item.is("validation")) {
             self.check_conditions(item, Section::Condition);
         }

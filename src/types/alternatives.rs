@@ -1,7 +1,7 @@
-//! One of the known elements of a collection, such as the settings of a workspace that is not known.
+//! The type of an arbitrary element of a known collection, as in `local.settings[var.stage]`.
 //!
-//! What all of them have in common is known of it. With the elements of a data file, something is only
-//! wrong if it is wrong for all of them, so an object has the attributes that any of them has.
+//! The result has the parts that all elements have in common. For the elements of a data file, a use
+//! is only reported if it is wrong for all of them, so the result has the attributes of every one.
 
 use super::marks::Marks;
 use super::unify::{common, is_alike};
@@ -9,25 +9,32 @@ use super::value::{Collection, Field, Shape, Type};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Returns the value that is any one of `values`.
+/// Returns the type of a value that can be any one of `values`.
 pub(super) fn any_of(values: &[&Type], is_from_file: bool) -> Type {
     if let [first, rest @ ..] = values
         && rest.iter().all(|other| other == first)
     {
         return (*first).clone();
     }
-    let others = || values.iter().copied().filter(|value| !value.is_null());
+
+    let non_null = || values.iter().copied().filter(|value| !value.is_null());
     let is_object = |value: &Type| matches!(value.shape(), Shape::Object(_));
-    let can_combine = others().next().is_some_and(|first| {
-        others().all(|value| is_object(value) && (is_from_file || is_alike(value, first)))
-    });
+    let can_combine = match non_null().next() {
+        Some(first) => {
+            non_null().all(|value| is_object(value) && (is_from_file || is_alike(value, first)))
+        }
+        None => false,
+    };
     if !can_combine {
-        return common(others());
+        return common(non_null());
     }
+
+    // Objects are combined attribute by attribute, which keeps the values on which they agree.
     let mut by_name: BTreeMap<&Arc<str>, Vec<&Type>> = BTreeMap::new();
-    for field in others().flat_map(|value| value.fields().unwrap_or_default()) {
+    for field in non_null().flat_map(|value| value.fields().unwrap_or_default()) {
         by_name.entry(&field.name).or_default().push(&field.of);
     }
+
     let fields = by_name
         .into_iter()
         .map(|(name, all)| Field::new(Arc::clone(name), any_of(&all, is_from_file)));
@@ -41,12 +48,15 @@ impl Type {
             && self.length().is_some_and(|length| length > 0)
     }
 
+    /// Returns the type of a value that can be any one of the known elements.
     pub(super) fn any_element(&self) -> Self {
         let elements: Vec<&Self> = self.parts().collect();
         any_of(&elements, self.marks().has(Marks::FROM_FILE)).marked(Marks::DEFERRED)
     }
 
-    /// Forgets the attributes of an element of a data file, for a use that needs all of them.
+    /// Replaces an arbitrary element of a data file by an object with unknown attributes. Such an
+    /// element lists the attributes of all elements, which is wrong wherever the object is used as
+    /// a whole.
     pub(super) fn without_alternatives(self) -> Self {
         let is_object = matches!(self.shape(), Shape::Object(_));
         if is_object && !self.is_present() && self.marks().has(Marks::FROM_FILE) {

@@ -1,20 +1,20 @@
-//! The work that inference may do for one unit. It is counted in steps, so that results do not depend
-//! on the speed of the machine.
+//! A limit on the work of inference for one unit. It is counted in steps, so that results do not
+//! depend on the speed of the machine.
 
 use super::value::Type;
 use foldhash::HashSet;
 use std::cell::{Cell, RefCell};
 
 /// Steps that every unit has. One step is the work of copying a part of a value.
-const BASE: usize = 2_000_000;
+const BASE_STEPS: usize = 2_000_000;
 
 /// Further steps for each byte of source, so that a unit is not limited for its size alone.
-const PER_BYTE: usize = 1;
+const STEPS_PER_BYTE: usize = 1;
 
 /// Steps for an expression, besides one for each part of its value.
-const PER_EXPRESSION: usize = 8;
+const STEPS_PER_EXPRESSION: usize = 8;
 
-/// The steps that are left for a unit. Without any, all values are unknown.
+/// The steps that are left for a unit. Once they are used up, all values are unknown.
 pub(crate) struct StepBudget {
     left: Cell<usize>,
     /// The keys of [`Self::spend_once`].
@@ -27,10 +27,11 @@ impl StepBudget {
 
     /// Returns the budget for a unit with this number of bytes.
     pub(crate) fn for_size(bytes: usize) -> Self {
-        Self::with_steps(BASE + PER_BYTE * bytes)
+        Self::with_steps(BASE_STEPS + STEPS_PER_BYTE * bytes)
     }
 
-    /// Returns a budget with the steps that were [left](Self::left) of another one.
+    /// Returns a budget with this number of steps, such as the [rest](Self::left) of another
+    /// budget.
     pub(crate) fn with_steps(steps: usize) -> Self {
         Self { left: Cell::new(steps), paid: RefCell::default() }
     }
@@ -47,13 +48,13 @@ impl StepBudget {
         self.left.set(self.left.get().saturating_sub(steps));
     }
 
-    /// Pays for an expression with this value.
+    /// Spends the steps for an expression with this value.
     pub(super) fn spend_on_value(&self, value: &Type) {
-        self.spend(PER_EXPRESSION + value.weight());
+        self.spend(STEPS_PER_EXPRESSION + value.weight());
     }
 
-    /// Pays for work whose result is kept, such as compiling a pattern, unless the unit has paid for the
-    /// same `key` before.
+    /// Spends steps for work whose result is cached, such as compiling a pattern. Each `key` is
+    /// only counted once for a unit.
     pub(crate) fn spend_once(&self, key: &str, steps: impl FnOnce() -> usize) {
         if !self.paid.borrow().contains(key) {
             self.paid.borrow_mut().insert(key.to_owned());

@@ -1,4 +1,4 @@
-//! Constants: their order and equality, and their form in [`crate::eval`].
+//! Order and equality of constants, and their conversion to and from the values of [`crate::eval`].
 
 use super::partial::may_equal;
 use super::unify::is_same;
@@ -13,40 +13,55 @@ pub(super) fn compare(a: &Type, b: &Type) -> Ordering {
         (Shape::String(a), Shape::String(b)) => a.cmp(b),
         (Shape::Number(a), Shape::Number(b)) => a.cmp(b),
         (Shape::Bool(a), Shape::Bool(b)) => a.cmp(b),
-        _ => {
-            let name = |at: usize| Some(a.fields()?[at].name.cmp(&b.fields()?[at].name));
-            let parts = a.parts().zip(b.parts()).enumerate();
-            parts
-                .map(|(at, (a, b))| name(at).unwrap_or(Ordering::Equal).then_with(|| compare(a, b)))
-                .find(|order| order.is_ne())
-                .unwrap_or_else(|| a.length().cmp(&b.length()))
+        _ => compare_parts(a, b),
+    }
+}
+
+/// Compares two constants part by part, names before values, and finally by their lengths.
+fn compare_parts(a: &Type, b: &Type) -> Ordering {
+    for (at, (a_part, b_part)) in a.parts().zip(b.parts()).enumerate() {
+        let by_name = match (a.fields(), b.fields()) {
+            (Some(a_fields), Some(b_fields)) => a_fields[at].name.cmp(&b_fields[at].name),
+            _ => Ordering::Equal,
+        };
+        let order = by_name.then_with(|| compare(a_part, b_part));
+        if order.is_ne() {
+            return order;
         }
     }
+    a.length().cmp(&b.length())
 }
 
 /// Returns the result of `a == b`, if it is known.
 pub(super) fn equals(a: &Type, b: &Type) -> Option<bool> {
     if a.is_null() || b.is_null() {
         let is_known = |value: &Type| value.is_null() || value.is_present();
-        return (is_known(a) && is_known(b)).then(|| a.is_null() == b.is_null());
+        if !is_known(a) || !is_known(b) {
+            return None;
+        }
+        return Some(a.is_null() == b.is_null());
     }
+
     if a.is_open() || b.is_open() {
         return None;
     }
     if !is_same(a, b) {
         // Values of different types are only equal if both are `null`.
-        return (a.is_present() || b.is_present()).then_some(false);
+        return if a.is_present() || b.is_present() { Some(false) } else { None };
     }
-    let differs = |partial: &Type, whole: &Type| {
-        partial
-            .as_partial()
-            .zip(whole.as_str())
-            .is_some_and(|(partial, text)| !may_equal(partial, text))
-    };
-    if differs(a, b) || differs(b, a) {
+
+    if rules_out(a, b) || rules_out(b, a) {
         return Some(false);
     }
-    (a.is_constant() && b.is_constant()).then(|| compare(a, b).is_eq())
+    if a.is_constant() && b.is_constant() { Some(compare(a, b).is_eq()) } else { None }
+}
+
+/// Returns whether `partial` is a partly known string that cannot be the string `constant`.
+fn rules_out(partial: &Type, constant: &Type) -> bool {
+    match (partial.as_partial(), constant.as_str()) {
+        (Some(partial), Some(text)) => !may_equal(partial, text),
+        _ => false,
+    }
 }
 
 impl From<&Value> for Type {
@@ -72,11 +87,15 @@ impl Type {
         if self.is_null() {
             return Some(Value::Null(self.value_type()));
         }
+        if !self.is_constant() {
+            return None;
+        }
+
         let items = || self.parts().map(Self::to_value).collect::<Option<_>>();
         let field = |field: &Field| Some((field.name.to_string(), field.of.to_value()?));
         let fields = || self.fields()?.iter().map(field).collect::<Option<_>>();
+
         Some(match self.shape() {
-            _ if !self.is_constant() => return None,
             Shape::Unknown => return None,
             Shape::Bool(value) => Value::Bool((*value)?),
             Shape::Number(value) => Value::Number(value.as_deref()?.clone()),
@@ -88,6 +107,7 @@ impl Type {
         })
     }
 
+    /// Returns the type in the form of [`crate::eval`], which has no sets.
     fn value_type(&self) -> eval::Type {
         match self.shape() {
             Shape::Unknown => eval::Type::Dynamic,

@@ -13,7 +13,7 @@ use hcl_edit::expr::{Expression, FuncCall, ObjectKey};
 use std::sync::Arc;
 
 impl Type {
-    /// Returns the type that a single word stands for.
+    /// Returns the type for a keyword such as `string` or `any`.
     pub(crate) fn named(word: &str) -> Option<Self> {
         match word {
             "string" => Some(Self::STRING),
@@ -33,21 +33,22 @@ pub(super) fn constraint(
     place: Place<'_>,
     out: &mut Vec<Diagnostic>,
 ) -> Type {
-    Reader { text, place, out }.read(expr)
+    ConstraintReader { text, place, out }.read(expr)
 }
 
-/// Like [`constraint`], for the value of a `type` attribute.
+/// Reads the value of a `type` attribute like [`constraint`].
 pub(crate) fn declared_type(tree: &ValueTree<'_>, out: &mut Vec<Diagnostic>) -> Type {
     constraint(tree.expression(), tree.source(), &|span| tree.place(span), out).bounded()
 }
 
-struct Reader<'a> {
+/// A reader of type constraints that reports their invalid parts to `out`.
+struct ConstraintReader<'a> {
     text: &'a str,
     place: Place<'a>,
     out: &'a mut Vec<Diagnostic>,
 }
 
-impl Reader<'_> {
+impl ConstraintReader<'_> {
     fn span(&self, node: &impl hcl_edit::Span) -> Span {
         (self.place)(node.span().map(Span::from).unwrap_or_default())
     }
@@ -60,17 +61,22 @@ impl Reader<'_> {
     fn read(&mut self, expr: &Expression) -> Type {
         let span = self.span(expr);
         match expr {
-            Expression::Variable(word) => Type::named(word.as_str())
-                .unwrap_or_else(|| self.fail(invalid_type::word(span, word.as_str(), false))),
+            Expression::Variable(word) => match Type::named(word.as_str()) {
+                Some(of) => of,
+                None => self.fail(invalid_type::word(span, word.as_str(), false)),
+            },
             Expression::FuncCall(call) if call.name.namespace.is_empty() => self.call(call, span),
             Expression::String(text) => self.fail(invalid_type::quoted(span, text.as_str())),
             _ => self.fail(invalid_type::not_a_type(span)),
         }
     }
 
+    /// Reads a type constructor such as `list(string)`.
     fn call(&mut self, call: &FuncCall, span: Span) -> Type {
         let name = call.name.name.as_str();
-        match (name, call.args.get(0).filter(|_| call.args.len() == 1)) {
+        let only_argument = if call.args.len() == 1 { call.args.get(0) } else { None };
+
+        match (name, only_argument) {
             ("list", Some(of)) => Type::collection(Collection::List, self.read(of)),
             ("set", Some(of)) => Type::collection(Collection::Set, self.read(of)),
             ("map", Some(of)) => Type::collection(Collection::Map, self.read(of)),
@@ -80,18 +86,21 @@ impl Reader<'_> {
             ("object", Some(Expression::Object(object))) => {
                 let fields = object.iter().filter_map(|(key, of)| self.field(key, of.expr()));
                 let whole = Type::object(fields).or_null();
+                // An attribute is missing if its name is invalid or repeated.
                 if whole.length() == Some(object.len()) { whole } else { Type::UNKNOWN }
             }
             _ => {
-                let span = Span { end: span.end.min(span.start + name.len() as u32), ..span };
-                self.fail(invalid_type::word(span, name, true))
+                let name_span = Span { end: span.end.min(span.start + name.len() as u32), ..span };
+                self.fail(invalid_type::word(name_span, name, true))
             }
         }
     }
 
+    /// Reads an attribute of an object type, such as `port = optional(number, 80)`.
     fn field(&mut self, key: &ObjectKey, value: &Expression) -> Option<Field> {
         let name = match key {
             ObjectKey::Ident(name) => name.as_str(),
+            // The parser reads the names `null`, `true` and `false` as literals.
             ObjectKey::Expression(word @ (Expression::Null(_) | Expression::Bool(_))) => {
                 self.text.get(hcl_edit::Span::span(word)?)?
             }
@@ -100,30 +109,39 @@ impl Reader<'_> {
                 return None;
             }
         };
-        let Some(call) = value.as_func_call().filter(|call| call.name.name.as_str() == "optional")
-        else {
-            return Some(Field::new(name, self.read(value)));
+
+        let call = match value.as_func_call() {
+            Some(call) if call.name.name.as_str() == "optional" => call,
+            _ => return Some(Field::new(name, self.read(value))),
         };
+
         let of = match call.args.get(0) {
             Some(of) if call.args.len() <= 2 => self.read(of),
             _ => self.fail(invalid_type::optional_arguments(self.span(value))),
         };
-        let default =
-            call.args.get(1).map_or_else(|| of.null(), |written| self.default(name, written, &of));
+        let default = match call.args.get(1) {
+            Some(written) => self.default_value(name, written, &of),
+            None => of.null(),
+        };
         Some(Field { default: Some(Arc::new(default)), ..Field::new(name, of) })
     }
 
-    fn default(&mut self, name: &str, expr: &Expression, of: &Type) -> Type {
+    /// Reads the default of the optional attribute `name`, and converts it to the type `of`.
+    fn default_value(&mut self, name: &str, expr: &Expression, of: &Type) -> Type {
         let value = infer(&mut NoScope, expr, self.text, self.place).of;
         if !value.is_constant()
             && let crate::eval::Constant::NotConstant(_) = crate::eval::evaluate(expr, self.text)
         {
             return self.fail(invalid_type::computed_default(self.span(expr)));
         }
-        let converted = convert(&value, of).map(Type::bounded);
-        converted.unwrap_or_else(|mismatches| {
-            let name = format!("{name}{}", Key::written(&mismatches[0].path));
-            self.fail(wrong_type::mismatch(self.span(expr), &name, &mismatches[0].reason, None))
-        })
+
+        match convert(&value, of) {
+            Ok(converted) => converted.bounded(),
+            Err(mismatches) => {
+                let first = &mismatches[0];
+                let path = format!("{name}{}", Key::written(&first.path));
+                self.fail(wrong_type::mismatch(self.span(expr), &path, &first.reason, None))
+            }
+        }
     }
 }

@@ -27,6 +27,7 @@ impl Key {
     pub(crate) fn written(path: &[Self]) -> String {
         let mut out = String::new();
         let is_plain = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
+
         for key in path {
             // Writing to a string cannot fail.
             let _ = match key {
@@ -59,6 +60,7 @@ pub(crate) fn convert(value: &Type, target: &Type) -> Result<Type, Vec<Mismatch>
     if conversion.mismatches.is_empty() { Ok(converted) } else { Err(conversion.mismatches) }
 }
 
+/// State of the conversion of one value.
 struct Conversion {
     mismatches: Vec<Mismatch>,
     /// Marks of the current part and of the values around it.
@@ -66,6 +68,7 @@ struct Conversion {
 }
 
 impl Conversion {
+    /// Records a mismatch of the current part, and returns the unknown type as its result.
     fn fail(&mut self, reason: String, missing: Option<Arc<str>>) -> Type {
         if self.mismatches.len() < MAX_MISMATCHES {
             let is_certain = !self.marks.has(Marks::DEFERRED);
@@ -74,6 +77,13 @@ impl Conversion {
         Type::UNKNOWN
     }
 
+    /// Records a mismatch that names only the two types, and not the value.
+    fn wrong_type(&mut self, value: &Type, target: &Type) -> Type {
+        self.fail(format!("expected {}, found {}", target.noun(), value.noun()), None)
+    }
+
+    /// Converts an element or attribute, and puts its `key` in front of the paths of its
+    /// mismatches.
     fn part(&mut self, key: impl Fn() -> Key, value: &Type, target: &Type) -> Type {
         let before = self.mismatches.len();
         let converted = self.value(value, target);
@@ -87,6 +97,7 @@ impl Conversion {
         if target.is_unknown() || (target.is_primitive() && is_same(value, target)) {
             return value.clone();
         }
+
         let outer = self.marks;
         self.marks = outer | value.marks();
         let converted = match target.shape() {
@@ -99,38 +110,48 @@ impl Conversion {
             }
             Shape::Tuple(types) => self.tuple(value, types),
             Shape::Object(fields) if value.is_keyed() => self.object(value, fields),
-            _ => self.fail(format!("expected {}, found {}", target.noun(), value.noun()), None),
+            _ => self.wrong_type(value, target),
         };
         self.marks = outer;
-        match value {
-            _ if value.is_null() => converted.null(),
-            _ if value.is_present() => converted,
-            _ => converted.erased(),
-        }
-        .marked(value.marks())
+
+        // No more is known of the result than of the value.
+        let converted = if value.is_null() {
+            converted.null()
+        } else if value.is_present() {
+            converted
+        } else {
+            converted.erased()
+        };
+        converted.marked(value.marks())
     }
 
+    /// Converts a primitive value to another primitive type.
     fn primitive(&mut self, value: &Type, target: &Type) -> Type {
-        let general = || format!("expected {}, found {}", target.noun(), value.noun());
+        // Numbers and booleans only convert to and from strings.
         if !is_same(value, &Type::STRING) && !is_same(target, &Type::STRING) {
-            return self.fail(general(), None);
+            return self.wrong_type(value, target);
         }
-        if value.as_partial().is_some_and(|text| !may_spell(text, target)) {
+
+        if value.as_partial().is_some_and(|text| !may_parse_as(text, target)) {
             // The tool only finds out when it knows the whole string.
             self.marks = self.marks | Marks::DEFERRED;
-            return self.fail(general(), None);
+            return self.wrong_type(value, target);
         }
-        let Some(known) = value.to_value().filter(|known| !known.is_null()) else {
-            return target.erased();
+
+        let known = match value.to_value() {
+            Some(known) if !known.is_null() => known,
+            _ => return target.erased(),
         };
         let converted = match target.shape() {
             Shape::Bool(_) => known.to_bool(),
             Shape::Number(_) => known.to_number(),
             _ => known.to_string_value(),
         };
+
         match converted {
             Ok(converted) => Type::from(&converted),
-            Err(_) if self.marks.has(Marks::SECRET) => self.fail(general(), None),
+            // The reason can quote the value.
+            Err(_) if self.marks.has(Marks::SECRET) => self.wrong_type(value, target),
             Err(reason) => self.fail(reason, None),
         }
     }
@@ -141,30 +162,37 @@ impl Conversion {
             let items = value.parts().enumerate();
             return Type::tuple(items.map(|(at, item)| self.part(|| Key::Index(at), item, of)));
         };
+
         let key = |field: &Field| Key::Name(Arc::clone(&field.name));
         Type::object(fields.iter().map(|field| field.with(self.part(|| key(field), &field.of, of))))
     }
 
+    /// Converts `value` to a collection of this `kind` whose elements have the type `of`.
     fn collection(&mut self, value: &Type, kind: Collection, of: &Type) -> Type {
-        if value.kind().is_some() && value.length().is_none_or(|length| length == 0) {
+        // A collection without known elements still has an element type to convert.
+        if value.kind().is_some() && matches!(value.length(), None | Some(0)) {
             let element = self.part(|| Key::All, &value.element(), of).erased();
             return match value.length() {
                 Some(_) => Type::filled(kind, element, self.elements(value, of)),
                 None => Type::collection(kind, element),
             };
         }
+
         let before = self.mismatches.len();
         let mut content = self.elements(value, of);
         let mut element = of.erased();
         if self.mismatches.len() > before {
             return Type::UNKNOWN;
         }
+
+        // For a target such as `list(any)`, the elements decide their common type.
         if of.is_open() && content.length() != Some(0) {
             self.marks = self.marks | (content.all_marks() & Marks::DEFERRED);
             let parts: Vec<&Type> = content.parts().collect();
             let Some(unified) = unify(&parts) else {
                 return self.fail("expected elements of the same type".to_owned(), None);
             };
+
             let are_same = parts.iter().all(|part| is_same(part, &unified));
             if !are_same && unified.is_open() {
                 // It is not known what the elements are converted to.
@@ -175,19 +203,11 @@ impl Conversion {
             }
             element = unified;
         }
-        if kind != Collection::Set {
-            return Type::filled(kind, element, content);
+
+        match kind {
+            Collection::Set => set_of(element, &content),
+            _ => Type::filled(kind, element, content),
         }
-        // A set takes the marks of its elements, and unknown elements can be equal.
-        if !content.is_constant() {
-            return Type::collection(kind, element).marked(content.all_marks());
-        }
-        let Some(items) = set_elements(content.parts().cloned().collect()) else {
-            return Type::collection(kind, element).marked(content.all_marks());
-        };
-        let items =
-            items.into_iter().map(|item| item.unmarked(Marks::SENSITIVE | Marks::EPHEMERAL));
-        Type::filled(kind, element, Type::tuple(items)).marked(content.all_marks())
     }
 
     fn tuple(&mut self, value: &Type, types: &[Type]) -> Type {
@@ -207,38 +227,70 @@ impl Conversion {
 
     /// Converts an object or a map. Attributes that the type does not declare are dropped.
     fn object(&mut self, value: &Type, fields: &[Field]) -> Type {
-        let element = value.fields().is_none().then(|| value.element());
-        Type::object(fields.iter().map(|field| {
-            let key = || Key::Name(Arc::clone(&field.name));
-            field.with(match (value.field(&field.name), field.default.as_deref(), &element) {
-                (_, Some(_), Some(_)) => field.of.erased(),
-                (Some(given), Some(default), _) if given.is_null() => default.clone(),
-                (Some(given), ..) | (None, None, Some(given)) => self.part(key, given, &field.of),
-                (None, Some(default), None) => default.clone(),
-                (None, None, None) => {
-                    let name = Arc::clone(&field.name);
-                    self.fail(format!("missing attribute `{name}`"), Some(name))
-                }
-            })
-        }))
+        // If the keys of a map are unknown, any attribute can be one of its elements.
+        let any_element = if value.fields().is_none() { Some(value.element()) } else { None };
+        Type::object(
+            fields
+                .iter()
+                .map(|field| field.with(self.attribute(value, any_element.as_ref(), field))),
+        )
+    }
+
+    /// Returns the attribute `field` of the converted `value`.
+    fn attribute(&mut self, value: &Type, any_element: Option<&Type>, field: &Field) -> Type {
+        let key = || Key::Name(Arc::clone(&field.name));
+        let default = field.default.as_deref();
+
+        if let Some(element) = any_element {
+            return match default {
+                // The map may not have this key, so its elements do not have to fit.
+                Some(_) => field.of.erased(),
+                None => self.part(key, element, &field.of),
+            };
+        }
+
+        match (value.field(&field.name), default) {
+            (Some(given), Some(default)) if given.is_null() => default.clone(),
+            (Some(given), _) => self.part(key, given, &field.of),
+            (None, Some(default)) => default.clone(),
+            (None, None) => {
+                let name = Arc::clone(&field.name);
+                self.fail(format!("missing attribute `{name}`"), Some(name))
+            }
+        }
     }
 }
 
+/// Returns the set of the items in the tuple `content`, which have the type `element`. The set takes
+/// the marks of its elements.
+fn set_of(element: Type, content: &Type) -> Type {
+    // Unknown elements can be equal, so their number is unknown too.
+    if content.is_constant()
+        && let Some(items) = set_elements(content.parts().cloned().collect())
+    {
+        let items = items.into_iter().map(|item| item.unmarked(Marks::CONFIDENTIAL));
+        return Type::filled(Collection::Set, element, Type::tuple(items))
+            .marked(content.all_marks());
+    }
+    Type::collection(Collection::Set, element).marked(content.all_marks())
+}
+
 /// Checks whether a string that is known in part can be converted to a number or a boolean.
-fn may_spell(partial: &str, target: &Type) -> bool {
+fn may_parse_as(partial: &str, target: &Type) -> bool {
     match target.shape() {
         Shape::Bool(_) => ["true", "false", "1", "0"].iter().any(|word| may_equal(partial, word)),
         _ => known_parts(partial).flat_map(str::chars).all(|c| "0123456789+-.eEpPIinf".contains(c)),
     }
 }
 
-/// Returns the paths of the attributes that a conversion of `value` to `target` drops although their
-/// name is similar to that of an optional attribute that is not set, each with that name.
+/// Finds attributes that a conversion of `value` to `target` drops, and whose name is similar to
+/// that of an optional attribute that is not set. Returns the path of each, and the suggested name.
 pub(crate) fn misspelled_attributes(value: &Type, target: &Type) -> Vec<(Vec<Key>, String)> {
     let mut found = Vec::new();
     if target.is_primitive() || target.is_unknown() {
         return found;
     }
+
     for (at, part) in value.parts().enumerate() {
         let name = value.fields().map(|fields| &fields[at].name);
         let key = || name.map_or(Key::Index(at), |name| Key::Name(Arc::clone(name)));
@@ -247,23 +299,28 @@ pub(crate) fn misspelled_attributes(value: &Type, target: &Type) -> Vec<(Vec<Key
             Shape::Tuple(types) => types.get(at),
             _ => name.and_then(|name| target.field(name)),
         };
+
         if let Some(of) = of {
             for (mut path, suggestion) in misspelled_attributes(part, of) {
                 path.insert(0, key());
                 found.push((path, suggestion));
             }
         } else if let (Some(name), Some(fields)) = (name, target.fields()) {
-            let is_unset =
-                |field: &&Field| field.default.is_some() && value.field(&field.name).is_none();
-            let unset: Vec<&str> =
-                fields.iter().filter(is_unset).map(|field| &*field.name).collect();
-            found.extend(
-                similar_name(name, &unset).map(|suggestion| (vec![key()], suggestion.to_owned())),
-            );
+            let unset = unset_optional_names(value, fields);
+            if let Some(suggestion) = similar_name(name, &unset) {
+                found.push((vec![key()], suggestion.to_owned()));
+            }
         }
+
         if found.len() >= MAX_MISMATCHES {
             break;
         }
     }
     found
+}
+
+/// Returns the names of the optional `fields` that `value` does not have.
+fn unset_optional_names<'f>(value: &Type, fields: &'f [Field]) -> Vec<&'f str> {
+    let is_unset = |field: &&Field| field.default.is_some() && value.field(&field.name).is_none();
+    fields.iter().filter(is_unset).map(|field| &*field.name).collect()
 }

@@ -1,4 +1,4 @@
-//! Types in messages.
+//! Formatting of types and values for messages and editors.
 
 use super::convert::convert;
 use super::marks::Marks;
@@ -25,41 +25,63 @@ impl Type {
 
     /// Returns the value as an expression on one line, with `…` for the parts that are not known.
     pub(crate) fn written(&self) -> String {
-        let quoted = |text: &str| serde_json::Value::from(text).to_string();
-        let list = |parts: Vec<String>| parts.join(", ");
-        match (self.shape(), self.fields()) {
-            _ if self.marks().has(Marks::CONFIDENTIAL) => HIDDEN.to_owned(),
-            _ if self.marks().has(Marks::FROM_FILE) => "(from a file)".to_owned(),
-            _ if self.marks().has(Marks::HIDDEN) => HIDDEN.to_owned(),
-            _ if self.is_null() => "null".to_owned(),
-            (Shape::Bool(Some(value)), _) => value.to_string(),
-            (Shape::Number(_), _) if self.is_constant() => convert(self, &Self::STRING)
-                .ok()
-                .and_then(|text| Some(text.as_str()?.to_owned()))
-                .unwrap_or_default(),
-            (Shape::String(Some(text)), _) if self.is_constant() => quoted(text),
-            (Shape::String(Some(text)), _) => {
-                quoted(&known_parts(text).collect::<Vec<_>>().join("…"))
-            }
+        if self.marks().has(Marks::CONFIDENTIAL) {
+            return HIDDEN.to_owned();
+        }
+        if self.marks().has(Marks::FROM_FILE) {
+            return "(from a file)".to_owned();
+        }
+        if self.marks().has(Marks::HIDDEN) {
+            return HIDDEN.to_owned();
+        }
+        if self.is_null() {
+            return "null".to_owned();
+        }
+
+        match self.shape() {
+            Shape::Bool(Some(value)) => value.to_string(),
+            Shape::Number(_) if self.is_constant() => match convert(self, &Self::STRING) {
+                Ok(text) => text.as_str().unwrap_or_default().to_owned(),
+                Err(_) => String::new(),
+            },
+            Shape::String(Some(text)) if self.is_constant() => quoted(text),
+            Shape::String(Some(text)) => quoted(&known_parts(text).collect::<Vec<_>>().join("…")),
             _ if self.is_primitive() || !self.is_present() => "…".to_owned(),
-            (_, Some([])) => "{}".to_owned(),
-            (_, Some(fields)) => {
-                let entry = |field: &Field| {
-                    let is_plain = hcl_edit::Ident::try_new(&*field.name).is_ok();
-                    let key = if is_plain { field.name.to_string() } else { quoted(&field.name) };
-                    format!("{key} = {}", field.of.written())
-                };
-                format!("{{ {} }}", list(fields.iter().map(entry).collect()))
-            }
-            (_, None) => format!("[{}]", list(self.parts().map(Self::written).collect())),
+            _ => self.written_parts(),
         }
     }
 
-    /// Returns "expected `expected`, found …".
+    /// Returns the known elements or attributes as a tuple or an object expression.
+    fn written_parts(&self) -> String {
+        match self.fields() {
+            Some([]) => "{}".to_owned(),
+            Some(fields) => {
+                let entries: Vec<String> = fields.iter().map(written_field).collect();
+                format!("{{ {} }}", entries.join(", "))
+            }
+            None => {
+                let items: Vec<String> = self.parts().map(Self::written).collect();
+                format!("[{}]", items.join(", "))
+            }
+        }
+    }
+
+    /// Returns the reason for a mismatch, such as "expected a number, found a list".
     pub(crate) fn instead_of(&self, expected: &str) -> String {
         let found = if self.is_null() { "`null`" } else { self.noun() };
         format!("expected {expected}, found {found}")
     }
+}
+
+/// Returns `key = value`, with quotes around a key that is not an identifier.
+fn written_field(field: &Field) -> String {
+    let is_identifier = hcl_edit::Ident::try_new(&*field.name).is_ok();
+    let key = if is_identifier { field.name.to_string() } else { quoted(&field.name) };
+    format!("{key} = {}", field.of.written())
+}
+
+fn quoted(text: &str) -> String {
+    serde_json::Value::from(text).to_string()
 }
 
 impl fmt::Display for Type {

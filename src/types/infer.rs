@@ -16,7 +16,7 @@ use std::rc::Rc;
 
 /// Work for one value after which loops are no longer evaluated element by element: the total size
 /// of the types of the visited expressions.
-const FUEL: usize = 50_000;
+const MAX_FUEL: usize = 50_000;
 
 /// Function that converts a span in the parsed text to one in the file.
 pub(crate) type Place<'a> = &'a dyn Fn(Span) -> Span;
@@ -43,6 +43,7 @@ impl Reach {
     }
 }
 
+/// State of the inference of one value. Its methods are in one file for each kind of expression.
 pub(super) struct Inference<'a> {
     pub(super) scope: &'a mut dyn Scope,
     /// Text from which the expression was parsed.
@@ -53,7 +54,9 @@ pub(super) struct Inference<'a> {
     pub(super) problems: Vec<Problem>,
     /// Number of visited expressions that are not constant, and can therefore fail unnoticed.
     pub(super) unknowns: usize,
+    /// Work that is left for this value; see [`MAX_FUEL`].
     pub(super) fuel: usize,
+    /// Work that is left for the whole unit.
     pub(super) budget: Option<Rc<StepBudget>>,
     /// See [`Scope::is_planning`].
     pub(super) is_planning: bool,
@@ -70,90 +73,107 @@ impl<'a> Inference<'a> {
             bound: Vec::new(),
             problems: Vec::new(),
             unknowns: 0,
-            fuel: FUEL,
+            fuel: MAX_FUEL,
             budget,
             is_planning,
         }
     }
 
-    /// Removes the marks that do not apply to what is known of a value.
-    pub(super) fn settle(&self, value: Type) -> Type {
+    /// Removes the marks that a known value no longer needs: a constant is not late, and in a plan
+    /// a known value is not deferred.
+    pub(super) fn drop_outdated_marks(&self, value: Type) -> Type {
         let outdated = Marks::LATE.when(value.is_constant())
             | Marks::DEFERRED.when(self.is_planning && (value.is_present() || value.is_null()));
         value.unmarked(outdated)
     }
 
-    /// Pays for a value. Returns it, or an unknown one if it exceeds a limit.
-    pub(super) fn pay(&mut self, value: Type) -> Type {
+    /// Deducts the size of a value from the fuel and the budget. Returns the value, or an unknown
+    /// one if it exceeds a limit.
+    pub(super) fn charge(&mut self, value: Type) -> Type {
         self.fuel = self.fuel.saturating_sub(value.weight());
         let Some(budget) = &self.budget else { return value.bounded() };
+
         budget.spend_on_value(&value);
         if !budget.is_exhausted() {
             return value.bounded();
         }
+
         self.fuel = 0;
         // As a condition, the real value may show that a failure is intended.
         Type::UNKNOWN.marked(Marks::GUARD)
     }
 
+    /// Returns the span of a node in the file.
     pub(super) fn span(&self, node: &impl hcl_edit::Span) -> Span {
         (self.place)(node.span().map(Span::from).unwrap_or_default())
     }
 
-    /// Records that an expression fails, and returns its type.
+    /// Records that an expression fails, and returns the unknown type as its result.
     pub(super) fn fail(&mut self, certainty: Certainty, diagnostic: Diagnostic) -> Type {
         self.problems.push(Problem { diagnostic, certainty, is_static: false });
         Type::UNKNOWN
     }
 
-    /// Records a mistake that is never intended.
+    /// Records a mistake that is reported even where failures are intended, such as in `try`.
     pub(super) fn report(&mut self, certainty: Certainty, diagnostic: Diagnostic) {
         self.problems.push(Problem { diagnostic, certainty, is_static: true });
     }
 
-    /// Adjusts the problems after the first `start` to the reach of the code that contains them.
-    pub(super) fn limit(&mut self, start: usize, reach: Reach) {
-        if reach != Reach::Always && self.problems.len() > start {
-            let found = self.problems.split_off(start).into_iter();
-            let kept = found.filter(|problem| problem.is_static || reach == Reach::Sometimes);
-            self.problems
-                .extend(kept.map(|problem| Problem { certainty: Certainty::Possible, ..problem }));
+    /// Downgrades the problems from index `start` on, unless their code is always evaluated. They
+    /// become [`Certainty::Possible`], and in guarded code only the static ones are kept.
+    pub(super) fn downgrade_problems(&mut self, start: usize, reach: Reach) {
+        if reach == Reach::Always || self.problems.len() <= start {
+            return;
+        }
+
+        for problem in self.problems.split_off(start) {
+            if problem.is_static || reach == Reach::Sometimes {
+                self.problems.push(Problem { certainty: Certainty::Possible, ..problem });
+            }
         }
     }
 
-    /// Runs `visit` for code with the given reach.
+    /// Runs `visit`, and downgrades the problems that it finds according to `reach`.
     pub(super) fn within<T>(&mut self, reach: Reach, visit: impl FnOnce(&mut Self) -> T) -> T {
         let start = self.problems.len();
         let result = visit(self);
-        self.limit(start, reach);
+        self.downgrade_problems(start, reach);
         result
     }
 
     /// Converts `value`, which must not be `null`, to `target`. `subject` names it in a message.
-    /// `unknown` is the certainty of a mismatch if only the type of the value is known.
+    /// `if_unknown` is the certainty of a mismatch if only the type of the value is known.
     pub(super) fn require(
         &mut self,
-        (value, span): (&Type, Span),
+        value: &Type,
+        span: Span,
         target: &Type,
         subject: &dyn Display,
-        unknown: Certainty,
+        if_unknown: Certainty,
     ) -> Type {
-        let (reason, certainty) = match convert(value, target) {
+        let mismatch = match convert(value, target) {
             Ok(converted) if !value.is_null() => return converted,
-            Ok(_) => (value.instead_of(target.noun()), Certainty::of(value)),
-            Err(mut mismatches) => {
-                let mismatch = mismatches.swap_remove(0);
-                let certainty = match mismatch.is_certain {
-                    true if value.is_present() => Certainty::Always,
-                    true => unknown,
-                    false => Certainty::Possible,
-                };
-                match &mismatch.path[..] {
-                    [] => (mismatch.reason, certainty),
-                    _ if value.all_marks().has(Marks::HIDDEN) => (mismatch.reason, certainty),
-                    path => (format!("{} at `{}`", mismatch.reason, Key::written(path)), certainty),
-                }
+            Ok(_) => {
+                let reason = value.instead_of(target.noun());
+                let diagnostic = wrong_type::in_expression(span, subject, &reason);
+                return self.fail(Certainty::of(value), diagnostic);
             }
+            Err(mut mismatches) => mismatches.swap_remove(0),
+        };
+
+        let certainty = if !mismatch.is_certain {
+            Certainty::Possible
+        } else if value.is_present() {
+            Certainty::Always
+        } else {
+            if_unknown
+        };
+
+        // The path would show the keys of a hidden value.
+        let reason = if mismatch.path.is_empty() || value.all_marks().has(Marks::HIDDEN) {
+            mismatch.reason
+        } else {
+            format!("{} at `{}`", mismatch.reason, Key::written(&mismatch.path))
         };
         self.fail(certainty, wrong_type::in_expression(span, subject, &reason))
     }
@@ -164,25 +184,23 @@ impl<'a> Inference<'a> {
         expr: &'a Expression,
         target: &Type,
         subject: &dyn Display,
-        unknown: Certainty,
+        if_unknown: Certainty,
     ) -> Type {
         let value = self.expression(expr);
-        self.require((&value, self.span(expr)), target, subject, unknown)
+        self.require(&value, self.span(expr), target, subject, if_unknown)
     }
 
+    /// Infers the type of an expression, and passes it to [`Scope::observe`].
     pub(super) fn expression(&mut self, expr: &'a Expression) -> Type {
         let span = self.span(expr);
         let of = match expr {
             Expression::Null(_) => Type::NULL,
             Expression::Bool(value) => Type::bool(*value.value()),
-            // The number in the tree can be less precise than the one in the source.
-            Expression::Number(_) => hcl_edit::Span::span(expr)
-                .and_then(|range| number_literal(self.text.get(range)?))
-                .map_or(Type::NUMBER, Type::number),
+            Expression::Number(_) => self.number(expr),
             Expression::String(text) => Type::string(text.as_str()),
             Expression::Array(items) => Type::tuple(items.iter().map(|item| self.expression(item))),
             Expression::Object(object) => self.object(object),
-            Expression::StringTemplate(template) => self.quoted(template),
+            Expression::StringTemplate(template) => self.quoted_template(template),
             Expression::HeredocTemplate(heredoc) => self.heredoc(heredoc),
             Expression::Parenthesis(inner) => self.expression(inner.inner()),
             Expression::Variable(name) => self.reference(name.as_str(), span, &[]),
@@ -193,49 +211,61 @@ impl<'a> Inference<'a> {
             Expression::BinaryOp(operation) => self.binary(operation),
             Expression::ForExpr(expr) => self.for_expression(expr),
         };
-        let of = self.pay(self.settle(of));
+
+        let of = self.charge(self.drop_outdated_marks(of));
         self.unknowns += usize::from(!of.is_constant());
         self.scope.observe(span, &of);
         of
     }
 
+    /// Reads a number literal from the source, since the number in the tree can be less precise.
+    fn number(&self, expr: &Expression) -> Type {
+        let source = hcl_edit::Span::span(expr).and_then(|range| self.text.get(range));
+        source.and_then(number_literal).map_or(Type::NUMBER, Type::number)
+    }
+
+    /// Infers an object literal. If a key is not constant, the result is a mapping.
     fn object(&mut self, object: &'a Object) -> Type {
         let mut fields = Vec::with_capacity(object.len());
         let mut marks = Marks::NONE;
-        let mut has_names = true;
+        let mut are_keys_known = true;
+
         for (key, value) in object {
             let computed;
             let name = match key {
                 ObjectKey::Ident(name) => name.as_str(),
                 ObjectKey::Expression(Expression::Null(_)) => "null",
                 ObjectKey::Expression(expr) => {
-                    computed = self.key(expr);
+                    computed = self.computed_key(expr);
                     marks = marks | computed.marks();
-                    has_names &= computed.is_constant();
+                    are_keys_known &= computed.is_constant();
                     computed.as_str().unwrap_or_default()
                 }
             };
             fields.push(Field::new(name, self.expression(value.expr())));
         }
-        if has_names {
+
+        if are_keys_known {
             return Type::object(fields).marked(marks);
         }
         Type::collection(Collection::Mapping, common(fields.iter().map(|field| &field.of)))
             .marked(marks & Marks::LATE)
     }
 
-    fn key(&mut self, expr: &'a Expression) -> Type {
+    /// Infers an object key that is an expression.
+    fn computed_key(&mut self, expr: &'a Expression) -> Type {
         let key = self.converted(expr, &Type::STRING, &"an object key", Certainty::Always);
-        if let Expression::Traversal(path) = expr
-            && path.expr.is_variable()
-            && path
-                .operators
-                .iter()
-                .all(|step| matches!(step.value(), TraversalOperator::GetAttr(_)))
-        {
+        if is_dotted_name(expr) {
             self.report(Certainty::Always, invalid_index::ambiguous_key(self.span(expr)));
             return Type::UNKNOWN;
         }
         key
     }
+}
+
+/// Returns whether `expr` is a name with attributes and without parentheses, such as `var.name`.
+fn is_dotted_name(expr: &Expression) -> bool {
+    let Expression::Traversal(path) = expr else { return false };
+    path.expr.is_variable()
+        && path.operators.iter().all(|step| matches!(step.value(), TraversalOperator::GetAttr(_)))
 }

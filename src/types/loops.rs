@@ -22,12 +22,39 @@ pub(super) struct Iterations<T> {
     marks: Marks,
 }
 
+/// The variables that a loop defines: `for key, value in …`.
+#[derive(Clone, Copy)]
+pub(super) struct LoopVariables<'a> {
+    pub(super) key: Option<&'a str>,
+    pub(super) value: &'a str,
+}
+
+/// Result of one iteration of a `for` expression.
+struct Entry {
+    /// The condition after `if`, or `true` if there is none.
+    filter: Type,
+    /// The key before `=>`, or `null` if the expression builds a tuple.
+    key: Type,
+    value: Type,
+}
+
+/// Returns the type of a `for` expression of which it is not known which entries it has.
+fn collection_of_entries(expr: &ForExpr, entries: &[Entry]) -> Type {
+    let element = common(entries.iter().map(|entry| &entry.value));
+    let sequence = |of| Type::collection(Collection::Sequence, of);
+    match expr.key_expr {
+        Some(_) if expr.grouping => Type::collection(Collection::Mapping, sequence(element)),
+        Some(_) => Type::collection(Collection::Mapping, element),
+        None => sequence(element),
+    }
+}
+
 impl<'a> Inference<'a> {
-    /// Runs `body` with the variables `names` set to the keys and values of `collection`. Returns
-    /// `None` if the loop fails or is too expensive.
+    /// Runs `body` with `variables` set to the keys and values of `collection`. Returns `None` if
+    /// the loop fails or is too expensive.
     pub(super) fn iterate<T>(
         &mut self,
-        names: (Option<&'a str>, &'a str),
+        variables: LoopVariables<'a>,
         collection: &'a Expression,
         mut body: impl FnMut(&mut Self) -> T,
     ) -> Option<Iterations<T>> {
@@ -38,27 +65,39 @@ impl<'a> Inference<'a> {
             let reason = value.instead_of("a collection");
             self.fail(Certainty::of(&value), wrong_type::in_expression(span, &"`for`", &reason));
         }
+
         let marks = value.marks();
-        let mut run = |this: &mut Self, key: Type, item: Type| {
+        let mut run_body = |this: &mut Self, key: Type, item: Type| {
             let outer = this.bound.len();
             let inherited = marks & Marks::INHERITED;
-            this.bound.extend(names.0.map(|name| (name, key.marked(inherited))));
-            this.bound.push((names.1, item.marked(inherited)));
+            if let Some(name) = variables.key {
+                this.bound.push((name, key.marked(inherited)));
+            }
+            this.bound.push((variables.value, item.marked(inherited)));
+
             let result = body(this);
             this.bound.truncate(outer);
             result
         };
+
         // The elements of a secret must not appear in messages.
-        let length =
-            value.length().filter(|_| value.is_present() && !marks.has(Marks::CONFIDENTIAL));
-        if self.fuel == 0 || !length.is_some_and(|length| (1..=MAX_ITERATIONS).contains(&length)) {
-            let is_exact = length == Some(0);
-            let is_guarded = is_exact || marks.has(Marks::GUARD);
+        let has_usable_elements = value.is_present() && !marks.has(Marks::CONFIDENTIAL);
+        let length = if has_usable_elements { value.length() } else { None };
+
+        // If the elements cannot be visited one by one, the body is checked once for any element.
+        if self.fuel == 0 || !matches!(length, Some(1..=MAX_ITERATIONS)) {
+            let is_empty = length == Some(0);
+            let is_guarded = is_empty || marks.has(Marks::GUARD);
             let reach = if is_guarded { Reach::Guarded } else { Reach::Sometimes };
-            let result = self.within(reach, |this| run(this, value.key(), value.element()));
-            let results = if is_exact { Vec::new() } else { vec![result] };
-            return (!is_invalid).then_some(Iterations { results, is_exact, marks });
+            let result = self.within(reach, |this| run_body(this, value.key(), value.element()));
+            if is_invalid {
+                return None;
+            }
+
+            let results = if is_empty { Vec::new() } else { vec![result] };
+            return Some(Iterations { results, is_exact: is_empty, marks });
         }
+
         let start = self.problems.len();
         let mut results = Vec::new();
         for (at, item) in value.parts().enumerate() {
@@ -67,7 +106,8 @@ impl<'a> Inference<'a> {
                 None if value.kind() == Some(Collection::Set) => item.clone(),
                 None => Type::count(at),
             };
-            results.push(run(self, key, item.clone()));
+            results.push(run_body(self, key, item.clone()));
+
             if self.problems.len() > start || self.fuel == 0 {
                 return None;
             }
@@ -77,52 +117,74 @@ impl<'a> Inference<'a> {
 
     pub(super) fn for_expression(&mut self, expr: &'a ForExpr) -> Type {
         let intro = &expr.intro;
-        let names = (intro.key_var.as_ref().map(|name| name.as_str()), intro.value_var.as_str());
-        let iterations = self.iterate(names, &intro.collection_expr, |this| {
-            let filter =
-                expr.cond.as_ref().map_or(Type::bool(true), |filter| this.condition(&filter.expr));
-            this.within(Reach::under(&filter, true), |this| {
-                let key = expr.key_expr.as_ref().map_or(Type::NULL, |key| {
-                    this.converted(key, &Type::STRING, &"an object key", Certainty::Evaluated)
-                });
-                (filter, key, this.expression(&expr.value_expr))
-            })
-        });
-        let Some(Iterations { mut results, mut is_exact, mut marks }) = iterations else {
+        let variables = LoopVariables {
+            key: intro.key_var.as_ref().map(|name| name.as_str()),
+            value: intro.value_var.as_str(),
+        };
+        let iterations = self.iterate(variables, &intro.collection_expr, |this| this.entry(expr));
+        let Some(Iterations { results: mut entries, is_exact, mut marks }) = iterations else {
             return Type::UNKNOWN;
         };
-        for (filter, key, _) in &results {
-            let passed_on = Marks::DEFERRED | Marks::GUARD | Marks::LATE;
-            marks = marks | ((filter.marks() | key.marks()) & passed_on);
+
+        // Filters and keys decide which elements the result has, so it gets these marks from them.
+        let passed_on = Marks::DEFERRED | Marks::GUARD | Marks::LATE;
+        for entry in &entries {
+            marks = marks | ((entry.filter.marks() | entry.key.marks()) & passed_on);
         }
-        results.retain(|(filter, ..)| filter.as_bool() != Some(false));
-        is_exact &=
-            results.iter().all(|(filter, key, _)| filter.is_constant() && key.is_constant());
-        if !is_exact {
-            let element = common(results.iter().map(|(.., value)| value));
-            let list = |of| Type::collection(Collection::Sequence, of);
-            let whole = match expr.key_expr {
-                Some(_) if expr.grouping => Type::collection(Collection::Mapping, list(element)),
-                Some(_) => Type::collection(Collection::Mapping, element),
-                None => list(element),
-            };
-            return whole.marked(marks);
+
+        entries.retain(|entry| entry.filter.as_bool() != Some(false));
+        let is_known = |entry: &Entry| entry.filter.is_constant() && entry.key.is_constant();
+        if !is_exact || !entries.iter().all(is_known) {
+            return collection_of_entries(expr, &entries).marked(marks);
         }
-        let Some(key_expr) = &expr.key_expr else {
-            return Type::tuple(results.into_iter().map(|(.., value)| value)).marked(marks);
+
+        match &expr.key_expr {
+            Some(key_expr) => self.object_of_entries(expr, key_expr, &entries, marks),
+            None => Type::tuple(entries.into_iter().map(|entry| entry.value)).marked(marks),
+        }
+    }
+
+    /// Infers the filter, the key and the value of a `for` expression for one iteration.
+    fn entry(&mut self, expr: &'a ForExpr) -> Entry {
+        let filter = match &expr.cond {
+            Some(filter) => self.condition(&filter.expr),
+            None => Type::bool(true),
         };
+
+        self.within(Reach::under(&filter, true), |this| {
+            let key = match &expr.key_expr {
+                Some(key) => {
+                    this.converted(key, &Type::STRING, &"an object key", Certainty::Evaluated)
+                }
+                None => Type::NULL,
+            };
+            Entry { filter, key, value: this.expression(&expr.value_expr) }
+        })
+    }
+
+    /// Builds an object from entries with constant keys. A repeated key is reported, unless the
+    /// expression groups its values with `...`.
+    fn object_of_entries(
+        &mut self,
+        expr: &ForExpr,
+        key_expr: &Expression,
+        entries: &[Entry],
+        mut marks: Marks,
+    ) -> Type {
         let mut groups: BTreeMap<&str, Vec<Type>> = BTreeMap::new();
-        for (_, key, value) in &results {
+        for Entry { key, value, .. } in entries {
             marks = marks | key.marks();
+
             let name = key.as_str().unwrap_or_default();
             let group = groups.entry(name).or_default();
             if !group.is_empty() && !expr.grouping {
-                let name = (!marks.has(Marks::SECRET)).then_some(name);
-                let diagnostic = invalid_index::duplicate_key(self.span(key_expr), name);
-                return self.fail(Certainty::of(&Type::UNKNOWN.marked(marks)), diagnostic);
+                let shown = if marks.has(Marks::SECRET) { None } else { Some(name) };
+                let diagnostic = invalid_index::duplicate_key(self.span(key_expr), shown);
+                return self.fail(Certainty::of_marks(marks), diagnostic);
             }
             group.push(value.clone());
         }
+
         let field = |(name, mut group): (&str, Vec<Type>)| {
             Field::new(name, if expr.grouping { Type::tuple(group) } else { group.swap_remove(0) })
         };

@@ -1,4 +1,4 @@
-//! Properties of values besides their types.
+//! Marks: flags of a value besides its type, such as "sensitive" or "only known after apply".
 
 use std::ops::{BitAnd, BitOr};
 
@@ -26,7 +26,8 @@ impl Marks {
     /// nothing to the tool, and no function removes it.
     pub(crate) const HIDDEN: Self = Self(128);
 
-    /// The marks of what is read from a file. A build can replace the file.
+    /// The marks of a value that is read from a file. It is deferred, since a build can replace the
+    /// file.
     pub(crate) const OF_FILE: Self = Self(Self::ORIGIN.0 | Self::DEFERRED.0);
     /// The marks of values that the tool keeps secret.
     pub(crate) const CONFIDENTIAL: Self = Self(Self::SENSITIVE.0 | Self::EPHEMERAL.0);
@@ -36,7 +37,7 @@ impl Marks {
     pub(crate) const ORIGIN: Self = Self(Self::FROM_FILE.0 | Self::HIDDEN.0);
     /// The marks that the elements of a collection get from it, and a result from all its arguments.
     pub(crate) const INHERITED: Self = Self(Self::DEFERRED.0 | Self::ORIGIN.0);
-    /// The marks that stay with a type when the value is forgotten.
+    /// The marks that stay with a type when its value is erased.
     pub(super) const LASTING: Self = Self(Self::INHERITED.0 | Self::LATE.0 | Self::CREATED.0);
 
     /// Checks whether any of `marks` is set.

@@ -1,13 +1,15 @@
 //! Types of HCL values, their conversion and unification, and their inference for expressions.
 //!
-//! A [`Type`] is what is known about a value without running a program: nothing, its type, or parts
-//! of the value itself. What is not known fits everything, and an expression with a mistake is
-//! unknown, so that the mistake is reported once.
+//! A [`Type`] holds everything that is known about a value without running a program: nothing, its
+//! type, or parts of the value itself. An unknown type is accepted everywhere, and an expression
+//! with a mistake is unknown, so that the mistake is reported once.
 //!
-//! This module knows no language. Names, functions and files come from a [`Scope`].
+//! This module knows no language. Names, functions and files come from a [`Scope`]. "The tool" is
+//! the program that evaluates the configuration, such as Terraform.
 
 mod alternatives;
 mod budget;
+mod conditional;
 mod constant;
 mod constraint;
 mod convert;

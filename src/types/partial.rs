@@ -8,14 +8,15 @@ use super::value::Type;
 pub(super) const MAX_LENGTH: usize = 20 << 10;
 
 /// The gap for a part of which nothing is known.
-const UNKNOWN: char = '\0';
+const UNKNOWN_GAP: char = '\0';
 
-/// Checks for a gap. Those besides [`UNKNOWN`] are for the directories that a language gives a name.
+/// Returns whether a character is a gap. The gaps besides [`UNKNOWN_GAP`] stand for directories
+/// that have a name in a language, such as `path.module`.
 const fn is_gap(character: char) -> bool {
     character < '\u{3}'
 }
 
-/// A string that is put together from parts.
+/// A builder for a string whose parts can be unknown.
 pub(super) struct Concatenation {
     /// `None` if nothing is known.
     text: Option<String>,
@@ -27,40 +28,49 @@ impl Concatenation {
         Self { text: Some(String::new()), has_gaps: false }
     }
 
+    /// Returns a string that stays unknown, whatever is added to it.
+    pub(super) const fn unknown() -> Self {
+        Self { text: None, has_gaps: false }
+    }
+
     /// Makes the whole string unknown.
-    pub(super) fn give_up(&mut self) {
+    pub(super) fn make_unknown(&mut self) {
         self.text = None;
     }
 
+    /// Adds known text. The string becomes unknown if it exceeds [`MAX_LENGTH`].
     pub(super) fn push_str(&mut self, part: &str) {
         match &mut self.text {
             Some(text) if text.len() + part.len() <= MAX_LENGTH => text.push_str(part),
-            _ => self.give_up(),
+            _ => self.make_unknown(),
         }
     }
 
-    /// Adds a value that is a string.
+    /// Adds a string value, or a gap if its text is unknown.
     pub(super) fn push(&mut self, part: &Type) {
         self.has_gaps |= part.as_str().is_none();
         match part.text() {
             Some(text) => self.push_str(text),
-            None => self.push_str(UNKNOWN.encode_utf8(&mut [0])),
+            None => self.push_str(UNKNOWN_GAP.encode_utf8(&mut [0])),
         }
     }
 
+    /// Returns the string: constant, known in part, or unknown if it consists only of unknown gaps.
     pub(super) fn finish(self) -> Type {
         match self.text {
             Some(text) if !self.has_gaps => Type::string(text),
-            Some(text) if text.contains(|character| character != UNKNOWN) => Type::partial(&text),
+            Some(text) if text.contains(|character| character != UNKNOWN_GAP) => {
+                Type::partial(&text)
+            }
             _ => Type::STRING,
         }
     }
 }
 
 impl Type {
-    /// Returns a string of which it is only known that it is not `null`.
+    /// Returns an unknown string that is not `null`.
     pub(crate) fn some_string() -> Self {
-        Self::partial(UNKNOWN.encode_utf8(&mut [0]))
+        Self::partial(UNKNOWN_GAP.encode_utf8(&mut [0]))
     }
 
     /// Returns the text of a string that is known in part, with its gaps.
@@ -68,11 +78,13 @@ impl Type {
         self.text().filter(|_| !self.is_constant())
     }
 
-    /// Returns the value with an unknown gap for each one that is `directory`.
+    /// Replaces the gap `directory` by an unknown gap, in all strings of the value.
     pub(crate) fn without_directory(&self, directory: &str) -> Self {
         match self.as_partial() {
-            Some(text) => Self::partial(&text.replace(directory, UNKNOWN.encode_utf8(&mut [0])))
-                .marked(self.marks()),
+            Some(text) => {
+                Self::partial(&text.replace(directory, UNKNOWN_GAP.encode_utf8(&mut [0])))
+                    .marked(self.marks())
+            }
             None if self.is_constant() || !self.is_present() => self.clone(),
             None => self.map_parts(|part| part.without_directory(directory)),
         }
@@ -81,9 +93,13 @@ impl Type {
     /// Returns the text of a string if it names one file: it is constant, or only has a gap for the
     /// directory at its start.
     pub(crate) fn as_path(&self) -> Option<&str> {
-        let is_named =
-            |text: &&str| !text.starts_with(UNKNOWN) && !text.chars().skip(1).any(is_gap);
-        self.as_str().or_else(|| self.text().filter(is_named))
+        let text = self.text()?;
+        if self.is_constant() {
+            return Some(text);
+        }
+
+        let has_unknown_part = text.starts_with(UNKNOWN_GAP) || text.chars().skip(1).any(is_gap);
+        if has_unknown_part { None } else { Some(text) }
     }
 }
 
@@ -97,10 +113,16 @@ pub(crate) fn may_equal(partial: &str, text: &str) -> bool {
     let mut parts = known_parts(partial);
     let start = parts.next().unwrap_or_default();
     let end = parts.next_back().unwrap_or_default();
-    let middle = text.strip_prefix(start).and_then(|rest| rest.strip_suffix(end));
-    middle
-        .and_then(|middle| parts.try_fold(middle, |rest, part| Some(rest.split_once(part)?.1)))
-        .is_some()
+    let Some(mut rest) = text.strip_prefix(start).and_then(|rest| rest.strip_suffix(end)) else {
+        return false;
+    };
+
+    // The other parts have to occur in between, in order.
+    for part in parts {
+        let Some((_, after)) = rest.split_once(part) else { return false };
+        rest = after;
+    }
+    true
 }
 
 #[cfg(test)]

@@ -1,4 +1,5 @@
-//! What a language provides for inference, and the problems that it gets back.
+//! The interface between inference and a language: the [`Scope`] that resolves names, functions and
+//! files, and the [`Problem`]s that inference reports.
 
 use super::StepBudget;
 use super::functions::Functions;
@@ -40,7 +41,8 @@ pub(crate) trait Scope {
         None
     }
 
-    /// Receives each call. Returns whether the scope has checked it, in place of the table.
+    /// Lets the scope check a call itself. Returns `true` if it did, in which case the table of
+    /// functions is not used and the result is unknown.
     fn takes_call(&mut self, _call: &FuncCall, _span: Span, _problems: &mut Vec<Problem>) -> bool {
         false
     }
@@ -50,13 +52,14 @@ pub(crate) trait Scope {
         File::Unknown
     }
 
-    /// Checks whether values are inferred as in a plan, which has all inputs. What is known of a value
-    /// is then not [deferred](Marks::DEFERRED).
+    /// Returns whether values are inferred as in a plan, which has all inputs. Known values are
+    /// then not [deferred](Marks::DEFERRED).
     fn is_planning(&self) -> bool {
         false
     }
 
-    /// Checks whether only the values after an apply matter, and not how early the tool knows them.
+    /// Returns whether only the values after an apply matter, and not how early the tool knows
+    /// them.
     fn is_applied(&self) -> bool {
         false
     }
@@ -75,11 +78,14 @@ impl Scope for NoScope {
     }
 }
 
-/// What is needed of a file, besides that it exists.
+/// The form in which the content of a file is needed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Reading {
+    /// The file only has to exist.
     Nothing,
+    /// The text of a data file.
     Text,
+    /// The parsed template.
     Template,
 }
 
@@ -97,7 +103,7 @@ impl File {
     pub(crate) const MAX_TEXT_SIZE: usize = 1 << 16;
 }
 
-/// Name that no `for` defines, with the steps after it.
+/// A reference such as `var.zones[0]`: a root name that no `for` defines, and the steps after it.
 pub(crate) struct Reference<'a> {
     pub(crate) root: &'a str,
     /// Span of the root.
@@ -142,7 +148,7 @@ pub(crate) enum Access<'a> {
     LegacySplat,
 }
 
-/// When a problem makes the tool fail.
+/// Condition under which a problem makes the tool fail.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum Certainty {
     /// For some inputs, or never.
@@ -156,7 +162,12 @@ pub(crate) enum Certainty {
 impl Certainty {
     /// Returns the certainty of a problem with the type of `value`.
     pub(crate) fn of(value: &Type) -> Self {
-        if value.marks().has(Marks::DEFERRED) { Self::Possible } else { Self::Always }
+        Self::of_marks(value.marks())
+    }
+
+    /// Returns the certainty of a problem with a value that has these marks.
+    pub(super) const fn of_marks(marks: Marks) -> Self {
+        if marks.has(Marks::DEFERRED) { Self::Possible } else { Self::Always }
     }
 }
 

@@ -7,10 +7,11 @@ use super::constant::compare;
 use super::convert::convert;
 use super::value::{Collection, Shape, Type};
 
-/// The number of digits up to which the text for the hash has a number as it is usually written.
+/// Maximum number of digits of a number whose text for the hash is its usual decimal form.
 const MAX_DIGITS: usize = 10;
 
-/// Returns the distinct ones of constants with the same type in the order of a set, if that is known.
+/// Sorts constants of the same type in the order of a set, and removes duplicates. Returns `None`
+/// if that order is not known.
 pub(super) fn set_elements(mut elements: Vec<Type>) -> Option<Vec<Type>> {
     elements.sort_by(compare);
     elements.dedup_by(|a, b| compare(a, b).is_eq());
@@ -62,6 +63,7 @@ fn write_for_hash(value: &Type, text: &mut String) -> Option<()> {
     Some(())
 }
 
+/// Appends a number. Returns `None` if Go may round it or write it with an exponent.
 fn write_number(number: &Type, text: &mut String) -> Option<()> {
     let written = convert(number, &Type::STRING).ok()?;
     let written = written.as_str()?;
@@ -73,6 +75,7 @@ fn write_number(number: &Type, text: &mut String) -> Option<()> {
     Some(())
 }
 
+/// Appends a string in quotes. Returns `None` if it has a character that Go may escape differently.
 fn write_quoted(string: &str, text: &mut String) -> Option<()> {
     text.push('"');
     for character in string.chars() {

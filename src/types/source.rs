@@ -1,4 +1,4 @@
-//! Entry points of inference: trees, tokens and JSON values.
+//! Entry points of inference, for a value that is given as a tree, as tokens or as JSON.
 
 use super::convert::convert;
 use super::infer::{Inference, Place};
@@ -32,7 +32,8 @@ pub(crate) fn infer_attribute(scope: &mut dyn Scope, attribute: Node<'_>) -> Opt
     infer_value(scope, attribute.document().text(), attribute.value()?, || attribute.tree())
 }
 
-/// Infers the type of a value in the file `text`. Its `tree` is only asked for if it is needed.
+/// Infers the type of a value in the file `text`. `tree` is only called if the tokens are not
+/// enough.
 pub(crate) fn infer_value<'t>(
     scope: &mut dyn Scope,
     text: &str,
@@ -47,7 +48,8 @@ pub(crate) fn infer_value<'t>(
     }
 }
 
-/// Infers a value that is read without any names. In JSON, its strings are not templates.
+/// Infers the type of an attribute that cannot refer to any names. In JSON, its strings are not
+/// templates.
 pub(crate) fn infer_constant(attribute: Node<'_>) -> Inferred {
     match attribute.value() {
         Some(ValueRef::Json(value)) => infer_json(None, attribute.document().text(), value),
@@ -55,6 +57,7 @@ pub(crate) fn infer_constant(attribute: Node<'_>) -> Inferred {
     }
 }
 
+/// Infers the type of a parsed value.
 pub(crate) fn infer_tree(scope: &mut dyn Scope, tree: &ValueTree<'_>) -> Inferred {
     infer(scope, tree.expression(), tree.source(), &|span| tree.place(span))
 }
@@ -76,29 +79,37 @@ pub(crate) fn infer(
 /// Most values are, and building a tree for them takes much longer.
 fn infer_tokens(scope: &mut dyn Scope, text: &str, tokens: &[Token]) -> Option<Inferred> {
     use TokenKind::{CloseBrace, CloseBracket, Dot, Identifier, OpenBrace, OpenBracket};
+
     let tokens = trimmed(tokens);
     let (first, rest) = tokens.split_first()?;
     let is_step = |pair: &[Token]| matches!(pair, [a, b] if (a.kind, b.kind) == (Dot, Identifier));
+
     let literal = match (first.kind, first.text(text), rest) {
         (Identifier, "null", []) => Type::NULL,
         (Identifier, word @ ("true" | "false"), []) => Type::bool(word == "true"),
         (Identifier, "null" | "true" | "false", _) => return None,
-        (Identifier, root, _) if rest.chunks(2).all(is_step) => {
-            let step =
-                |name: &Token| Step { access: Access::Attribute(name.text(text)), span: name.span };
-            let steps: Vec<Step<'_>> = rest.iter().skip(1).step_by(2).map(step).collect();
-            let mut inference = Inference::new(scope, text, &|span| span);
-            let of = inference.reference(root, first.span, &steps);
-            let of = inference.pay(inference.settle(of));
-            return Some(Inferred { of, problems: inference.problems });
+        (Identifier, _, _) if rest.chunks(2).all(is_step) => {
+            return Some(infer_dotted_name(scope, text, first, rest));
         }
         (TokenKind::Number, digits, []) => Type::number(Number::parse(digits)?),
         (OpenBracket, _, [last]) if last.kind == CloseBracket => Type::tuple([]),
         (OpenBrace, _, [last]) if last.kind == CloseBrace => Type::object([]),
         _ => Type::string(quoted(text, tokens)?).bounded(),
     };
+
     scope.observe(span_of(tokens), &literal);
     Some(literal.into())
+}
+
+/// Infers a reference such as `var.name`. `rest` has a dot and an identifier for each step.
+fn infer_dotted_name(scope: &mut dyn Scope, text: &str, root: &Token, rest: &[Token]) -> Inferred {
+    let step = |name: &Token| Step { access: Access::Attribute(name.text(text)), span: name.span };
+    let steps: Vec<Step<'_>> = rest.iter().skip(1).step_by(2).map(step).collect();
+
+    let mut inference = Inference::new(scope, text, &|span| span);
+    let of = inference.reference(root.text(text), root.span, &steps);
+    let of = inference.charge(inference.drop_outdated_marks(of));
+    Inferred { of, problems: inference.problems }
 }
 
 /// Infers the type of a value in the JSON file `text`. With a scope, strings are templates.
@@ -112,6 +123,7 @@ pub(super) fn infer_json(
     Inferred { of, problems: reader.problems }
 }
 
+/// State of the inference of a JSON value.
 struct JsonReader<'s, 't> {
     scope: Option<&'s mut dyn Scope>,
     text: &'t str,
@@ -129,39 +141,50 @@ impl JsonReader<'_, '_> {
             }
             Kind::String(string) => self.string(*string),
             Kind::Array(items) => Type::tuple(items.iter().map(|item| self.value(item, depth + 1))),
-            Kind::Object(properties) => {
-                let field = |property: &json::Property| {
-                    let name = convert(&self.string(property.name), &Type::STRING);
-                    let of = self.value(&property.value, depth + 1);
-                    Some(Field::new(name.ok()?.as_str()?, of))
-                };
-                let fields: Vec<Field> = properties.iter().filter_map(field).collect();
-                if fields.len() == properties.len() {
-                    Type::object(fields)
-                } else {
-                    Type::collection(Collection::Mapping, Type::UNKNOWN)
-                }
-            }
+            Kind::Object(properties) => self.object(properties, depth),
         };
         of.bounded()
     }
 
+    /// Infers an object. If a name is a template whose text is unknown, the result is a mapping.
+    fn object(&mut self, properties: &[json::Property], depth: usize) -> Type {
+        let mut fields = Vec::new();
+        for property in properties {
+            let name = convert(&self.string(property.name), &Type::STRING);
+            let of = self.value(&property.value, depth + 1);
+            if let Ok(name) = name
+                && let Some(name) = name.as_str()
+            {
+                fields.push(Field::new(name, of));
+            }
+        }
+
+        if fields.len() == properties.len() {
+            Type::object(fields)
+        } else {
+            Type::collection(Collection::Mapping, Type::UNKNOWN)
+        }
+    }
+
     fn string(&mut self, string: JsonString) -> Type {
         let value = string.value(self.text);
-        let Some(scope) = self.scope.as_deref_mut().filter(|_| is_template(&value)) else {
-            return Type::string(value);
+        let scope = match self.scope.as_deref_mut() {
+            Some(scope) if is_template(&value) => scope,
+            _ => return Type::string(value),
         };
+
         let Some(tree) = ValueTree::of_template(self.text, &string) else { return Type::UNKNOWN };
         let Inferred { of, problems } = infer_tree(scope, &tree);
         self.problems.extend(problems);
-        match of
-            .text()
-            .and_then(|text| text.strip_suffix('\n'))
-            .filter(|_| tree.has_added_line_break())
+
+        // A template that is parsed as a heredoc ends with a line break that the string lacks.
+        if let Some(text) = of.text()
+            && let Some(text) = text.strip_suffix('\n')
+            && tree.has_added_line_break()
         {
-            Some(text) if of.is_constant() => Type::string(text).marked(of.marks()),
-            Some(text) => Type::partial(text).marked(of.marks()),
-            None => of,
+            let stripped = if of.is_constant() { Type::string(text) } else { Type::partial(text) };
+            return stripped.marked(of.marks());
         }
+        of
     }
 }

@@ -20,19 +20,30 @@ struct FileTypes {
     index: OnceLock<HashMap<Span, SmallVec<[u32; 2]>>>,
 }
 
+/// Returns the positions in `recorded` for each span.
+fn index_by_span(recorded: &[(Span, Type)]) -> HashMap<Span, SmallVec<[u32; 2]>> {
+    let mut index: HashMap<_, SmallVec<_>> = HashMap::with_capacity(recorded.len());
+    for ((span, _), position) in recorded.iter().zip(0..) {
+        index.entry(*span).or_default().push(position);
+    }
+    index
+}
+
 impl TypeTable {
+    /// Records the type of the expression at `span` in the file with the index `file`.
     pub(crate) fn record(&mut self, file: usize, span: Span, of: &Type) {
         if self.files.len() <= file {
             self.files.resize_with(file + 1, FileTypes::default);
         }
+
+        // A traversal is observed twice in a row: after its last step, and as an expression.
         let recorded = &mut self.files[file].recorded;
-        // A traversal is also its last step.
         if recorded.last().is_none_or(|(last, earlier)| *last != span || earlier != of) {
             recorded.push((span, of.clone()));
         }
     }
 
-    /// Returns the position for [`Self::forget_since`].
+    /// Returns the number of types recorded for a file so far, for use with [`Self::forget_since`].
     pub(crate) fn position(&self, file: usize) -> usize {
         self.files.get(file).map_or(0, |types| types.recorded.len())
     }
@@ -44,23 +55,18 @@ impl TypeTable {
         }
     }
 
-    /// Returns the type of the expression at `span`. In a loop, it is what all rounds have in common.
+    /// Returns the type of the expression at `span`. In a loop, this is the common type of all
+    /// iterations.
     pub(crate) fn get(&self, file: usize, span: Span) -> Option<Type> {
         let FileTypes { recorded, index } = self.files.get(file)?;
-        let index = index.get_or_init(|| {
-            let mut index: HashMap<_, SmallVec<_>> = HashMap::with_capacity(recorded.len());
-            for ((span, _), position) in recorded.iter().zip(0..) {
-                index.entry(*span).or_default().push(position);
-            }
-            index
-        });
-        let positions = index.get(&span)?;
+        let positions = index.get_or_init(|| index_by_span(recorded)).get(&span)?;
+
         let types = || positions.iter().map(|position| &recorded[*position as usize].1);
         let first = types().next()?;
         Some(if types().all(|of| of == first) { first.clone() } else { common(types()) })
     }
 
-    /// Returns the smallest expression around an offset, with the type that it had last.
+    /// Returns the smallest expression around an offset, with the last type recorded for it.
     pub(crate) fn innermost(&self, file: usize, offset: usize) -> Option<(Span, &Type)> {
         let around =
             self.files.get(file)?.recorded.iter().rev().filter(|(span, _)| span.contains(offset));

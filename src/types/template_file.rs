@@ -20,34 +20,38 @@ pub(crate) struct TemplateFile {
     text: Arc<str>,
     /// The text as a heredoc.
     wrapped: JsonTemplate,
+    /// The heredoc without its literal text.
     excerpt: Excerpt,
     /// Whether it consists of one interpolation, whose value is then the result.
     pub(super) is_one_interpolation: bool,
     /// The tree of [`Self::source`], or the span of the first syntax error. There is no tree if the file
     /// cannot be read or is too large, or if hcl-edit does not support it.
     pub(super) tree: Result<Option<Arc<Expression>>, Span>,
+    /// Cache of [`Self::result`].
     result: OnceLock<Type>,
 }
 
-/// Parts of a text, one after the other.
+/// A concatenation of parts of a text, whose offsets can be converted back to the whole text.
 #[derive(Default)]
 struct Excerpt {
     text: String,
     parts: Vec<Part>,
 }
 
-/// Where a part starts.
+/// Start offsets of one part of an [`Excerpt`].
 struct Part {
     in_excerpt: u32,
     in_whole: u32,
 }
 
 impl Excerpt {
-    /// Returns the heredoc with a line break in place of each text outside of sequences.
+    /// Returns the heredoc with a line break in place of each literal text outside of `${…}` and
+    /// `%{…}`.
     fn without_texts(heredoc: &JsonTemplate) -> Self {
         let mut excerpt = Self::default();
         let mut start = 0;
         let mut depth = 0_usize;
+
         for token in &heredoc.tokens {
             match token.kind {
                 TokenKind::OpenInterpolation | TokenKind::OpenDirective => depth += 1,
@@ -60,6 +64,7 @@ impl Excerpt {
                 _ => {}
             }
         }
+
         excerpt.push(&heredoc.text, Span::new(start as usize, heredoc.text.len()));
         excerpt
     }
@@ -71,8 +76,11 @@ impl Excerpt {
 
     /// Converts an offset in the excerpt to one in the whole text.
     fn place(&self, offset: u32) -> u32 {
-        let before = &self.parts[..self.parts.partition_point(|part| part.in_excerpt <= offset)];
-        before.last().map_or(offset, |part| part.in_whole + (offset - part.in_excerpt))
+        let started = self.parts.partition_point(|part| part.in_excerpt <= offset);
+        match self.parts[..started].last() {
+            Some(part) => part.in_whole + (offset - part.in_excerpt),
+            None => offset,
+        }
     }
 }
 
@@ -86,12 +94,14 @@ impl TemplateFile {
         let wrapped = JsonTemplate::of(&text);
         let mut events = ObjectKeys::new(&wrapped.text, &wrapped.tokens);
         let errors = check_value(&wrapped.text, &wrapped.tokens, &mut events);
+
         let only_interpolation = wrapped.interpolation().ok().map(span_of);
         let mut excerpt = Excerpt::default();
         match only_interpolation {
             Some(span) => excerpt.push(&wrapped.text, span),
             None => excerpt = Excerpt::without_texts(&wrapped),
         }
+
         let tree = match errors.first() {
             Some(error) => Err(error.span),
             None => Ok(read.and_then(|_| recent_trees::expression(&excerpt.text))),
@@ -109,6 +119,7 @@ impl TemplateFile {
     fn text_with_gaps(&self) -> Option<Type> {
         let mut result = Concatenation::new();
         let mut depth = 0_usize;
+
         for token in &self.wrapped.tokens {
             match token.kind {
                 TokenKind::OpenDirective => return None,
@@ -133,10 +144,12 @@ impl TemplateFile {
                 _ => {}
             }
         }
+
         Some(result.finish())
     }
 
-    /// Checks whether it has neither a tree nor a syntax error.
+    /// Returns whether the template has neither a tree nor a syntax error, so that it is not
+    /// checked.
     pub(crate) fn is_unread(&self) -> bool {
         matches!(self.tree, Ok(None))
     }
@@ -154,8 +167,9 @@ impl TemplateFile {
     /// Returns `LINE:COLUMN` in the file for a span in the heredoc.
     pub(super) fn position(&self, span: Span) -> String {
         let before = self.text.get(..self.wrapped.range(span).start).unwrap_or(&self.text);
+        let line = before.matches('\n').count() + 1;
         let column = before.chars().rev().take_while(|c| *c != '\n').count() + 1;
-        format!("{}:{column}", before.matches('\n').count() + 1)
+        format!("{line}:{column}")
     }
 }
 

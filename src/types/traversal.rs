@@ -7,11 +7,15 @@ use super::scope::{Access, Certainty, Reference, Step};
 use super::value::{Collection, Field, Type};
 use crate::messages::{invalid_index, unknown_attribute};
 use crate::span::Span;
+use hcl_edit::Decorated;
 use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
 
-/// Returns `value` with only the attribute of its elements that the `next` steps select, if an index
-/// with `key` gives any element of a data file. That saves combining all the other attributes.
-fn narrowed(value: Type, key: &Type, next: &[Step<'_>]) -> Type {
+/// Maximum nesting depth of splats whose result is inferred.
+const MAX_SPLAT_DEPTH: u8 = 8;
+
+/// Reduces the elements of a data file to the attribute that the `next` steps select, if `key` is
+/// unknown. For `local.data[var.key].port`, only the ports then have to be combined.
+fn keep_selected_attribute(value: Type, key: &Type, next: &[Step<'_>]) -> Type {
     let Some(Access::Attribute(name)) = next.first().map(|step| step.access) else { return value };
     if key.is_present() || !value.marks().has(Marks::FROM_FILE) || value.fields().is_none() {
         return value;
@@ -19,6 +23,7 @@ fn narrowed(value: Type, key: &Type, next: &[Step<'_>]) -> Type {
     if !value.parts().all(|element| element.fields().is_some()) {
         return value;
     }
+
     let selected = |field: &Field| {
         let attribute = field.of.field(name).map(|of| Field::new(name, of.clone()));
         field.with(Type::object(attribute))
@@ -26,84 +31,113 @@ fn narrowed(value: Type, key: &Type, next: &[Step<'_>]) -> Type {
     Type::object(value.fields().unwrap_or_default().iter().map(selected)).marked(value.marks())
 }
 
+/// Returns how many of the `next` steps a splat applies to each element: all for `[*]`, and only
+/// attributes and legacy indexes for `.*`.
+fn steps_inside_splat(splat: Access<'_>, next: &[Step<'_>]) -> usize {
+    if matches!(splat, Access::Splat) {
+        return next.len();
+    }
+    next.iter()
+        .take_while(|step| matches!(step.access, Access::Attribute(_) | Access::LegacyIndex(_)))
+        .count()
+}
+
+/// Returns whether `key` is a partly known string that cannot be any of the known keys of `value`.
+fn matches_no_key(value: &Type, key: &Type) -> bool {
+    let Some(partial) = key.as_partial() else { return false };
+    let Some(fields) = value.fields() else { return false };
+    fields.iter().all(|field| !may_equal(partial, &field.name))
+}
+
 impl<'a> Inference<'a> {
     pub(super) fn traversal(&mut self, traversal: &'a Traversal) -> Type {
-        let steps = traversal.operators.iter().map(|operator| {
-            let access = match operator.value() {
-                TraversalOperator::GetAttr(name) => {
-                    return Step {
-                        access: Access::Attribute(name.as_str()),
-                        span: self.span(name),
-                    };
-                }
-                TraversalOperator::Index(key) => Access::Index(key),
-                TraversalOperator::LegacyIndex(at) => Access::LegacyIndex(*at.value()),
-                TraversalOperator::FullSplat(_) => Access::Splat,
-                TraversalOperator::AttrSplat(_) => Access::LegacySplat,
-            };
-            Step { access, span: self.span(operator) }
-        });
-        let steps: Vec<Step<'a>> = steps.collect();
+        let steps: Vec<Step<'a>> =
+            traversal.operators.iter().map(|operator| self.step(operator)).collect();
         let span = self.span(&traversal.expr);
         if let Expression::Variable(root) = &traversal.expr {
             return self.reference(root.as_str(), span, &steps);
         }
+
         let value = self.expression(&traversal.expr);
-        self.steps(value, span, &steps, 0)
+        self.apply_steps(value, span, &steps, 0)
     }
 
+    fn step(&self, operator: &'a Decorated<TraversalOperator>) -> Step<'a> {
+        let access = match operator.value() {
+            TraversalOperator::GetAttr(name) => {
+                return Step { access: Access::Attribute(name.as_str()), span: self.span(name) };
+            }
+            TraversalOperator::Index(key) => Access::Index(key),
+            TraversalOperator::LegacyIndex(at) => Access::LegacyIndex(*at.value()),
+            TraversalOperator::FullSplat(_) => Access::Splat,
+            TraversalOperator::AttrSplat(_) => Access::LegacySplat,
+        };
+        Step { access, span: self.span(operator) }
+    }
+
+    /// Infers a name with the steps after it. The variables of loops shadow the names of the scope.
     pub(super) fn reference(&mut self, root: &str, span: Span, steps: &[Step<'a>]) -> Type {
         let reference = Reference { root, span, steps, bound: &self.bound };
-        let (value, used) = match self.bound.iter().rfind(|(name, _)| *name == root) {
+        let (value, name_steps) = match self.bound.iter().rfind(|(name, _)| *name == root) {
             Some((_, value)) => (value.clone(), 0),
             None => self.scope.resolve(&reference, &mut self.problems),
         };
-        let span = reference.span_to(used);
+
+        let span = reference.span_to(name_steps);
         self.scope.observe(span, &value);
-        self.steps(value, span, steps.get(used..).unwrap_or_default(), 0)
+        self.apply_steps(value, span, steps.get(name_steps..).unwrap_or_default(), 0)
     }
 
-    /// Applies steps to the value at `span`, inside of `splats` splats.
-    fn steps(&mut self, mut value: Type, mut span: Span, steps: &[Step<'a>], splats: u8) -> Type {
+    /// Applies steps to the value at `span`. `splat_depth` is the number of splats around them.
+    fn apply_steps(
+        &mut self,
+        mut value: Type,
+        mut span: Span,
+        steps: &[Step<'a>],
+        splat_depth: u8,
+    ) -> Type {
         let mut rest = steps;
         while let Some((step, after)) = rest.split_first() {
             rest = after;
-            value = self.settle(value);
-            // The step can fail, whatever is known of its result.
+            value = self.drop_outdated_marks(value);
+            // A step on an unknown value can fail, even if its result is known.
             self.unknowns += usize::from(!value.is_present());
+
+            // Inside of a splat, the value is an element, which has no source of its own.
+            let value_span = (splat_depth == 0).then_some(span);
             let part = match step.access {
                 Access::Attribute(name) => self.attribute(&value, name, step.span),
                 Access::Index(key) => {
                     let key = self.expression(key);
-                    value = narrowed(value, &key, rest);
-                    self.index((&value, (splats == 0).then_some(span)), &key, step.span)
+                    value = keep_selected_attribute(value, &key, rest);
+                    self.index(&value, value_span, &key, step.span)
                 }
-                Access::LegacyIndex(at) => self.index(
-                    (&value, (splats == 0).then_some(span)),
-                    &Type::number(at.into()),
-                    step.span,
-                ),
-                Access::Splat | Access::LegacySplat if splats >= 8 => Type::UNKNOWN,
+                Access::LegacyIndex(at) => {
+                    self.index(&value, value_span, &Type::number(at.into()), step.span)
+                }
+                Access::Splat | Access::LegacySplat if splat_depth >= MAX_SPLAT_DEPTH => {
+                    Type::UNKNOWN
+                }
                 Access::Splat | Access::LegacySplat => {
-                    let is_inside = |next: &&Step<'_>| {
-                        matches!(step.access, Access::Splat)
-                            || matches!(next.access, Access::Attribute(_) | Access::LegacyIndex(_))
-                    };
-                    let inside;
-                    (inside, rest) = rest.split_at(rest.iter().take_while(is_inside).count());
-                    self.splat(&value, span.to(step.span), inside, splats + 1)
+                    let (inside, outside) = rest.split_at(steps_inside_splat(step.access, rest));
+                    rest = outside;
+                    self.splat(&value, span.to(step.span), inside, splat_depth + 1)
                 }
             };
+
             value = part.marked(value.marks().without(Marks::CREATED));
-            span = span.to(steps[steps.len() - rest.len() - 1].span);
+            let last_applied = &steps[steps.len() - rest.len() - 1];
+            span = span.to(last_applied.span);
             self.scope.observe(span, &value);
         }
         value
     }
 
+    /// Infers `value.name`, where `span` is that of the name.
     fn attribute(&mut self, value: &Type, name: &str, span: Span) -> Type {
         let late =
             Marks::LATE.when(value.marks().has(Marks::CREATED) && matches!(name, "id" | "arn"));
+
         let diagnostic = match value.field(name) {
             _ if value.is_null() => unknown_attribute::of_other_value(span, name, "`null`", false),
             Some(part) => return part.clone().marked(late),
@@ -120,100 +154,142 @@ impl<'a> Inference<'a> {
                 unknown_attribute::of_other_value(span, name, value.noun(), of_elements)
             }
         };
+
         self.fail(Certainty::of(value), diagnostic)
     }
 
-    fn index(&mut self, (value, whole): (&Type, Option<Span>), key: &Type, span: Span) -> Type {
+    /// Infers `value[key]`, where `span` is that of the index.
+    fn index(&mut self, value: &Type, value_span: Option<Span>, key: &Type, span: Span) -> Type {
         let mut certainty = Certainty::of(value).min(Certainty::of(key));
         if key.is_unknown() && !key.is_null() {
             certainty = certainty.min(Certainty::Evaluated);
         }
+
         if value.is_null() || value.is_primitive() {
             let noun = if value.is_null() { "`null`" } else { value.noun() };
             return self.fail(certainty, invalid_index::not_indexable(span, noun));
         }
         if value.kind() == Some(Collection::Set) {
-            return self.fail(certainty, invalid_index::of_set(span, whole));
+            return self.fail(certainty, invalid_index::of_set(span, value_span));
         }
         if value.is_unknown() && !key.is_null() {
             return Type::UNKNOWN;
         }
-        let target = if value.is_sequence() { Type::NUMBER } else { Type::STRING };
+
+        let key_type = if value.is_sequence() { Type::NUMBER } else { Type::STRING };
         let reach = if certainty == Certainty::Always { Reach::Always } else { Reach::Sometimes };
-        let deferred = Marks::DEFERRED.when(certainty != Certainty::Always);
         let key = self.within(reach, |this| {
-            this.require((key, span), &target, &"the index", Certainty::Always)
+            this.require(key, span, &key_type, &"the index", Certainty::Always)
         });
-        let is_secret = key.marks().has(Marks::SECRET) || value.marks().has(Marks::CONFIDENTIAL);
-        let has_secret_keys = value.marks().has(Marks::HIDDEN);
-        let has_no_key_like = |partial| {
-            value
-                .fields()
-                .is_some_and(|all| all.iter().all(|field| !may_equal(partial, &field.name)))
-        };
-        let part = match (value.length(), key.as_str(), key.as_number()) {
-            _ if key.is_unknown() => return Type::UNKNOWN,
-            _ if key.as_partial().is_some_and(has_no_key_like) => {
-                certainty = Certainty::Possible;
-                Err(invalid_index::unknown_key(span, None, &[]))
+        if key.is_unknown() {
+            return Type::UNKNOWN;
+        }
+
+        self.element_at(value, &key, span, certainty)
+    }
+
+    /// Returns the element of `value` for a key of the right type, or reports that there is none.
+    fn element_at(&mut self, value: &Type, key: &Type, span: Span, certainty: Certainty) -> Type {
+        if matches_no_key(value, key) {
+            return self.fail(Certainty::Possible, invalid_index::unknown_key(span, None, &[]));
+        }
+
+        let deferred = Marks::DEFERRED.when(certainty != Certainty::Always);
+        match (value.length(), key.as_str(), key.as_number()) {
+            (Some(_), Some(name), _) => {
+                if let Some(element) = value.field(name) {
+                    return element.clone().marked(deferred);
+                }
+
+                let is_key_secret =
+                    key.marks().has(Marks::SECRET) || value.marks().has(Marks::CONFIDENTIAL);
+                let shown = if is_key_secret { None } else { Some(name) };
+                let known =
+                    if value.marks().has(Marks::HIDDEN) { Vec::new() } else { value.names() };
+                self.fail(certainty, invalid_index::unknown_key(span, shown, &known))
             }
-            (Some(_), Some(name), _) => value.field(name).ok_or_else(|| {
-                let known = if has_secret_keys { Vec::new() } else { value.names() };
-                invalid_index::unknown_key(span, (!is_secret).then_some(name), &known)
-            }),
-            (Some(length), _, Some(at)) => at
-                .as_index()
-                .and_then(|at| value.items()?.get(at))
-                .ok_or_else(|| invalid_index::out_of_range(span, Some(length))),
+            (Some(length), _, Some(at)) => {
+                match at.as_index().and_then(|at| value.items()?.get(at)) {
+                    Some(element) => element.clone().marked(deferred),
+                    None => self.fail(certainty, invalid_index::out_of_range(span, Some(length))),
+                }
+            }
+            // A negative or fractional index is wrong for any length.
             (None, _, Some(at)) if at.as_index().is_none() => {
-                certainty = certainty.min(Certainty::Evaluated);
-                Err(invalid_index::out_of_range(span, None))
+                let certainty = certainty.min(Certainty::Evaluated);
+                self.fail(certainty, invalid_index::out_of_range(span, None))
             }
             // The tool knows the type of the elements of a list or a map without any input.
             _ if value.has_alternatives() && (self.is_planning || value.kind().is_none()) => {
-                return value.any_element();
+                value.any_element()
             }
-            _ => return value.element().marked(deferred),
-        };
-        match part {
-            Ok(part) => part.clone().marked(deferred),
-            Err(diagnostic) => self.fail(certainty, diagnostic),
+            _ => value.element().marked(deferred),
         }
     }
 
-    fn splat(&mut self, value: &Type, span: Span, steps: &[Step<'a>], splats: u8) -> Type {
-        let start = self.problems.len();
-        let inherited = value.marks() & Marks::INHERITED;
+    /// Infers a splat, which applies `steps` to each element of `value`.
+    fn splat(&mut self, value: &Type, span: Span, steps: &[Step<'a>], depth: u8) -> Type {
         let items = match value.items() {
             _ if value.is_null() => None,
+            // A value that is not a sequence counts as a sequence of one element.
             None if !value.is_sequence() && value.is_present() => Some(std::slice::from_ref(value)),
-            items => items.filter(|items| !items.is_empty()),
+            items => items,
         };
-        if let Some(items) = items {
-            let mut parts = Vec::with_capacity(items.len());
-            for item in items {
-                parts.push(self.steps(item.clone().marked(inherited), span, steps, splats));
-                self.fuel = self.fuel.saturating_sub(1 + steps.len());
-                if self.problems.len() > start || self.fuel == 0 {
-                    return Type::UNKNOWN;
-                }
-            }
-            return match value.kind() {
-                Some(Collection::List | Collection::Set) => {
-                    Type::filled(Collection::List, parts[0].erased(), Type::tuple(parts))
-                }
-                _ if value.is_present() => Type::tuple(parts),
-                _ => Type::tuple(parts).erased(),
-            };
+
+        match items {
+            Some(items @ [_, ..]) => self.splat_each(value, items, span, steps, depth),
+            _ => self.splat_once(value, span, steps, depth),
         }
-        let element = match value {
-            _ if value.is_null() => Type::UNKNOWN,
-            _ if value.is_sequence() => value.element().marked(inherited),
-            _ => value.clone(),
-        };
-        let part = self.steps(element, span, steps, splats).erased();
+    }
+
+    /// Applies the steps of a splat to each of the known `items` of `value`.
+    fn splat_each(
+        &mut self,
+        value: &Type,
+        items: &[Type],
+        span: Span,
+        steps: &[Step<'a>],
+        depth: u8,
+    ) -> Type {
+        let start = self.problems.len();
+        let inherited = value.marks() & Marks::INHERITED;
+
+        let mut parts = Vec::with_capacity(items.len());
+        for item in items {
+            parts.push(self.apply_steps(item.clone().marked(inherited), span, steps, depth));
+            self.fuel = self.fuel.saturating_sub(1 + steps.len());
+            if self.problems.len() > start || self.fuel == 0 {
+                return Type::UNKNOWN;
+            }
+        }
+
         match value.kind() {
-            _ if self.problems.len() > start => Type::UNKNOWN,
+            Some(Collection::List | Collection::Set) => {
+                Type::filled(Collection::List, parts[0].erased(), Type::tuple(parts))
+            }
+            _ if value.is_present() => Type::tuple(parts),
+            _ => Type::tuple(parts).erased(),
+        }
+    }
+
+    /// Applies the steps of a splat to an arbitrary element, if `value` is unknown, empty or `null`.
+    fn splat_once(&mut self, value: &Type, span: Span, steps: &[Step<'a>], depth: u8) -> Type {
+        let element = if value.is_null() {
+            Type::UNKNOWN
+        } else if value.is_sequence() {
+            value.element().marked(value.marks() & Marks::INHERITED)
+        } else {
+            value.clone()
+        };
+
+        let start = self.problems.len();
+        let part = self.apply_steps(element, span, steps, depth).erased();
+        if self.problems.len() > start {
+            return Type::UNKNOWN;
+        }
+
+        // A value that is known here has no elements.
+        match value.kind() {
             Some(Collection::List | Collection::Set) if value.is_present() => {
                 Type::filled(Collection::List, part, Type::tuple([]))
             }

@@ -1,4 +1,4 @@
-//! The scope in which the `validation` of a variable is tried with a value.
+//! The scope for evaluating the `validation` of a variable with a given value.
 
 use super::{Functions, Problem, Reference, Scope, StepBudget, Type};
 use std::rc::Rc;

@@ -13,13 +13,10 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
         _ => Ok(None),
     };
     let timestamp = |at| check(at, is_timestamp, "expected a time such as `2030-01-31T12:00:00Z`");
+
     match rule {
-        "jsondecode" => match text(0).map(|text| (text, json::parse(text))) {
-            Some((text, _)) if text.starts_with('\u{feff}') => {
-                invalid(0, "expected JSON without a byte order mark")
-            }
-            Some((text, Ok(document))) => Ok(Some(infer_json(None, text, &document.value).of)),
-            Some((_, Err(_))) => invalid(0, "expected valid JSON"),
+        "jsondecode" => match text(0) {
+            Some(text) => decode_json(text),
             None => Ok(None),
         },
         "yamldecode" => Ok(text(0).and_then(yaml::decode)),
@@ -33,6 +30,17 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
     }
 }
 
+fn decode_json(text: &str) -> Outcome {
+    if text.starts_with('\u{feff}') {
+        return invalid(0, "expected JSON without a byte order mark");
+    }
+
+    match json::parse(text) {
+        Ok(document) => Ok(Some(infer_json(None, text, &document.value).of)),
+        Err(_) => invalid(0, "expected valid JSON"),
+    }
+}
+
 fn is_base64(text: &str) -> bool {
     let text = text.replace(['\r', '\n'], "");
     let is_digit = |c: char| c.is_ascii_alphanumeric() || c == '+' || c == '/';
@@ -41,22 +49,26 @@ fn is_base64(text: &str) -> bool {
 
 /// Checks the form of an RFC 3339 timestamp up to its time zone.
 fn is_timestamp(text: &str) -> bool {
+    // Each `0` stands for a digit.
     let form = "0000-00-00T00:00:00";
     let fits = |(c, model): (u8, u8)| c == model || (model == b'0' && c.is_ascii_digit());
     text.len() > form.len() && text.bytes().zip(form.bytes()).all(fits)
 }
 
+/// Returns whether a text is `0` or a sequence of numbers with units, such as `1h30m`.
 fn is_duration(text: &str) -> bool {
     let text = text.strip_prefix(['+', '-']).unwrap_or(text);
     let is_digit = |c: char| c.is_ascii_digit() || c == '.';
     let is_unit = |unit| matches!(unit, "" | "ns" | "us" | "µs" | "μs" | "ms" | "s" | "m" | "h");
+
     text == "0"
         || (text.starts_with(is_digit)
             && !text.ends_with(is_digit)
             && text.split(is_digit).all(is_unit))
 }
 
-/// Checks the letters outside of quotes in a format of `formatdate`.
+/// Returns whether `formatdate` knows each run of equal letters in a format, such as `YYYY`. Text
+/// in single quotes is literal.
 fn is_date_format(text: &str) -> bool {
     let mut runs = text.split('\'').step_by(2).flat_map(|part| part.as_bytes().chunk_by(u8::eq));
     runs.all(|run| match (run[0], run.len()) {

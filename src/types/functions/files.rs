@@ -1,4 +1,6 @@
-//! Functions that read files. Nothing from a file appears in a message.
+//! Rules of the functions that read files: `file`, `fileexists` and `templatefile`.
+//!
+//! The content of a file never appears in a message.
 
 use super::{Functions, Signature};
 use crate::messages::{invalid_template, missing_file};
@@ -16,19 +18,26 @@ use std::rc::Rc;
 /// Maximum number of problems of each kind that are reported for a template.
 const MAX_PROBLEMS: usize = 10;
 
-/// The ends of the names of the files whose text is a known value.
+/// Suffixes of the files whose text is read as a known value.
 const DATA_FILES: [&str; 3] = [".json", ".yaml", ".yml"];
 
-/// The extensions of files that each user has their own of. Like the archives whose hash is taken, they
-/// are not expected in the repository when an input names them.
+/// Extensions of keys and certificates, of which each user has their own. They are not expected in
+/// the repository.
 const KEY_FILES: [&str; 4] = ["pub", "pem", "key", "crt"];
 
 fn is_data_file(path: &str) -> bool {
     DATA_FILES.iter().any(|end| path.ends_with(end))
 }
 
+/// Returns whether the file `name` that a function reads should be part of the repository. That is
+/// not so for keys, nor for the archives whose hash a function takes.
+fn is_expected_in_repository(function: &str, name: &str) -> bool {
+    matches!(function, "file" | "templatefile")
+        && name.rsplit_once('.').is_some_and(|(_, extension)| !KEY_FILES.contains(&extension))
+}
+
 /// Scope of a template: the attributes of an object.
-struct Variables<'a> {
+struct TemplateScope<'a> {
     values: &'a Type,
     functions: Option<&'static Functions>,
     budget: Option<Rc<StepBudget>>,
@@ -36,7 +45,7 @@ struct Variables<'a> {
     missing: Vec<(String, Span)>,
 }
 
-impl Scope for Variables<'_> {
+impl Scope for TemplateScope<'_> {
     fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
         let value = self.values.field(reference.root);
         if value.is_none()
@@ -59,7 +68,7 @@ impl Scope for Variables<'_> {
 }
 
 impl Inference<'_> {
-    /// Checks the file that a call reads. Returns the result if it is more than the signature says.
+    /// Checks the file that a call reads. Returns the result if more than its type is known.
     pub(super) fn read_file(
         &mut self,
         signature: &Signature,
@@ -72,27 +81,28 @@ impl Inference<'_> {
             ("templatefile", [path, values]) => (path, Some(values)),
             _ => return None,
         };
-        let name = path.as_path().filter(|_| !path.marks().has(Marks::CONFIDENTIAL))?;
-        let name = name.rsplit('/').next()?;
+        if path.marks().has(Marks::CONFIDENTIAL) {
+            return None;
+        }
+
+        let name = path.as_path()?.rsplit('/').next()?;
         let shown = if path.marks().has(Marks::HIDDEN) { "…" } else { name };
         let reading = match signature.name {
             "file" if is_data_file(name) => Reading::Text,
             _ if values.is_some() && self.fuel > 0 => Reading::Template,
             _ => Reading::Nothing,
         };
+
         match self.scope.file(path, reading) {
             File::Unknown => None,
             File::Missing => {
-                let is_in_repository = matches!(signature.name, "file" | "templatefile")
-                    && name
-                        .rsplit_once('.')
-                        .is_some_and(|(_, extension)| !KEY_FILES.contains(&extension));
-                let certainty = if self.is_planning && is_in_repository {
-                    Certainty::Evaluated
-                } else {
-                    Certainty::Possible
-                };
-                self.fail(certainty, missing_file::missing(self.argument(call, 0), shown));
+                let certainty =
+                    if self.is_planning && is_expected_in_repository(signature.name, name) {
+                        Certainty::Evaluated
+                    } else {
+                        Certainty::Possible
+                    };
+                self.fail(certainty, missing_file::missing(self.argument_span(call, 0), shown));
                 None
             }
             File::Text(text) => Some(Type::string(text).marked(Marks::OF_FILE)),
@@ -104,7 +114,7 @@ impl Inference<'_> {
         }
     }
 
-    /// Returns the result of `fileexists`. It is only known for a data file whose text is.
+    /// Returns the result of `fileexists`. It is only known for a data file whose text can be read.
     fn file_exists(&mut self, path: &Type) -> Type {
         let is_read = path.as_path().is_some_and(is_data_file)
             && matches!(self.scope.file(path, Reading::Text), File::Text(_));
@@ -115,6 +125,8 @@ impl Inference<'_> {
         }
     }
 
+    /// Checks the template in the file `name` with the variables in `values`. Returns the result of
+    /// the call, if anything is known of it.
     fn check_template(
         &mut self,
         call: &FuncCall,
@@ -123,25 +135,29 @@ impl Inference<'_> {
         values: &Type,
     ) -> Option<Type> {
         let position = |span: Span| format!("{name}:{}", template.position(span));
-        let path = self.argument(call, 0);
-        let variables = self.argument(call, 1);
-        let late = if values.is_present() { Certainty::Always } else { Certainty::Evaluated };
-        let certainty = Certainty::of(values).min(late);
+        let path = self.argument_span(call, 0);
+        let variables = self.argument_span(call, 1);
+        let at_most = if values.is_present() { Certainty::Always } else { Certainty::Evaluated };
+        let certainty = Certainty::of(values).min(at_most);
+
         let tree = match &template.tree {
             Ok(tree) => tree.as_ref()?,
             Err(error) => {
-                return Some(
-                    self.fail(certainty, invalid_template::syntax(path, &position(*error))),
-                );
+                let diagnostic = invalid_template::syntax(path, &position(*error));
+                return Some(self.fail(certainty, diagnostic));
             }
         };
+
         let functions = self.scope.functions();
         let mut scope =
-            Variables { values, functions, budget: self.budget.clone(), missing: Vec::new() };
+            TemplateScope { values, functions, budget: self.budget.clone(), missing: Vec::new() };
         let inferred = infer(&mut scope, tree, template.source(), &|span| template.place(span));
+
         for (_, span) in scope.missing {
             self.fail(certainty, invalid_template::missing_variable(variables, &position(span)));
         }
+
+        // Only the lint and the position are passed on, since a message can quote the file.
         let failures =
             inferred.problems.iter().filter(|problem| problem.certainty > Certainty::Possible);
         for problem in failures.take(MAX_PROBLEMS) {
@@ -149,10 +165,15 @@ impl Inference<'_> {
             let at = position(problem.diagnostic.span);
             self.fail(certainty.min(problem.certainty), invalid_template::fails(path, &at, lint));
         }
+
+        // The result of a single interpolation is its value, which need not be a string.
+        if template.is_one_interpolation {
+            return None;
+        }
         let result = match template.result() {
             known if known.text().is_some() => known.clone().marked(Marks::OF_FILE),
             unknown => unknown.clone(),
         };
-        (!template.is_one_interpolation).then(|| result.marked(inferred.of.marks()))
+        Some(result.marked(inferred.of.marks()))
     }
 }

@@ -1,4 +1,4 @@
-//! Rules of `format` and `formatlist`.
+//! Rules of `format` and `formatlist`, which check the verbs of the format against the values.
 
 use super::rule::{Failure, Outcome, invalid, whole};
 use crate::text::counted;
@@ -6,8 +6,44 @@ use crate::types::convert::convert;
 use crate::types::partial::Concatenation;
 use crate::types::value::Type;
 
-pub(super) fn apply(format: &Type, values: &[Type], is_list: bool) -> Outcome {
+/// The letters that can end a verb.
+const VERBS: &str = "vtbdoxXeEfgGsq";
+
+/// The verbs that need a whole number.
+const INTEGER_VERBS: &str = "bdoxX";
+
+/// A placeholder in a format, such as `%s` or `%05[2]d`.
+struct Verb {
+    letter: char,
+    /// Whether it has flags, a width or a precision.
+    has_options: bool,
+    /// The position of its value if that is written, starting at 1. It is 0 if it is invalid.
+    position: Option<usize>,
+}
+
+impl Verb {
+    /// Parses the text after a `%`. Returns the verb and the text after it.
+    fn parse(text: &str) -> Option<(Self, &str)> {
+        let mut rest = text.trim_start_matches(|c: char| c.is_ascii_digit() || "#-+ .".contains(c));
+        let has_options = rest.len() < text.len();
+
+        let mut position = None;
+        if let Some(inside) = rest.strip_prefix('[')
+            && let Some((digits, after)) = inside.split_once(']')
+        {
+            position = Some(digits.parse().unwrap_or(0));
+            rest = after;
+        }
+
+        let letter = rest.chars().next().filter(|letter| VERBS.contains(*letter))?;
+        Some((Self { letter, has_options, position }, &rest[1..]))
+    }
+}
+
+pub(super) fn apply(rule: &str, format: &Type, values: &[Type]) -> Outcome {
     let Some(mut rest) = format.as_str() else { return Ok(None) };
+
+    let is_list = rule == "formatlist";
     if is_list {
         let lists = || values.iter().filter(|value| value.is_sequence() || value.is_unknown());
         let lengths = || lists().filter_map(Type::length);
@@ -15,14 +51,15 @@ pub(super) fn apply(format: &Type, values: &[Type], is_list: bool) -> Outcome {
             return invalid(1, "expected lists of the same length");
         }
         // Nothing is formatted for empty lists.
-        if lists().any(|list| list.length().is_none_or(|length| length == 0)) {
+        if lists().any(|list| matches!(list.length(), None | Some(0))) {
             return Ok(None);
         }
     }
-    let mut text = Concatenation::new();
-    let mut next = 1_usize;
-    let mut used = 0;
 
+    // Positions start at 1, so they are also the indexes of the arguments of the call.
+    let mut position = 1_usize;
+    let mut last_used = 0;
+    let mut text = Concatenation::new();
     while let Some((literal, after)) = rest.split_once('%') {
         text.push_str(literal);
         if let Some(after) = after.strip_prefix('%') {
@@ -30,36 +67,34 @@ pub(super) fn apply(format: &Type, values: &[Type], is_list: bool) -> Outcome {
             rest = after;
             continue;
         }
-        rest = after.trim_start_matches(|c: char| c.is_ascii_digit() || "#-+ .".contains(c));
-        let has_options = rest.len() < after.len();
-        if let Some((index, after)) =
-            rest.strip_prefix('[').and_then(|inside| inside.split_once(']'))
-        {
-            (next, rest) = (index.parse().unwrap_or(0), after);
-        }
-        let Some(verb) = rest.chars().next().filter(|letter| "vtbdoxXeEfgGsq".contains(*letter))
-        else {
+
+        let Some((verb, after)) = Verb::parse(after) else {
             return invalid(0, "expected a verb such as `%s` after `%`, or `%%`");
         };
-        rest = &rest[1..];
-        let Some(value) = next.checked_sub(1).and_then(|at| values.get(at)) else {
-            let expected = counted(next, "value");
+        rest = after;
+        position = verb.position.unwrap_or(position);
+        let Some(value) = position.checked_sub(1).and_then(|at| values.get(at)) else {
+            let expected = counted(position, "value");
             return invalid(0, &format!("expected at least {expected}, found {}", values.len()));
         };
+
         if is_list && value.is_sequence() {
-            value.parts().try_for_each(|item| formatted(verb, next, item).map(drop))?;
+            for item in value.parts() {
+                formatted(verb.letter, position, item)?;
+            }
         } else {
-            let part = formatted(verb, next, value)?;
-            text.push(&if has_options { Type::STRING } else { part });
+            let part = formatted(verb.letter, position, value)?;
+            text.push(&if verb.has_options { Type::STRING } else { part });
         }
-        used = used.max(next);
-        next += 1;
+        last_used = last_used.max(position);
+        position += 1;
     }
-    if used < values.len() {
-        return invalid(used + 1, "the format does not use this value");
+
+    if last_used < values.len() {
+        return invalid(last_used + 1, "the format does not use this value");
     }
     text.push_str(rest);
-    Ok((!is_list).then(|| text.finish()))
+    Ok(if is_list { None } else { Some(text.finish()) })
 }
 
 /// Returns the text for the argument `at` and a verb without options.
@@ -70,10 +105,12 @@ fn formatted(verb: char, at: usize, value: &Type) -> Result<Type, Failure> {
         's' | 'q' => Type::STRING,
         _ => Type::NUMBER,
     };
-    let Some(converted) = convert(value, &target).ok().filter(|_| !value.is_null()) else {
-        return invalid(at, &value.instead_of(&format!("{} for `%{verb}`", target.noun())));
+    let converted = match convert(value, &target) {
+        Ok(converted) if !value.is_null() => converted,
+        _ => return invalid(at, &value.instead_of(&format!("{} for `%{verb}`", target.noun()))),
     };
-    let integer = if "bdoxX".contains(verb) { whole(at, &converted)? } else { None };
+
+    let integer = if INTEGER_VERBS.contains(verb) { whole(at, &converted)? } else { None };
     Ok(match (verb, integer) {
         ('s', _) => converted,
         ('d', Some(integer)) => Type::string(integer.to_string()),

@@ -49,7 +49,9 @@ const EVALUATED: [&str; 64] = [
 #[derive(Default)]
 pub(crate) struct Functions {
     signatures: HashMap<&'static str, Signature>,
+    /// For a name that does not exist, the function that is probably meant.
     replacements: HashMap<&'static str, &'static str>,
+    /// A namespace in which all functions can be called too.
     namespace: Option<&'static str>,
 }
 
@@ -60,6 +62,7 @@ pub(crate) struct Signature {
     pub(crate) label: &'static str,
     pub(crate) parameters: Vec<Parameter>,
     result: Type,
+    /// Name of the rule that checks and evaluates calls.
     rule: &'static str,
     /// Minimum number of arguments.
     required: usize,
@@ -107,22 +110,38 @@ impl Functions {
 }
 
 impl Signature {
+    /// Parses an entry such as `name(a: string, [b]: any) -> any = other`.
     fn parse(line: &'static str) -> Option<Self> {
         let (name, _) = line.split_once('(')?;
         let (label, rule) = line.split_once(" = ").unwrap_or((line, name));
         let (list, result) = label[name.len() + 1..].split_once(") -> ")?;
+
         let mut parameters = Vec::new();
         let mut required = 0;
         let mut is_variadic = false;
         for parameter in list.split_terminator(", ") {
             let (written, of) = parameter.split_once(": ")?;
             let name = written.trim_matches(['[', ']', '.']);
+            // Only a name without `[…]` or `...` is required.
             required += usize::from(name == written);
             is_variadic = written.ends_with("...");
             let is_nullable = of.ends_with('?');
-            parameters.push(Parameter { name, of: parse(of.trim_end_matches('?'))?, is_nullable });
+            parameters.push(Parameter {
+                name,
+                of: parse_type(of.trim_end_matches('?'))?,
+                is_nullable,
+            });
         }
-        Some(Self { name, label, parameters, result: parse(result)?, rule, required, is_variadic })
+
+        Some(Self {
+            name,
+            label,
+            parameters,
+            result: parse_type(result)?,
+            rule,
+            required,
+            is_variadic,
+        })
     }
 
     /// Checks whether the result of a call can be known.
@@ -132,14 +151,20 @@ impl Signature {
 
     /// Returns the parameter that takes the argument with the index `at`.
     pub(crate) fn parameter(&self, at: usize) -> Option<&Parameter> {
-        self.parameters.get(at).or(self.parameters.last().filter(|_| self.is_variadic))
+        match self.parameters.get(at) {
+            None if self.is_variadic => self.parameters.last(),
+            parameter => parameter,
+        }
     }
 }
 
-fn parse(text: &str) -> Option<Type> {
-    Type::named(text).or_else(|| {
-        let mut errors = Vec::new();
-        let of = constraint(&expression(text)?, text, &|span| span, &mut errors);
-        errors.is_empty().then_some(of)
-    })
+/// Parses the type of a parameter or a result.
+fn parse_type(text: &str) -> Option<Type> {
+    if let Some(of) = Type::named(text) {
+        return Some(of);
+    }
+
+    let mut errors = Vec::new();
+    let of = constraint(&expression(text)?, text, &|span| span, &mut errors);
+    errors.is_empty().then_some(of)
 }

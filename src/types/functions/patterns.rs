@@ -9,11 +9,11 @@ use std::rc::Rc;
 /// Maximum number of patterns that each thread keeps.
 const MAX_PATTERNS: usize = 256;
 
-/// Maximum sizes in bytes with which a pattern is compiled, one after the other. The time of an attempt
+/// Size limits in bytes for the successive attempts to compile a pattern. The time of an attempt
 /// grows with its limit, and most patterns fit the first.
 const SIZES: [usize; 2] = [32 << 10, pattern::MAX_SIZE];
 
-/// Number of bytes of a compiled pattern that take as long as a step of the budget.
+/// Number of bytes of a compiled pattern that cost one step of the budget.
 const BYTES_PER_STEP: usize = 8;
 
 /// The capture groups of a pattern.
@@ -32,14 +32,17 @@ pub(super) struct Pattern {
 }
 
 impl Pattern {
+    /// Returns the pattern from the cache of this thread, and parses it if it is not there.
     pub(super) fn get(source: &str) -> Rc<Self> {
         thread_local! {
             static PATTERNS: RefCell<HashMap<String, Rc<Pattern>>> = RefCell::default();
         }
+
         PATTERNS.with_borrow_mut(|patterns| {
             if let Some(known) = patterns.get(source) {
                 return Rc::clone(known);
             }
+
             if patterns.len() >= MAX_PATTERNS {
                 patterns.clear();
             }
@@ -63,6 +66,7 @@ impl Pattern {
         self.compiled.get_or_init(|| SIZES.into_iter().find_map(attempt)).as_ref()
     }
 
+    /// Returns the compiled pattern, or `None` if it is too large.
     pub(super) fn regex(&self) -> Option<&Regex> {
         self.compile().map(|(regex, _)| regex)
     }

@@ -1,4 +1,7 @@
-//! Selection of the rule for a function, and what all rules share.
+//! Selection of the rule for a function, the marks of its result, and helpers for all rules.
+//!
+//! A rule checks the arguments of a call beyond the signature, and computes as much of the result as
+//! is known. The rules are grouped in files, whose `apply` returns `Ok(None)` for any other rule.
 
 use super::{encodings, format, maps, network, numbers, sequences, strings};
 use crate::types::convert::convert;
@@ -20,7 +23,8 @@ pub(super) type Outcome = Result<Option<Type>, Failure>;
 
 /// Fails unless the type of an argument is unknown or passes `test`.
 pub(super) fn expect(
-    (at, value): (usize, &Type),
+    at: usize,
+    value: &Type,
     test: fn(&Type) -> bool,
     expected: &str,
 ) -> Result<(), Failure> {
@@ -30,6 +34,7 @@ pub(super) fn expect(
     Err(Failure::Type(at, value.instead_of(expected)))
 }
 
+/// Fails because of the value of the argument with the index `at`.
 pub(super) fn invalid<T>(at: usize, reason: &str) -> Result<T, Failure> {
     Err(Failure::Value(at, reason.to_owned()))
 }
@@ -48,7 +53,7 @@ pub(super) fn integer(value: &Type) -> Option<i64> {
     number.as_index()?.try_into().ok()
 }
 
-/// Like [`integer`], and fails for a fraction.
+/// Returns the value of the argument `at` like [`integer`], but fails if it is a fraction.
 pub(super) fn whole(at: usize, value: &Type) -> Result<Option<i64>, Failure> {
     match value.as_number() {
         Some(number) if !number.is_whole() => invalid(at, "expected a whole number"),
@@ -66,9 +71,7 @@ pub(super) fn apply(rule: &str, arguments: &[Type], result: &Type) -> Outcome {
         }
         ("sensitive", [value]) => Ok(Some(value.clone().marked(Marks::SENSITIVE))),
         ("nonsensitive" | "ephemeralasnull", [value]) => Ok(Some(value.erased())),
-        ("format" | "formatlist", [text, values @ ..]) => {
-            format::apply(text, values, rule == "formatlist")
-        }
+        ("format" | "formatlist", [text, values @ ..]) => format::apply(rule, text, values),
         _ => {
             let groups = [
                 maps::apply,
@@ -78,21 +81,32 @@ pub(super) fn apply(rule: &str, arguments: &[Type], result: &Type) -> Outcome {
                 network::apply,
                 encodings::apply,
             ];
-            groups.iter().find_map(|group| group(rule, arguments).transpose()).transpose()
+            for group in groups {
+                if let Some(result) = group(rule, arguments)? {
+                    return Ok(Some(result));
+                }
+            }
+            Ok(None)
         }
     }
 }
 
 /// Returns the marks that the result of a call certainly gets from its arguments.
 pub(super) fn marks(rule: &str, arguments: &[Type]) -> Marks {
-    let of = |marks: fn(&Type) -> Marks| arguments.iter().fold(Marks::NONE, |a, b| a | marks(b));
-    let outer = of(Type::marks);
-    let all = of(Type::all_marks);
+    // The marks of the arguments themselves, and those that include their parts.
+    let mut outer = Marks::NONE;
+    let mut all = Marks::NONE;
+    for argument in arguments {
+        outer = outer | argument.marks();
+        all = all | argument.all_marks();
+    }
+    let of_first = || arguments.first().map_or(Marks::NONE, Type::marks);
+
     let secret = match rule {
         "nonsensitive" => outer.without(Marks::SENSITIVE),
         "ephemeralasnull" => outer.without(Marks::EPHEMERAL),
         "issensitive" | "templatefile" | "templatestring" | "none" => Marks::NONE,
-        "lookup" => arguments.first().map_or(Marks::NONE, Type::marks),
+        "lookup" => of_first(),
         // These keep the marks of elements on the elements.
         "length" | "keys" | "values" | "merge" | "concat" | "element" | "flatten" | "zipmap"
         | "slice" | "reverse" | "chunklist" | "setproduct" | "tolist" | "tomap" | "sensitive" => {
@@ -100,11 +114,10 @@ pub(super) fn marks(rule: &str, arguments: &[Type]) -> Marks {
         }
         _ => all,
     };
+
     let late = match rule {
         // The other arguments may not be used.
-        "coalesce" | "coalescelist" | "lookup" => {
-            arguments.first().map_or(Marks::NONE, Type::marks)
-        }
+        "coalesce" | "coalescelist" | "lookup" => of_first(),
         // The tool knows that a set with an unknown element is not empty.
         "length" if arguments.iter().any(|value| value.kind() == Some(Collection::Set)) => {
             Marks::NONE
@@ -114,7 +127,8 @@ pub(super) fn marks(rule: &str, arguments: &[Type]) -> Marks {
         | "setsubtract" => all,
         _ => outer,
     };
-    (secret & (Marks::SENSITIVE | Marks::EPHEMERAL))
+
+    (secret & Marks::CONFIDENTIAL)
         | (late & Marks::LATE)
         | (all & (Marks::INHERITED | Marks::GUARD))
 }

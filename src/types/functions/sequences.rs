@@ -1,6 +1,7 @@
 //! Rules of the functions on lists, tuples and sets.
 
 use super::rule::{Failure, Outcome, expect, invalid, list, whole};
+use super::strings::has_one_byte_per_character;
 use crate::types::constant::{compare, equals};
 use crate::types::convert::convert;
 use crate::types::marks::Marks;
@@ -15,89 +16,127 @@ pub(super) fn is_list(value: &Type) -> bool {
     value.is_sequence() && value.kind() != Some(Collection::Set)
 }
 
+/// Returns whether the lengths of both values are known and different.
+pub(super) fn lengths_differ(a: &Type, b: &Type) -> bool {
+    matches!((a.length(), b.length()), (Some(a), Some(b)) if a != b)
+}
+
 pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
-    let list_of = |of| Type::collection(Collection::List, of);
-    Ok(match (rule, arguments) {
-        ("length", [value]) => {
-            let has_length = |of: &Type| !of.is_primitive() || is_same(of, &Type::STRING);
-            expect((0, value), has_length, "a string or a collection")?;
-            match value.text().filter(|text| text.is_ascii() && !text.contains('\r')) {
-                Some(text) if value.is_constant() => Some(Type::count(text.len())),
-                Some(text) => Some(Type::at_least(known_parts(text).map(str::len).sum())),
-                None => value.length().map(Type::count),
-            }
+    match (rule, arguments) {
+        ("length", [value]) => length(value),
+        ("element", [items, index]) => element(items, index),
+        ("slice", [items, start, end]) => slice(items, whole(1, start)?, whole(2, end)?),
+        ("concat", _) => concat(arguments),
+        ("coalesce", _) => coalesce(arguments),
+        ("coalescelist", _) => coalesce_list(arguments),
+        ("contains", [items, value]) => contains(items, value),
+        ("index", [items, value]) => index(items, value),
+        ("flatten", [items]) => flatten(items),
+        ("reverse", [items]) => reverse(items),
+        ("one", [items]) => one(items),
+        ("compact" | "sort" | "distinct", [items]) => {
+            Ok(Some(rearranged(items, select(rule, items))))
         }
-        ("element", [items, index]) => element(items, index)?,
-        ("slice", [items, start, end]) => slice(items, whole(1, start)?, whole(2, end)?)?,
-        ("concat", _) => concat(arguments)?,
-        ("coalesce", _) => coalesce(arguments)?,
-        ("coalescelist", _) => coalesce_list(arguments)?,
-        ("contains" | "index", [items, value]) => search(items, value, rule == "index")?,
-        ("flatten", [items]) => {
-            expect((0, items), Type::is_sequence, SEQUENCE)?;
-            let mut leaves = Vec::new();
-            Some(if flatten(items, Marks::NONE, &mut leaves) {
-                Type::tuple(leaves)
-            } else {
-                Type::collection(Collection::Sequence, common(&leaves))
-            })
-        }
-        ("reverse", [items]) => {
-            expect((0, items), Type::is_sequence, SEQUENCE)?;
-            Some(rearranged(items, items.items().map(|all| all.iter().rev().cloned().collect())))
-        }
-        ("one", [items]) => {
-            expect((0, items), Type::is_sequence, SEQUENCE)?;
-            Some(match items.items() {
-                Some([]) if items.kind().is_none() => Type::NULL,
-                Some([only]) => only.clone(),
-                Some([_, _, ..]) => return invalid(0, "expected at most one element"),
-                // An empty tuple results in `null` without a type.
-                _ if items.kind() == Some(Collection::Sequence) => Type::UNKNOWN,
-                _ => items.element(),
-            })
-        }
-        ("compact" | "sort" | "distinct", [items]) => Some(rearranged(items, select(rule, items))),
-        ("alltrue" | "anytrue", [items]) => {
-            let decisive = rule == "anytrue";
-            let is_decisive =
-                |item: &Type| item.is_constant() && (item.as_bool() == Some(true)) == decisive;
-            if items.is_present() && items.parts().any(is_decisive) {
-                Some(Type::bool(decisive))
-            } else {
-                items.is_constant().then(|| Type::bool(!decisive))
-            }
-        }
-        ("chunklist", [items, size]) => match whole(1, size)? {
-            Some(..0) => return invalid(1, "expected a size of at least 0"),
-            _ => Some(list_of(items.erased())),
-        },
-        ("matchkeys", [values, keys, wanted]) => {
-            unified(&[keys, wanted], 2)?;
-            if values.length().zip(keys.length()).is_some_and(|(a, b)| a != b) {
-                return invalid(1, "expected as many keys as values");
-            }
-            Some(values.erased())
-        }
-        ("setunion" | "setintersection" | "setsubtract", _) => {
-            let typed = arguments.iter().filter(|set| set.length() != Some(0) || !set.is_open());
-            let of = Some(unified(&typed.collect::<Vec<_>>(), 1)?).filter(|set| !set.is_unknown());
-            of.map(|of| combine_sets(rule, arguments, &of).unwrap_or(of))
-        }
-        ("setproduct", _) => {
-            let mut sets = arguments.iter().enumerate();
-            sets.try_for_each(|set| expect(set, Type::is_sequence, SEQUENCE))?;
-            let element = |set: &Type| match set.kind() {
-                Some(kind) if kind.is_exact() => set.element(),
-                _ => Some(set.element()).filter(|of| !of.is_open()).unwrap_or(Type::UNKNOWN),
-            };
-            let pair = Type::tuple(arguments.iter().map(element)).erased();
-            let kind =
-                if arguments.iter().all(is_list) { Collection::List } else { Collection::Set };
-            (!arguments.iter().any(Type::is_unknown)).then(|| Type::collection(kind, pair))
-        }
-        _ => None,
-    })
+        ("alltrue" | "anytrue", [items]) => Ok(all_or_any(rule, items)),
+        ("chunklist", [items, size]) => chunk_list(items, size),
+        ("matchkeys", [values, keys, wanted]) => match_keys(values, keys, wanted),
+        ("setunion" | "setintersection" | "setsubtract", _) => set_operation(rule, arguments),
+        ("setproduct", _) => set_product(arguments),
+        _ => Ok(None),
+    }
+}
+
+fn length(value: &Type) -> Outcome {
+    let has_length = |of: &Type| !of.is_primitive() || is_same(of, &Type::STRING);
+    expect(0, value, has_length, "a string or a collection")?;
+
+    let Some(text) = value.text() else { return Ok(value.length().map(Type::count)) };
+    if !has_one_byte_per_character(text) {
+        return Ok(None);
+    }
+    if value.is_constant() {
+        return Ok(Some(Type::count(text.len())));
+    }
+    Ok(Some(Type::at_least(known_parts(text).map(str::len).sum())))
+}
+
+fn reverse(items: &Type) -> Outcome {
+    expect(0, items, Type::is_sequence, SEQUENCE)?;
+    let reversed = items.items().map(|all| all.iter().rev().cloned().collect());
+    Ok(Some(rearranged(items, reversed)))
+}
+
+fn one(items: &Type) -> Outcome {
+    expect(0, items, Type::is_sequence, SEQUENCE)?;
+    Ok(Some(match items.items() {
+        Some([]) if items.kind().is_none() => Type::NULL,
+        Some([only]) => only.clone(),
+        Some([_, _, ..]) => return invalid(0, "expected at most one element"),
+        // An empty tuple results in `null` without a type.
+        _ if items.kind() == Some(Collection::Sequence) => Type::UNKNOWN,
+        _ => items.element(),
+    }))
+}
+
+/// Returns the result of `alltrue` or `anytrue`, if it is known.
+fn all_or_any(rule: &str, items: &Type) -> Option<Type> {
+    // One `true` decides `anytrue`, and one `false` or `null` decides `alltrue`.
+    let decisive = rule == "anytrue";
+    let is_decisive =
+        |item: &Type| item.is_constant() && (item.as_bool() == Some(true)) == decisive;
+
+    if items.is_present() && items.parts().any(is_decisive) {
+        Some(Type::bool(decisive))
+    } else if items.is_constant() {
+        Some(Type::bool(!decisive))
+    } else {
+        None
+    }
+}
+
+fn chunk_list(items: &Type, size: &Type) -> Outcome {
+    match whole(1, size)? {
+        Some(..0) => invalid(1, "expected a size of at least 0"),
+        _ => Ok(Some(Type::collection(Collection::List, items.erased()))),
+    }
+}
+
+fn match_keys(values: &Type, keys: &Type, wanted: &Type) -> Outcome {
+    unified(&[keys, wanted], 2)?;
+    if lengths_differ(values, keys) {
+        return invalid(1, "expected as many keys as values");
+    }
+    Ok(Some(values.erased()))
+}
+
+/// Applies `setunion`, `setintersection` or `setsubtract`.
+fn set_operation(rule: &str, sets: &[Type]) -> Outcome {
+    // An empty set with an unknown element type does not affect the type of the result.
+    let typed: Vec<&Type> =
+        sets.iter().filter(|set| set.length() != Some(0) || !set.is_open()).collect();
+    let of = unified(&typed, 1)?;
+    if of.is_unknown() {
+        return Ok(None);
+    }
+    Ok(Some(combine_sets(rule, sets, &of).unwrap_or(of)))
+}
+
+fn set_product(sets: &[Type]) -> Outcome {
+    for (at, set) in sets.iter().enumerate() {
+        expect(at, set, Type::is_sequence, SEQUENCE)?;
+    }
+    if sets.iter().any(Type::is_unknown) {
+        return Ok(None);
+    }
+
+    let element_type = |set: &Type| {
+        let element = set.element();
+        let is_exact = set.kind().is_some_and(Collection::is_exact);
+        if is_exact || !element.is_open() { element } else { Type::UNKNOWN }
+    };
+    let combination = Type::tuple(sets.iter().map(element_type)).erased();
+    let kind = if sets.iter().all(is_list) { Collection::List } else { Collection::Set };
+    Ok(Some(Type::collection(kind, combination)))
 }
 
 /// Unifies the types of arguments, or fails for the one with the index `at`.
@@ -105,7 +144,8 @@ fn unified(types: &[&Type], at: usize) -> Result<Type, Failure> {
     unify(types).ok_or_else(|| Failure::Type(at, "expected arguments of the same type".into()))
 }
 
-/// Returns a list or tuple with elements of `source`, which are `items` if they are known.
+/// Returns the result of a function that selects or reorders the elements of `source`: a list for a
+/// list or a set, and a tuple for a tuple. `items` are the resulting elements, if they are known.
 fn rearranged(source: &Type, items: Option<Vec<Type>>) -> Type {
     match (source.kind().is_some_and(Collection::is_exact), items) {
         (true, Some(items)) => list(source.element(), items),
@@ -118,7 +158,11 @@ fn rearranged(source: &Type, items: Option<Vec<Type>>) -> Type {
 
 /// Returns the elements of the result of `compact`, `sort` or `distinct` for a constant list.
 fn select(rule: &str, items: &Type) -> Option<Vec<Type>> {
-    let items = items.items().filter(|_| items.is_constant())?;
+    if !items.is_constant() {
+        return None;
+    }
+
+    let items = items.items()?;
     let mut kept: Vec<(usize, &Type)> = items.iter().enumerate().collect();
     if rule == "compact" {
         kept.retain(|(_, item)| item.as_str().is_some_and(|text| !text.is_empty()));
@@ -127,6 +171,8 @@ fn select(rule: &str, items: &Type) -> Option<Vec<Type>> {
     } else {
         kept.sort_by(|a, b| compare(a.1, b.1));
     }
+
+    // Sorting has made equal elements adjacent. The indexes restore their order.
     if rule == "distinct" {
         kept.dedup_by(|a, b| compare(a.1, b.1).is_eq());
         kept.sort_by_key(|(at, _)| *at);
@@ -140,7 +186,7 @@ fn combine_sets(rule: &str, sets: &[Type], of: &Type) -> Option<Type> {
     let sets: Vec<Type> = sets.iter().map(constant).collect::<Option<_>>()?;
     let (first, others) = sets.split_first()?;
 
-    // A set of objects has another order.
+    // A set of objects is not in the order of `compare`, which the binary search needs.
     let mut others: Vec<Vec<&Type>> = others.iter().map(|set| set.parts().collect()).collect();
     for elements in &mut others {
         elements.sort_by(|a, b| compare(a, b));
@@ -148,6 +194,7 @@ fn combine_sets(rule: &str, sets: &[Type], of: &Type) -> Option<Type> {
     let has = |elements: &[&Type], item: &Type| {
         elements.binary_search_by(|other| compare(other, item)).is_ok()
     };
+
     let items: Vec<&Type> = match rule {
         "setunion" => sets.iter().flat_map(Type::parts).collect(),
         "setsubtract" => {
@@ -159,46 +206,67 @@ fn combine_sets(rule: &str, sets: &[Type], of: &Type) -> Option<Type> {
 }
 
 fn element(items: &Type, index: &Type) -> Outcome {
-    expect((0, items), is_list, "a list")?;
-    Ok(match (items.items(), whole(1, index)?.and_then(|at| usize::try_from(at).ok())) {
-        (Some([]), _) => return invalid(0, "the list is empty"),
-        (Some(all), Some(at)) => Some(all[at % all.len()].clone()),
-        _ => Some(items.element()),
-    })
+    expect(0, items, is_list, "a list")?;
+    let index = whole(1, index)?.and_then(|at| usize::try_from(at).ok());
+
+    match (items.items(), index) {
+        (Some([]), _) => invalid(0, "the list is empty"),
+        (Some(all), Some(at)) => Ok(Some(all[at % all.len()].clone())),
+        _ => Ok(Some(items.element())),
+    }
 }
 
 fn slice(items: &Type, start: Option<i64>, end: Option<i64>) -> Outcome {
-    expect((0, items), is_list, "a list")?;
+    expect(0, items, is_list, "a list")?;
+
     let bound = |at: usize, index: Option<i64>| match index.map(usize::try_from) {
         Some(Ok(index)) if items.length().is_none_or(|length| index <= length) => Ok(Some(index)),
         Some(_) => Err(Failure::Argument(at, "the index is out of range".into())),
         None => Ok(None),
     };
-    let range = bound(1, start)?.zip(bound(2, end)?);
-    if range.is_some_and(|(start, end)| start > end) {
+    let (Some(start), Some(end)) = (bound(1, start)?, bound(2, end)?) else {
+        return Ok(Some(rearranged(items, None)));
+    };
+    if start > end {
         return Err(Failure::Argument(1, "the start is after the end".into()));
     }
-    let part = items.items().zip(range).map(|(all, (start, end))| all[start..end].to_vec());
+
+    let part = items.items().map(|all| all[start..end].to_vec());
     Ok(Some(rearranged(items, part)))
 }
 
 fn concat(lists: &[Type]) -> Outcome {
-    lists.iter().enumerate().try_for_each(|items| expect(items, is_list, "a list"))?;
-    let joined = lists.iter().all(|items| items.items().is_some()).then(|| {
-        let joined = Type::tuple(lists.iter().flat_map(Type::parts).cloned());
-        if lists.iter().all(Type::is_present) { joined } else { joined.erased() }
-    });
+    for (at, items) in lists.iter().enumerate() {
+        expect(at, items, is_list, "a list")?;
+    }
+
+    // The result is a list if all arguments are lists with a common type, and otherwise a tuple.
+    let joined = joined_items(lists);
     let are_lists = lists.iter().all(|items| items.kind() == Some(Collection::List));
-    match are_lists.then(|| unify(&lists.iter().collect::<Vec<_>>())).flatten() {
+    let list_type = if are_lists { unify(&lists.iter().collect::<Vec<_>>()) } else { None };
+    match list_type {
         Some(of) if !of.is_open() => {
-            return Ok(joined.and_then(|joined| convert(&joined, &of).ok()).or(Some(of)));
+            let converted = joined.and_then(|joined| convert(&joined, &of).ok());
+            return Ok(Some(converted.unwrap_or(of)));
         }
         None if joined.is_some() => return Ok(joined),
         _ => {}
     }
+
+    // An empty tuple has no element type.
     let is_typed = |items: &&Type| items.length() != Some(0) || items.kind().is_some();
     let elements: Vec<Type> = lists.iter().filter(is_typed).map(Type::element).collect();
     Ok(Some(Type::collection(Collection::Sequence, common(&elements))))
+}
+
+/// Returns a tuple of the elements of all `lists`, if their number is known.
+fn joined_items(lists: &[Type]) -> Option<Type> {
+    if lists.iter().any(|items| items.items().is_none()) {
+        return None;
+    }
+
+    let joined = Type::tuple(lists.iter().flat_map(Type::parts).cloned());
+    Some(if lists.iter().all(Type::is_present) { joined } else { joined.erased() })
 }
 
 fn coalesce(values: &[Type]) -> Outcome {
@@ -207,6 +275,7 @@ fn coalesce(values: &[Type]) -> Outcome {
     else {
         return invalid(0, "all arguments are `null` or empty");
     };
+
     // `null` without a type does not convert the only other argument.
     if of.is_unknown()
         && first.is_present()
@@ -214,8 +283,14 @@ fn coalesce(values: &[Type]) -> Outcome {
     {
         return Ok(Some(first.clone()));
     }
-    let is_known = first.is_present() && !of.is_open();
-    Ok(is_known.then(|| convert(first, &of).ok()).flatten().or(Some(of)))
+
+    if first.is_present()
+        && !of.is_open()
+        && let Ok(converted) = convert(first, &of)
+    {
+        return Ok(Some(converted));
+    }
+    Ok(Some(of))
 }
 
 fn coalesce_list(lists: &[Type]) -> Outcome {
@@ -224,6 +299,7 @@ fn coalesce_list(lists: &[Type]) -> Outcome {
             return invalid(at, &items.instead_of("a list"));
         }
     }
+
     match lists.iter().find(|items| !items.is_null() && items.length() != Some(0)) {
         Some(first) if lists.iter().all(Type::is_present) => Ok(Some(first.clone())),
         Some(_) => Ok(Some(common(lists))),
@@ -231,36 +307,79 @@ fn coalesce_list(lists: &[Type]) -> Outcome {
     }
 }
 
-/// Applies `index` or `contains`.
-fn search(items: &Type, value: &Type, is_index: bool) -> Outcome {
-    if !(items.is_unknown() || is_list(items) || (items.is_sequence() && !is_index)) {
-        return invalid(0, &items.instead_of(if is_index { "a list" } else { SEQUENCE }));
+fn contains(items: &Type, value: &Type) -> Outcome {
+    if !items.is_unknown() && !items.is_sequence() {
+        return invalid(0, &items.instead_of(SEQUENCE));
     }
-    if !items.is_present() || value.is_null() {
-        return Ok(None);
-    }
-    for (at, item) in items.parts().enumerate() {
-        match equals(item, value) {
-            Some(true) => {
-                return Ok(Some(if is_index { Type::count(at) } else { Type::bool(true) }));
-            }
-            Some(false) => {}
-            None => return Ok(None),
-        }
-    }
-    if is_index { invalid(1, "the list has no such element") } else { Ok(Some(Type::bool(false))) }
+
+    Ok(match search(items, value) {
+        Search::Found(_) => Some(Type::bool(true)),
+        Search::Absent => Some(Type::bool(false)),
+        Search::Unknown => None,
+    })
 }
 
-/// Collects the values in nested sequences, and returns whether their number is known.
-fn flatten(value: &Type, outer: Marks, leaves: &mut Vec<Type>) -> bool {
+fn index(items: &Type, value: &Type) -> Outcome {
+    if !items.is_unknown() && !is_list(items) {
+        return invalid(0, &items.instead_of("a list"));
+    }
+
+    match search(items, value) {
+        Search::Found(at) => Ok(Some(Type::count(at))),
+        Search::Absent => invalid(1, "the list has no such element"),
+        Search::Unknown => Ok(None),
+    }
+}
+
+/// Result of a search for a value in a sequence.
+enum Search {
+    /// The index of the first element that equals the value.
+    Found(usize),
+    Absent,
+    Unknown,
+}
+
+fn search(items: &Type, value: &Type) -> Search {
+    if !items.is_present() || value.is_null() {
+        return Search::Unknown;
+    }
+
+    for (at, item) in items.parts().enumerate() {
+        match equals(item, value) {
+            Some(true) => return Search::Found(at),
+            Some(false) => {}
+            None => return Search::Unknown,
+        }
+    }
+    Search::Absent
+}
+
+fn flatten(items: &Type) -> Outcome {
+    expect(0, items, Type::is_sequence, SEQUENCE)?;
+
+    let mut leaves = Vec::new();
+    if collect_leaves(items, Marks::NONE, &mut leaves) {
+        return Ok(Some(Type::tuple(leaves)));
+    }
+    Ok(Some(Type::collection(Collection::Sequence, common(&leaves))))
+}
+
+/// Collects the values in nested sequences, and returns whether all of them are known. `outer` has
+/// the marks of the sequences around `value`.
+fn collect_leaves(value: &Type, outer: Marks, leaves: &mut Vec<Type>) -> bool {
     if !value.is_sequence() {
         leaves.push(value.clone().marked(outer));
         return value.is_constant();
     }
     if !value.is_present() {
-        flatten(&value.element(), outer, leaves);
+        collect_leaves(&value.element(), outer, leaves);
         return false;
     }
+
     let marks = outer | value.marks();
-    value.parts().filter(|item| !flatten(item, marks, leaves)).count() == 0
+    let mut are_known = true;
+    for item in value.parts() {
+        are_known &= collect_leaves(item, marks, leaves);
+    }
+    are_known
 }

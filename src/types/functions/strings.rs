@@ -10,19 +10,13 @@ use regex::Captures;
 /// Maximum length in bytes of a text that is matched with a pattern.
 const MAX_MATCHED: usize = 256;
 
+/// Maximum length in bytes of a separator for which `join` is evaluated.
+const MAX_SEPARATOR: usize = 16;
+
 pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
     match (rule, arguments) {
-        ("regex" | "regexall", [pattern, text]) => regex(pattern, text, rule == "regexall"),
-        ("join", [separator, lists @ ..]) => {
-            if let Some(at) = lists.iter().position(|items| items.parts().any(Type::is_null)) {
-                return invalid(at + 1, "the list contains `null`");
-            }
-            let separator = separator.as_str().filter(|text| text.len() <= 16);
-            Ok(separator.filter(|_| lists.iter().all(Type::is_constant)).map(|separator| {
-                let parts = lists.iter().flat_map(Type::parts).filter_map(Type::as_str);
-                Type::string(parts.collect::<Vec<_>>().join(separator))
-            }))
-        }
+        ("regex" | "regexall", [pattern, text]) => regex(rule, pattern, text),
+        ("join", [separator, lists @ ..]) => join(separator, lists),
         ("substr", [text, offset, length]) => {
             Ok(substring(text, whole(1, offset)?, whole(2, length)?).map(Type::string))
         }
@@ -30,11 +24,7 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
         ("replace", [_, search, _])
             if search.as_str().is_some_and(|text| text.starts_with('/')) =>
         {
-            let source = search.as_str().and_then(|text| text[1..].strip_suffix('/'));
-            match source.map(Pattern::get).as_ref().map(|pattern| &pattern.groups) {
-                Some(Err(reason)) => invalid(1, reason),
-                _ => Ok(None),
-            }
+            check_search_pattern(search)
         }
         (_, [text, rest @ ..]) if text.as_partial().is_some() => {
             Ok(evaluate_partly(rule, text, rest))
@@ -46,6 +36,37 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
     }
 }
 
+fn join(separator: &Type, lists: &[Type]) -> Outcome {
+    if let Some(at) = lists.iter().position(|items| items.parts().any(Type::is_null)) {
+        return invalid(at + 1, "the list contains `null`");
+    }
+
+    let Some(separator) = separator.as_str() else { return Ok(None) };
+    if separator.len() > MAX_SEPARATOR || !lists.iter().all(Type::is_constant) {
+        return Ok(None);
+    }
+    let parts: Vec<&str> = lists.iter().flat_map(Type::parts).filter_map(Type::as_str).collect();
+    Ok(Some(Type::string(parts.join(separator))))
+}
+
+/// Checks the second argument of `replace`, which is a regular expression if it is between slashes.
+fn check_search_pattern(search: &Type) -> Outcome {
+    if let Some(text) = search.as_str()
+        && let Some(source) = text[1..].strip_suffix('/')
+        && let Err(reason) = &Pattern::get(source).groups
+    {
+        return invalid(1, reason);
+    }
+    Ok(None)
+}
+
+/// Returns whether each byte of a text is one character for HCL, which counts grapheme clusters such
+/// as `\r\n`.
+pub(super) fn has_one_byte_per_character(text: &str) -> bool {
+    text.is_ascii() && !text.contains('\r')
+}
+
+/// Evaluates a function whose arguments are all constant strings.
 fn evaluate(rule: &str, texts: &[&str]) -> Option<Type> {
     Some(match (rule, texts) {
         ("lower", [text]) if text.is_ascii() => Type::string(text.to_ascii_lowercase()),
@@ -75,75 +96,109 @@ fn evaluate(rule: &str, texts: &[&str]) -> Option<Type> {
 fn evaluate_partly(rule: &str, text: &Type, others: &[Type]) -> Option<Type> {
     let text = text.as_partial()?;
     let mut parts = known_parts(text);
-    // A known end decides, unless what is searched for goes on in the gap.
-    let decided =
-        |is_found: bool, goes_on: bool| (is_found || !goes_on).then(|| Type::bool(is_found));
+
     match (rule, others.first().and_then(Type::as_str)) {
         ("lower", _) if text.is_ascii() => Some(Type::partial(&text.to_ascii_lowercase())),
         ("upper", _) if text.is_ascii() => Some(Type::partial(&text.to_ascii_uppercase())),
-        ("startswith", Some(wanted)) => parts
-            .next()
-            .and_then(|start| decided(start.starts_with(wanted), wanted.starts_with(start))),
-        ("endswith", Some(wanted)) => {
-            parts.next_back().and_then(|end| decided(end.ends_with(wanted), wanted.ends_with(end)))
+        ("startswith", Some(wanted)) => match parts.next()? {
+            start if start.starts_with(wanted) => Some(Type::bool(true)),
+            // The rest of the prefix can be in the gap.
+            start if wanted.starts_with(start) => None,
+            _ => Some(Type::bool(false)),
+        },
+        ("endswith", Some(wanted)) => match parts.next_back()? {
+            end if end.ends_with(wanted) => Some(Type::bool(true)),
+            end if wanted.ends_with(end) => None,
+            _ => Some(Type::bool(false)),
+        },
+        ("strcontains", Some(wanted)) if parts.any(|part| part.contains(wanted)) => {
+            Some(Type::bool(true))
         }
-        ("strcontains", Some(wanted)) => decided(parts.any(|part| part.contains(wanted)), true),
         _ => None,
     }
 }
 
+/// Returns the result of `substr`, if it is known.
 fn substring(text: &Type, offset: Option<i64>, length: Option<i64>) -> Option<&str> {
-    let text = text.as_str().filter(|text| text.is_ascii() && !text.contains('\r'))?;
-    let distance = usize::try_from(offset?.unsigned_abs()).ok()?;
-    let start = match offset? {
+    let text = text.as_str().filter(|text| has_one_byte_per_character(text))?;
+    let offset = offset?;
+    let length = length?;
+
+    // A negative offset counts from the end.
+    let distance = usize::try_from(offset.unsigned_abs()).ok()?;
+    let start = match offset {
         0.. => distance.min(text.len()),
-        _ if length? == 0 => return None,
+        _ if length == 0 => return None,
         _ => text.len().checked_sub(distance)?,
     };
+
+    // A length that is negative or too large selects the whole rest.
     let rest = &text[start..];
-    Some(usize::try_from(length?).ok().and_then(|length| rest.get(..length)).unwrap_or(rest))
+    match usize::try_from(length) {
+        Ok(length) if length <= rest.len() => Some(&rest[..length]),
+        _ => Some(rest),
+    }
 }
 
-fn regex(pattern: &Type, text: &Type, is_all: bool) -> Outcome {
+/// Applies `regex` or `regexall`.
+fn regex(rule: &str, pattern: &Type, text: &Type) -> Outcome {
     let Some(source) = pattern.as_str() else { return Ok(None) };
     let pattern = Pattern::get(source);
-    let groups = pattern.groups.as_ref().map_err(|reason| Failure::Argument(0, reason.clone()))?;
-    let Some(&GroupNames { ref named, unnamed }) = groups.as_ref() else { return Ok(None) };
-    if unnamed > 0 && !named.is_empty() {
+    let groups = match &pattern.groups {
+        Ok(Some(groups)) => groups,
+        Ok(None) => return Ok(None),
+        Err(reason) => return Err(Failure::Argument(0, reason.clone())),
+    };
+    if groups.unnamed > 0 && !groups.named.is_empty() {
         return Err(Failure::Argument(0, "named and unnamed groups cannot be mixed".into()));
     }
-    let result = |found: Option<Captures<'_>>| {
-        let group = |at: usize| match found.as_ref().map(|found| found.get(at)) {
-            Some(Some(part)) => Type::string(part.as_str()),
-            Some(None) => Type::STRING.null(),
-            None => Type::STRING,
-        };
-        match (unnamed, &named[..]) {
-            (0, []) => group(0),
-            (0, _) => {
-                Type::object(named.iter().zip(1..).map(|(name, at)| Field::new(&**name, group(at))))
-            }
-            _ => Type::tuple((1..=unnamed).map(group)),
+
+    // The groups decide the type of a match, even if the text is unknown.
+    let of = match_value(groups, None).erased();
+    let is_all = rule == "regexall";
+    if let Some(text) = short_text(text)
+        && let Some(regex) = pattern.regex()
+    {
+        if is_all {
+            let matches = regex.captures_iter(text).map(|found| match_value(groups, Some(&found)));
+            return Ok(Some(list(of, matches)));
         }
-    };
-    let of = result(None).erased();
-    Ok(Some(match short_text(text).and_then(|text| Some((text, pattern.regex()?))) {
-        None if is_all => Type::collection(Collection::List, of),
-        None => of,
-        Some((text, regex)) if is_all => list(of, regex.captures_iter(text).map(Some).map(result)),
-        Some((text, regex)) => match regex.captures(text) {
-            None => return invalid(1, "the pattern does not match"),
-            found => result(found),
-        },
-    }))
+        return match regex.captures(text) {
+            Some(found) => Ok(Some(match_value(groups, Some(&found)))),
+            None => invalid(1, "the pattern does not match"),
+        };
+    }
+
+    Ok(Some(if is_all { Type::collection(Collection::List, of) } else { of }))
 }
 
-/// Returns the pattern that a call is going to match a text with.
+/// Returns the value of a match: a string if the pattern has no groups, an object for named groups,
+/// and a tuple for unnamed ones. Without `found`, the strings in it are unknown.
+fn match_value(groups: &GroupNames, found: Option<&Captures<'_>>) -> Type {
+    let group = |at: usize| {
+        let Some(found) = found else { return Type::STRING };
+        match found.get(at) {
+            Some(part) => Type::string(part.as_str()),
+            None => Type::STRING.null(),
+        }
+    };
+
+    if groups.unnamed > 0 {
+        Type::tuple((1..=groups.unnamed).map(group))
+    } else if groups.named.is_empty() {
+        group(0)
+    } else {
+        Type::object(groups.named.iter().zip(1..).map(|(name, at)| Field::new(&**name, group(at))))
+    }
+}
+
+/// Returns the pattern of a call of `regex` or `regexall` that is evaluated, and so compiles it.
 pub(super) fn pattern_to_match<'a>(rule: &str, arguments: &'a [Type]) -> Option<&'a str> {
     let ("regex" | "regexall", [pattern, text]) = (rule, arguments) else { return None };
     short_text(text).and(pattern.as_str())
 }
 
+/// Returns a constant string if it is short enough to be matched with a pattern.
 fn short_text(text: &Type) -> Option<&str> {
     text.as_str().filter(|text| text.len() <= MAX_MATCHED)
 }

@@ -1,7 +1,7 @@
-//! The value of a YAML text.
+//! Decoding of YAML for `yamldecode`.
 //!
-//! Terraform reads a mix of YAML 1.1 and 1.2 with a parser of its own. What it might read differently is
-//! unknown, and so is a text that the parser here rejects.
+//! Terraform reads a mix of YAML 1.1 and 1.2 with a parser of its own. A value that it might read
+//! differently is unknown, and so is a text that the parser here rejects.
 
 use crate::eval::Number;
 use crate::types::value::{Collection, Field, Type};
@@ -19,8 +19,11 @@ const MERGE_KEY: &str = "<<";
 /// exceed it.
 const ENTRIES_PER_BYTE: usize = 1;
 
+/// The ID that the parser gives to a node without an anchor.
+const NO_ANCHOR: usize = 0;
+
 /// A sequence or a mapping whose end has not been read yet.
-struct Open {
+struct OpenCollection {
     anchor: usize,
     /// For a mapping, keys and values in turn.
     parts: Vec<Type>,
@@ -30,12 +33,14 @@ struct Open {
 /// anchor, and a value that exceeds the limits of inference is unknown.
 pub(super) fn decode(text: &str) -> Option<Type> {
     let mut anchors = HashMap::default();
-    let mut open: Vec<Open> = Vec::new();
+    let mut open: Vec<OpenCollection> = Vec::new();
     let mut documents = Vec::new();
     let mut entries_left = ENTRIES_PER_BYTE * text.len();
+
     for event in Parser::new_from_str(text.trim_start_matches('\u{feff}')) {
         let (event, _) = event.ok()?;
         let (anchor, value) = match event {
+            // The node has a tag, such as `!Ref`.
             Event::Scalar(.., Some(_))
             | Event::SequenceStart(_, Some(_))
             | Event::MappingStart(_, Some(_)) => return None,
@@ -43,12 +48,12 @@ pub(super) fn decode(text: &str) -> Option<Type> {
                 return None;
             }
             Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
-                open.push(Open { anchor, parts: Vec::new() });
+                open.push(OpenCollection { anchor, parts: Vec::new() });
                 continue;
             }
             Event::SequenceEnd => open.pop().map(|list| (list.anchor, Type::tuple(list.parts)))?,
             Event::MappingEnd => {
-                let Open { anchor, parts } = open.pop()?;
+                let OpenCollection { anchor, parts } = open.pop()?;
                 entries_left = entries_left.checked_sub(entry_count(&parts))?;
                 (anchor, mapping(&parts))
             }
@@ -60,19 +65,24 @@ pub(super) fn decode(text: &str) -> Option<Type> {
                 (anchor, Type::STRING)
             }
             Event::Scalar(text, _, anchor, _) => (anchor, Type::string(text)),
-            Event::Alias(anchor) => (0, anchors.get(&anchor).cloned()?),
+            Event::Alias(anchor) => (NO_ANCHOR, anchors.get(&anchor).cloned()?),
             _ => continue,
         };
+
         let value = value.bounded();
-        if anchor != 0 {
+        if anchor != NO_ANCHOR {
             anchors.insert(anchor, value.clone());
         }
-        open.last_mut().map_or(&mut documents, |around| &mut around.parts).push(value);
+        match open.last_mut() {
+            Some(parent) => parent.parts.push(value),
+            None => documents.push(value),
+        }
     }
-    documents.pop().filter(|_| documents.is_empty())
+
+    if documents.len() == 1 { documents.pop() } else { None }
 }
 
-/// Returns the number of entries of a mapping with those that are merged into it.
+/// Returns the number of entries of a mapping, including those that are merged into it.
 fn entry_count(parts: &[Type]) -> usize {
     let count = |pair: &[Type]| match pair {
         [key, merged] if key.as_str() == Some(MERGE_KEY) => merged.length().unwrap_or(0),
@@ -81,21 +91,25 @@ fn entry_count(parts: &[Type]) -> usize {
     parts.chunks(2).map(count).sum()
 }
 
+/// Returns the value of a mapping, whose `parts` are keys and values in turn.
 fn mapping(parts: &[Type]) -> Type {
-    entries(parts).map_or_else(
-        || Type::collection(Collection::Mapping, Type::UNKNOWN),
-        |entries| Type::object(entries.into_iter().map(|(key, of)| Field::new(key, of.clone()))),
-    )
+    match entries(parts) {
+        Some(entries) => {
+            Type::object(entries.into_iter().map(|(key, of)| Field::new(key, of.clone())))
+        }
+        None => Type::collection(Collection::Mapping, Type::UNKNOWN),
+    }
 }
 
-/// Returns the entries of a mapping, if all its keys are known. Parsers differ in which of two values
-/// for one key they take.
+/// Returns the entries of a mapping, if all its keys are known. The value of a repeated key is
+/// unknown, since parsers differ in which one they take.
 fn entries(parts: &[Type]) -> Option<BTreeMap<&str, &Type>> {
     static UNKNOWN: Type = Type::UNKNOWN;
     let mut entries = BTreeMap::new();
     let mut add = |key, value| {
         entries.entry(key).and_modify(|earlier| *earlier = &UNKNOWN).or_insert(value);
     };
+
     for pair in parts.chunks(2) {
         let [key, value] = pair else { return None };
         match key.as_str()? {
@@ -114,6 +128,7 @@ fn plain_scalar(text: &str) -> Type {
         .starts_with(|first: char| first.is_ascii_digit() || "+-.".contains(first))
         && !text.contains('/')
         && text.matches('.').count() < 2;
+
     match text {
         "" | "~" | "null" => Type::NULL,
         "true" | "yes" | "on" => Type::bool(true),
@@ -133,8 +148,11 @@ fn decimal(text: &str) -> Option<Number> {
     let are_digits =
         |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
     let is_octal = whole.len() > 1 && whole.starts_with('0');
-    let is_plain = are_digits(whole) && are_digits(fraction) && !is_octal;
-    let size = Number::parse(digits).filter(|_| is_plain)?;
+    if !are_digits(whole) || !are_digits(fraction) || is_octal {
+        return None;
+    }
+
+    let size = Number::parse(digits)?;
     Some(if text.starts_with('-') { size.negated() } else { size })
 }
 

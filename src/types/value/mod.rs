@@ -1,15 +1,19 @@
-//! Representation of types and of the known parts of values.
+//! The representation of types, which also holds the known parts of a value, and its constructors.
+
+mod accessors;
 
 use super::Marks;
 use crate::eval::Number;
 use std::sync::Arc;
 
-/// Maximum number of parts of an inferred type. Every 16 bytes of a string count as one part.
+/// Number of bytes of a string that count as one part.
+const BYTES_PER_PART: usize = 16;
+/// Maximum number of parts of an inferred type.
 const MAX_WEIGHT: u32 = 5_000;
 /// Maximum nesting depth of an inferred type.
 const MAX_DEPTH: u8 = 32;
 
-/// Kind of a value whose type does not say which elements it has.
+/// Kind of a collection. Unlike a tuple or an object, it has one type for all its elements.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Collection {
     List,
@@ -27,7 +31,8 @@ impl Collection {
         matches!(self, Self::Map | Self::Mapping)
     }
 
-    /// Checks whether the value has an element type even if it is empty.
+    /// Returns whether this is certainly a list, a set or a map. Unlike a tuple or an object, these
+    /// have an element type even if they are empty.
     pub(crate) const fn is_exact(self) -> bool {
         matches!(self, Self::List | Self::Set | Self::Map)
     }
@@ -62,8 +67,9 @@ impl Field {
     }
 }
 
-/// Structure of a type. Primitive types contain their value if it is known. Of a value that is known in
-/// part, a string has the text with its [gaps](super::partial), and a number the least value.
+/// Structure of a type. A primitive type contains its value if that is known. If the value is only
+/// known in part, a string contains its text with [gaps](super::partial), and a number its lower
+/// bound.
 #[derive(Clone, Debug)]
 pub(crate) enum Shape {
     /// Any type.
@@ -78,7 +84,7 @@ pub(crate) enum Shape {
 }
 
 impl PartialEq for Shape {
-    /// Does not look into the parts that both share.
+    /// Compares two shapes, and skips the parts that they share.
     fn eq(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Unknown, Self::Unknown) => true,
@@ -100,20 +106,27 @@ impl PartialEq for Shape {
 enum Knowledge {
     /// Nothing: it can be `null`.
     None,
+    /// It is `null`.
     Null,
     /// It is not `null`, and its outermost level is known.
     Partial,
+    /// It is not `null`, and all its parts are known.
     Constant,
 }
 
 /// Type of a value, with the parts of the value that are known. Clones share their parts.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Type {
+    /// Number of parts, at all levels.
     weight: u32,
+    /// Nesting depth, which is 0 for a primitive type.
     depth: u8,
     knowledge: Knowledge,
+    /// Whether the type of any part is unknown.
     is_open: bool,
+    /// Marks of the value as a whole.
     marks: Marks,
+    /// Marks of its parts, at all levels.
     inner_marks: Marks,
     /// It is compared last, since that takes longest.
     shape: Shape,
@@ -126,12 +139,14 @@ impl Type {
     pub(crate) const NUMBER: Self = Self::leaf(Shape::Number(None), Knowledge::None);
     pub(crate) const STRING: Self = Self::leaf(Shape::String(None), Knowledge::None);
 
+    /// Returns a type with the size of a single part and without marks.
     const fn leaf(shape: Shape, knowledge: Knowledge) -> Self {
         let is_open = matches!(shape, Shape::Unknown);
         let marks = Marks::NONE;
         Self { shape, weight: 1, depth: 0, knowledge, is_open, marks, inner_marks: marks }
     }
 
+    /// Returns a type whose size, marks and knowledge are computed from its `parts`.
     fn composite<'t>(shape: Shape, parts: impl Iterator<Item = &'t Self>) -> Self {
         let mut whole = Self::leaf(shape, Knowledge::Constant);
         for part in parts {
@@ -154,17 +169,20 @@ impl Type {
         Self::leaf(Shape::Number(Some(Arc::new(value))), Knowledge::Constant)
     }
 
+    /// Returns a constant number, such as a length or an index.
     pub(crate) fn count(value: usize) -> Self {
         Self::number(Number::from(value as u64))
     }
 
+    /// Returns a constant string, normalized to Unicode NFC.
     pub(crate) fn string(value: impl Into<Arc<str>>) -> Self {
         let mut value: Arc<str> = value.into();
         if !value.is_ascii() {
             let normalized = unicode_normalization::UnicodeNormalization::nfc(&*value);
             value = normalized.collect::<String>().into();
         }
-        let weight = 1 + (value.len() / 16) as u32;
+
+        let weight = 1 + (value.len() / BYTES_PER_PART) as u32;
         Self { weight, ..Self::leaf(Shape::String(Some(value)), Knowledge::Constant) }
     }
 
@@ -187,10 +205,12 @@ impl Type {
     pub(crate) fn object(fields: impl IntoIterator<Item = Field>) -> Self {
         let mut fields: Vec<Field> = fields.into_iter().collect();
         if !fields.is_sorted_by(|a, b| a.name < b.name) {
+            // The sort is stable, and `dedup_by` keeps the first of equal names.
             fields.reverse();
             fields.sort_by(|a, b| a.name.cmp(&b.name));
             fields.dedup_by(|a, b| a.name == b.name);
         }
+
         let fields: Arc<[Field]> = fields.into();
         Self::composite(Shape::Object(Arc::clone(&fields)), fields.iter().map(|field| &field.of))
     }
@@ -220,7 +240,7 @@ impl Type {
         Self { weight, depth, knowledge, is_open, marks, inner_marks, shape }
     }
 
-    /// Returns the value with each of its known elements or attributes changed, but not their types.
+    /// Applies `change` to each known element or attribute. It must not change their types.
     pub(super) fn map_parts(&self, change: impl Fn(&Self) -> Self) -> Self {
         let shape = match &self.shape {
             Shape::Tuple(items) => Shape::Tuple(items.iter().map(change).collect()),
@@ -236,7 +256,8 @@ impl Type {
         Self { shape, ..*self }
     }
 
-    /// Returns the type of an unknown value with the same parts, which can also be `null`.
+    /// Returns the type of a value that can also be `null`. A tuple or an object keeps what is
+    /// known of its parts; any other type is [erased](Self::erased).
     pub(crate) fn or_null(self) -> Self {
         match self.shape {
             Shape::Tuple(_) | Shape::Object(_) => Self { knowledge: Knowledge::None, ..self },
@@ -249,13 +270,14 @@ impl Type {
         Self { knowledge: Knowledge::Null, ..self.erased() }
     }
 
-    /// Returns the type without anything that is known about the value.
+    /// Returns the type without its value: `tuple([string])` for `["a"]`.
     pub(crate) fn erased(&self) -> Self {
         let bare = match &self.shape {
             Shape::Unknown => Self::UNKNOWN,
             Shape::Bool(_) => Self::BOOL,
             Shape::Number(_) => Self::NUMBER,
             Shape::String(_) => Self::STRING,
+            // Nothing has to be removed, so the parts can be shared.
             _ if self.knowledge == Knowledge::None && self.inner_marks == Marks::NONE => {
                 self.clone()
             }
@@ -263,11 +285,12 @@ impl Type {
             Shape::Object(fields) => Self::object(fields.iter().map(|f| f.with(f.of.erased()))),
             Shape::Collection(kind, elements) => Self::collection(*kind, elements.of.erased()),
         };
+
         Self { knowledge: Knowledge::None, marks: self.marks & Marks::LASTING, ..bare }
     }
 
-    /// Returns what is left of the type if the parts of the value can be any others: whether it is a
-    /// string, a list or an object, for example.
+    /// Returns only the outermost kind of the type: a primitive type, or a sequence or a mapping
+    /// with unknown elements.
     pub(crate) fn outline(&self) -> Self {
         match self {
             _ if self.is_primitive() => self.erased(),
@@ -297,6 +320,7 @@ impl Type {
         if self.weight <= MAX_WEIGHT && self.depth <= MAX_DEPTH { self } else { Self::UNKNOWN }
     }
 
+    /// Adds marks to the value, but not to its parts.
     pub(crate) fn marked(mut self, marks: Marks) -> Self {
         self.marks = self.marks | marks;
         self
@@ -307,6 +331,7 @@ impl Type {
         if !self.is_present() {
             return self.clone();
         }
+
         let inner_marks = self.inner_marks | Marks::HIDDEN.when(self.parts().next().is_some());
         Self { inner_marks, ..self.map_parts(Self::hidden) }.marked(Marks::HIDDEN)
     }
@@ -334,130 +359,5 @@ impl Type {
     /// Returns the number of parts, which is the cost of visiting them.
     pub(super) const fn weight(&self) -> usize {
         self.weight as usize
-    }
-
-    /// Checks whether the type is not known at all. This includes a literal `null`.
-    pub(crate) const fn is_unknown(&self) -> bool {
-        matches!(self.shape, Shape::Unknown)
-    }
-
-    /// Checks whether the type of any part is not known.
-    pub(crate) const fn is_open(&self) -> bool {
-        self.is_open
-    }
-
-    pub(crate) const fn is_primitive(&self) -> bool {
-        matches!(self.shape, Shape::Bool(_) | Shape::Number(_) | Shape::String(_))
-    }
-
-    /// Checks whether the value is known to be `null`.
-    pub(crate) const fn is_null(&self) -> bool {
-        matches!(self.knowledge, Knowledge::Null)
-    }
-
-    /// Checks whether the outermost level of the value is known, and is not `null`.
-    pub(crate) const fn is_present(&self) -> bool {
-        matches!(self.knowledge, Knowledge::Partial | Knowledge::Constant)
-    }
-
-    /// Checks whether the whole value is known.
-    pub(crate) const fn is_constant(&self) -> bool {
-        matches!(self.knowledge, Knowledge::Null | Knowledge::Constant)
-    }
-
-    /// Checks whether this is an object or a map.
-    pub(crate) fn is_keyed(&self) -> bool {
-        matches!(self.shape, Shape::Object(_)) || self.kind().is_some_and(Collection::is_keyed)
-    }
-
-    /// Checks whether this is a tuple, a list or a set.
-    pub(crate) fn is_sequence(&self) -> bool {
-        matches!(self.shape, Shape::Tuple(_)) || self.kind().is_some_and(|kind| !kind.is_keyed())
-    }
-
-    pub(crate) const fn kind(&self) -> Option<Collection> {
-        if let Shape::Collection(kind, _) = self.shape { Some(kind) } else { None }
-    }
-
-    pub(crate) const fn as_bool(&self) -> Option<bool> {
-        if let Shape::Bool(value) = self.shape { value } else { None }
-    }
-
-    pub(crate) fn as_number(&self) -> Option<&Number> {
-        self.least().filter(|_| self.is_constant())
-    }
-
-    /// Returns the least value that a number can have.
-    pub(super) fn least(&self) -> Option<&Number> {
-        if let Shape::Number(value) = &self.shape { value.as_deref() } else { None }
-    }
-
-    pub(crate) fn as_str(&self) -> Option<&str> {
-        self.text().filter(|_| self.is_constant())
-    }
-
-    /// Returns the text of a constant string, or that of a [`Self::partial`] one with its gaps.
-    pub(crate) fn text(&self) -> Option<&str> {
-        if let Shape::String(value) = &self.shape { value.as_deref() } else { None }
-    }
-
-    /// Returns the elements of a tuple, a list or a set, if their number is known.
-    pub(crate) fn items(&self) -> Option<&[Self]> {
-        match &self.shape {
-            Shape::Tuple(items) => Some(items),
-            Shape::Collection(_, elements) => elements.content.as_ref()?.items(),
-            _ => None,
-        }
-    }
-
-    /// Returns the attributes of an object or the elements of a map, if their names are known.
-    pub(crate) fn fields(&self) -> Option<&[Field]> {
-        match &self.shape {
-            Shape::Object(fields) => Some(fields),
-            Shape::Collection(_, elements) => elements.content.as_ref()?.fields(),
-            _ => None,
-        }
-    }
-
-    pub(crate) fn field(&self, name: &str) -> Option<&Self> {
-        let fields = self.fields()?;
-        let at = fields.binary_search_by(|field| (*field.name).cmp(name)).ok()?;
-        Some(&fields[at].of)
-    }
-
-    /// Returns the names of [`Self::fields`].
-    pub(crate) fn names(&self) -> Vec<&str> {
-        self.fields().unwrap_or_default().iter().map(|field| &*field.name).collect()
-    }
-
-    /// Returns the number of elements or attributes, if it is known.
-    pub(crate) fn length(&self) -> Option<usize> {
-        self.items().map(<[Self]>::len).or_else(|| self.fields().map(<[Field]>::len))
-    }
-
-    /// Returns the known elements or attributes.
-    pub(crate) fn parts(&self) -> impl Iterator<Item = &Self> + Clone {
-        let fields = self.fields().unwrap_or_default().iter().map(|field| &field.of);
-        self.items().unwrap_or_default().iter().chain(fields)
-    }
-
-    /// Returns the type of an arbitrary element or attribute.
-    pub(crate) fn element(&self) -> Self {
-        match &self.shape {
-            Shape::Collection(kind, elements) => {
-                elements.of.clone().marked(Marks::DEFERRED.when(!kind.is_exact()))
-            }
-            _ => super::unify::common(self.parts()),
-        }
-    }
-
-    /// Returns the type of the keys in an iteration over the value.
-    pub(crate) fn key(&self) -> Self {
-        match self.kind() {
-            Some(Collection::Set) => self.element(),
-            _ if self.is_keyed() => Self::STRING,
-            _ if self.is_sequence() => Self::NUMBER,
-            _ => Self::UNKNOWN,
-        }
     }
 }

@@ -1,0 +1,136 @@
+//! Inference of conditionals: `condition ? a : b`.
+
+use super::alternatives::any_of;
+use super::convert::convert;
+use super::infer::{Inference, Reach};
+use super::marks::Marks;
+use super::scope::Certainty;
+use super::unify::{is_same, unify};
+use super::value::{Collection, Shape, Type};
+use crate::messages::wrong_type;
+use crate::syntax::parse::unwrapped;
+use hcl_edit::expr::{Conditional, Expression};
+
+impl<'a> Inference<'a> {
+    /// Infers the condition of a conditional, an `if` directive or a `for` expression.
+    pub(super) fn condition(&mut self, expr: &'a Expression) -> Type {
+        self.converted(expr, &Type::BOOL, &"the condition", Certainty::Evaluated)
+    }
+
+    pub(super) fn conditional(&mut self, expr: &'a Conditional) -> Type {
+        let condition = self.condition(&expr.cond_expr);
+        let yes = self.branch(&expr.true_expr, &condition, true);
+        let no = self.branch(&expr.false_expr, &condition, false);
+        let (yes, no) = match (yes, no) {
+            (Some(yes), Some(no)) => (yes, no),
+            (yes, no) => return yes.or(no).unwrap_or(Type::UNKNOWN).marked(condition.marks()),
+        };
+
+        // HCL converts both branches to one type, whichever is taken.
+        let branch_marks = yes.all_marks() | no.all_marks();
+        let unified = match (&yes, &no) {
+            (null, other) | (other, null) if is_untyped_null(null) => Some(other.erased()),
+            _ => unify(&[&yes, &no]),
+        };
+        let Some(unified) = unified else {
+            let span = self.span(&expr.true_expr).to(self.span(&expr.false_expr));
+            let shown = (!branch_marks.has(Marks::HIDDEN)).then_some([&yes, &no]);
+            return self.fail(Certainty::of_marks(branch_marks), wrong_type::branches(span, shown));
+        };
+
+        // The result has the marks of both branches, except for `LATE`, which has its own rule.
+        let taken = condition.as_bool().map(|value| if value { &yes } else { &no });
+        let is_late = is_late_result([&yes, &no], taken, Type::marks);
+        let has_late_element = is_late_result([&yes, &no], taken, Type::all_marks);
+        let deferred = branch_marks & Marks::DEFERRED;
+        let inherited = (yes.marks() | no.marks() | unified.marks()).without(Marks::LATE);
+        let marks = condition.marks() | inherited | deferred | Marks::LATE.when(is_late);
+        let unified = reset_late_marks(unified, has_late_element);
+
+        if let Some(taken) = taken {
+            // Nothing is converted to the type of a `null` that has none.
+            if !taken.is_null() && (is_untyped_null(&yes) || is_untyped_null(&no)) {
+                return taken.clone().marked(marks);
+            }
+            return convert_taken_branch(taken, unified).marked(marks);
+        }
+
+        // In a plan, two objects of the same type keep the values on which they agree.
+        if self.is_planning && matches!(yes.shape(), Shape::Object(_)) && is_same(&yes, &no) {
+            return any_of(&[&yes, &no], false).marked(marks);
+        }
+        unified.marked(marks.without(Marks::DEFERRED) | deferred)
+    }
+
+    /// Infers the branch that is taken if `condition` has the value `when`. Returns `None` if it is
+    /// not taken and fails: the tool then does not convert the other branch to its type.
+    fn branch(&mut self, expr: &'a Expression, condition: &Type, when: bool) -> Option<Type> {
+        let start = self.problems.len();
+        let value = self.expression(expr).without_alternatives();
+        let is_ignored = self.is_planning
+            && condition.as_bool() == Some(!when)
+            && value.is_unknown()
+            && self.problems[start..].iter().any(|problem| problem.certainty == Certainty::Always);
+
+        let reach = match Reach::under(condition, when) {
+            Reach::Sometimes if is_assertion(expr) => Reach::Guarded,
+            reach => reach,
+        };
+        self.downgrade_problems(start, reach);
+
+        if is_ignored { None } else { Some(value) }
+    }
+}
+
+/// Converts the branch that is taken to the `unified` type of both branches. If the converted value
+/// cannot be known, returns that type with [`Marks::GUARD`].
+fn convert_taken_branch(taken: &Type, unified: Type) -> Type {
+    if unified.is_open() && !taken.is_null() && taken.length() != Some(0) {
+        return unified.marked(Marks::GUARD);
+    }
+
+    // An empty value stays empty, but an unknown type can change its kind.
+    let is_kind_known = !unified.is_open() || unified.kind().is_some_and(Collection::is_exact);
+    match convert(taken, &unified) {
+        Ok(converted) if is_kind_known => converted,
+        _ => unified.marked(Marks::GUARD),
+    }
+}
+
+/// Removes [`Marks::LATE`] from the unified type of the branches. The primitive elements of a
+/// sequence get it if `has_late_element` is set.
+fn reset_late_marks(unified: Type, has_late_element: bool) -> Type {
+    match unified.kind() {
+        Some(kind) if !kind.is_keyed() => {
+            // An object with a late attribute is not late itself. Its attributes keep their marks.
+            let element = unified.element().unmarked(Marks::LATE);
+            let is_late = has_late_element && element.is_primitive();
+            Type::collection(kind, element.marked(Marks::LATE.when(is_late)))
+        }
+        _ => unified.unmarked(Marks::LATE),
+    }
+}
+
+/// Returns whether the result is [late](Marks::LATE), given a function for the `marks` of a branch.
+/// If it is unknown which branch is `taken`, one must be late, and the other late or constant.
+fn is_late_result(branches: [&Type; 2], taken: Option<&Type>, marks: fn(&Type) -> Marks) -> bool {
+    let is_late = |branch: &Type| marks(branch).has(Marks::LATE);
+    match taken {
+        Some(taken) => is_late(taken),
+        None => {
+            branches.into_iter().any(is_late)
+                && branches.into_iter().all(|branch| is_late(branch) || branch.is_constant())
+        }
+    }
+}
+
+const fn is_untyped_null(value: &Type) -> bool {
+    value.is_null() && value.is_unknown()
+}
+
+/// Returns whether a branch fails on purpose to show a sentence, as `tobool("no such zone")` does.
+fn is_assertion(expr: &Expression) -> bool {
+    let Some(call) = unwrapped(expr).as_func_call() else { return false };
+    matches!(call.name.name.as_str(), "file" | "tobool" | "tonumber")
+        && call.args.get(0).and_then(Expression::as_str).is_some_and(|text| text.contains(' '))
+}

@@ -1,0 +1,138 @@
+//! Read access to a [`Type`]: its kind, its known value, and its elements or attributes.
+
+use super::{Collection, Field, Knowledge, Shape, Type};
+use crate::eval::Number;
+use crate::types::marks::Marks;
+use crate::types::unify::common;
+
+impl Type {
+    /// Checks whether the type is not known at all. This includes a literal `null`.
+    pub(crate) const fn is_unknown(&self) -> bool {
+        matches!(self.shape, Shape::Unknown)
+    }
+
+    /// Checks whether the type of any part is not known.
+    pub(crate) const fn is_open(&self) -> bool {
+        self.is_open
+    }
+
+    pub(crate) const fn is_primitive(&self) -> bool {
+        matches!(self.shape, Shape::Bool(_) | Shape::Number(_) | Shape::String(_))
+    }
+
+    /// Checks whether the value is known to be `null`.
+    pub(crate) const fn is_null(&self) -> bool {
+        matches!(self.knowledge, Knowledge::Null)
+    }
+
+    /// Checks whether the outermost level of the value is known, and is not `null`.
+    pub(crate) const fn is_present(&self) -> bool {
+        matches!(self.knowledge, Knowledge::Partial | Knowledge::Constant)
+    }
+
+    /// Checks whether the whole value is known.
+    pub(crate) const fn is_constant(&self) -> bool {
+        matches!(self.knowledge, Knowledge::Null | Knowledge::Constant)
+    }
+
+    /// Checks whether this is an object or a map.
+    pub(crate) fn is_keyed(&self) -> bool {
+        matches!(self.shape, Shape::Object(_)) || self.kind().is_some_and(Collection::is_keyed)
+    }
+
+    /// Checks whether this is a tuple, a list or a set.
+    pub(crate) fn is_sequence(&self) -> bool {
+        matches!(self.shape, Shape::Tuple(_)) || self.kind().is_some_and(|kind| !kind.is_keyed())
+    }
+
+    /// Returns the kind of a collection, or `None` for any other type, including tuples and
+    /// objects.
+    pub(crate) const fn kind(&self) -> Option<Collection> {
+        if let Shape::Collection(kind, _) = self.shape { Some(kind) } else { None }
+    }
+
+    pub(crate) const fn as_bool(&self) -> Option<bool> {
+        if let Shape::Bool(value) = self.shape { value } else { None }
+    }
+
+    /// Returns the value of a constant number.
+    pub(crate) fn as_number(&self) -> Option<&Number> {
+        self.least().filter(|_| self.is_constant())
+    }
+
+    /// Returns the lower bound of a number, which for a constant is its value.
+    pub(in crate::types) fn least(&self) -> Option<&Number> {
+        if let Shape::Number(value) = &self.shape { value.as_deref() } else { None }
+    }
+
+    /// Returns the text of a constant string.
+    pub(crate) fn as_str(&self) -> Option<&str> {
+        self.text().filter(|_| self.is_constant())
+    }
+
+    /// Returns the text of a constant string, or that of a [`Self::partial`] one with its gaps.
+    pub(crate) fn text(&self) -> Option<&str> {
+        if let Shape::String(value) = &self.shape { value.as_deref() } else { None }
+    }
+
+    /// Returns the elements of a tuple, a list or a set, if their number is known.
+    pub(crate) fn items(&self) -> Option<&[Self]> {
+        match &self.shape {
+            Shape::Tuple(items) => Some(items),
+            Shape::Collection(_, elements) => elements.content.as_ref()?.items(),
+            _ => None,
+        }
+    }
+
+    /// Returns the attributes of an object or the elements of a map, if their names are known.
+    pub(crate) fn fields(&self) -> Option<&[Field]> {
+        match &self.shape {
+            Shape::Object(fields) => Some(fields),
+            Shape::Collection(_, elements) => elements.content.as_ref()?.fields(),
+            _ => None,
+        }
+    }
+
+    /// Returns the attribute or map element with this name, if it is known to exist.
+    pub(crate) fn field(&self, name: &str) -> Option<&Self> {
+        let fields = self.fields()?;
+        let at = fields.binary_search_by(|field| (*field.name).cmp(name)).ok()?;
+        Some(&fields[at].of)
+    }
+
+    /// Returns the names of [`Self::fields`].
+    pub(crate) fn names(&self) -> Vec<&str> {
+        self.fields().unwrap_or_default().iter().map(|field| &*field.name).collect()
+    }
+
+    /// Returns the number of elements or attributes, if it is known.
+    pub(crate) fn length(&self) -> Option<usize> {
+        self.items().map(<[Self]>::len).or_else(|| self.fields().map(<[Field]>::len))
+    }
+
+    /// Returns the known elements or attributes.
+    pub(crate) fn parts(&self) -> impl Iterator<Item = &Self> + Clone {
+        let fields = self.fields().unwrap_or_default().iter().map(|field| &field.of);
+        self.items().unwrap_or_default().iter().chain(fields)
+    }
+
+    /// Returns the type of an arbitrary element or attribute.
+    pub(crate) fn element(&self) -> Self {
+        match &self.shape {
+            Shape::Collection(kind, elements) => {
+                elements.of.clone().marked(Marks::DEFERRED.when(!kind.is_exact()))
+            }
+            _ => common(self.parts()),
+        }
+    }
+
+    /// Returns the type of the keys in an iteration over the value.
+    pub(crate) fn key(&self) -> Self {
+        match self.kind() {
+            Some(Collection::Set) => self.element(),
+            _ if self.is_keyed() => Self::STRING,
+            _ if self.is_sequence() => Self::NUMBER,
+            _ => Self::UNKNOWN,
+        }
+    }
+}

@@ -135,7 +135,8 @@ impl ConfigFinder {
         let mut path = path;
         while let Some(parent) = path.parent() {
             let config = self.for_directory(parent);
-            if config.excludes_entry(config.for_globs(path)) {
+            if !config.settings.exclude.is_empty() && config.excludes_entry(config.for_globs(path))
+            {
                 return true;
             }
             if config.path.is_none() && self.exclude.is_empty() {

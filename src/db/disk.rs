@@ -1,6 +1,7 @@
 //! Texts of files and entries of directories.
 
 use super::cache::lock;
+use super::ignored::IGNORE_FILES;
 use super::{Derived, Files, Storage, parent};
 use crate::languages::{FileType, may_run_terraform};
 use crate::source::{ReadError, Source, absolute};
@@ -28,6 +29,8 @@ pub(crate) struct Listing {
     pub(crate) is_unreadable: bool,
     /// Whether it is another repository or belongs to a build tool or package manager.
     pub(crate) is_foreign: bool,
+    /// Whether it has one of the [`IGNORE_FILES`], which few directories do.
+    pub(super) has_ignore_file: bool,
 }
 
 /// An entry of a directory.
@@ -94,6 +97,7 @@ impl Derived for Listing {
         }
         let mut added = Vec::new();
         for (path, kind) in files.workspace.overlay.get(directory).into_iter().flatten() {
+            listing.has_ignore_file |= IGNORE_FILES.iter().any(|name| path.ends_with(name));
             match (listing.position(path), *kind) {
                 (Some(at), None) => drop(listing.entries.remove(at)),
                 (Some(at), Some(EntryKind::File)) => listing.entries[at].kind = EntryKind::File,
@@ -126,6 +130,7 @@ impl Listing {
             let (name, Ok(kind)) = (entry.file_name(), entry.file_type()) else { continue };
             let bytes = name.as_encoded_bytes();
             self.is_foreign |= matches!(bytes, b".git" | b"CACHEDIR.TAG" | b"pyvenv.cfg");
+            self.has_ignore_file |= IGNORE_FILES.iter().any(|ignore_file| name == *ignore_file);
 
             let path = absolute(directory, name.as_ref());
             let entry = match kind.is_symlink().then(|| files.follow(&path)).flatten() {

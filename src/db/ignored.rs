@@ -7,7 +7,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// The ignore files of each directory. A later one takes precedence.
-const IGNORE_FILES: [&str; 2] = [".gitignore", ".ignore"];
+pub(super) const IGNORE_FILES: [&str; 2] = [".gitignore", ".ignore"];
 
 /// The rules that apply to the entries of a directory.
 #[derive(Clone, Default)]
@@ -34,8 +34,10 @@ impl Derived for IgnoreRules {
             None => {}
         }
 
-        for name in IGNORE_FILES {
-            rules.add_file(directory, name, files);
+        if files.get::<Listing>(directory).has_ignore_file {
+            for name in IGNORE_FILES {
+                rules.add_file(directory, name, files);
+            }
         }
         rules
     }

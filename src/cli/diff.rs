@@ -25,16 +25,19 @@ pub(super) struct DiffStyle {
 
 /// Returns a change as a unified diff, without its sensitive values.
 pub(super) fn unified(change: &Change, style: DiffStyle) -> Vec<u8> {
-    let [before, after] =
-        [&change.before, &change.after].map(|text| masked(&text.text, &text.sensitive));
-    let diff = diff([&change.path; 2], &before, &after, style);
+    let texts = [&change.before, &change.after];
+    let [before, after] = texts.map(|text| masked(&text.text, &text.sensitive));
+
+    // The real lines are compared, so that a change inside of a secret still shows as one.
+    let diff = diff([&change.path; 2], texts.map(|text| &*text.text), [&before, &after], style);
     encoded(diff, change, style)
 }
 
 /// Returns the renaming of a file `from` another path as a diff that `git apply` accepts.
 pub(super) fn renamed(from: &Path, change: &Change, style: DiffStyle) -> Vec<u8> {
     let [old, new] = [from, &change.path].map(header_name);
-    let content = diff([from, &change.path], &change.before.text, &change.after.text, style);
+    let texts = [&*change.before.text, &*change.after.text];
+    let content = diff([from, &change.path], texts, texts, style);
     let diff = format!("diff --git {old} {new}\nrename from {old}\nrename to {new}\n{content}");
     encoded(diff, change, style)
 }
@@ -49,12 +52,13 @@ fn encoded(diff: String, change: &Change, style: DiffStyle) -> Vec<u8> {
     }
 }
 
-/// Returns the diff from `old` to `new`; empty if they are equal. `paths` are the old and the new
-/// path.
-fn diff(paths: [&Path; 2], old: &str, new: &str, style: DiffStyle) -> String {
-    // Lines end with `\n` in a diff, and a `\r` before it is part of the line.
-    let [old, new] = [old, new].map(|text| text.split_inclusive('\n').collect::<Vec<_>>());
+/// Returns the diff between the old and the new one of `texts`; empty if they are equal. It has the lines
+/// of `shown`, which are the same texts without their secrets.
+fn diff(paths: [&Path; 2], texts: [&str; 2], shown: [&str; 2], style: DiffStyle) -> String {
+    let [old, new] = texts.map(lines);
+    let [old_shown, new_shown] = shown.map(lines);
     let changes = TextDiff::configure().diff_slices(&old, &new);
+
     let mut out = String::new();
     let mut line = |color: &str, text: &str| {
         let text = if style.is_terminal { logs::for_terminal(text) } else { text.into() };
@@ -83,10 +87,22 @@ fn diff(paths: [&Path; 2], old: &str, new: &str, style: DiffStyle) -> String {
                 ChangeTag::Insert => GREEN,
                 ChangeTag::Equal => "",
             };
-            line(color, &format!("{}{}", change.tag(), change.value()));
+            // The last line is missing if all of it is hidden.
+            let before = change.old_index().map(|index| *old_shown.get(index).unwrap_or(&""));
+            let after = change.new_index().map(|index| *new_shown.get(index).unwrap_or(&""));
+
+            // A line can be secret on one side only.
+            let is_hidden = |text: &&str| *text != change.value();
+            let text = [before, after].into_iter().flatten().find(is_hidden);
+            line(color, &format!("{}{}", change.tag(), text.unwrap_or(change.value())));
         }
     }
     out
+}
+
+/// Splits a text as a diff does: lines end with `\n`, and a `\r` before it is part of the line.
+fn lines(text: &str) -> Vec<&str> {
+    text.split_inclusive('\n').collect()
 }
 
 /// Returns the name of a file as `git diff` writes it: quoted and escaped if necessary, and with a
@@ -151,7 +167,12 @@ mod tests {
     use super::*;
 
     fn plain(path: &str, old: &str, new: &str) -> String {
-        diff([Path::new(path); 2], old, new, DiffStyle { color: false, is_terminal: false })
+        diff(
+            [Path::new(path); 2],
+            [old, new],
+            [old, new],
+            DiffStyle { color: false, is_terminal: false },
+        )
     }
 
     #[test]
@@ -179,7 +200,8 @@ mod tests {
     #[test]
     fn only_headers_are_bold() {
         let style = DiffStyle { color: true, is_terminal: false };
-        let diff = diff([Path::new("a"); 2], "-- b\n", "++ b\n", style);
+        let texts = ["-- b\n", "++ b\n"];
+        let diff = diff([Path::new("a"); 2], texts, texts, style);
         assert!(diff.ends_with("\x1b[31m--- b\x1b[0m\n\x1b[32m+++ b\x1b[0m\n"), "{diff:?}");
     }
 

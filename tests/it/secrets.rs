@@ -327,3 +327,11 @@ fn an_entry_of_a_baseline_outlasts_the_hiding_of_its_value() {
     dir.write("m/main.tf", SENSITIVE);
     dir.rf(&["lint", "--select", "wrong-type"]).status(0).out("");
 }
+
+#[test]
+fn a_diff_shows_that_a_secret_changes() {
+    let main = "variable \"p\" {}\nresource \"aws_db_instance\" \"d\" {\n  instance_class = \"a\"\n  password       = try(var.p.0, \"hunter2\")\n}\n";
+    let out = TestDir::new(&[("main.tf", main)]).rf(&["lint", "--diff"]).out;
+    assert!(out.contains("\n-  password") && out.contains("\n+  password"), "{out}");
+    assert!(!out.contains("hunter2"), "{out}");
+}

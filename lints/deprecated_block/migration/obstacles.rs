@@ -2,12 +2,13 @@
 
 use super::Setting;
 use super::order::Dependents;
+use crate::db::Files;
 use crate::providers::migrations::{Companion, Destination, NeededBy};
 use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
 use crate::terraform::fix_pass::FixContext;
 use crate::terraform::model::{
-    Absence, Module, Reference, SymbolKind, Usage, callers, local_calls,
+    Absence, Module, Reference, SymbolKind, Usage, callers, local_calls, reachable,
 };
 use crate::terraform::providers::Locks;
 use crate::text::find_word;
@@ -26,6 +27,8 @@ pub(super) struct Obstacles<'a> {
     links: HashMap<&'static str, Links>,
     /// Whether anything in or next to the module selects an attribute with this name.
     selected: HashMap<&'static str, bool>,
+    /// By the address of the provider.
+    oldest_majors: HashMap<String, Option<u64>>,
     dependents: Dependents<'a>,
 }
 
@@ -42,6 +45,7 @@ impl<'a> Obstacles<'a> {
             references,
             links: HashMap::default(),
             selected: HashMap::default(),
+            oldest_majors: HashMap::default(),
             dependents: Dependents::new(context),
         }
     }
@@ -65,17 +69,16 @@ impl<'a> Obstacles<'a> {
             || [name].iter().chain(migration.derived).any(|name| self.may_be_read(setting, name))
     }
 
-    /// Checks whether the module is meant for versions of the provider that lack the replacement.
-    fn allows_older_provider(&self, setting: &Setting<'_>) -> bool {
+    /// Checks whether the module, or one that calls it, is meant for versions of the provider that lack the
+    /// replacement.
+    fn allows_older_provider(&mut self, setting: &Setting<'_>) -> bool {
         let FixContext { module, files, .. } = *self.context;
         let address =
             module.requirements.address(setting.resource.provider_name().unwrap_or_default());
-        let locks = files.get::<Locks>(&module.directory);
-        let locked = locks.providers.iter().find(|lock| lock.address == address);
-        let oldest = locked
-            .map(|lock| lock.version.clone())
-            .or_else(|| module.requirements.oldest(&address));
-        oldest.is_some_and(|oldest| oldest.major < setting.migration.since)
+
+        let find = || oldest_major(module, &address, files);
+        let oldest = *self.oldest_majors.entry(address.clone()).or_insert_with(find);
+        oldest.is_some_and(|oldest| oldest < setting.migration.since)
     }
 
     /// Checks whether the name of the new resource is taken, or another one may have its job.
@@ -136,6 +139,23 @@ impl<'a> Obstacles<'a> {
                 }
             })
     }
+}
+
+/// Returns the oldest major version of a provider that a module or any of its callers asks for.
+fn oldest_major(module: &Module, address: &str, files: Files<'_>) -> Option<u64> {
+    let asked_by = |user: &Module| {
+        let locks = files.get::<Locks>(&user.directory);
+        match locks.providers.iter().find(|lock| lock.address == address) {
+            Some(lock) => Some(lock.version.major),
+            None => user.requirements.oldest(address).map(|version| version.major),
+        }
+    };
+
+    // No caller can use a version that the module itself excludes.
+    asked_by(module).or_else(|| {
+        let users = reachable(&module.directory, |directory| callers(directory, files));
+        users.iter().filter_map(|user| asked_by(&files.get(user))).min()
+    })
 }
 
 fn is_ignored(resource: Node<'_>, name: &str) -> bool {

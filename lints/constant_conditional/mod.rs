@@ -2,11 +2,11 @@
 
 mod found;
 
-use crate::analysis::FallbackPass;
+use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix, Safety};
 use crate::eval::{StaticFault, source_string};
-use crate::languages::Language;
+use crate::languages::{Language, Semantics};
 use crate::lint::declare_lint;
 use crate::rootform::bodies::SourceBody;
 use crate::rootform::passes::{Source, SourcePass, quote, removal};
@@ -25,7 +25,7 @@ declare_lint! {
     summary: "conditional expression with a constant condition",
     languages: [All],
     fix: Either,
-    passes: [SourcePass(check_model), FallbackPass(check)],
+    passes: [SourcePass(check_model), DocumentPass(check)],
 }
 
 /// Attributes of a Rootform source that take a condition.
@@ -53,7 +53,12 @@ fn check_model(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
 }
 
-fn check(document: Document<'_>, _language: &Language, out: &mut Vec<Diagnostic>) {
+fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+    // The other pass knows which parts of a Rootform source are expressions.
+    if language.semantics == Semantics::Rootform {
+        return;
+    }
+
     match document {
         Document::Native { .. } => native(document, &|_| true, &|_| false, out),
         Document::Json { .. } => {

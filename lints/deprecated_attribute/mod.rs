@@ -4,7 +4,7 @@ pub(crate) mod messages;
 
 use super::deprecated_block::migration;
 use crate::lint::declare_lint;
-use crate::terraform::fix_pass::FixPass;
+use crate::terraform::pass::ModulePass;
 
 declare_lint! {
     name: "deprecated-attribute",
@@ -13,5 +13,5 @@ declare_lint! {
     languages: [Terraform, Nomad, Packer, Terragrunt, WithSchema],
     fix: Unsafe,
     reported_for: File,
-    passes: [FixPass(migration::add_fixes)],
+    passes: [ModulePass(migration::offer_fixes)],
 }

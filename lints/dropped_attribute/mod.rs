@@ -6,7 +6,7 @@ use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::document::{Node, ValueTree};
 use crate::terraform::model::{Declaration, Symbol, SymbolKind};
-use crate::terraform::typed_pass::{TypedContext, TypedPass};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::{listed, spelled};
 use crate::types::{Field, Shape, Type};
 use foldhash::HashMap;
@@ -18,24 +18,24 @@ declare_lint! {
     group: Suspicious,
     summary: "attribute that the type of a variable drops",
     languages: [Terraform],
-    passes: [TypedPass(check)],
+    passes: [ModulePass(check)],
 }
 
-fn check(context: &TypedContext<'_>) {
+fn check(context: &ModuleContext<'_>) {
     let uses = LazyCell::new(|| count_uses(context));
     // Returns the local value that an argument consists of, if nothing else uses it.
     let exclusive_local = |argument: Node<'_>| {
         let name = argument.text(argument.value_span()).strip_prefix("local.")?;
         let local = context.module.named(SymbolKind::Local, &[name])?;
         let is_exclusive = context.module.is_complete && uses.get(&local.symbol) == Some(&1);
-        context.sources.nodes(local).last().filter(|_| is_exclusive)
+        context.sources().nodes(local).last().filter(|_| is_exclusive)
     };
     for variable in context.module.symbols(SymbolKind::Variable) {
         check_default(context, variable);
     }
     for call in context.module.symbols(SymbolKind::Module) {
         let Some(called) = context.interface().called(call) else { continue };
-        for argument in context.sources.items(call) {
+        for argument in context.sources().items(call) {
             let variable = argument.name();
             if let Some(of) = called.variable_type(&variable).filter(|of| has_objects(of)) {
                 check_value(context, &variable, exclusive_local(argument).unwrap_or(argument), of);
@@ -44,9 +44,9 @@ fn check(context: &TypedContext<'_>) {
     }
 }
 
-fn count_uses<'a>(context: &'a TypedContext<'_>) -> HashMap<&'a Symbol, usize> {
+fn count_uses<'a>(context: &'a ModuleContext<'_>) -> HashMap<&'a Symbol, usize> {
     let mut uses = HashMap::default();
-    for (_, reference) in context.references.all() {
+    for (_, reference) in context.references().all() {
         *uses.entry(&reference.symbol).or_default() += 1;
     }
     uses
@@ -60,19 +60,19 @@ fn has_objects(of: &Type) -> bool {
     }
 }
 
-fn check_default(context: &TypedContext<'_>, variable: &Declaration) {
+fn check_default(context: &ModuleContext<'_>, variable: &Declaration) {
     let name = variable.symbol.name();
     if variable.variable().is_some_and(|variable| variable.has_default && variable.has_type)
         && let Some(of) = context.interface().variable_type(name).filter(|of| has_objects(of))
         && let Some(default) =
-            context.sources.items(variable).into_iter().find(|item| item.is("default"))
+            context.sources().items(variable).into_iter().find(|item| item.is("default"))
     {
         check_value(context, name, default, of);
     }
 }
 
 /// Checks the value of an attribute, which a variable of the type `of` gets.
-fn check_value(context: &TypedContext<'_>, variable: &str, attribute: Node<'_>, of: &Type) {
+fn check_value(context: &ModuleContext<'_>, variable: &str, attribute: Node<'_>, of: &Type) {
     if !attribute.is_json()
         && let Some(tree) = attribute.tree()
     {
@@ -91,7 +91,7 @@ fn name_of(key: &ObjectKey) -> Option<&str> {
 
 /// A written value for a variable.
 struct Assignment<'a> {
-    context: &'a TypedContext<'a>,
+    context: &'a ModuleContext<'a>,
     variable: &'a str,
     file: usize,
     tree: &'a ValueTree<'a>,

@@ -4,7 +4,7 @@ use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::providers::flag;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::typed_pass::{TypedContext, TypedPass};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::listed;
 use foldhash::HashMap;
 use std::collections::hash_map::Entry;
@@ -14,7 +14,7 @@ declare_lint! {
     group: Suspicious,
     summary: "two resources for the same object",
     languages: [Terraform],
-    passes: [TypedPass(check)],
+    passes: [ModulePass(check)],
 }
 
 /// The optional parts of an identity that the configuration of the provider gives. Others, such as the
@@ -33,13 +33,14 @@ struct Identity<'a> {
 
 impl<'a> Identity<'a> {
     /// Returns the identity of a resource that always has exactly one instance.
-    fn of(resource: &'a Declaration, context: &'a TypedContext<'a>) -> Option<Self> {
+    fn of(resource: &'a Declaration, context: &'a ModuleContext<'a>) -> Option<Self> {
         if resource.repetition.is_some() || !context.module.is_reliable(resource) {
             return None;
         }
         let schema = context.schema(resource)?;
-        let identity = context.identity(resource).filter(|found| found.contains(flag::REQUIRED))?;
-        let items = context.sources.items(resource);
+        let identity =
+            context.typing().identity(resource).filter(|found| found.contains(flag::REQUIRED))?;
+        let items = context.sources().items(resource);
         let find = |name: &str| items.iter().find(|item| item.is(name));
         let written = |name: &str| find(name).map(|item| item.text(item.value_span()));
         if find("lifecycle").is_some_and(|lifecycle| lifecycle.attribute("enabled").is_some()) {
@@ -63,7 +64,7 @@ impl<'a> Identity<'a> {
     }
 }
 
-fn check(context: &TypedContext<'_>) {
+fn check(context: &ModuleContext<'_>) {
     let mut first_ones: HashMap<Identity<'_>, &Declaration> = HashMap::default();
     for resource in context.module.symbols(SymbolKind::Resource) {
         match Identity::of(resource, context).map(|identity| first_ones.entry(identity)) {
@@ -74,7 +75,7 @@ fn check(context: &TypedContext<'_>) {
                     entry.key().arguments.iter().map(|(name, _)| *name).collect();
                 let message =
                     format!("this resource manages the same object as `{}`", first.symbol.address);
-                let items = context.sources.items(resource);
+                let items = context.sources().items(resource);
                 let Some(argument) = items.iter().find(|item| names.contains(&&*item.name()))
                 else {
                     continue;

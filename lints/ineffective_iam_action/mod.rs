@@ -5,15 +5,15 @@ use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::providers::is_misspelled;
 use crate::suggest::did_you_mean;
+use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::policies::{ANY, Part, Policy, Scope, Service};
-use crate::terraform::typed_pass::{TypedContext, TypedPass};
 
 declare_lint! {
     name: "ineffective-iam-action",
     group: Suspicious,
     summary: "IAM action that does not exist, or fits none of its resources",
     languages: [Terraform],
-    passes: [TypedPass(check)],
+    passes: [ModulePass(check)],
 }
 
 /// Names of services that are not their prefixes, each with that.
@@ -50,7 +50,7 @@ const OPERATIONS: [(&str, &str); 16] = [
     ("sqs:SendMessageBatch", "sqs:SendMessage"),
 ];
 
-fn check(context: &TypedContext<'_>) {
+fn check(context: &ModuleContext<'_>) {
     for statement in context.policies().all.iter().flat_map(Policy::statements) {
         for key in ["Action", "NotAction"] {
             for action in statement.get(key).map(Part::elements).unwrap_or_default() {

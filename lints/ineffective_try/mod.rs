@@ -6,7 +6,7 @@ use crate::lint::declare_lint;
 use crate::suggest::similar_name;
 use crate::syntax::document::ValueTree;
 use crate::terraform::model::SymbolKind;
-use crate::terraform::typed_pass::{TypedContext, TypedPass};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::Shape;
 use hcl_edit::expr::{Expression, FuncCall, TraversalOperator};
 use hcl_edit::visit::{Visit, visit_func_call};
@@ -18,18 +18,18 @@ declare_lint! {
     summary: "argument of `try` that always fails",
     languages: [Terraform],
     fix: Unsafe,
-    passes: [TypedPass(check)],
+    passes: [ModulePass(check)],
 }
 
 const LABEL: &str = "this always fails, so `try` never uses it";
 
-fn check(context: &TypedContext<'_>) {
+fn check(context: &ModuleContext<'_>) {
     // An override file that is not there yet can change any type.
     if !context.module.is_complete {
         return;
     }
     for (file, _) in context.module.configuration() {
-        let Some(document) = context.sources.valid_document(file) else { continue };
+        let Some(document) = context.sources().valid_document(file) else { continue };
         document.visit_trees(
             |source| source.contains("try("),
             |tree| Calls { context, file, tree }.visit_expr(tree.expression()),
@@ -69,7 +69,7 @@ impl<'e> Reference<'e> {
 }
 
 struct Calls<'a> {
-    context: &'a TypedContext<'a>,
+    context: &'a ModuleContext<'a>,
     file: usize,
     tree: &'a ValueTree<'a>,
 }

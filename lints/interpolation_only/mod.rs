@@ -1,6 +1,6 @@
 //! `interpolation-only`: a quoted template that only consists of one interpolation.
 
-use crate::analysis::FallbackPass;
+use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix, Safety};
 use crate::languages::{Language, Semantics};
@@ -19,7 +19,7 @@ declare_lint! {
     summary: "quoted template with only an interpolation: `\"${x}\"`",
     languages: [All],
     fix: Either,
-    passes: [SourcePass(in_rootform), FallbackPass(in_other)],
+    passes: [SourcePass(in_rootform), DocumentPass(in_other)],
 }
 
 /// Checks a Rootform source, where a wrapper around a whole attribute value or list item has no
@@ -87,6 +87,11 @@ fn field(text: &str, takes: &Value, tokens: &[Token], place: Place, out: &mut Ve
 
 /// Checks other HCL, where the meaning of a template depends on the program that reads the file.
 fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+    // The other pass knows which parts of a Rootform source are expressions.
+    if language.semantics == Semantics::Rootform {
+        return;
+    }
+
     let Document::Native { text, tokens, .. } = document else { return };
     if !file_contains(text, "\"${") {
         return;

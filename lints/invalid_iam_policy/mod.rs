@@ -5,8 +5,8 @@ mod arns;
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::suggest::{did_you_mean, similar_name};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::policies::{Kind, Part, Place, Policy, Value};
-use crate::terraform::typed_pass::{TypedContext, TypedPass};
 use crate::text::listed;
 use foldhash::HashSet;
 
@@ -15,7 +15,7 @@ declare_lint! {
     group: Suspicious,
     summary: "IAM policy that AWS rejects",
     languages: [Terraform],
-    passes: [TypedPass(check)],
+    passes: [ModulePass(check)],
 }
 
 const POLICY_KEYS: [&str; 3] = ["Version", "Id", "Statement"];
@@ -64,14 +64,14 @@ const OPERATORS: [&str; 27] = [
     "StringNotLike",
 ];
 
-fn check(context: &TypedContext<'_>) {
+fn check(context: &ModuleContext<'_>) {
     for policy in &context.policies().all {
         Checker { context, policy }.check();
     }
 }
 
 struct Checker<'a> {
-    context: &'a TypedContext<'a>,
+    context: &'a ModuleContext<'a>,
     policy: &'a Policy,
 }
 

@@ -1,6 +1,6 @@
 //! `legacy-index`: an index in the old syntax `.0` instead of `[0]`.
 
-use crate::analysis::FallbackPass;
+use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::languages::{Language, Semantics};
@@ -23,7 +23,7 @@ declare_lint! {
     summary: "index that is written with a dot: `a.0.b`",
     languages: [All],
     fix: Safe,
-    passes: [SourcePass(in_rootform), FallbackPass(in_other)],
+    passes: [SourcePass(in_rootform), DocumentPass(in_other)],
 }
 
 /// Checks the constant strings of a Rootform source. In paths and references, such an index is
@@ -46,6 +46,11 @@ fn in_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+    // The other pass knows which parts of a Rootform source are expressions.
+    if language.semantics == Semantics::Rootform {
+        return;
+    }
+
     match document {
         Document::Native { text, tokens, .. } => {
             let from = out.len();

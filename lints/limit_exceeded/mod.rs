@@ -5,8 +5,8 @@ pub(crate) mod messages;
 
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::lint::declare_lint;
+use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::policies::Size;
-use crate::terraform::typed_pass::{TypedContext, TypedPass};
 use crate::text::grouped;
 
 declare_lint! {
@@ -17,11 +17,11 @@ declare_lint! {
     codes: ["INVALID_EXPRESSION", "INVALID_REFERENCE", "POLICY_INVALID"],
     fix: Safe,
     reported_for: File,
-    passes: [TypedPass(check_sizes)],
+    passes: [ModulePass(check_sizes)],
 }
 
 /// Checks the policies and the user data in a Terraform module.
-fn check_sizes(context: &TypedContext<'_>) {
+fn check_sizes(context: &ModuleContext<'_>) {
     for Size { place, least, limit } in
         context.policies().sizes.iter().filter(|size| size.least > size.limit.max)
     {

@@ -3,7 +3,7 @@
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::terraform::model::SymbolKind;
-use crate::terraform::typed_pass::TypedContext;
+use crate::terraform::pass::ModuleContext;
 use hcl_edit::Span as _;
 use hcl_edit::expr::{BinaryOperator, Expression, TraversalOperator, UnaryOperator};
 use std::fmt;
@@ -34,7 +34,7 @@ impl Guard {
 
     /// Returns the condition under which `count` or `for_each` gives instances, if it has one of the
     /// forms that say so.
-    pub(super) fn of_count(attribute: Node<'_>, context: &TypedContext<'_>) -> Option<Self> {
+    pub(super) fn of_count(attribute: Node<'_>, context: &ModuleContext<'_>) -> Option<Self> {
         let tree = attribute.tree().filter(|_| !attribute.is_json())?;
         let mut reader = Reader { guard: Self::default(), expansions: MAX_EXPANSIONS, context };
         reader.repetition(&tree, tree.expression())?;
@@ -47,7 +47,7 @@ impl Guard {
         tree: &ValueTree<'_>,
         condition: &Expression,
         holds: bool,
-        context: &TypedContext<'_>,
+        context: &ModuleContext<'_>,
     ) -> Self {
         let mut reader = Reader { guard: self.clone(), expansions: MAX_EXPANSIONS, context };
         reader.condition(tree, condition, holds);
@@ -101,7 +101,7 @@ struct Reader<'a> {
     guard: Guard,
     /// The number of local values that may still be expanded.
     expansions: usize,
-    context: &'a TypedContext<'a>,
+    context: &'a ModuleContext<'a>,
 }
 
 impl<'a> Reader<'a> {
@@ -113,7 +113,7 @@ impl<'a> Reader<'a> {
         traversal.expr.as_variable().filter(|root| root.as_str() == "local")?;
         self.expansions = self.expansions.checked_sub(1)?;
         let local = self.context.module.named(SymbolKind::Local, &[name])?;
-        self.context.sources.nodes(local).last().filter(|attribute| !attribute.is_json())?.tree()
+        self.context.sources().nodes(local).last().filter(|attribute| !attribute.is_json())?.tree()
     }
 
     fn repetition(&mut self, tree: &ValueTree<'_>, value: &Expression) -> Option<()> {

@@ -9,7 +9,7 @@ use crate::diagnostic::Diagnostic;
 use crate::eval::Number;
 use crate::lint::declare_lint;
 use crate::terraform::model::{Declaration, Repetition};
-use crate::terraform::typed_pass::{TypedContext, TypedPass};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 
 use crate::types::Marks;
 use guard::Guard;
@@ -21,10 +21,10 @@ declare_lint! {
     summary: "instance of a resource or module that may not exist",
     languages: [Terraform],
     reported_for: Unit,
-    passes: [TypedPass(check)],
+    passes: [ModulePass(check)],
 }
 
-fn check(context: &TypedContext<'_>) {
+fn check(context: &ModuleContext<'_>) {
     let module = context.module;
     let has_count = |declaration: &Declaration| declaration.repetition == Some(Repetition::Count);
     // An override file that is not there yet can change any `count`.
@@ -43,10 +43,10 @@ fn check(context: &TypedContext<'_>) {
     }
 }
 
-fn judge(found: &Use<'_>, user: &Declaration, context: &TypedContext<'_>) -> Option<Diagnostic> {
+fn judge(found: &Use<'_>, user: &Declaration, context: &ModuleContext<'_>) -> Option<Diagnostic> {
     let Use { used, index, file, span, .. } = *found;
     let address = &used.symbol.address;
-    let count = context.sources.items(used).into_iter().find(|item| item.is("count"))?;
+    let count = context.sources().items(used).into_iter().find(|item| item.is("count"))?;
     let value = context.value_of(count);
     if let Some(count) = value.as_number().and_then(Number::as_index) {
         let is_certain = found.guard.is_empty() && !value.marks().has(Marks::DEFERRED);

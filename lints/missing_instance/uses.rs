@@ -4,7 +4,7 @@ use super::guard::Guard;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::terraform::model::{Declaration, Repetition, SymbolKind};
-use crate::terraform::typed_pass::TypedContext;
+use crate::terraform::pass::ModuleContext;
 use hcl_edit::expr::{BinaryOperator, Expression, Traversal, TraversalOperator};
 use hcl_edit::template::Directive;
 use hcl_edit::visit::{Visit, visit_expr};
@@ -34,26 +34,26 @@ fn may_have_index(item: Node<'_>) -> bool {
 }
 
 /// Returns the uses in a declaration, except for those whose conditions cannot be compared.
-pub(super) fn uses_in<'a>(user: &Declaration, context: &'a TypedContext<'a>) -> Vec<Use<'a>> {
+pub(super) fn uses_in<'a>(user: &Declaration, context: &'a ModuleContext<'a>) -> Vec<Use<'a>> {
     let mut search = Search { context, found: Vec::new() };
-    if !context.sources.nodes(user).any(|node| !node.is_json() && may_have_index(node)) {
+    if !context.sources().nodes(user).any(|node| !node.is_json() && may_have_index(node)) {
         return search.found;
     }
     if user.symbol.kind == SymbolKind::Local {
         context
-            .sources
+            .sources()
             .nodes(user)
             .last()
             .into_iter()
             .for_each(|local| search.item(local, &Guard::default(), 0));
     } else if user.variable().is_none() {
-        search.repeated(&context.sources.items(user), &Guard::default(), 0);
+        search.repeated(&context.sources().items(user), &Guard::default(), 0);
     }
     search.found
 }
 
 struct Search<'a> {
-    context: &'a TypedContext<'a>,
+    context: &'a ModuleContext<'a>,
     found: Vec<Use<'a>>,
 }
 

@@ -8,7 +8,7 @@ use crate::messages::limit_exceeded::Measure;
 use crate::rootform::expression::{ParsedExpr, Size};
 use crate::rootform::model::{Policy, Rule};
 use crate::rootform::passes::{
-    Context, Presentation, PresentationPass, RootPass, Source, SourcePass,
+    Presentation, PresentationPass, RootContext, RootPass, Source, SourcePass,
 };
 use crate::rootform::regroup::regrouping;
 use crate::rootform::root::{self, Root};
@@ -16,8 +16,8 @@ use crate::rootform::typing::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
 use crate::rootform::value::{MAX_ITEMS, MAX_LABEL, MAX_PRESENTATION, MAX_STRING, MAX_TEXT};
 use crate::span::Span;
 use crate::syntax::json;
+use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::policies;
-use crate::terraform::typed_pass::{TypedContext, TypedPass};
 use crate::text::grouped;
 
 declare_lint! {
@@ -31,7 +31,7 @@ declare_lint! {
         default: OptionDefault::Integer { value: 80, within: 1..=100 },
         about: "percentage of a limit from which values are reported",
     }],
-    passes: [SourcePass(check), RootPass(check_root), PresentationPass(check_presentation), TypedPass(check_sizes)],
+    passes: [SourcePass(check), RootPass(check_root), PresentationPass(check_presentation), ModulePass(check_sizes)],
 }
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
@@ -57,7 +57,7 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 /// Checks the policies and the user data in a Terraform module.
-fn check_sizes(context: &TypedContext<'_>) {
+fn check_sizes(context: &ModuleContext<'_>) {
     let percent = usize::try_from(context.options.integer("percent")).unwrap_or(100);
     for policies::Size { place, least, limit } in &context.policies().sizes {
         if is_near(*least, limit.max, percent) {
@@ -162,7 +162,7 @@ fn check_presentation(file: &Presentation<'_>, out: &mut Vec<Diagnostic>) {
     }
 }
 
-fn check_root(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check_root(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
     let Some((file, span)) = root.manifest().filter(|_| root.kind == root::RootKind::Pack) else {
         return;
     };

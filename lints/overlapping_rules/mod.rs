@@ -6,7 +6,7 @@ use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
 use crate::lint::declare_lint;
 use crate::messages::unknown_match_type::is_impossible;
 use crate::rootform::condition::{Cases, implies};
-use crate::rootform::passes::{Context, PeerPass, RootPass};
+use crate::rootform::passes::{RootContext, RootPass};
 use crate::rootform::root::{Root, RuleRef};
 use crate::text::counted;
 use foldhash::{HashSet, HashSetExt};
@@ -18,7 +18,7 @@ declare_lint! {
     summary: "rules that match the same resources",
     languages: [Rootform],
     codes: [CODE],
-    passes: [RootPass(check), PeerPass(peers::check)],
+    passes: [RootPass(check), RootPass(peers::check)],
 }
 
 /// Rootform's code.
@@ -30,7 +30,7 @@ const SHOWN: usize = 4;
 /// Maximum number of rules for one type whose conditions are compared in pairs.
 const MAX_COMPARED: usize = 200;
 
-fn check(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
     let texts = context.texts;
     let mut all: Vec<RuleRef> = root.rules().collect();
     let mut types = HashSet::with_capacity(all.len());

@@ -5,11 +5,15 @@ use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::messages::unknown_match_type::is_impossible;
 use crate::rootform::condition::{Cases, implies};
 use crate::rootform::evidence::ProviderBinding;
-use crate::rootform::passes::Peer;
+use crate::rootform::passes::{Peer, RootContext};
 use crate::rootform::root::{Matched, Root, RuleRef};
 use foldhash::HashMap;
 
-pub(super) fn check(root: &Root, peer: &Peer<'_>, out: &mut Vec<FileDiagnostic>) {
+pub(super) fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
+    (context.visit_peers)(&mut |peer| compare(root, peer, out));
+}
+
+fn compare(root: &Root, peer: &Peer<'_>, out: &mut Vec<FileDiagnostic>) {
     let Some(owner) = &peer.root.names.owner else { return };
     let mut by_type: HashMap<_, Vec<RuleRef<'_>>> = HashMap::default();
     for rule in peer.root.rules().filter(|rule| !is_impossible(&rule.matching.of_type)) {

@@ -4,7 +4,7 @@
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::edit::{Edit, Fix};
 use crate::lint::declare_lint;
-use crate::rootform::passes::{Context, RootPass};
+use crate::rootform::passes::{RootContext, RootPass};
 use crate::rootform::root::{Key, Root};
 use crate::span::Span;
 
@@ -17,7 +17,7 @@ declare_lint! {
     passes: [RootPass(check)],
 }
 
-fn check(root: &Root, _context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
     let Some(own) = root.names.owner.as_deref() else { return };
     for (file, summary) in root.files.iter().enumerate() {
         let named = summary.references().filter(|key| key.owner() == Some(own));

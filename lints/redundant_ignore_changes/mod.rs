@@ -4,19 +4,19 @@ use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::providers::flag;
 use crate::terraform::model::SymbolKind;
-use crate::terraform::typed_pass::{TypedContext, TypedPass};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "redundant-ignore-changes",
     group: Suspicious,
     summary: "read-only attribute in `ignore_changes`",
     languages: [Terraform],
-    passes: [TypedPass(check)],
+    passes: [ModulePass(check)],
 }
 
-fn check(context: &TypedContext<'_>) {
+fn check(context: &ModuleContext<'_>) {
     for resource in context.module.symbols(SymbolKind::Resource) {
-        let blocks = context.sources.nodes(resource);
+        let blocks = context.sources().nodes(resource);
         let lifecycles = blocks.flat_map(|block| block.items().blocks("lifecycle", 0));
         for list in lifecycles.filter_map(|lifecycle| lifecycle.attribute("ignore_changes")) {
             let Some(schema) = context.schema(resource) else { continue };

@@ -2,7 +2,7 @@
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::lint::declare_lint;
-use crate::rootform::passes::{Context, RootPass};
+use crate::rootform::passes::{RootContext, RootPass};
 use crate::rootform::root::{Root, RuleIndex};
 use crate::rootform::typing::SymbolKind;
 use foldhash::{HashMap, HashMapExt};
@@ -15,7 +15,7 @@ declare_lint! {
     passes: [RootPass(check)],
 }
 
-fn check(root: &Root, _context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
     if !root.names_are_known() || !root.all_rules().any(|(_, rule)| only_assigns(rule)) {
         return;
     }

@@ -6,7 +6,7 @@ use crate::lint::declare_lint;
 use crate::syntax::document::{Document, Node, ValueRef};
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Declaration, Module, SymbolKind};
-use crate::terraform::typed_pass::{TypedContext, TypedPass};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "reference-in-string",
@@ -14,7 +14,7 @@ declare_lint! {
     summary: "string that spells a reference",
     languages: [Terraform],
     fix: Unsafe,
-    passes: [TypedPass(check)],
+    passes: [ModulePass(check)],
 }
 
 /// Names of items that contain addresses. `quoted-reference` reports quotes in them.
@@ -23,10 +23,10 @@ const ADDRESSES: [&str; 4] = ["depends_on", "lifecycle", "provider", "providers"
 /// Ends of the names of arguments and keys whose values are text for people.
 const PROSE: [&str; 3] = ["comment", "description", "message"];
 
-fn check(context: &TypedContext<'_>) {
+fn check(context: &ModuleContext<'_>) {
     let files = 0..context.module.files.len();
     if !files
-        .filter_map(|file| context.sources.valid_document(file))
+        .filter_map(|file| context.sources().valid_document(file))
         .any(|document| spells_symbol(context.module, document))
     {
         return;
@@ -34,7 +34,7 @@ fn check(context: &TypedContext<'_>) {
     let declarations = context.module.declarations.iter();
     // The default of a variable cannot refer to anything.
     for owner in declarations.filter(|declaration| declaration.variable().is_none()) {
-        for node in context.sources.nodes(owner).filter(|node| !node.is_json()) {
+        for node in context.sources().nodes(owner).filter(|node| !node.is_json()) {
             check_item(context, owner, node);
         }
     }
@@ -47,7 +47,7 @@ fn spells_symbol(module: &Module, document: Document<'_>) -> bool {
     strings.any(|string| spelled_symbol(module, string.text(text)).is_some())
 }
 
-fn check_item(context: &TypedContext<'_>, owner: &Declaration, outermost: Node<'_>) {
+fn check_item(context: &ModuleContext<'_>, owner: &Declaration, outermost: Node<'_>) {
     let mut left = vec![outermost];
     while let Some(item) = left.pop() {
         let Some(ValueRef::Native(tokens)) = item.value() else {

@@ -1,6 +1,6 @@
 //! `top-level-array`: Terraform JSON file that is an array.
 
-use crate::analysis::FallbackPass;
+use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
 use crate::languages::{Language, Semantics};
 use crate::lint::declare_lint;
@@ -12,7 +12,7 @@ declare_lint! {
     group: Style,
     summary: "Terraform JSON file that is an array",
     languages: [Terraform],
-    passes: [FallbackPass(check)],
+    passes: [DocumentPass(check)],
 }
 
 fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {

@@ -3,7 +3,7 @@
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
 use crate::edit::{Edit, Fix};
 use crate::lint::declare_lint;
-use crate::rootform::passes::{Context, RootPass};
+use crate::rootform::passes::{RootContext, RootPass};
 use crate::rootform::root::{Emitted, Root, RuleIndex};
 use crate::text::listed;
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,7 +28,7 @@ struct Target<'a> {
     is_reported: bool,
 }
 
-fn check(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
     if !root.names_are_known()
         || root.all_rules().all(|(_, rule)| rule.identity.is_some() && rule.has_endpoint)
     {

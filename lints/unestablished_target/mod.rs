@@ -2,7 +2,7 @@
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::lint::declare_lint;
-use crate::rootform::passes::{Context, RootPass};
+use crate::rootform::passes::{RootContext, RootPass};
 use crate::rootform::root::{Emitted, Root};
 use crate::rootform::typing::SymbolKind;
 use crate::suggest::similar_name;
@@ -15,7 +15,7 @@ declare_lint! {
     passes: [RootPass(check)],
 }
 
-fn check(root: &Root, _context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
     // A rule that could not be parsed may assign the concept.
     if !root.is_whole() {
         return;

@@ -2,7 +2,7 @@
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location};
 use crate::lint::declare_lint;
-use crate::rootform::passes::{Context, RootPass};
+use crate::rootform::passes::{RootContext, RootPass};
 use crate::rootform::root::{Emitted, Root};
 use crate::rootform::typing::SymbolKind;
 
@@ -17,7 +17,7 @@ declare_lint! {
 /// Maximum number of rules that a diagnostic refers to.
 const MAX_SHOWN: usize = 3;
 
-fn check(root: &Root, context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
     let can_fail = |Emitted { link, to, .. }| link.by.is_none() && root.names.is_own(to.owner());
     // A rule that could not be parsed may have an `endpoint`.
     if !root.names_are_known()

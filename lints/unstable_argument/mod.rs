@@ -5,7 +5,7 @@ use crate::lint::declare_lint;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::typed_pass::{TypedContext, TypedPass};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::file_contains;
 
 declare_lint! {
@@ -13,7 +13,7 @@ declare_lint! {
     group: Suspicious,
     summary: "`timestamp()` or `uuid()` in an argument of a resource",
     languages: [Terraform],
-    passes: [TypedPass(check)],
+    passes: [ModulePass(check)],
 }
 
 /// Functions with another result in each call, and the resources that store such a value.
@@ -35,9 +35,9 @@ const INTENT: [&str; 3] = ["force", "redeploy", "trigger"];
 const EXEMPT_ITEMS: [&str; 6] =
     ["connection", "keepers", "lifecycle", "provisioner", "triggers", "triggers_replace"];
 
-fn check(context: &TypedContext<'_>) {
+fn check(context: &ModuleContext<'_>) {
     let may_call = |text: &str| file_contains(text, "timestamp()") || file_contains(text, "uuid()");
-    if !context.module.configuration().any(|(file, _)| may_call(context.sources.text(file))) {
+    if !context.module.configuration().any(|(file, _)| may_call(context.sources().text(file))) {
         return;
     }
     for resource in context.module.symbols(SymbolKind::Resource) {
@@ -49,8 +49,8 @@ fn check(context: &TypedContext<'_>) {
     }
 }
 
-fn check_resource(context: &TypedContext<'_>, resource: &Declaration) {
-    let items = context.sources.items(resource);
+fn check_resource(context: &ModuleContext<'_>, resource: &Declaration) {
+    let items = context.sources().items(resource);
     let mut lifecycles = items.iter().filter(|item| item.is("lifecycle"));
     let ignored = lifecycles.find_map(|lifecycle| lifecycle.attribute("ignore_changes"));
     let mut left: Vec<Node<'_>> =
@@ -78,7 +78,7 @@ fn is_exempt(item: Node<'_>, ignored: Option<Node<'_>>) -> bool {
     EXEMPT_ITEMS.contains(&&*name) || ignored.is_some_and(is_ignored)
 }
 
-fn check_argument(context: &TypedContext<'_>, argument: Node<'_>) {
+fn check_argument(context: &ModuleContext<'_>, argument: Node<'_>) {
     let Some(ValueRef::Native(tokens)) = argument.value() else { return };
     for (at, call) in tokens.windows(3).enumerate() {
         if let [name, open, close] = call

@@ -6,8 +6,8 @@
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
-use crate::terraform::fix_pass::FixContext;
 use crate::terraform::model::{Declaration, SymbolKind};
+use crate::terraform::pass::ModuleContext;
 use crate::terraform::typing::FUNCTIONS;
 use crate::types::{Marks, Shape, Type, convert};
 use hcl_edit::Decorated;
@@ -42,10 +42,10 @@ const WAITING_ITEMS: [&str; 5] = ["count", "depends_on", "for_each", "lifecycle"
 pub(super) fn data_source_has_effect(
     data: &Declaration,
     block: Node<'_>,
-    context: &FixContext<'_>,
+    context: &ModuleContext<'_>,
 ) -> bool {
     let type_name = data.symbol.type_name().unwrap_or_default();
-    let only_reads = context.typing.schemas[data.id].is_some()
+    let only_reads = context.typing().schemas[data.id].is_some()
         && READING_TYPES.iter().any(|start| type_name.starts_with(start))
         && !ACTING_TYPES.contains(&type_name);
     if !only_reads || WAITING_ITEMS.iter().any(|name| block.items().find(name).is_some()) {
@@ -66,9 +66,9 @@ pub(super) fn data_source_has_effect(
 }
 
 /// Checks whether the value of an attribute can be written so that it fails for some inputs.
-pub(super) fn may_fail(attribute: Node<'_>, context: &FixContext<'_>) -> bool {
+pub(super) fn may_fail(attribute: Node<'_>, context: &ModuleContext<'_>) -> bool {
     // Beyond the budget, a value that is certainly `null` has an unknown type too.
-    let has_types = context.typing.is_complete();
+    let has_types = context.typing().is_complete();
     let Some(tree) = attribute.tree().filter(|_| has_types) else { return true };
     Search { tree: &tree, file: attribute.file, context }.may_fail(tree.expression())
 }
@@ -76,12 +76,12 @@ pub(super) fn may_fail(attribute: Node<'_>, context: &FixContext<'_>) -> bool {
 struct Search<'a> {
     tree: &'a ValueTree<'a>,
     file: usize,
-    context: &'a FixContext<'a>,
+    context: &'a ModuleContext<'a>,
 }
 
 impl Search<'_> {
     fn type_at(&self, span: Span) -> Type {
-        self.context.typing.types.get(self.file, span).unwrap_or(Type::UNKNOWN)
+        self.context.typing().types.get(self.file, span).unwrap_or(Type::UNKNOWN)
     }
 
     fn may_fail(&self, expression: &Expression) -> bool {

@@ -8,11 +8,10 @@ mod terraform;
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::lint::declare_lint;
-use crate::rootform::passes::{Context, RootPass};
+use crate::rootform::passes::{RootContext, RootPass};
 use crate::rootform::root::Root;
 use crate::rootform::typing::SymbolKind;
 use crate::suggest::similar_name;
-use crate::terraform::fix_pass::FixPass;
 use crate::terraform::pass::ModulePass;
 use foldhash::HashSet;
 
@@ -23,10 +22,10 @@ declare_lint! {
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
     reported_for: Unit,
-    passes: [RootPass(check), ModulePass(terraform::check), FixPass(removal::add_fixes)],
+    passes: [RootPass(check), ModulePass(terraform::check)],
 }
 
-fn check(root: &Root, _context: &Context<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
     // Source that could not be parsed may refer to the definition.
     if !root.names_are_known() {
         return;

@@ -8,15 +8,17 @@ use crate::schema::removal::removal_with_comments;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
-use crate::terraform::fix_pass::FixContext;
 use crate::terraform::model::{Declaration, SymbolKind};
+use crate::terraform::pass::ModuleContext;
 use crate::terraform::scripts::{CopiedNames, Scripts};
 use crate::terraform::variable_setters::VariableSetters;
 use foldhash::HashMap;
 use std::cell::LazyCell;
 
-pub(super) fn add_fixes(context: &FixContext<'_>, found: &mut [&mut FileDiagnostic]) {
-    let FixContext { module, sources, files, .. } = *context;
+pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut FileDiagnostic]) {
+    let module = context.module;
+    let sources = context.sources();
+    let files = context.files();
     // A part that cannot be read may use any definition.
     if !module.gaps.is_empty() {
         return;

@@ -1,6 +1,6 @@
 //! Variables, local values, data sources and providers that a Terraform module never refers to.
 
-use super::NAME;
+use super::{NAME, removal};
 use crate::diagnostic::Diagnostic;
 use crate::suggest::Budget;
 use crate::terraform::model::{Absence, Definition, Details, Role, SymbolKind};
@@ -8,6 +8,8 @@ use crate::terraform::pass::ModuleContext;
 use foldhash::{HashSet, HashSetExt};
 
 pub(super) fn check(context: &ModuleContext<'_>) {
+    context.fix_with(removal::add_fixes);
+
     let module = context.module;
     if module.files.iter().any(|file| file.is_broken()) {
         return;

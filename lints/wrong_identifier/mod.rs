@@ -6,7 +6,7 @@ use crate::lint::declare_lint;
 use crate::providers::{Format, Member};
 use crate::span::Span;
 use crate::terraform::model::{Reference, Usage};
-use crate::terraform::typed_pass::{TypedContext, TypedPass};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "wrong-identifier",
@@ -14,7 +14,7 @@ declare_lint! {
     summary: "name, ID or ARN of a resource where another one is needed",
     languages: [Terraform],
     fix: Unsafe,
-    passes: [TypedPass(check)],
+    passes: [ModulePass(check)],
 }
 
 /// Arguments that take one attribute of one type of resources: their names, the type and the attribute.
@@ -37,8 +37,8 @@ const EXPECTED: [(&[&str], &str, &str); 7] = [
     (&["log_group_name"], "aws_cloudwatch_log_group", "name"),
 ];
 
-fn check(context: &TypedContext<'_>) {
-    for (file, reference) in context.references.all() {
+fn check(context: &ModuleContext<'_>) {
+    for (file, reference) in context.references().all() {
         if reference.usage == Usage::Value
             && let Some(diagnostic) = judge(reference, file, context)
         {
@@ -61,16 +61,16 @@ fn identifier(text: &str, reference: &Reference) -> Option<Span> {
 }
 
 /// Returns the argument of a provider whose value is the reference at `span`, or a list with it.
-fn argument<'a>(span: Span, file: usize, context: &'a TypedContext<'_>) -> Option<&'a Member> {
-    let body = context.sources.valid_document(file)?.top_level_of_file(file);
+fn argument<'a>(span: Span, file: usize, context: &'a ModuleContext<'_>) -> Option<&'a Member> {
+    let body = context.sources().valid_document(file)?.top_level_of_file(file);
     let (attribute, _) = body.attribute_around(span)?;
     let is_element =
         || attribute.elements().is_some_and(|all| all.iter().any(|element| element.span() == span));
     context.schema_of_argument(attribute).filter(|_| attribute.value_span() == span || is_element())
 }
 
-fn judge(reference: &Reference, file: usize, context: &TypedContext<'_>) -> Option<Diagnostic> {
-    let text = context.sources.text(file);
+fn judge(reference: &Reference, file: usize, context: &ModuleContext<'_>) -> Option<Diagnostic> {
+    let text = context.sources().text(file);
     let span = identifier(text, reference)?;
     let found = &text[span.range()];
     let type_name = reference.symbol.type_name().filter(|name| name.starts_with("aws_"))?;

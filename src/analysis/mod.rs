@@ -15,7 +15,7 @@ mod unit_pass;
 pub(crate) use options::LintOptions;
 pub use options::Options;
 pub(crate) use pass::{
-    BuiltInLint, CountsErrors, DocumentPass, EnabledPass, FallbackPass, Pass, Passes, TextPass,
+    BuiltInLint, CountsErrors, DocumentPass, EnabledPass, Pass, Passes, TextPass,
 };
 pub(crate) use report::{FileReport, MemberReport, Summary, UnitReport, WithoutValues};
 pub(crate) use unit_pass::{Resource, TypedUnit, UnitContext, UnitFile, UnitPass};

@@ -27,12 +27,8 @@ pub(crate) struct TextPass(pub(crate) fn(&str, &[Span], &mut Vec<Diagnostic>));
 /// Checks a document of any language that has no syntax errors.
 pub(crate) struct DocumentPass(pub(crate) fn(Document<'_>, &Language, &mut Vec<Diagnostic>));
 
-/// Like [`DocumentPass`], for the languages that do not have a model of single files.
-pub(crate) struct FallbackPass(pub(crate) fn(Document<'_>, &Language, &mut Vec<Diagnostic>));
-
 impl Pass for TextPass {}
 impl Pass for DocumentPass {}
-impl Pass for FallbackPass {}
 
 /// A pass with its lint.
 #[derive(Clone, Copy)]
@@ -94,18 +90,6 @@ impl Passes {
     /// grammar, types and the like.
     pub(crate) fn need_analysis_of(&self, language: Family, files: Files<'_>) -> bool {
         self.built_in.iter().any(|lint| lint.languages.contains(&language)) || counts_errors(files)
-    }
-
-    /// Like [`Self::need_analysis_of`], for the lints that have no pass of the type `P`.
-    pub(crate) fn need_analysis_besides<P: Pass>(
-        &self,
-        language: Family,
-        files: Files<'_>,
-    ) -> bool {
-        let has_pass =
-            |lint: &BuiltInLint| self.of_type::<P>().any(|(enabled, _)| enabled.lint == lint.name);
-        self.built_in.iter().any(|lint| lint.languages.contains(&language) && !has_pass(lint))
-            || counts_errors(files)
     }
 
     /// Returns the names of the lints whose diagnostics nothing outside of a unit can refute.

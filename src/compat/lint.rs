@@ -28,14 +28,13 @@ macro_rules! public_check {
     (DocumentPass($check:path)) => {
         $crate::lint::Check::Document($check)
     };
-    (FallbackPass($check:path)) => {
-        $crate::lint::Check::Other($check)
-    };
     (SourcePass($check:path)) => {
         $crate::lint::Check::Model($check)
     };
     (RootPass($check:path)) => {
-        $crate::lint::Check::Root($check)
+        $crate::lint::Check::Root(|root, context, out| {
+            $check(root, &$crate::rootform::passes::RootContext::without_peers(context), out);
+        })
     };
     (PresentationPass($check:path)) => {
         $crate::lint::Check::Presentation(|text, root, out| {
@@ -44,15 +43,17 @@ macro_rules! public_check {
         })
     };
     (ModulePass($check:path)) => {
-        $crate::lint::Check::Module(|module, local, context, out| {
-            let pass = $crate::terraform::pass::ModulePass($check);
-            out.extend(module.run(
-                &pass,
-                local,
-                context.texts,
-                DECLARATION.options_in(context.options),
-            ));
-        })
+        const {
+            if $crate::compat::lint::has_module_check(NAME) {
+                $crate::lint::Check::Module(|module, local, context, out| {
+                    let pass = $crate::terraform::pass::ModulePass($check);
+                    let options = DECLARATION.options_in(context.options);
+                    out.extend(module.run(&pass, local, context.texts, options));
+                })
+            } else {
+                $crate::lint::Check::Reading
+            }
+        }
     };
     (UnitPass($check:path)) => {
         $crate::lint::Check::Other(|document, language, out| {
@@ -67,6 +68,37 @@ macro_rules! public_check {
 
 pub(crate) use public_check;
 pub(crate) use public_lint;
+
+/// The lints that were released with a [`Check::Module`]. Their passes only read the model of a module.
+const WITH_MODULE_CHECK: [&str; 16] = [
+    lints::duplicate_definition::NAME,
+    lints::full_module_clone::NAME,
+    lints::legacy_provider_requirement::NAME,
+    lints::missing_argument::NAME,
+    lints::missing_description::NAME,
+    lints::missing_required_version::NAME,
+    lints::naming_convention::NAME,
+    lints::nonstandard_layout::NAME,
+    lints::remote_workspace::NAME,
+    lints::unknown_argument::NAME,
+    lints::unknown_symbol::NAME,
+    lints::unpinned_module::NAME,
+    lints::unpinned_provider::NAME,
+    lints::untyped_variable::NAME,
+    lints::unused_definition::NAME,
+    lints::unused_provider::NAME,
+];
+
+pub(crate) const fn has_module_check(lint: &str) -> bool {
+    let mut at = 0;
+    while at < WITH_MODULE_CHECK.len() {
+        if WITH_MODULE_CHECK[at].eq_ignore_ascii_case(lint) {
+            return true;
+        }
+        at += 1;
+    }
+    false
+}
 
 /// Description of a lint.
 #[derive(Debug)]

@@ -8,7 +8,7 @@ use crate::span::Span;
 use crate::symbol::Occurrence;
 use crate::terraform::editor;
 use crate::terraform::model::{self, Declaration, Reference, References, SymbolKind, Variable};
-use crate::terraform::pass::{ModulePass, ModuleQueries};
+use crate::terraform::pass::{Analysis, ModuleContext, ModulePass, ModuleQueries};
 use crate::text::with_article;
 use foldhash::HashMap;
 use std::fmt;
@@ -156,7 +156,10 @@ impl<'a> Module<'a> {
         options: LintOptions<'_>,
     ) -> Vec<FileDiagnostic> {
         let queries = ViewQueries { references: to_references(&self.files), local, texts };
-        pass.run(&self.to_model(), &queries, options)
+        let model = self.to_model();
+        let context = ModuleContext::new(&model, &queries, options);
+        (pass.0)(&context);
+        context.into_diagnostics()
     }
 
     /// Reports the [`FileIndex::comparisons`] of collections. A view has no syntax for the lint's pass.
@@ -230,6 +233,10 @@ impl ModuleQueries for ViewQueries<'_, '_> {
 
     fn severity_at(&self, _: usize, _: Span) -> Severity {
         Severity::Error
+    }
+
+    fn analysis(&self) -> &Analysis<'_> {
+        unreachable!("a view has no syntax, so it only runs the passes of `WITH_MODULE_CHECK`")
     }
 }
 

@@ -121,11 +121,6 @@ impl FileType {
     /// A Terraform file.
     pub const TERRAFORM: Self = Self { language: &terraform::TERRAFORM, is_json: false };
 
-    /// Checks whether lints get a model of such a file, in place of its document.
-    pub(crate) fn has_model(self) -> bool {
-        self.semantics() == Semantics::Rootform
-    }
-
     /// Returns the rules for repeated properties in JSON.
     pub(crate) fn json_dialect(self) -> json::Dialect {
         if self.semantics() == Semantics::Rootform {

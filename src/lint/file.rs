@@ -2,9 +2,7 @@
 
 use super::custom::{self, CustomLints};
 use super::{Directives, is_syntax_error};
-use crate::analysis::{
-    Analyzer, DocumentPass, FallbackPass, FileReport, Passes, SingleFile, TextPass,
-};
+use crate::analysis::{Analyzer, DocumentPass, FileReport, Passes, SingleFile, TextPass};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::languages::literal_json::literal_values;
@@ -114,11 +112,6 @@ impl FileChecker<'_> {
         let language = report.file_type.language;
         for (_, DocumentPass(check)) in self.passes.of_type() {
             check(document, language, &mut report.diagnostics);
-        }
-        if !report.file_type.has_model() {
-            for (_, FallbackPass(check)) in self.passes.of_type() {
-                check(document, language, &mut report.diagnostics);
-            }
         }
     }
 }

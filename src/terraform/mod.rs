@@ -9,14 +9,12 @@ pub(crate) mod analyzer;
 mod checks;
 pub(crate) mod deployment;
 pub(crate) mod editor;
-pub(crate) mod fix_pass;
 pub(crate) mod grammar;
 pub(crate) mod model;
 pub(crate) mod pass;
 pub(crate) mod policies;
 pub(crate) mod providers;
 pub(crate) mod scripts;
-pub(crate) mod typed_pass;
 pub(crate) mod typing;
 pub(crate) mod variable_setters;
 

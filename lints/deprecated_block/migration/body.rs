@@ -7,7 +7,7 @@ use crate::span::Span;
 use crate::syntax::comments::with_comments;
 use crate::syntax::document::Node;
 use crate::syntax::token::{Token, TokenKind};
-use crate::terraform::fix_pass::FixContext;
+use crate::terraform::pass::ModuleContext;
 
 /// An item or comments in a new body.
 #[derive(Clone, Default)]
@@ -69,7 +69,7 @@ impl Piece {
 
 /// Rewrites items of one file. Each method returns `None` if the migration does not describe them.
 pub(super) struct Rewriter<'a> {
-    pub(super) context: &'a FixContext<'a>,
+    pub(super) context: &'a ModuleContext<'a>,
     pub(super) text: &'a str,
     pub(super) tokens: &'a [Token],
 }

@@ -19,8 +19,8 @@ use crate::span::Span;
 use crate::syntax::comments::with_comments;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::token::{Token, TokenKind};
-use crate::terraform::fix_pass::FixContext;
 use crate::terraform::model::{Declaration, Repetition, SymbolKind};
+use crate::terraform::pass::ModuleContext;
 use crate::text::find_word;
 use body::{Piece, Rewriter};
 use foldhash::HashMap;
@@ -34,7 +34,12 @@ const MAX_BLOCKS: usize = 100;
 /// The arguments that a new resource copies, before its link to the old one.
 const META_ARGUMENTS: [&str; 3] = ["count", "for_each", "provider"];
 
-pub(crate) fn add_fixes(context: &FixContext<'_>, found: &mut [&mut FileDiagnostic]) {
+/// The pass of the lints whose diagnostics, which the engine reports, can have a migration.
+pub(crate) fn offer_fixes(context: &ModuleContext<'_>) {
+    context.fix_with(add_fixes);
+}
+
+fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut FileDiagnostic]) {
     let resources: BTreeMap<_, _> = context
         .module
         .symbols(SymbolKind::Resource)
@@ -71,15 +76,15 @@ struct Setting<'a> {
 
 impl<'a> Setting<'a> {
     /// Returns the setting of `resource` whose name is at `span`.
-    fn at(span: Span, resource: &'a Declaration, context: &FixContext<'a>) -> Option<Self> {
-        let block = context.sources.nodes(resource).next()?;
+    fn at(span: Span, resource: &'a Declaration, context: &ModuleContext<'a>) -> Option<Self> {
+        let block = context.sources().nodes(resource).next()?;
         let migration = Migration::find(resource.symbol.type_name()?, block.text(span))?;
         let Document::Native { text, tokens, .. } = block.document() else { return None };
         let is_item = block.items().iter().any(|item| item.name_span() == span);
         is_item.then_some(Self { migration, resource, block, text, tokens })
     }
 
-    fn fix(&self, context: &FixContext<'_>) -> Option<Fix> {
+    fn fix(&self, context: &ModuleContext<'_>) -> Option<Fix> {
         let name = self.migration.setting.name;
         let written: Vec<_> = self.block.items().iter().filter(|item| item.is(name)).collect();
         // The blocks can only move together.
@@ -165,7 +170,7 @@ impl<'a> Setting<'a> {
     }
 
     /// Returns the edit that adds a resource after the old one, and after those that it has already.
-    fn insertion(&self, resource: &str, context: &FixContext<'_>) -> Option<Edit> {
+    fn insertion(&self, resource: &str, context: &ModuleContext<'_>) -> Option<Edit> {
         let Declaration { id, file, .. } = *self.resource;
         let is_companion = |other: &&Declaration| {
             other.file == file

@@ -6,10 +6,10 @@ use crate::db::Files;
 use crate::providers::migrations::{Companion, Destination, NeededBy};
 use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
-use crate::terraform::fix_pass::FixContext;
 use crate::terraform::model::{
     Absence, Module, Reference, SymbolKind, Usage, callers, local_calls, reachable,
 };
+use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::Locks;
 use crate::text::find_word;
 use foldhash::{HashMap, HashSet};
@@ -20,7 +20,7 @@ const ADDRESS_LISTS: [&str; 2] = ["depends_on", "replace_triggered_by"];
 
 /// The search for obstacles in one module. It remembers what several settings need.
 pub(super) struct Obstacles<'a> {
-    context: &'a FixContext<'a>,
+    context: &'a ModuleContext<'a>,
     /// The references to resources by their addresses, each after the index of its file.
     references: HashMap<&'a str, Vec<(usize, &'a Reference)>>,
     /// By the type of the companions.
@@ -33,9 +33,9 @@ pub(super) struct Obstacles<'a> {
 }
 
 impl<'a> Obstacles<'a> {
-    pub(super) fn new(context: &'a FixContext<'a>) -> Self {
+    pub(super) fn new(context: &'a ModuleContext<'a>) -> Self {
         let mut references: HashMap<_, Vec<_>> = HashMap::default();
-        for (file, reference) in context.references.all() {
+        for (file, reference) in context.references().all() {
             if reference.symbol.kind == SymbolKind::Resource {
                 references.entry(&*reference.symbol.address).or_default().push((file, reference));
             }
@@ -72,7 +72,8 @@ impl<'a> Obstacles<'a> {
     /// Checks whether the module, or one that calls it, is meant for versions of the provider that lack the
     /// replacement.
     fn allows_older_provider(&mut self, setting: &Setting<'_>) -> bool {
-        let FixContext { module, files, .. } = *self.context;
+        let module = self.context.module;
+        let files = self.context.files();
         let address =
             module.requirements.address(setting.resource.provider_name().unwrap_or_default());
 
@@ -125,8 +126,9 @@ impl<'a> Obstacles<'a> {
             self.references.get(&*setting.resource.symbol.address).into_iter().flatten();
         find_word(own_text, &format!("self.{name}")).is_some()
             || references.any(|&(file, reference)| {
-                match selected_attribute(&context.sources.text(file)[reference.span.end as usize..])
-                {
+                match selected_attribute(
+                    &context.sources().text(file)[reference.span.end as usize..],
+                ) {
                     Some(attribute) => attribute == name,
                     // The whole resource is passed on.
                     None => {
@@ -182,8 +184,8 @@ fn selected_attribute(after: &str) -> Option<&str> {
     selected_attribute(rest.get(name.len().max(1)..)?)
 }
 
-fn is_address(file: usize, reference: &Reference, context: &FixContext<'_>) -> bool {
-    let document = context.sources.valid_document(file);
+fn is_address(file: usize, reference: &Reference, context: &ModuleContext<'_>) -> bool {
+    let document = context.sources().valid_document(file);
     let around =
         document.and_then(|document| document.top_level().attribute_around(reference.span));
     reference.usage == Usage::Address
@@ -191,8 +193,9 @@ fn is_address(file: usize, reference: &Reference, context: &FixContext<'_>) -> b
 }
 
 /// Checks whether the module, its callers or the modules that it calls contain `.name` or `["name"]`.
-fn is_selected_nearby(name: &str, context: &FixContext<'_>) -> bool {
-    let FixContext { module, files, .. } = *context;
+fn is_selected_nearby(name: &str, context: &ModuleContext<'_>) -> bool {
+    let module = context.module;
+    let files = context.files();
     let selects = |text: &str| {
         let is_in_name = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
         text.split(&format!(".{name}")).skip(1).any(|after| !after.starts_with(is_in_name))
@@ -217,13 +220,13 @@ struct Links {
 }
 
 impl Links {
-    fn of(companion: Companion, context: &FixContext<'_>) -> Self {
+    fn of(companion: Companion, context: &ModuleContext<'_>) -> Self {
         let mut links = Self::default();
         let resources = context.module.symbols(SymbolKind::Resource);
         for resource in resources
             .filter(|resource| resource.symbol.type_name() == Some(companion.resource_type))
         {
-            let items = context.sources.items(resource);
+            let items = context.sources().items(resource);
             let link = items.into_iter().find(|item| item.is(companion.link) && !item.is_json());
             let tree = link.and_then(Node::tree);
             let value = tree.as_ref().map(|tree| unwrapped(tree.expression()));

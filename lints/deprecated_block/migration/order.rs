@@ -6,23 +6,23 @@ use super::obstacles::address_in;
 use crate::providers::migrations::{Destination, NeededBy};
 use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
-use crate::terraform::fix_pass::FixContext;
 use crate::terraform::model::{Declaration, SymbolKind, callers};
+use crate::terraform::pass::ModuleContext;
 use foldhash::HashSet;
 
 /// The declarations of a module that depend on others.
 pub(super) struct Dependents<'a> {
-    context: &'a FixContext<'a>,
+    context: &'a ModuleContext<'a>,
     /// For each declaration, those that refer to it, also in `depends_on`.
     direct: Vec<Vec<&'a Declaration>>,
 }
 
 impl<'a> Dependents<'a> {
-    pub(super) fn new(context: &'a FixContext<'a>) -> Self {
+    pub(super) fn new(context: &'a ModuleContext<'a>) -> Self {
         let declarations = &context.module.declarations;
         let mut direct = vec![Vec::new(); declarations.len()];
         for user in declarations {
-            for used in context.typing.interface.referenced_by(user) {
+            for used in context.typing().interface.referenced_by(user) {
                 direct[used.id].push(user);
             }
         }
@@ -52,7 +52,9 @@ impl<'a> Dependents<'a> {
     }
 
     fn needs(&self, dependent: &Declaration, setting: &Setting<'_>) -> bool {
-        let FixContext { module, sources, files, .. } = *self.context;
+        let module = self.context.module;
+        let sources = self.context.sources();
+        let files = self.context.files();
         match dependent.symbol.kind {
             SymbolKind::Resource => {}
             SymbolKind::Module => return true,
@@ -83,7 +85,7 @@ impl<'a> Dependents<'a> {
             return false;
         }
 
-        let items = self.context.sources.items(other);
+        let items = self.context.sources().items(other);
         let link = items.into_iter().find(|item| item.is(companion.link) && !item.is_json());
         let Some(tree) = link.and_then(Node::tree) else { return false };
         let linked = address_in(unwrapped(tree.expression()), self.context.module);

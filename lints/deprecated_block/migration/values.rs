@@ -8,8 +8,8 @@ use crate::providers::migrations::Conversion;
 use crate::source::text::line_break;
 use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
-use crate::terraform::fix_pass::FixContext;
 use crate::terraform::model::{Declaration, Module, Role, Sources, SymbolKind, callers};
+use crate::terraform::pass::ModuleContext;
 use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
 use hcl_edit::template::{Element, Template};
 
@@ -33,14 +33,14 @@ const IDENTIFIERS: [&str; 5] = ["account_id", "arn", "bucket", "id", "name"];
 pub(super) fn converted(
     argument: Node<'_>,
     conversion: Conversion,
-    context: &FixContext<'_>,
+    context: &ModuleContext<'_>,
 ) -> Option<String> {
     let written = argument.text(argument.value_span());
     let is_accepted = match conversion {
         Conversion::Any => true,
         Conversion::NotNull | Conversion::NotEmpty | Conversion::Document => {
-            Demand { conversion, files: context.files, attributes: 0 }
-                .accepts(argument, context.sources)
+            Demand { conversion, files: context.files(), attributes: 0 }
+                .accepts(argument, context.sources())
         }
         Conversion::Keys(count) => argument.entries()?.len() >= count,
         Conversion::Literal { old, new } => {

@@ -6,7 +6,7 @@ mod roots;
 mod symbols;
 
 use crate::analysis::editor::Editor;
-use crate::analysis::{Analyzer, FileReport, Passes, SingleFile, UnitReport};
+use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};
 use crate::db::{Files, parent};
 use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
 use crate::languages::{FileType, Semantics};
@@ -16,7 +16,7 @@ use crate::path::file_name;
 use crate::providers::{Catalog, Use};
 use crate::rootform::evidence::{self, Providers};
 use crate::rootform::grammar::STRUCTURE;
-use crate::rootform::passes::{Peer, PeerPass, check_presentation, check_root, check_source};
+use crate::rootform::passes::{Peer, check_presentation, check_root, check_source};
 use crate::rootform::root::{Linked, Root, RootKind};
 use crate::schema::{BodyId, Schema};
 use dialects::Dialects;
@@ -115,7 +115,7 @@ impl Analyzer for Rootform {
             let read = paths.iter().filter(|path| !source.unread.contains(path));
             let mut configured = [manifest_path].into_iter().chain(read).map(PathBuf::as_path);
             let passes = files.engine().passes(&mut configured, files);
-            found = check_root(root, &texts, &passes);
+            found = check_root(root, &texts, &|visit| visit_peers(unit, files, visit), &passes);
             if let Some((file, header)) = root.manifest()
                 && FileType::of(manifest_path) == FileType::LEGACY_ROOTFORM
             {
@@ -129,7 +129,6 @@ impl Analyzer for Rootform {
                 let read = |unit: &PathBuf| Arc::clone(&files.get::<SourceRoot>(unit).root);
                 let others = || Dialects::all(&paths[0], files).roots.keys().map(read).collect();
                 root.check_built_in_identities(others, &mut found);
-                compare_with_peers(unit, &passes, files, &mut found);
                 evidence::check(
                     root,
                     &Providers::new(self.providers(unit, files)),
@@ -173,21 +172,18 @@ fn manifest(source: &SourceRoot, files: Files<'_>) -> Option<Location> {
     Some(Location { file: Some(files.get(&source.paths[file])), span })
 }
 
-/// Runs the passes that compare a dialect with those that share a provider.
-fn compare_with_peers(
-    unit: &Path,
-    passes: &Passes,
-    files: Files<'_>,
-    found: &mut Vec<FileDiagnostic>,
-) {
+/// Visits the other dialects that share a provider with the source root in `unit`.
+fn visit_peers(unit: &Path, files: Files<'_>, visit: &mut dyn FnMut(&Peer<'_>)) {
     let own = files.get::<SourceRoot>(unit);
-    for (_, PeerPass(check)) in passes.of_type() {
-        for directory in Dialects::peers(unit, &own.paths[0], files) {
-            let SourceRoot { root, paths, .. } = &*files.get(&directory);
-            // A copy of the dialect is never used together with it.
-            if root.names.owner != own.root.names.owner {
-                check(&own.root, &Peer { root, texts: &|file| files.get(&paths[file]) }, found);
-            }
+    if own.root.kind != RootKind::Dialect {
+        return;
+    }
+
+    for directory in Dialects::peers(unit, &own.paths[0], files) {
+        let SourceRoot { root, paths, .. } = &*files.get(&directory);
+        // A copy of the dialect is never used together with it.
+        if root.names.owner != own.root.names.owner {
+            visit(&Peer { root, texts: &|file| files.get(&paths[file]) });
         }
     }
 }

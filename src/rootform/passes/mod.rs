@@ -23,10 +23,7 @@ use std::cell::OnceCell;
 pub(crate) struct SourcePass(pub(crate) fn(&Source<'_, '_>, &mut Vec<Diagnostic>));
 
 /// Checks all files of a source root together.
-pub(crate) struct RootPass(pub(crate) fn(&Root, &Context<'_>, &mut Vec<FileDiagnostic>));
-
-/// Checks a dialect against another that binds one of its providers.
-pub(crate) struct PeerPass(pub(crate) fn(&Root, &Peer<'_>, &mut Vec<FileDiagnostic>));
+pub(crate) struct RootPass(pub(crate) fn(&Root, &RootContext<'_>, &mut Vec<FileDiagnostic>));
 
 /// Checks the `presentation.json` of a dialect.
 pub(crate) struct PresentationPass(pub(crate) fn(&Presentation<'_>, &mut Vec<Diagnostic>));
@@ -34,12 +31,6 @@ pub(crate) struct PresentationPass(pub(crate) fn(&Presentation<'_>, &mut Vec<Dia
 impl Pass for SourcePass {}
 
 impl Pass for RootPass {
-    fn reads_unit(&self) -> bool {
-        true
-    }
-}
-
-impl Pass for PeerPass {
     fn reads_unit(&self) -> bool {
         true
     }
@@ -58,6 +49,24 @@ pub struct Context<'a> {
     pub texts: Texts<'a>,
     /// The options of the file that contains the manifest, or of the first file.
     pub options: &'a Options,
+}
+
+/// A function that calls its argument with each [`Peer`] of a source root.
+pub(crate) type VisitPeers<'a> = &'a dyn Fn(&mut dyn FnMut(&Peer<'_>));
+
+/// What a [`RootPass`] gets in addition to the source root.
+pub(crate) struct RootContext<'a> {
+    pub(crate) texts: Texts<'a>,
+    /// The options of the file that contains the manifest.
+    pub(crate) options: &'a Options,
+    /// Searches the repository.
+    pub(crate) visit_peers: VisitPeers<'a>,
+}
+
+impl<'a> RootContext<'a> {
+    pub(crate) fn without_peers(context: &Context<'a>) -> Self {
+        Self { texts: context.texts, options: context.options, visit_peers: &|_| {} }
+    }
 }
 
 /// Another dialect that binds a provider of the one that is checked.
@@ -126,9 +135,14 @@ pub(crate) fn check_source(single: &SingleFile<'_>, out: &mut Vec<Diagnostic>) -
 }
 
 /// Checks the files of a source root together, and runs the passes that do so.
-pub(crate) fn check_root(root: &Root, texts: Texts<'_>, passes: &Passes) -> Vec<FileDiagnostic> {
+pub(crate) fn check_root(
+    root: &Root,
+    texts: Texts<'_>,
+    visit_peers: VisitPeers<'_>,
+    passes: &Passes,
+) -> Vec<FileDiagnostic> {
     let mut out = root.check(false, texts);
-    let context = Context { texts, options: &passes.options };
+    let context = RootContext { texts, options: &passes.options, visit_peers };
     for (_, RootPass(check)) in passes.of_type() {
         check(root, &context, &mut out);
     }

@@ -2,6 +2,7 @@
 
 mod checked;
 mod deployed;
+mod module_check;
 mod omissions;
 mod opentofu;
 mod queries;

@@ -9,8 +9,7 @@ use crate::syntax::document::Node;
 use crate::terraform::model::{
     Argument, Declaration, Module, References, Sources, SymbolKind, callers, reachable,
 };
-use crate::terraform::pass::ModuleQueries;
-use crate::terraform::typing::Typing;
+use crate::terraform::pass::{Analysis, ModuleQueries};
 use crate::types::{Marks, Type};
 use foldhash::HashMap;
 use hcl_edit::expr::{Expression, TraversalOperator};
@@ -20,10 +19,10 @@ use std::sync::Arc;
 
 pub(super) struct Queries<'a> {
     module: &'a Arc<Module>,
-    pub(super) sources: &'a Sources<'a>,
-    pub(super) files: Files<'a>,
+    sources: &'a Sources<'a>,
+    files: Files<'a>,
+    analysis: &'a Analysis<'a>,
     references: OnceCell<References>,
-    typing: OnceCell<Arc<Typing>>,
     roots: OnceCell<Vec<Arc<Module>>>,
     /// By the id of the call.
     called: RefCell<HashMap<usize, Option<Arc<Module>>>>,
@@ -32,25 +31,17 @@ pub(super) struct Queries<'a> {
 }
 
 impl<'a> Queries<'a> {
-    pub(super) fn new(module: &'a Arc<Module>, sources: &'a Sources<'a>, files: Files<'a>) -> Self {
+    pub(super) fn new(analysis: &'a Analysis<'a>) -> Self {
         Self {
-            module,
-            sources,
-            files,
+            module: analysis.module,
+            sources: analysis.sources,
+            files: analysis.files,
+            analysis,
             references: OnceCell::new(),
-            typing: OnceCell::new(),
             roots: OnceCell::new(),
             called: RefCell::default(),
             nullable: RefCell::default(),
         }
-    }
-
-    pub(super) fn typing(&self) -> &Typing {
-        self.typing.get_or_init(|| Typing::of(self.module, self.files))
-    }
-
-    pub(super) fn has_typing(&self) -> bool {
-        self.typing.get().is_some()
     }
 
     /// Checks whether a variable is `null` by default, the module tests it for that, or it is given
@@ -119,7 +110,11 @@ impl ModuleQueries for Queries<'_> {
     }
 
     fn severity_at(&self, file: usize, span: Span) -> Severity {
-        self.typing().severity_at(file, span)
+        self.analysis.typing().severity_at(file, span)
+    }
+
+    fn analysis(&self) -> &Analysis<'_> {
+        self.analysis
     }
 }
 
@@ -127,7 +122,7 @@ impl TypedUnit for Queries<'_> {
     fn type_at(&self, file: usize, span: Span) -> Option<Type> {
         // An override file that is not there yet can change any type.
         let marks = Marks::DEFERRED.when(!self.module.is_complete);
-        Some(self.typing().types.get(file, span)?.marked(marks))
+        Some(self.analysis.typing().types.get(file, span)?.marked(marks))
     }
 
     fn resources(&self, type_name: &str) -> Vec<Resource<'_>> {
@@ -138,7 +133,7 @@ impl TypedUnit for Queries<'_> {
         };
         let resource = |declaration: &Declaration| {
             let block: Node<'_> = self.sources.nodes(declaration).next()?;
-            let schema = self.typing().schemas[declaration.id].clone();
+            let schema = self.analysis.typing().schemas[declaration.id].clone();
             Some(Resource { block, items: self.sources.items(declaration), schema })
         };
         self.module.declarations.iter().filter(is_wanted).filter_map(resource).collect()
@@ -199,7 +194,8 @@ mod tests {
         let module = files.get::<Module>(&directory);
         let sources = Sources::new(&module, files);
         let file = UnitFile { index: 0, path, document: sources.valid_document(0).unwrap() };
-        let queries = Queries::new(&module, &sources, files);
+        let analysis = Analysis::new(&module, &sources, files);
+        let queries = Queries::new(&analysis);
         let found = UnitPass(describe).run(&[file], &queries);
         let facts: Vec<_> = found.iter().map(|found| &found.diagnostic.message).collect();
         assert_eq!(facts, ["10.2.0.0/16", "map(string)", "string"]);

@@ -9,7 +9,7 @@ pub(crate) use actions::{Scope, Service};
 pub(crate) use part::{ANY, FIELD, Part, Place, Value};
 
 use super::model::SymbolKind;
-use super::typed_pass::TypedContext;
+use super::pass::ModuleContext;
 use crate::syntax::document::Node;
 use crate::types::known_parts;
 use reader::{DOCUMENT, Reader};
@@ -104,14 +104,14 @@ pub(crate) struct Policies {
 }
 
 impl Policies {
-    pub(super) fn of(context: &TypedContext<'_>) -> Self {
+    pub(super) fn of(context: &ModuleContext<'_>) -> Self {
         let module = context.module;
         let reader = Reader { context };
         let mut policies = Self::default();
         for declaration in module.declarations.iter().filter(|found| found.resource().is_some()) {
             let type_name = declaration.symbol.type_name().unwrap_or_default();
             let argument = |name: &str| {
-                context.sources.items(declaration).into_iter().find(|item| item.is(name))
+                context.sources().items(declaration).into_iter().find(|item| item.is(name))
             };
             let size = |argument: Node<'_>, least, limit| Size {
                 place: Place::new(argument.file, argument.name_span()),

@@ -5,7 +5,7 @@ use crate::db::{Derived, Files, SMALL_FILE};
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::span::Span;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::typed_pass::TypedContext;
+use crate::terraform::pass::ModuleContext;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -24,7 +24,7 @@ impl Derived for HiddenFile {
     }
 }
 
-impl TypedContext<'_> {
+impl ModuleContext<'_> {
     /// Reports a mistake in the `text` of a policy. If the message cannot quote that because it is read from
     /// a file, its position there is added.
     pub(crate) fn report_in_policy(&self, place: Place, text: &str, diagnostic: Diagnostic) {
@@ -38,9 +38,9 @@ impl TypedContext<'_> {
     fn origin(&self, place: Place, text: &str) -> Option<(Arc<RelatedFile>, Span)> {
         let longest_part = text.split([ANY, FIELD]).max_by_key(|part| part.len())?;
         let readers = self.readers(place);
-        let read = self.typing.read_files.iter().filter(|(id, _)| readers.contains(id));
+        let read = self.typing().read_files.iter().filter(|(id, _)| readers.contains(id));
 
-        read.map(|(_, path)| self.files.get::<HiddenFile>(path)).find_map(|file| {
+        read.map(|(_, path)| self.files().get::<HiddenFile>(path)).find_map(|file| {
             let content = &file.0.text;
             // In quotes, it is not the start of a longer text.
             let quoted = content.find(&format!("\"{longest_part}\"")).map(|quote| quote + 1);

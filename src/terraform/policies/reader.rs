@@ -5,7 +5,7 @@ use super::part::{ANY, Entry, FIELD, Part, Place, Value};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{keys, unwrapped};
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::typed_pass::TypedContext;
+use crate::terraform::pass::ModuleContext;
 use hcl_edit::Ident;
 use hcl_edit::expr::{Expression, TraversalOperator};
 use hcl_edit::template::{Element, Template};
@@ -46,7 +46,7 @@ fn is_splat(expression: &Expression) -> bool {
 
 #[derive(Clone, Copy)]
 pub(super) struct Reader<'a> {
-    pub(super) context: &'a TypedContext<'a>,
+    pub(super) context: &'a ModuleContext<'a>,
 }
 
 impl Reader<'_> {
@@ -69,7 +69,7 @@ impl Reader<'_> {
             ["local", name] if may_follow && argument.word() == format!("local.{name}") => {
                 let local = module
                     .named(SymbolKind::Local, &[name])
-                    .and_then(|local| self.context.sources.nodes(local).last());
+                    .and_then(|local| self.context.sources().nodes(local).last());
                 local.map(|local| self.argument(local, false))
             }
             _ => {
@@ -146,7 +146,7 @@ impl Reader<'_> {
     /// Reads an `aws_iam_policy_document`. Other documents can replace its statements.
     pub(super) fn document(self, document: &Declaration) -> Part {
         let whole = Place::new(document.file, document.header);
-        let items = self.context.sources.items(document);
+        let items = self.context.sources().items(document);
         if items.iter().any(|item| item.name().starts_with("override_")) {
             return Part::unknown(whole);
         }

@@ -1,0 +1,186 @@
+//! The steps of the check of one module: passes, built-in checks, types, custom lints and fixes.
+
+use super::omissions;
+use super::queries::Queries;
+use crate::analysis::custom::CustomCheck;
+use crate::analysis::{EnabledPass, Passes, UnitFile};
+use crate::diagnostic::FileDiagnostic;
+use crate::languages::{Family, FileType};
+use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};
+use crate::omission::Omissions;
+use crate::span::Span;
+use crate::terraform::checks;
+use crate::terraform::model::{Gap, Module, SymbolKind, callers};
+use crate::terraform::pass::{Analysis, Fixer, ModuleContext, ModulePass, ModuleQueries};
+use crate::terraform::typing::Scenarios;
+use crate::types::StepBudget;
+use foldhash::HashSet;
+use std::collections::BTreeSet;
+
+pub(super) struct ModuleCheck<'a> {
+    analysis: &'a Analysis<'a>,
+    queries: Queries<'a>,
+    passes: &'a Passes,
+    found: Vec<FileDiagnostic>,
+    /// The passes that add fixes after all diagnostics are known.
+    fixers: Vec<(&'a EnabledPass, Fixer)>,
+    omissions: &'a mut Omissions,
+}
+
+impl<'a> ModuleCheck<'a> {
+    /// Returns the diagnostics in the module's own files, in the order of their spans.
+    pub(super) fn run(
+        analysis: &'a Analysis<'a>,
+        passes: &'a Passes,
+        omissions: &'a mut Omissions,
+    ) -> Vec<FileDiagnostic> {
+        let queries = Queries::new(analysis);
+        let mut check =
+            Self { analysis, queries, passes, found: Vec::new(), fixers: Vec::new(), omissions };
+        check.run_unit_passes();
+
+        let needs_built_in = passes.need_analysis_of(Family::Terraform, analysis.files);
+        if needs_built_in || passes.of_type::<ModulePass>().next().is_some() {
+            let fragment = check.recognize_fragment();
+            let module = fragment.as_ref().unwrap_or(analysis.module);
+            check.run_module_passes(module);
+            if needs_built_in {
+                check.run_built_in_checks(module);
+                check.add_type_errors();
+            }
+        }
+        check.run_custom_lints();
+
+        check.found.retain(|found| analysis.module.files[found.file].is_own());
+        check.found.sort_by_key(|found| found.diagnostic.span);
+        check.add_fixes();
+        check.found
+    }
+
+    fn run_unit_passes(&mut self) {
+        let Analysis { module, sources, .. } = *self.analysis;
+
+        let mut valid_files = Vec::new();
+        for (index, file) in module.files.iter().enumerate().filter(|(_, file)| file.is_own()) {
+            if let Some(document) = sources.valid_document(index) {
+                valid_files.push(UnitFile { index, path: &file.path, document });
+            }
+        }
+        self.found.extend(self.passes.run_on_unit(Family::Terraform, &valid_files, &self.queries));
+    }
+
+    /// Returns the module with a gap, if it looks like a part that another program completes. One
+    /// diagnostic then stands for all its unknown names.
+    fn recognize_fragment(&mut self) -> Option<Module> {
+        let Analysis { module, files, .. } = *self.analysis;
+        let (file, reference) = self.queries.references().sign_of_fragment(module)?;
+        if module.is_deployed || !callers(&module.directory, files).is_empty() {
+            return None;
+        }
+
+        if module.is_complete {
+            let diagnostic = unknown_symbol::fragment(reference.span);
+            self.found.push(FileDiagnostic { file, diagnostic });
+        }
+
+        let mut fragment = Module::clone(module);
+        fragment.add_gap(Gap::unknown("it uses variables but defines none"));
+        Some(fragment)
+    }
+
+    fn run_module_passes(&mut self, module: &Module) {
+        for (enabled, ModulePass(check)) in self.passes.of_type() {
+            let context =
+                ModuleContext::new(module, &self.queries, self.passes.options_of(enabled));
+            check(&context);
+
+            self.fixers.extend(context.fixer().map(|fixer| (enabled, fixer)));
+            self.found.extend(context.into_diagnostics());
+        }
+    }
+
+    fn run_built_in_checks(&mut self, module: &Module) {
+        let Analysis { sources, files, .. } = *self.analysis;
+        omissions::add_all(module, &self.queries, self.omissions, files);
+        self.found.extend(checks::check(module, sources, &self.queries, files));
+    }
+
+    /// Adds the mistakes that inference has found, unless a pass has reported them.
+    fn add_type_errors(&mut self) {
+        let Analysis { module, files, .. } = *self.analysis;
+        let typing = self.analysis.typing();
+        let scenarios = files.get::<Scenarios>(&module.directory);
+        self.omissions.extend(&typing.omissions);
+        self.omissions.extend(&scenarios.omissions);
+
+        let errors = typing.diagnostics(&scenarios, module, files);
+        if errors.is_empty() {
+            return;
+        }
+
+        // `unknown-symbol` reports the outputs that a local module does not have.
+        let output_starts = self.uses_of_local_outputs();
+        let is_about_output = |FileDiagnostic { file, diagnostic }: &FileDiagnostic| {
+            let Span { start, end } = diagnostic.span;
+            [unknown_attribute::NAME, invalid_index::NAME].contains(&diagnostic.lint)
+                && output_starts.range((*file, start)..(*file, end)).next().is_some()
+        };
+
+        let reported: HashSet<_> = self.found.iter().map(place_of).collect();
+        let mut seen = HashSet::default();
+        for error in errors {
+            let place = place_of(&error);
+            if is_about_output(&error) || reported.contains(&place) {
+                continue;
+            }
+            // The body of a loop is visited for each element.
+            if seen.insert((place, error.diagnostic.message.clone())) {
+                self.found.push(error);
+            }
+        }
+    }
+
+    /// Returns the file and the start of each `output` in a reference `module.name.output` to a local module.
+    fn uses_of_local_outputs(&self) -> BTreeSet<(usize, u32)> {
+        let module = self.analysis.module;
+
+        let mut starts = BTreeSet::new();
+        for required in self.queries.references().required_outputs(module) {
+            if let Some(call) = module.named(SymbolKind::Module, &[required.call])
+                && let Some(source) = call.source()
+                && source.local_path().is_some()
+            {
+                starts.insert((required.file, required.output.span.start));
+            }
+        }
+        starts
+    }
+
+    /// Adds what custom lints report without a scenario, or else in the first one.
+    fn run_custom_lints(&mut self) {
+        let Analysis { module, sources, files, .. } = *self.analysis;
+        let language = FileType::TERRAFORM.language.name;
+        let budget = || StepBudget::for_size(sources.size()).into();
+        let Some(check) = CustomCheck::new(&self.passes.custom, language, budget) else { return };
+
+        let always = self.analysis.typing().check_custom(&check, sources);
+        let scenarios = files.get::<Scenarios>(&module.directory);
+        let all = always.into_iter().chain(scenarios.of_custom_lints.iter().cloned());
+
+        let mut places = HashSet::default();
+        self.found.extend(all.filter(|new| places.insert(place_of(new))));
+        check.add_omission(self.omissions);
+    }
+
+    fn add_fixes(&mut self) {
+        for &(enabled, fixer) in &self.fixers {
+            let options = self.passes.options_of(enabled);
+            let context = ModuleContext::new(self.analysis.module, &self.queries, options);
+            context.add_fixes(enabled.lint, fixer, &mut self.found);
+        }
+    }
+}
+
+fn place_of(found: &FileDiagnostic) -> (usize, Span, &'static str) {
+    (found.file, found.diagnostic.span, found.diagnostic.lint)
+}

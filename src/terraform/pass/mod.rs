@@ -1,0 +1,193 @@
+//! The pass of lints for Terraform modules, and everything that it can ask.
+//!
+//! Each answer is computed when a lint first needs it, and is then shared with the others.
+
+mod analysis;
+mod fixes;
+
+pub(crate) use analysis::Analysis;
+
+use super::model::{Declaration, Module, References, Sources};
+use super::policies::Policies;
+use super::typing::{Interface, Scenarios, Typing};
+use crate::analysis::{LintOptions, Pass};
+use crate::db::Files;
+use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, RelatedFile, Severity};
+use crate::providers::Member;
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::types::{Type, infer_constant};
+use indexmap::map::{Entry, IndexMap};
+use std::cell::{Cell, RefCell};
+use std::ops::Deref;
+use std::sync::Arc;
+
+/// Maximum number of related places of a diagnostic that stands for several.
+const MAX_RELATED: usize = 10;
+
+/// Checks a module.
+pub(crate) struct ModulePass(pub(crate) fn(&ModuleContext<'_>));
+
+impl Pass for ModulePass {
+    fn reads_unit(&self) -> bool {
+        true
+    }
+}
+
+/// A function that adds fixes to the diagnostics of one lint; see [`ModuleContext::fix_with`].
+pub(crate) type Fixer = fn(&ModuleContext<'_>, &mut [&mut FileDiagnostic]);
+
+/// The facts about a module that are not in its model.
+pub(crate) trait ModuleQueries {
+    fn references(&self) -> &References;
+
+    /// Returns the module that a call runs, if it is local or installed.
+    fn called(&self, call: &Declaration) -> Option<Arc<Module>>;
+
+    /// Checks whether root modules run the module, directly or not, and all of them pass a `test`. A root
+    /// module runs itself. Searches the repository.
+    fn all_roots(&self, test: &dyn Fn(&Module) -> bool) -> bool;
+
+    fn text(&self, file: usize) -> Arc<str>;
+
+    /// Returns a file, for a diagnostic in another one that refers to it.
+    fn related(&self, file: usize) -> Arc<RelatedFile>;
+
+    /// Returns the severity of a mistake in a value. Terraform may never look at some, such as those
+    /// in a `dynamic` block without elements.
+    fn severity_at(&self, file: usize, span: Span) -> Severity;
+
+    fn analysis(&self) -> &Analysis<'_>;
+}
+
+/// The module that a [`ModulePass`] checks, and the diagnostics that it has reported.
+pub(crate) struct ModuleContext<'a> {
+    pub(crate) module: &'a Module,
+    /// The options of the lint.
+    pub(crate) options: LintOptions<'a>,
+    queries: &'a dyn ModuleQueries,
+    found: RefCell<Vec<FileDiagnostic>>,
+    fixer: Cell<Option<Fixer>>,
+}
+
+impl<'a> Deref for ModuleContext<'a> {
+    type Target = dyn ModuleQueries + 'a;
+
+    fn deref(&self) -> &Self::Target {
+        self.queries
+    }
+}
+
+impl<'a> ModuleContext<'a> {
+    pub(crate) fn new(
+        module: &'a Module,
+        queries: &'a dyn ModuleQueries,
+        options: LintOptions<'a>,
+    ) -> Self {
+        Self { module, options, queries, found: RefCell::default(), fixer: Cell::new(None) }
+    }
+
+    /// Returns the syntax of the module.
+    pub(crate) fn sources(&self) -> &'a Sources<'a> {
+        self.queries.analysis().sources
+    }
+
+    pub(crate) fn files(&self) -> Files<'a> {
+        self.queries.analysis().files
+    }
+
+    pub(crate) fn typing(&self) -> &'a Typing {
+        self.queries.analysis().typing()
+    }
+
+    /// Returns the types of the variables, also of those in called modules.
+    pub(crate) fn interface(&self) -> &'a Interface {
+        &self.typing().interface
+    }
+
+    /// Returns the definition of a resource by its provider, if that is known.
+    pub(crate) fn schema(&self, resource: &Declaration) -> Option<&'a Member> {
+        self.typing().schemas[resource.id].as_deref()
+    }
+
+    /// Returns the definition of an argument by its provider, if that is known.
+    pub(crate) fn schema_of_argument(&self, argument: Node<'_>) -> Option<&'a Member> {
+        self.typing().argument(argument)
+    }
+
+    /// Returns what is known about the value of an attribute whatever the inputs of the module are.
+    pub(crate) fn value_of(&self, attribute: Node<'_>) -> Type {
+        // Inference skips literals that are certainly valid.
+        let inferred = self.typing().types.get(attribute.file, attribute.value_span());
+        inferred.unwrap_or_else(|| infer_constant(attribute).of)
+    }
+
+    /// Like [`Self::value_of`], for any expression in a value.
+    pub(crate) fn type_at(&self, file: usize, span: Span) -> Type {
+        self.typing().types.get(file, span).unwrap_or(Type::UNKNOWN)
+    }
+
+    /// Returns the policies of AWS IAM in the module.
+    pub(crate) fn policies(&self) -> &'a Policies {
+        self.queries.analysis().policies.get_or_init(|| Policies::of(self))
+    }
+
+    /// Returns the result of evaluating the module with the inputs that the repository gives it.
+    pub(crate) fn scenarios(&self) -> Arc<Scenarios> {
+        self.files().get(&self.module.directory)
+    }
+
+    /// Returns a place for a diagnostic in the file `reported_in` to refer to.
+    pub(crate) fn location(&self, file: usize, span: Span, reported_in: usize) -> Location {
+        Location { file: (file != reported_in).then(|| self.related(file)), span }
+    }
+
+    pub(crate) fn report(&self, file: usize, diagnostic: Diagnostic) {
+        self.found.borrow_mut().push(FileDiagnostic { file, diagnostic });
+    }
+
+    /// Has `fixer` called once all diagnostics of the lint are known, including those that the engine
+    /// reports. It only gets those in files that can be rewritten.
+    pub(crate) fn fix_with(&self, fixer: Fixer) {
+        self.fixer.set(Some(fixer));
+    }
+
+    /// Returns the function that the pass has given to [`Self::fix_with`].
+    pub(super) fn fixer(&self) -> Option<Fixer> {
+        self.fixer.get()
+    }
+
+    /// Returns the diagnostics, of which those with the same place and message are merged.
+    ///
+    /// A local value is checked for each resource that uses it, and the mistakes in one data file only
+    /// differ in their related places.
+    pub(crate) fn into_diagnostics(self) -> Vec<FileDiagnostic> {
+        let all = self.found.into_inner();
+        if all.len() < 2 {
+            return all;
+        }
+
+        let mut distinct = IndexMap::new();
+        for found in all {
+            let identity = (found.file, found.diagnostic.span, found.diagnostic.message.clone());
+            match distinct.entry(identity) {
+                Entry::Vacant(entry) => {
+                    entry.insert(found);
+                }
+                Entry::Occupied(mut entry) => {
+                    merge_related(&mut entry.get_mut().diagnostic, found.diagnostic);
+                }
+            }
+        }
+        distinct.into_values().collect()
+    }
+}
+
+fn merge_related(first: &mut Diagnostic, repetition: Diagnostic) {
+    for place in repetition.related {
+        let is_new = first.related.iter().all(|known| known.span != place.span);
+        if is_new && first.related.len() < MAX_RELATED {
+            first.related.push(place);
+        }
+    }
+}

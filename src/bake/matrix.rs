@@ -3,6 +3,7 @@
 use super::BAKE;
 use super::targets::{NAME_RULE, is_valid_name};
 use crate::messages::{invalid_value, missing_companion, wrong_type};
+use crate::omission::OmissionKind;
 use crate::table_checker::{Checker, Item};
 use crate::types::{
     Field, Functions, Problem, Reference, Scope, Type, infer_attribute, known_parts,
@@ -50,28 +51,36 @@ pub(super) fn check<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
         };
         checker.report_structure(matrix, diagnostic);
     }
-    if let Some((name, all)) = name.zip(of.fields().and_then(combinations))
-        && let Some(expected) = fault_of_names(name, all)
-    {
+
+    let (Some(name), Some(keys)) = (name, of.fields()) else { return };
+    let Some(lists) = keys.iter().map(|key| key.of.items()).collect::<Option<Vec<_>>>() else {
+        return;
+    };
+    if lists.iter().any(|list| list.is_empty()) {
+        return;
+    }
+
+    if lists.iter().map(|list| list.len()).fold(1, usize::saturating_mul) > MAX_COMBINATIONS {
+        let reason = format!("a matrix has more than {MAX_COMBINATIONS} combinations");
+        checker.omissions.add(OmissionKind::Values, &reason, block.label().map(str::to_owned));
+    } else if let Some(expected) = fault_of_names(name, combinations(keys)) {
         checker.report(name, invalid_value::expected(name.span(), "name", &expected));
     }
 }
 
-/// Returns `None` if the lists of the matrix are not known, or too long.
-fn combinations(keys: &[Field]) -> Option<Vec<Combination<'_>>> {
-    keys.iter().try_fold(vec![Combination::default()], |earlier, key| {
-        let values =
-            key.of.items().filter(|values| values.len() * earlier.len() <= MAX_COMBINATIONS)?;
-        let mut all = Vec::new();
-        for Combination(others) in &earlier {
-            all.extend(
-                values
-                    .iter()
-                    .map(|value| Combination([&others[..], &[(&*key.name, value)]].concat())),
-            );
+/// Returns all ways to choose one element from the list of each key.
+fn combinations(keys: &[Field]) -> Vec<Combination<'_>> {
+    let mut all = vec![Combination::default()];
+    for key in keys {
+        let mut longer = Vec::new();
+        for Combination(others) in &all {
+            for value in key.of.parts() {
+                longer.push(Combination([&others[..], &[(&*key.name, value)]].concat()));
+            }
         }
-        Some(all)
-    })
+        all = longer;
+    }
+    all
 }
 
 /// Returns what the attribute `name` should be, if one of its values is invalid or repeats.

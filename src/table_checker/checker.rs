@@ -55,6 +55,7 @@ pub(crate) struct Checker<'a> {
     /// The names that misspelled references probably mean.
     pub(super) intended: Vec<Mention>,
     pub(super) steps: Rc<StepBudget>,
+    pub(crate) omissions: Omissions,
 }
 
 impl Analysis {
@@ -64,7 +65,8 @@ impl Analysis {
         let mut checker = Checker::new(tool, &unit, files);
         checker.run();
         let diagnostics = checker.diagnostics();
-        let mut omissions = Omissions::default();
+
+        let mut omissions = std::mem::take(&mut checker.omissions);
         if checker.steps.is_exhausted() {
             omissions.add(OmissionKind::Values, StepBudget::REASON, None);
         }
@@ -95,6 +97,7 @@ impl<'a> Checker<'a> {
             tool,
             unit,
             files,
+            omissions: Omissions::default(),
             searches: Budget::default(),
             name_templates: None,
             found: Vec::new(),

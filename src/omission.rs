@@ -22,6 +22,8 @@ pub(crate) enum OmissionKind {
     Dialect,
     /// Values whose types were not inferred.
     Values,
+    /// A custom lint that no block can match.
+    CustomLint,
 }
 
 impl OmissionKind {
@@ -36,6 +38,7 @@ impl OmissionKind {
             Self::Rules => "rules",
             Self::Dialect => "dialect",
             Self::Values => "values",
+            Self::CustomLint => "custom-lint",
         }
     }
 
@@ -50,6 +53,7 @@ impl OmissionKind {
             Self::Rules => format!("{} without a schema", counted(count, "rule")),
             Self::Dialect => counted(count, "missing dialect"),
             Self::Values => format!("values in {}", counted(count, "place")),
+            Self::CustomLint => counted(count, "custom lint"),
         }
     }
 }

@@ -9,6 +9,7 @@ use crate::lint::settings::Settings;
 use crate::nomad::NOMAD;
 use crate::packer::PACKER;
 use crate::rootform::analyzer::Rootform;
+use crate::schema::built_in::BuiltIn;
 use crate::table_checker::{TableAnalyzer, Tool, Tools};
 use crate::terraform::analyzer::Terraform;
 use crate::terraform::deployment::Orchestrator;
@@ -37,18 +38,22 @@ pub(super) fn install(workspace: &mut Workspace) {
     }
 }
 
-/// Returns the names and texts of the built-in schema documents.
-pub(crate) fn schema_documents() -> Vec<(&'static str, &'static str)> {
-    let mut documents = Vec::new();
+/// Returns the built-in grammars with their names. The name of a language is followed by a `-` in that of its
+/// other kinds of files.
+pub(super) fn grammars() -> Vec<(&'static str, &'static BuiltIn)> {
+    let mut grammars = Vec::new();
     for (name, file) in [("terraform", "main.tf"), ("terraform-test", "main.tftest.hcl")] {
-        if let Some(grammar) = grammar::of_file(file.as_ref()) {
-            documents.push((name, grammar.text));
-        }
+        grammars.extend(grammar::of_file(file.as_ref()).map(|grammar| (name, grammar)));
     }
     for tool in TOOLS.iter().copied().chain([&TERRAGRUNT, &STACK]) {
-        documents.push((tool.language, tool.schema.text));
+        grammars.push((tool.language, &tool.schema));
     }
-    documents
+    grammars
+}
+
+/// Returns the names and texts of the built-in schema documents.
+pub(crate) fn schema_documents() -> Vec<(&'static str, &'static str)> {
+    grammars().into_iter().map(|(name, grammar)| (name, grammar.text)).collect()
 }
 
 /// The implementation of [`Engine`].

@@ -10,6 +10,7 @@ pub(crate) use condition::Condition;
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Level};
 use crate::omission::{OmissionKind, Omissions};
+use crate::schema::{BodyId, Item, Labels, Schema};
 use crate::span::Name;
 use crate::syntax::document::{Items, Node};
 use crate::types::{NoScope, StepBudget, Type, infer_attribute, may_equal};
@@ -45,6 +46,31 @@ impl BlockPattern {
     }
 }
 
+/// Checks whether a body declares a block that the `parts` of a pattern match.
+fn declares_match(parts: &[String], schema: &Schema, body: BodyId) -> bool {
+    let Some((block_type, rest)) = parts.split_first() else { return true };
+
+    schema.body(body).items.iter().any(|item| {
+        let Item::Block(block) = item else { return false };
+        if !part_matches(block_type, &block.block_type) {
+            return false;
+        }
+
+        // Providers and plugins define the blocks in an open body.
+        let inside = schema.body(block.body);
+        if inside.open || !inside.variants.is_empty() {
+            return true;
+        }
+
+        let mut label_counts = match block.labels {
+            Labels::Exactly(count) => count..=count,
+            Labels::Optional => 0..=1,
+        };
+        label_counts
+            .any(|count| declares_match(rest.get(count..).unwrap_or_default(), schema, block.body))
+    })
+}
+
 fn part_matches(part: &str, name: &str) -> bool {
     if part.contains('\0') { may_equal(part, name) } else { part == name }
 }
@@ -55,6 +81,12 @@ impl CustomLint {
 
     pub(crate) fn applies_to(&self, language: &str) -> bool {
         self.languages.as_ref().is_none_or(|names| names.iter().any(|name| name == language))
+    }
+
+    /// Checks whether a file of a language with this grammar can have a block that the lint is for.
+    pub(crate) fn can_match(&self, language: &str, (schema, top_level): (&Schema, BodyId)) -> bool {
+        self.applies_to(language)
+            && self.blocks.iter().any(|pattern| declares_match(&pattern.parts, schema, top_level))
     }
 
     /// Returns the documentation in Markdown.

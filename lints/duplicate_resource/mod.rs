@@ -3,10 +3,15 @@
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::providers::flag;
+use crate::syntax::document::Node;
+use crate::syntax::fingerprint::Fingerprint;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::{ModuleContext, ModulePass};
+use crate::terraform::pass::{Instance, ModuleContext, ModulePass};
 use crate::text::listed;
+use crate::types::{Type, convert};
 use foldhash::HashMap;
+use indexmap::IndexMap;
+use std::collections::BTreeSet;
 use std::collections::hash_map::Entry;
 
 declare_lint! {
@@ -21,74 +26,145 @@ declare_lint! {
 /// destination of a route, tell objects apart too.
 const SCOPES: [&str; 2] = ["account_id", "region"];
 
-/// What makes the objects of two resources the same. The values are compared as they are written.
-#[derive(PartialEq, Eq, Hash)]
-struct Identity<'a> {
-    type_name: &'a str,
-    provider: Option<&'a str>,
-    region: Option<&'a str>,
-    /// The names and values of the arguments that the provider identifies it by.
-    arguments: Vec<(&'a str, &'a str)>,
+/// A resource that always has exactly one instance, and whose provider says what identifies it.
+struct Candidate<'a> {
+    resource: &'a Declaration,
+    /// The arguments that identify its object.
+    arguments: Vec<Node<'a>>,
 }
 
-impl<'a> Identity<'a> {
-    /// Returns the identity of a resource that always has exactly one instance.
-    fn of(resource: &'a Declaration, context: &'a ModuleContext<'a>) -> Option<Self> {
-        if resource.repetition.is_some() || !context.module.is_reliable(resource) {
-            return None;
-        }
-        let schema = context.schema(resource)?;
-        let identity =
-            context.typing().identity(resource).filter(|found| found.contains(flag::REQUIRED))?;
-        let items = context.sources().items(resource);
-        let find = |name: &str| items.iter().find(|item| item.is(name));
-        let written = |name: &str| find(name).map(|item| item.text(item.value_span()));
-        if find("lifecycle").is_some_and(|lifecycle| lifecycle.attribute("enabled").is_some()) {
-            return None;
-        }
-        let mut arguments = Vec::new();
-        for part in identity.members() {
-            if part.is(flag::REQUIRED) {
-                let name = &*schema.get(&part.name)?.name;
-                arguments.push((name, written(name).filter(|value| *value != "null")?));
-            } else if !SCOPES.contains(&&*part.name) {
-                return None;
-            }
-        }
-        Some(Self {
-            type_name: &schema.name,
-            provider: written("provider"),
-            region: written("region"),
-            arguments,
-        })
-    }
+/// An argument in the form in which it is compared: its value, or its expression if that is not known.
+#[derive(PartialEq, Eq, Hash)]
+enum Key {
+    Value(String),
+    Expression(Fingerprint),
+    /// The source of a value in JSON.
+    Source(String),
+}
+
+/// The arguments that are equal for two resources of one type if they manage the same object.
+#[derive(PartialEq, Eq, Hash)]
+struct Identity {
+    provider: Option<Key>,
+    region: Option<Key>,
+    arguments: Vec<Key>,
 }
 
 fn check(context: &ModuleContext<'_>) {
-    let mut first_ones: HashMap<Identity<'_>, &Declaration> = HashMap::default();
+    let mut by_type: IndexMap<&str, Vec<&Declaration>> = IndexMap::new();
     for resource in context.module.symbols(SymbolKind::Resource) {
-        match Identity::of(resource, context).map(|identity| first_ones.entry(identity)) {
-            Some(Entry::Vacant(entry)) => drop(entry.insert(resource)),
-            Some(Entry::Occupied(entry)) => {
-                let first = entry.get();
-                let names: Vec<&str> =
-                    entry.key().arguments.iter().map(|(name, _)| *name).collect();
-                let message =
-                    format!("this resource manages the same object as `{}`", first.symbol.address);
-                let items = context.sources().items(resource);
-                let Some(argument) = items.iter().find(|item| names.contains(&&*item.name()))
-                else {
-                    continue;
-                };
-                let diagnostic = Diagnostic::new(NAME, argument.value_span(), message)
-                    .related_at(
-                        context.location(first.file, first.header, argument.file),
-                        "the other resource",
-                    )
-                    .help(format!("remove one of them, or change its {}", listed(&names, "or")));
-                context.report(argument.file, diagnostic);
-            }
-            None => {}
+        if resource.repetition.is_none() && context.module.is_reliable(resource) {
+            by_type
+                .entry(resource.symbol.type_name().unwrap_or_default())
+                .or_default()
+                .push(resource);
         }
     }
+
+    for resources in by_type.values().filter(|resources| resources.len() > 1) {
+        let candidates: Vec<_> =
+            resources.iter().filter_map(|resource| candidate(resource, context)).collect();
+        let scenarios: BTreeSet<usize> = candidates
+            .iter()
+            .flat_map(|candidate| context.scenarios_of(candidate.resource))
+            .collect();
+
+        compare(&candidates, None, context);
+        for scenario in scenarios {
+            compare(&candidates, Some(scenario), context);
+        }
+    }
+}
+
+fn candidate<'a>(resource: &'a Declaration, context: &ModuleContext<'a>) -> Option<Candidate<'a>> {
+    let identity =
+        context.typing().identity(resource).filter(|found| found.contains(flag::REQUIRED))?;
+
+    // With `enabled`, OpenTofu may not create it.
+    let items = context.sources().items(resource);
+    if items.iter().any(|item| item.is("lifecycle") && item.attribute("enabled").is_some()) {
+        return None;
+    }
+
+    let mut arguments = Vec::new();
+    for part in identity.members() {
+        if part.is(flag::REQUIRED) {
+            context.schema(resource)?.get(&part.name)?;
+            arguments.push(*items.iter().find(|item| item.is(&part.name))?);
+        } else if !SCOPES.contains(&&*part.name) {
+            return None;
+        }
+    }
+    Some(Candidate { resource, arguments })
+}
+
+/// Reports the resources of one type that have the identity of an earlier one in a scenario.
+fn compare<'a>(candidates: &[Candidate<'a>], scenario: Option<usize>, context: &ModuleContext<'a>) {
+    let mut first_ones: HashMap<Identity, &Candidate<'_>> = HashMap::default();
+    for candidate in candidates {
+        let instance = context.in_scenario(candidate.resource, scenario);
+        let Some(identity) = identity(candidate, &instance, context) else { continue };
+
+        match first_ones.entry(identity) {
+            Entry::Occupied(first) => report(candidate, first.get(), &instance, context),
+            Entry::Vacant(entry) => {
+                entry.insert(candidate);
+            }
+        }
+    }
+}
+
+/// Returns `None` if an argument is `null` or empty, so that the cloud chooses a name.
+fn identity(
+    candidate: &Candidate<'_>,
+    instance: &Instance<'_>,
+    context: &ModuleContext<'_>,
+) -> Option<Identity> {
+    let arguments = candidate.arguments.iter().map(|argument| key(*argument, instance));
+    let optional = |name: &str| key(context.argument(candidate.resource, name)?, instance);
+    Some(Identity {
+        arguments: arguments.collect::<Option<_>>()?,
+        provider: optional("provider"),
+        region: optional("region"),
+    })
+}
+
+fn key(argument: Node<'_>, instance: &Instance<'_>) -> Option<Key> {
+    let value = instance.value_of(argument);
+    if value.is_null() || value.as_str() == Some("") {
+        return None;
+    }
+    if let Ok(text) = convert(&value, &Type::STRING)
+        && let Some(text) = text.as_str()
+    {
+        return Some(Key::Value(text.to_owned()));
+    }
+
+    match argument.tree() {
+        Some(tree) if !argument.is_json() => {
+            Some(Key::Expression(Fingerprint::of(tree.expression())))
+        }
+        _ => Some(Key::Source(argument.text(value.span).to_owned())),
+    }
+}
+
+fn report(
+    second: &Candidate<'_>,
+    first: &Candidate<'_>,
+    instance: &Instance<'_>,
+    context: &ModuleContext<'_>,
+) {
+    let place = |argument: &Node<'_>| (argument.file, argument.value_span());
+    let Some((file, span)) = second.arguments.iter().map(place).min() else { return };
+
+    let names: Vec<_> = second.arguments.iter().map(|argument| argument.name()).collect();
+    let names: Vec<&str> = names.iter().map(|name| &**name).collect();
+    let other = first.resource;
+    let message = format!("this resource manages the same object as `{}`", other.symbol.address);
+    let diagnostic = Diagnostic::new(NAME, span, message)
+        .related_at(context.location(other.file, other.header, file), "the other resource")
+        .help(format!("remove one of them, or change its {}", listed(&names, "or")));
+
+    let causes: Vec<_> = second.arguments.iter().chain(&first.arguments).map(place).collect();
+    context.report_because(instance.id, file, diagnostic, &causes);
 }

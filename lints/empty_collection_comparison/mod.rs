@@ -22,26 +22,6 @@ declare_lint! {
     passes: [UnitPass(check)],
 }
 
-/// Functions that build a new collection, and so never return `null`.
-const BUILDERS: [&str; 16] = [
-    "chunklist",
-    "compact",
-    "concat",
-    "distinct",
-    "flatten",
-    "keys",
-    "range",
-    "regexall",
-    "setintersection",
-    "setproduct",
-    "setsubtract",
-    "setunion",
-    "slice",
-    "sort",
-    "split",
-    "values",
-];
-
 fn check(context: &UnitContext<'_>) {
     context.visit_values(may_compare, |file, tree| {
         find_comparisons(tree.expression(), |comparison| {
@@ -60,7 +40,7 @@ fn diagnostic(
 ) -> Option<Diagnostic> {
     let operand = tree.span_of(comparison.operand);
     let literal = tree.span_of(comparison.literal);
-    if comparison.operand.is_array() && comparison.literal.is_array() {
+    if unwrapped(comparison.operand).is_array() && unwrapped(comparison.literal).is_array() {
         let message = "this comparison with `[]` always has the same result";
         let help = "the length of `[…]` is fixed; to test a collection, write `length(…) == 0`";
         return Some(Diagnostic::new(NAME, operand.to(literal), message).help(help));
@@ -69,13 +49,20 @@ fn diagnostic(
     if !value.kind().is_some_and(Collection::is_exact) {
         return None;
     }
-    let empty = if comparison.literal.is_array() { "[]" } else { "{}" };
-    let is_built = unwrapped(comparison.operand)
-        .as_func_call()
-        .is_some_and(|call| BUILDERS.contains(&call.name.name.as_str()));
+
     // `length` fails for `null`.
-    let can_fix = value.is_present() || is_built || context.is_never_null(comparison.operand);
-    Some(never_equal(operand, value.noun(), literal, empty, can_fix))
+    let can_fix = context.is_never_null(file, operand, comparison.operand);
+    let empty = if unwrapped(comparison.literal).is_array() { "[]" } else { "{}" };
+    let mut diagnostic = never_equal(operand, value.noun(), literal, empty, can_fix);
+
+    // The configuration has always run with the wrong result. The right one can destroy what it has created.
+    if context
+        .attribute_at(file, operand)
+        .is_some_and(|owner| owner.is("count") || owner.is("for_each"))
+    {
+        diagnostic.fix_in_words();
+    }
+    Some(diagnostic)
 }
 
 /// Reports a comparison of `operand`, which is `noun`, with the literal `empty`.
@@ -99,13 +86,13 @@ pub(crate) fn never_equal(
     diagnostic.fix(Fix::risky("compare the length with 0", edits))
 }
 
-/// Checks quickly whether a text has `==` or `!=` next to a bracket, a brace or a comment.
+/// Checks quickly whether a text has `==` or `!=` next to a bracket of any kind or a comment.
 pub(crate) fn may_compare(source: &str) -> bool {
     static OPERATORS: LazyLock<[Finder<'_>; 2]> = LazyLock::new(|| ["==", "!="].map(Finder::new));
     let mut starts = OPERATORS.iter().flat_map(|operator| operator.find_iter(source.as_bytes()));
     starts.any(|start| {
-        source[..start].trim_end().ends_with([']', '}', '/'])
-            || source[start + 2..].trim_start().starts_with(['[', '{', '/', '#'])
+        source[..start].trim_end().ends_with([']', '}', ')', '/'])
+            || source[start + 2..].trim_start().starts_with(['[', '{', '(', '/', '#'])
     })
 }
 
@@ -124,7 +111,7 @@ struct Comparisons<F>(F);
 
 impl<F: FnMut(Comparison<'_>)> Visit for Comparisons<F> {
     fn visit_binary_op(&mut self, node: &BinaryOp) {
-        let is_empty = |side: &Expression| match side {
+        let is_empty = |side: &Expression| match unwrapped(side) {
             Expression::Array(array) => array.is_empty(),
             Expression::Object(object) => object.is_empty(),
             _ => false,

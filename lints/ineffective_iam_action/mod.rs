@@ -51,23 +51,26 @@ const OPERATIONS: [(&str, &str); 16] = [
 ];
 
 fn check(context: &ModuleContext<'_>) {
-    for statement in context.policies().all.iter().flat_map(Policy::statements) {
-        for key in ["Action", "NotAction"] {
-            for action in statement.get(key).map(Part::elements).unwrap_or_default() {
-                let resources = statement.get("Resource").filter(|_| key == "Action");
-                if let Some(diagnostic) = judge(action, resources) {
-                    context.report_in_policy(
-                        action.place,
-                        action.text().unwrap_or_default(),
-                        diagnostic,
-                    );
-                }
+    for policy in &context.policies().all {
+        for statement in policy.statements() {
+            check_statement(statement, policy, context);
+        }
+    }
+}
+
+fn check_statement(statement: &Part, policy: &Policy, context: &ModuleContext<'_>) {
+    // The actions in `NotAction` need not apply to the resources.
+    for (key, resources) in [("Action", statement.get("Resource")), ("NotAction", None)] {
+        for action in statement.get(key).map(Part::elements).unwrap_or_default() {
+            if let Some(diagnostic) = check_action(action, resources) {
+                let text = action.text().unwrap_or_default();
+                context.report_in_policy(policy, action.place, text, diagnostic);
             }
         }
     }
 }
 
-fn judge(action: &Part, resources: Option<&Part>) -> Option<Diagnostic> {
+fn check_action(action: &Part, resources: Option<&Part>) -> Option<Diagnostic> {
     let place = action.place;
     let text = action.constant()?;
     let (prefix, name) = text.split_once(':')?;

@@ -77,13 +77,14 @@ struct Checker<'a> {
 
 impl Checker<'_> {
     fn report(&self, place: Place, message: String, help: String) {
-        self.context.report(place.file, Diagnostic::new(NAME, place.span, message).help(help));
+        let diagnostic = Diagnostic::new(NAME, place.span, message).help(help);
+        self.context.report_in(self.policy.instance, place.file, diagnostic);
     }
 
     /// Like [`Self::report`], for a mistake in a `text` of the policy.
     fn report_text(&self, place: Place, text: &str, message: String, help: String) {
         let diagnostic = Diagnostic::new(NAME, place.span, message).help(help);
-        self.context.report_in_policy(place, text, diagnostic);
+        self.context.report_in_policy(self.policy, place, text, diagnostic);
     }
 
     /// Reports a `word` that is not one of the `known` ones. `noun` says what it is.

@@ -1,17 +1,16 @@
 //! `invalid-task-size`: a combination of CPU and memory that AWS Fargate does not offer.
 
-use crate::analysis::{Resource, UnitContext, UnitPass};
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
-use crate::syntax::document::Node;
-use crate::types::{Marks, Type, convert};
+use crate::terraform::pass::{Instance, ModuleContext, ModulePass, Value};
+use crate::types::{Type, convert};
 
 declare_lint! {
     name: "invalid-task-size",
     group: Suspicious,
     summary: "combination of CPU and memory that Fargate does not offer",
     languages: [Terraform],
-    passes: [UnitPass(check)],
+    passes: [ModulePass(check)],
 }
 
 /// The memory in MiB that a task with a number of CPU units can have.
@@ -51,49 +50,50 @@ impl Memory {
     }
 }
 
-fn check(context: &UnitContext<'_>) {
+fn check(context: &ModuleContext<'_>) {
     for task in context.resources("aws_ecs_task_definition") {
-        if requires_fargate(context, &task) {
-            check_task(context, &task);
+        for instance in context.instances(task) {
+            check_instance(&instance, context);
         }
     }
 }
 
-fn requires_fargate(context: &UnitContext<'_>, task: &Resource<'_>) -> bool {
-    let launch_types =
-        task.attribute("requires_compatibilities").map(|list| context.value_of(list));
-    let launch_types = launch_types.as_ref().and_then(Type::items).unwrap_or_default();
-    launch_types.iter().any(|launch_type| launch_type.as_str() == Some("FARGATE"))
-}
+fn check_instance(task: &Instance<'_>, context: &ModuleContext<'_>) {
+    let value_of = |name: &str| Some(task.value_of(context.argument(task.declaration, name)?));
 
-fn check_task(context: &UnitContext<'_>, task: &Resource<'_>) {
-    let Some((cpu, units)) = whole_number(context, task, "cpu") else { return };
+    let Some(launch_types) = value_of("requires_compatibilities") else { return };
+    if !launch_types.parts().any(|launch_type| launch_type.as_str() == Some("FARGATE")) {
+        return;
+    }
+
+    let Some(cpu) = value_of("cpu") else { return };
+    let Some(units) = whole_number(&cpu) else { return };
     // AWS adds larger sizes from time to time.
-    let Some((offered, memory)) = SIZES.iter().find(|(offered, _)| *offered >= units) else {
+    let Some((offered_units, offered_memory)) = SIZES.iter().find(|(offered, _)| *offered >= units)
+    else {
         return;
     };
-    if *offered != units {
+    if *offered_units != units {
         let message = format!("Fargate has no tasks with {units} CPU units");
-        let help = format!("the next larger size has {offered}");
-        context.report(cpu.file, Diagnostic::new(NAME, cpu.value_span(), message).help(help));
-    } else if let Some((attribute, size)) = whole_number(context, task, "memory")
-        && !memory.allows(size)
+        let help = format!("the next larger size has {offered_units}");
+        return context.report_value(&cpu, Diagnostic::new(NAME, cpu.span, message).help(help));
+    }
+
+    if let Some(memory) = value_of("memory")
+        && let Some(size) = whole_number(&memory)
+        && !offered_memory.allows(size)
     {
         let message =
             format!("Fargate has no tasks with {units} CPU units and {size} MiB of memory");
-        let diagnostic = Diagnostic::new(NAME, attribute.value_span(), message);
-        context.report(attribute.file, diagnostic.help(memory.help()));
+        let diagnostic = Diagnostic::new(NAME, memory.span, message).help(offered_memory.help());
+        context.report_values(&[&memory, &cpu], diagnostic);
     }
 }
 
-/// Returns an argument with its value, if that is a known whole number that may be shown.
-fn whole_number<'a>(
-    context: &UnitContext<'_>,
-    task: &Resource<'a>,
-    name: &str,
-) -> Option<(Node<'a>, usize)> {
-    let attribute = task.attribute(name)?;
-    let value = convert(&context.value_of(attribute), &Type::NUMBER).ok()?;
-    let number = value.as_number().filter(|_| !value.marks().has(Marks::SECRET))?;
-    Some((attribute, number.as_index()?))
+/// Returns a value as a whole number, if it is known and may be shown.
+fn whole_number(value: &Value) -> Option<usize> {
+    if value.is_secret() {
+        return None;
+    }
+    convert(value, &Type::NUMBER).ok()?.as_number()?.as_index()
 }

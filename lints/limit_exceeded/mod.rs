@@ -6,7 +6,7 @@ pub(crate) mod messages;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::lint::declare_lint;
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::policies::Size;
+use crate::terraform::policies::{Limit, Size};
 use crate::text::grouped;
 
 declare_lint! {
@@ -22,17 +22,15 @@ declare_lint! {
 
 /// Checks the policies and the user data in a Terraform module.
 fn check_sizes(context: &ModuleContext<'_>) {
-    for Size { place, least, limit } in
-        context.policies().sizes.iter().filter(|size| size.least > size.limit.max)
-    {
-        let message = format!(
-            "{} must have at most {} {}, found {}",
-            limit.what,
-            grouped(limit.max),
-            limit.unit,
-            grouped(*least)
-        );
-        let diagnostic = Diagnostic::new(NAME, place.span, message);
-        context.report(place.file, diagnostic.at_most(Severity::error_if(limit.is_fixed)));
+    for &Size { file, name, least, limit, instance } in &context.policies().sizes {
+        if least <= limit.max {
+            continue;
+        }
+
+        let Limit { what, unit, max, is_fixed } = limit;
+        let message =
+            format!("{what} must have at most {} {unit}, found {}", grouped(max), grouped(least));
+        let diagnostic = Diagnostic::new(NAME, name, message).at_most(Severity::error_if(is_fixed));
+        context.report_in(instance, file, diagnostic);
     }
 }

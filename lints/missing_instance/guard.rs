@@ -1,11 +1,17 @@
-//! Conditions as sets of the operands of `&&`, with local values expanded.
+//! Conditions as sets of the operands of `&&`, so that they can be compared.
+//!
+//! Local values are replaced by their expressions. Operands whose values are known are left out.
 
+use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::unwrapped;
+use crate::terraform::identifiers::reference_names;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::ModuleContext;
+use crate::types::Type;
 use hcl_edit::Span as _;
-use hcl_edit::expr::{BinaryOperator, Expression, TraversalOperator, UnaryOperator};
+use hcl_edit::expr::{BinaryOp, BinaryOperator, Conditional, Expression, UnaryOperator};
 use std::fmt;
 
 /// Maximum number of local values that are expanded for one condition.
@@ -18,13 +24,53 @@ pub(super) struct Guard {
 }
 
 /// A condition that is not split further.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone)]
 struct Operand {
-    /// Its source with single spaces. For `a == b`, that of `a`.
-    source: String,
-    /// For `a == b`, the source of `b`.
-    compared: Option<String>,
+    /// Its expression. For `a == b`, that of `a`.
+    term: Term,
+    /// For `a == b`, the expression `b`.
+    compared: Option<Term>,
     holds: bool,
+    /// For `a || b`, the conditions `a` and `b`, each of which is enough for it.
+    alternatives: Vec<Guard>,
+}
+
+#[derive(Clone)]
+struct Term {
+    fingerprint: Fingerprint,
+    /// The source with single spaces, for messages.
+    source: String,
+}
+
+/// The tree of the value of an attribute, with the index of its file.
+#[derive(Clone, Copy)]
+pub(super) struct Source<'t> {
+    pub(super) file: usize,
+    pub(super) tree: &'t ValueTree<'t>,
+}
+
+impl Source<'_> {
+    fn term(self, expression: &Expression) -> Term {
+        let written = expression.span().and_then(|range| self.tree.source().get(range));
+        let words: Vec<&str> = written.unwrap_or_default().split_whitespace().collect();
+        Term { fingerprint: Fingerprint::of(expression), source: words.join(" ") }
+    }
+
+    pub(super) fn span_of(self, part: &impl hcl_edit::Span) -> Span {
+        self.tree.span_of(part)
+    }
+}
+
+impl PartialEq for Term {
+    fn eq(&self, other: &Self) -> bool {
+        self.fingerprint == other.fingerprint
+    }
+}
+
+impl PartialEq for Operand {
+    fn eq(&self, other: &Self) -> bool {
+        self.holds == other.holds && self.term == other.term && self.compared == other.compared
+    }
 }
 
 impl Guard {
@@ -32,25 +78,25 @@ impl Guard {
         self.operands.is_empty()
     }
 
-    /// Returns the condition under which `count` or `for_each` gives instances, if it has one of the
-    /// forms that say so.
+    /// Returns the condition under which `count` or `for_each` gives instances, if it has a form such as
+    /// `condition ? 1 : 0`.
     pub(super) fn of_count(attribute: Node<'_>, context: &ModuleContext<'_>) -> Option<Self> {
         let tree = attribute.tree().filter(|_| !attribute.is_json())?;
         let mut reader = Reader { guard: Self::default(), expansions: MAX_EXPANSIONS, context };
-        reader.repetition(&tree, tree.expression())?;
+        reader.add_repetition(Source { file: attribute.file, tree: &tree }, tree.expression())?;
         Some(reader.guard)
     }
 
     /// Returns it together with the condition that `condition` has the value `holds`.
     pub(super) fn and(
         &self,
-        tree: &ValueTree<'_>,
+        source: Source<'_>,
         condition: &Expression,
         holds: bool,
         context: &ModuleContext<'_>,
     ) -> Self {
         let mut reader = Reader { guard: self.clone(), expansions: MAX_EXPANSIONS, context };
-        reader.condition(tree, condition, holds);
+        reader.add_condition(source, condition, holds);
         reader.guard
     }
 
@@ -58,25 +104,38 @@ impl Guard {
         self.operands.extend(other.operands);
     }
 
-    /// Returns the operands that `other` lacks, if it has only some of them and no others.
+    /// Returns the operands that do not follow from `other`. Returns `None` if there are none, or if `other`
+    /// has an operand of its own, from which they could follow in a way that is not visible here.
     pub(super) fn without(mut self, other: &Self) -> Option<Self> {
-        let is_comparable = other.operands.iter().all(|operand| self.operands.contains(operand));
-        self.operands.retain(|operand| !other.operands.contains(operand));
-        (is_comparable && !self.is_empty()).then_some(self)
+        if !other.operands.iter().all(|operand| self.operands.contains(operand)) {
+            return None;
+        }
+
+        self.operands.retain(|operand| !other.implies(operand));
+        (!self.is_empty()).then_some(self)
+    }
+
+    fn implies(&self, operand: &Operand) -> bool {
+        let implies_all =
+            |alternative: &Self| alternative.operands.iter().all(|part| self.implies(part));
+        self.operands.contains(operand) || operand.alternatives.iter().any(implies_all)
     }
 }
 
 impl fmt::Display for Guard {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (index, Operand { source, compared, holds }) in self.operands.iter().enumerate() {
-            f.write_str(if index == 0 { "" } else { " && " })?;
-            let is_compound = source.contains(' ');
+        for (index, Operand { term, compared, holds, .. }) in self.operands.iter().enumerate() {
+            if index > 0 {
+                f.write_str(" && ")?;
+            }
+
+            let source = &term.source;
             match (compared, holds) {
-                (Some(compared), true) => write!(f, "{source} == {compared}"),
-                (Some(compared), false) => write!(f, "{source} != {compared}"),
-                (None, true) if !source.contains("||") => f.write_str(source),
-                (None, true) => write!(f, "({source})"),
-                (None, false) if is_compound => write!(f, "!({source})"),
+                (Some(compared), true) => write!(f, "{source} == {}", compared.source),
+                (Some(compared), false) => write!(f, "{source} != {}", compared.source),
+                (None, true) if source.contains("||") => write!(f, "({source})"),
+                (None, true) => f.write_str(source),
+                (None, false) if source.contains(' ') => write!(f, "!({source})"),
                 (None, false) => write!(f, "!{source}"),
             }?;
         }
@@ -84,92 +143,155 @@ impl fmt::Display for Guard {
     }
 }
 
-/// Returns whether a value of `count` or `for_each` is empty, if it is written out.
-fn is_written_empty(value: &Expression) -> Option<bool> {
-    match unwrapped(value) {
-        Expression::Number(count) => Some(count.as_u64()? == 0),
-        Expression::Array(items) => Some(items.is_empty()),
-        Expression::Object(items) => Some(items.is_empty()),
-        Expression::FuncCall(call) if call.name.name.as_str() == "toset" => {
-            is_written_empty(call.args.get(0)?)
-        }
-        _ => None,
-    }
-}
-
-struct Reader<'a> {
+/// Adds the operands of conditions to a guard.
+struct Reader<'c, 'a> {
     guard: Guard,
     /// The number of local values that may still be expanded.
     expansions: usize,
-    context: &'a ModuleContext<'a>,
+    context: &'c ModuleContext<'a>,
 }
 
-impl<'a> Reader<'a> {
-    /// Returns the tree of the local value that an expression consists of.
-    fn local(&mut self, expression: &Expression) -> Option<ValueTree<'a>> {
-        let traversal = expression.as_traversal()?;
-        let [step] = &traversal.operators[..] else { return None };
-        let TraversalOperator::GetAttr(name) = step.value() else { return None };
-        traversal.expr.as_variable().filter(|root| root.as_str() == "local")?;
+impl<'a> Reader<'_, 'a> {
+    fn value(&self, source: Source<'_>, expression: &Expression) -> Type {
+        self.context.type_at(source.file, source.span_of(expression))
+    }
+
+    /// Returns the file and the tree of the local value that an expression consists of.
+    fn expand(&mut self, expression: &Expression) -> Option<(usize, ValueTree<'a>)> {
+        let ["local", name] = reference_names(expression)?[..] else { return None };
+        if expression.as_traversal()?.operators.len() != 1 {
+            return None;
+        }
+
         self.expansions = self.expansions.checked_sub(1)?;
         let local = self.context.module.named(SymbolKind::Local, &[name])?;
-        self.context.sources().nodes(local).last().filter(|attribute| !attribute.is_json())?.tree()
+        let attribute =
+            self.context.sources().nodes(local).last().filter(|node| !node.is_json())?;
+        Some((attribute.file, attribute.tree()?))
     }
 
-    fn repetition(&mut self, tree: &ValueTree<'_>, value: &Expression) -> Option<()> {
+    /// Returns whether a value of `count` or `for_each` gives no instances, if that is known.
+    fn is_empty(&self, source: Source<'_>, repetition: &Expression) -> Option<bool> {
+        let value = self.value(source, repetition);
+        match value.as_number() {
+            Some(count) => Some(count.is_zero()),
+            None if value.is_present() => Some(value.length()? == 0),
+            None => None,
+        }
+    }
+
+    /// Adds the conditions under which a value of `count` or `for_each` gives instances. Returns `None` if
+    /// they are not known.
+    fn add_repetition(&mut self, source: Source<'_>, value: &Expression) -> Option<()> {
         let value = unwrapped(value);
-        if let Some(local) = self.local(value) {
-            return self.repetition(&local, local.expression());
+        if let Some((file, tree)) = self.expand(value) {
+            return self.add_repetition(Source { file, tree: &tree }, tree.expression());
         }
+
         let Expression::Conditional(choice) = value else {
-            return (!is_written_empty(value)?).then_some(());
+            return if self.is_empty(source, value)? { None } else { Some(()) };
         };
-        let (holds, taken) =
-            match (is_written_empty(&choice.true_expr), is_written_empty(&choice.false_expr)) {
-                (_, Some(true)) => (true, &choice.true_expr),
-                (Some(true), _) => (false, &choice.false_expr),
-                _ => return None,
-            };
-        self.condition(tree, &choice.cond_expr, holds);
-        self.repetition(tree, taken)
+        let (holds, taken) = if self.is_empty(source, &choice.false_expr) == Some(true) {
+            (true, &choice.true_expr)
+        } else if self.is_empty(source, &choice.true_expr) == Some(true) {
+            (false, &choice.false_expr)
+        } else {
+            return None;
+        };
+
+        self.add_condition(source, &choice.cond_expr, holds);
+        self.add_repetition(source, taken)
     }
 
-    fn condition(&mut self, tree: &ValueTree<'_>, condition: &Expression, holds: bool) {
+    /// Adds that `condition` has the value `holds`.
+    fn add_condition(&mut self, source: Source<'_>, condition: &Expression, holds: bool) {
         let condition = unwrapped(condition);
-        if let Some(local) = self.local(condition) {
-            return self.condition(&local, local.expression(), holds);
+        if self.value(source, condition).as_bool() == Some(holds) {
+            return;
         }
-        let source = |part: &Expression| {
-            let written =
-                part.span().and_then(|range| tree.source().get(range)).unwrap_or_default();
-            written.split_whitespace().collect::<Vec<_>>().join(" ")
-        };
-        let whole = || Operand { source: source(condition), compared: None, holds };
-        let operand = match condition {
-            Expression::Bool(value) if *value.value() == holds => return,
+        if let Some((file, tree)) = self.expand(condition) {
+            return self.add_condition(Source { file, tree: &tree }, tree.expression(), holds);
+        }
+
+        let is_split = match condition {
             Expression::UnaryOp(not) if *not.operator.value() == UnaryOperator::Not => {
-                return self.condition(tree, &not.expr, !holds);
+                self.add_condition(source, &not.expr, !holds);
+                true
             }
-            Expression::BinaryOp(operation) => match (*operation.operator.value(), holds) {
-                (BinaryOperator::And, true) | (BinaryOperator::Or, false) => {
-                    self.condition(tree, &operation.lhs_expr, holds);
-                    return self.condition(tree, &operation.rhs_expr, holds);
-                }
-                (operator @ (BinaryOperator::Eq | BinaryOperator::NotEq), _) => {
-                    let holds = holds == (operator == BinaryOperator::Eq);
-                    if let Some(value) = operation.rhs_expr.as_bool() {
-                        return self.condition(tree, &operation.lhs_expr, holds == value);
-                    }
-                    Operand {
-                        source: source(&operation.lhs_expr),
-                        compared: Some(source(&operation.rhs_expr)),
-                        holds,
-                    }
-                }
-                _ => whole(),
-            },
-            _ => whole(),
+            Expression::BinaryOp(operation) => self.add_operation(source, operation, holds),
+            Expression::Conditional(choice) => self.add_conditional(source, choice, holds),
+            _ => false,
         };
+        if !is_split {
+            let alternatives = self.alternatives(source, condition, holds);
+            self.add(Operand { term: source.term(condition), compared: None, holds, alternatives });
+        }
+    }
+
+    /// Adds the parts of a conjunction or a comparison. Returns `false` for any other operation.
+    fn add_operation(&mut self, source: Source<'_>, operation: &BinaryOp, holds: bool) -> bool {
+        let BinaryOp { lhs_expr: left, rhs_expr: right, .. } = operation;
+        match (*operation.operator.value(), holds) {
+            (BinaryOperator::And, true) | (BinaryOperator::Or, false) => {
+                self.add_condition(source, left, holds);
+                self.add_condition(source, right, holds);
+            }
+            (operator @ (BinaryOperator::Eq | BinaryOperator::NotEq), _) => {
+                let is_equal = holds == (operator == BinaryOperator::Eq);
+                match self.value(source, right).as_bool() {
+                    Some(value) => self.add_condition(source, left, is_equal == value),
+                    None => self.add(Operand {
+                        term: source.term(left),
+                        compared: Some(source.term(right)),
+                        holds: is_equal,
+                        alternatives: Vec::new(),
+                    }),
+                }
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    /// Adds the parts of `a ? b : false`, which is `a && b`. Returns `false` unless a branch rules itself out.
+    fn add_conditional(&mut self, source: Source<'_>, choice: &Conditional, holds: bool) -> bool {
+        let branches = [
+            (true, &choice.true_expr, &choice.false_expr),
+            (false, &choice.false_expr, &choice.true_expr),
+        ];
+        for (when, taken, other) in branches {
+            if self.value(source, other).as_bool() == Some(!holds) {
+                self.add_condition(source, &choice.cond_expr, when);
+                self.add_condition(source, taken, holds);
+                return true;
+            }
+        }
+        false
+    }
+
+    /// Returns the conditions that are each enough for a disjunction.
+    fn alternatives(
+        &mut self,
+        source: Source<'_>,
+        condition: &Expression,
+        holds: bool,
+    ) -> Vec<Guard> {
+        let Expression::BinaryOp(operation) = condition else { return Vec::new() };
+        if !matches!(operation.operator.value(), BinaryOperator::And | BinaryOperator::Or) {
+            return Vec::new();
+        }
+
+        let outer = std::mem::take(&mut self.guard);
+        let mut alternatives = Vec::new();
+        for operand in [&operation.lhs_expr, &operation.rhs_expr] {
+            self.add_condition(source, operand, holds);
+            alternatives.push(std::mem::take(&mut self.guard));
+        }
+        self.guard = outer;
+        alternatives
+    }
+
+    fn add(&mut self, operand: Operand) {
         if !self.guard.operands.contains(&operand) {
             self.guard.operands.push(operand);
         }

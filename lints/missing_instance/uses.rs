@@ -1,8 +1,9 @@
 //! The uses of instances by a constant index, with the conditions under which they are evaluated.
 
-use super::guard::Guard;
+use super::guard::{Guard, Source};
 use crate::span::Span;
-use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::document::Node;
+use crate::syntax::parse::unwrapped;
 use crate::terraform::model::{Declaration, Repetition, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 use hcl_edit::expr::{BinaryOperator, Expression, Traversal, TraversalOperator};
@@ -25,12 +26,14 @@ pub(super) struct Use<'a> {
     pub(super) guard: Guard,
 }
 
-/// Checks, without parsing an item, whether it may have a constant index.
+/// Checks, without parsing an item, whether it may have a constant index: a number after `[` or `.`.
 fn may_have_index(item: Node<'_>) -> bool {
-    let text = item.text(item.extent()).as_bytes();
-    let follows_name = |at: usize| at > 0 && !b" ([=,".contains(&text[at - 1]);
-    memchr::memchr2_iter(b'[', b'.', text)
-        .any(|at| text.get(at + 1).is_some_and(u8::is_ascii_digit) && follows_name(at))
+    let text = item.text(item.extent());
+    memchr::memchr2_iter(b'[', b'.', text.as_bytes()).any(|at| {
+        // A comment can come first.
+        let after = text[at + 1..].trim_start_matches([' ', '\t', '\r', '\n', '(']);
+        after.starts_with(|next: char| next.is_ascii_digit() || next == '/' || next == '#')
+    })
 }
 
 /// Returns the uses in a declaration, except for those whose conditions cannot be compared.
@@ -69,7 +72,12 @@ impl Search<'_> {
         let lifecycle = items.iter().find(|item| item.is("lifecycle"));
         if let Some(enabled) = lifecycle.and_then(|lifecycle| lifecycle.attribute("enabled")) {
             let tree = enabled.tree()?;
-            guard = guard.and(&tree, tree.expression(), true, self.context);
+            guard = guard.and(
+                Source { file: enabled.file, tree: &tree },
+                tree.expression(),
+                true,
+                self.context,
+            );
         }
         items
             .iter()
@@ -88,8 +96,12 @@ impl Search<'_> {
         }
         if !item.is_block() {
             if let Some(tree) = item.tree() {
-                Value { search: self, file: item.file, tree: &tree, guard: guard.clone() }
-                    .visit_expr(tree.expression());
+                Value {
+                    search: self,
+                    source: Source { file: item.file, tree: &tree },
+                    guard: guard.clone(),
+                }
+                .visit_expr(tree.expression());
             }
         } else if item.is("dynamic") {
             self.repeated(&item.items().iter().collect::<Vec<_>>(), guard, depth + 1);
@@ -102,15 +114,14 @@ impl Search<'_> {
 /// The search in the value of one attribute.
 struct Value<'s, 'a> {
     search: &'s mut Search<'a>,
-    file: usize,
-    tree: &'s ValueTree<'s>,
+    source: Source<'s>,
     guard: Guard,
 }
 
 impl Value<'_, '_> {
     /// Visits an expression that is only evaluated if `condition` has the value `holds`.
     fn visit_if(&mut self, expression: &Expression, condition: &Expression, holds: bool) {
-        let inner = self.guard.and(self.tree, condition, holds, self.search.context);
+        let inner = self.guard.and(self.source, condition, holds, self.search.context);
         let outer = std::mem::replace(&mut self.guard, inner);
         self.visit_expr(expression);
         self.guard = outer;
@@ -129,18 +140,18 @@ impl Value<'_, '_> {
         };
         let step = traversal.operators.get(address_steps)?;
         let index = match step.value() {
-            TraversalOperator::Index(Expression::Number(index)) => index.as_u64()?,
+            TraversalOperator::Index(index) => unwrapped(index).as_number()?.as_u64()?,
             TraversalOperator::LegacyIndex(index) => *index.value(),
             _ => return None,
         };
         let used = used.filter(|used| {
             used.repetition == Some(Repetition::Count) && used.alternatives.is_empty()
         })?;
-        let span = self.tree.span_of(&traversal.expr).to(self.tree.span_of(step));
+        let span = self.source.span_of(&traversal.expr).to(self.source.span_of(step));
         self.search.found.push(Use {
             used,
             index,
-            file: self.file,
+            file: self.source.file,
             span,
             guard: self.guard.clone(),
         });

@@ -59,10 +59,10 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 /// Checks the policies and the user data in a Terraform module.
 fn check_sizes(context: &ModuleContext<'_>) {
     let percent = usize::try_from(context.options.integer("percent")).unwrap_or(100);
-    for policies::Size { place, least, limit } in &context.policies().sizes {
-        if is_near(*least, limit.max, percent) {
-            let message = message("this value", *least, limit.max, limit.unit);
-            context.report(place.file, Diagnostic::new(NAME, place.span, message));
+    for &policies::Size { file, name, least, limit, instance } in &context.policies().sizes {
+        if is_near(least, limit.max, percent) {
+            let message = message("this value", least, limit.max, limit.unit);
+            context.report_in(instance, file, Diagnostic::new(NAME, name, message));
         }
     }
 }

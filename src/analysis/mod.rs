@@ -14,11 +14,9 @@ mod unit_pass;
 
 pub(crate) use options::LintOptions;
 pub use options::Options;
-pub(crate) use pass::{
-    BuiltInLint, CountsErrors, DocumentPass, EnabledPass, Pass, Passes, TextPass,
-};
+pub(crate) use pass::{CountsErrors, DocumentPass, EnabledPass, Pass, Passes, TextPass};
 pub(crate) use report::{FileReport, MemberReport, Summary, UnitReport, WithoutValues};
-pub(crate) use unit_pass::{Resource, TypedUnit, UnitContext, UnitFile, UnitPass};
+pub(crate) use unit_pass::{TypedUnit, UnitContext, UnitFile, UnitPass};
 
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;

@@ -40,12 +40,6 @@ pub(crate) struct EnabledPass {
     pub(crate) pass: &'static dyn Pass,
 }
 
-/// A lint with messages for analyzers.
-pub(crate) struct BuiltInLint {
-    pub(crate) name: &'static str,
-    pub(crate) languages: &'static [Family],
-}
-
 /// What has to run for a file or a unit.
 pub(crate) struct Passes {
     pub(crate) enabled: Vec<EnabledPass>,
@@ -54,8 +48,8 @@ pub(crate) struct Passes {
     pub(crate) custom: Vec<Arc<CustomLint>>,
     /// The names of all custom lints of the configuration.
     pub(crate) custom_names: Vec<&'static str>,
-    /// The enabled lints that analyzers report themselves.
-    pub(crate) built_in: Vec<BuiltInLint>,
+    /// The languages of each enabled lint that analyzers report themselves.
+    pub(crate) built_in: Vec<&'static [Family]>,
     /// Checks whether the lint with a name is for files of any language.
     pub(crate) is_for_all_languages: fn(&str) -> bool,
 }
@@ -89,7 +83,7 @@ impl Passes {
     /// Checks whether an enabled lint needs the checks that the analyzer of a language has built in:
     /// grammar, types and the like.
     pub(crate) fn need_analysis_of(&self, language: Family, files: Files<'_>) -> bool {
-        self.built_in.iter().any(|lint| lint.languages.contains(&language)) || counts_errors(files)
+        self.built_in.iter().any(|languages| languages.contains(&language)) || counts_errors(files)
     }
 
     /// Returns the names of the lints whose diagnostics nothing outside of a unit can refute.

@@ -1,17 +1,15 @@
-//! Passes that can ask for the blocks, types and values of a unit, in any language with inference.
+//! Passes that can ask for the expressions of a unit and their types, in any language with inference.
 
 use super::{Pass, Passes};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::languages::Family;
 use crate::languages::literal_json::literal_values;
-use crate::providers::Member;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueTree};
-use crate::types::{Type, infer_constant};
+use crate::types::Type;
 use hcl_edit::expr::Expression;
 use std::cell::RefCell;
 use std::path::Path;
-use std::sync::Arc;
 
 /// Checks a unit. Types are only inferred if a lint asks for them.
 pub(crate) struct UnitPass(pub(crate) fn(&UnitContext<'_>));
@@ -29,13 +27,8 @@ pub(crate) trait TypedUnit {
         None
     }
 
-    /// Returns the managed resources of one type.
-    fn resources(&self, _type_name: &str) -> Vec<Resource<'_>> {
-        Vec::new()
-    }
-
-    /// Checks whether an expression is an input that is `null` for none of the known users of the unit.
-    fn is_never_null(&self, _expression: &Expression) -> bool {
+    /// Checks whether the expression at a span is `null` for none of the known inputs of the unit.
+    fn is_never_null(&self, _file: usize, _span: Span, _expression: &Expression) -> bool {
         false
     }
 }
@@ -49,23 +42,6 @@ pub(crate) struct UnitFile<'a> {
     pub(crate) document: Document<'a>,
 }
 
-/// A resource of a provider.
-pub(crate) struct Resource<'a> {
-    #[cfg_attr(not(test), expect(dead_code, reason = "no built-in lint needs it"))]
-    pub(crate) block: Node<'a>,
-    /// Its arguments and nested blocks, after override files are applied.
-    pub(crate) items: Vec<Node<'a>>,
-    /// The definition of its type by the provider, if that is known.
-    #[cfg_attr(not(test), expect(dead_code, reason = "no built-in lint needs it"))]
-    pub(crate) schema: Option<Arc<Member>>,
-}
-
-impl<'a> Resource<'a> {
-    pub(crate) fn attribute(&self, name: &str) -> Option<Node<'a>> {
-        self.items.iter().copied().find(|item| item.is(name) && item.value().is_some())
-    }
-}
-
 /// What a [`UnitPass`] can ask, and where it reports.
 pub(crate) struct UnitContext<'a> {
     files: &'a [UnitFile<'a>],
@@ -74,38 +50,20 @@ pub(crate) struct UnitContext<'a> {
     found: RefCell<Vec<FileDiagnostic>>,
 }
 
-impl<'a> UnitContext<'a> {
-    /// Returns the top-level blocks of a type. JSON needs the number of their labels.
-    #[cfg_attr(not(test), expect(dead_code, reason = "no built-in lint needs it"))]
-    pub(crate) fn blocks(
-        &self,
-        block_type: &str,
-        label_count: usize,
-    ) -> impl Iterator<Item = Node<'a>> {
-        let bodies = self.files.iter().map(|file| file.document.top_level_of_file(file.index));
-        bodies.flat_map(move |body| body.blocks(block_type, label_count))
-    }
-
-    /// Returns the managed resources of one type, such as `aws_vpc`.
-    pub(crate) fn resources(&self, type_name: &str) -> Vec<Resource<'a>> {
-        self.unit.resources(type_name)
-    }
-
-    /// Returns what is known about the value of an attribute: nothing, its type, or the value itself.
-    pub(crate) fn value_of(&self, attribute: Node<'_>) -> Type {
-        // Inference skips literals that are certainly valid.
-        let inferred = self.unit.type_at(attribute.file, attribute.value_span());
-        inferred.unwrap_or_else(|| infer_constant(attribute).of)
-    }
-
-    /// Like [`Self::value_of`], for any expression in a value.
+impl UnitContext<'_> {
+    /// Returns what is known about the expression at a span: nothing, its type, or the value itself.
     pub(crate) fn type_at(&self, file: usize, span: Span) -> Type {
         self.unit.type_at(file, span).unwrap_or(Type::UNKNOWN)
     }
 
-    /// Checks whether an expression is an input that is `null` for none of the known users of the unit.
-    pub(crate) fn is_never_null(&self, expression: &Expression) -> bool {
-        self.unit.is_never_null(expression)
+    /// Checks whether the expression at a span is `null` for none of the known inputs of the unit.
+    pub(crate) fn is_never_null(&self, file: usize, span: Span, expression: &Expression) -> bool {
+        self.type_at(file, span).is_never_null() || self.unit.is_never_null(file, span, expression)
+    }
+
+    /// Returns the attribute that contains a span.
+    pub(crate) fn attribute_at(&self, file: usize, span: Span) -> Option<Node<'_>> {
+        self.files.iter().find(|found| found.index == file)?.document.attribute_at(span)
     }
 
     /// Visits the values whose source `is_wanted` accepts, each after the index of its file.

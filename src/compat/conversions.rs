@@ -147,7 +147,7 @@ fn view(definition: &model::Definition) -> Definition {
 }
 
 fn argument(name: &Place) -> Argument {
-    Argument { name: name.clone(), is_collection: false }
+    Argument { name: name.clone() }
 }
 
 fn to_model(definition: &Definition) -> model::Definition {

@@ -12,8 +12,8 @@ use crate::schema::built_in::BuiltIn;
 use crate::schema::{BodyId, Schema};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Document, Node};
-use crate::terraform::typing::FUNCTIONS;
 use crate::text::listed;
+use crate::types::STANDARD_FUNCTIONS;
 use crate::types::{Type, infer_constant};
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -170,7 +170,7 @@ impl Reader {
             self.reject(attribute, "a simpler expression");
             return None;
         };
-        Some(Condition::new(&tree, &FUNCTIONS, &mut self.errors))
+        Some(Condition::new(&tree, &STANDARD_FUNCTIONS, &mut self.errors))
     }
 
     /// Returns the value of the attribute `name`, if it is set to a constant string.

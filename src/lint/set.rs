@@ -1,7 +1,7 @@
 //! Bit sets of built-in lints, and the passes that have to run for them.
 
 use super::Declaration;
-use crate::analysis::{BuiltInLint, EnabledPass, Options, Passes};
+use crate::analysis::{EnabledPass, Options, Passes};
 use crate::languages::Family;
 use crate::lints::{self, CATALOGUE};
 
@@ -81,7 +81,7 @@ impl LintSet {
                 pass,
             }));
             if lint.reported_for.is_some() {
-                passes.built_in.push(BuiltInLint { name: lint.name, languages: lint.languages });
+                passes.built_in.push(lint.languages);
             }
         }
         passes

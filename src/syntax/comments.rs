@@ -1,8 +1,21 @@
 //! Comments that belong to an item: directly above it and on the same line.
 
+use super::lexer::lex;
 use super::token::{Token, TokenKind};
 use crate::span::Span;
 use std::ops::Range;
+
+/// Returns a text in native syntax without its comments. It may have syntax errors.
+pub(crate) fn without_comments(text: &str) -> String {
+    let mut code = String::with_capacity(text.len());
+    let mut start = 0;
+    for comment in lex(text).iter().filter(|token| token.kind.is_comment()) {
+        code.push_str(&text[start..comment.span.start as usize]);
+        code.push(' ');
+        start = comment.span.end as usize;
+    }
+    code + &text[start..]
+}
 
 /// Returns the tokens of the item at `span`, with the comment lines directly above it and the
 /// comments after it on its last line.

@@ -106,12 +106,6 @@ pub(super) fn analysis(path: &Path, files: Files<'_>) -> (Arc<Analysis>, usize) 
     (analysis, file)
 }
 
-/// Returns the type of the expression at `span` in the file at `path`.
-pub(crate) fn type_at(path: &Path, span: Span, files: Files<'_>) -> Option<Type> {
-    let (analysis, file) = analysis(path, files);
-    analysis.types.get(file, span)
-}
-
 /// A unit as lints see it.
 struct Unit<'a> {
     path: &'a Path,

@@ -1,7 +1,7 @@
 //! Tables of functions. They have the format of [`Functions`], with one more entry: `use a b` takes
 //! the signatures of `a` and `b` from Terraform.
 
-use crate::types::Functions;
+use crate::types::{Functions, STANDARD_TABLE};
 use foldhash::HashMap;
 
 /// The functions that Nomad, Packer and Bake share.
@@ -9,10 +9,8 @@ pub(crate) const COMMON_FUNCTIONS: &str = include_str!("functions.txt");
 
 /// Reads tables. Later entries replace earlier ones.
 pub(crate) fn functions(tables: &[&'static str]) -> Functions {
-    let terraform: HashMap<_, _> = include_str!("../terraform/typing/functions.txt")
-        .lines()
-        .filter_map(|line| Some((line.split_once('(')?.0, line)))
-        .collect();
+    let terraform: HashMap<_, _> =
+        STANDARD_TABLE.lines().filter_map(|line| Some((line.split_once('(')?.0, line))).collect();
     let mut lines = Vec::new();
     for line in tables.iter().flat_map(|table| table.lines()) {
         match line.strip_prefix("use ") {

@@ -16,7 +16,7 @@ mod symbols;
 mod values;
 mod variables;
 
-pub(crate) use analyzer::{TableAnalyzer, Tools, type_at};
+pub(crate) use analyzer::{TableAnalyzer, Tools};
 pub(crate) use checker::{Checker, has_placeholder};
 pub(crate) use functions::{COMMON_FUNCTIONS, functions};
 pub(crate) use items::{Item, UnitItems};

@@ -37,9 +37,9 @@ pub(crate) struct Generated {
     pub(crate) text: Arc<str>,
 }
 
-/// The `inputs` of one configuration of a deployment.
-#[derive(Default)]
+/// An object that is merged into the `inputs` of a deployment.
 pub(crate) struct Inputs {
+    /// The file in which its keys are written.
     pub(crate) path: PathBuf,
     pub(crate) values: Vec<Input>,
     /// Whether it sets no other variables.
@@ -69,9 +69,13 @@ pub(crate) trait Orchestrator: Sync {
     /// of some are computed. Searches the repository.
     fn texts_with_inputs(&self, module: &Path, files: Files<'_>) -> Option<Vec<Arc<str>>>;
 
-    /// Returns the inputs of a deployment, of which later ones replace earlier ones, or `None` if
+    /// Returns the inputs of a deployment, of which later ones replace earlier ones, or the reason why
     /// something else may replace any of them.
-    fn inputs_of(&self, deployment: &Deployment, files: Files<'_>) -> Option<Vec<Arc<Inputs>>>;
+    fn inputs_of(
+        &self,
+        deployment: &Deployment,
+        files: Files<'_>,
+    ) -> Result<Arc<[Inputs]>, &'static str>;
 
     /// Refuses a rename if a deployment may use the symbol in a way that cannot be changed.
     fn check_rename(&self, search: &UseSearch<'_>) -> Result<(), String>;

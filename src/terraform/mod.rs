@@ -10,6 +10,7 @@ mod checks;
 pub(crate) mod deployment;
 pub(crate) mod editor;
 pub(crate) mod grammar;
+pub(crate) mod identifiers;
 pub(crate) mod model;
 pub(crate) mod pass;
 pub(crate) mod policies;

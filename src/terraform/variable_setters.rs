@@ -4,14 +4,16 @@
 use super::deployment::orchestrator;
 use super::editor::{follow, owning_module};
 use super::model::{
-    Argument, FileDefinitions, FileReferences, Module, Role, SymbolKind, callers,
+    Argument, Call, FileDefinitions, FileReferences, Module, Role, SymbolKind, callers,
     hidden_value_files,
 };
 use super::scripts::Scripts;
 use crate::db::{Derived, Files, Listing};
 use crate::languages::{FileType, Semantics};
+use crate::syntax::comments::without_comments;
 use crate::text::find_word;
 use foldhash::{HashMap, HashSet};
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -49,7 +51,10 @@ impl<'a> VariableSetters<'a> {
     /// Checks whether anything in the repository may set the variable `name`.
     pub(crate) fn may_set(&self, name: &str) -> bool {
         let is_mentioned = |text: &Arc<str>| {
-            find_word(text, name).is_some() || text.contains(&format!("TF_VAR_{name}"))
+            let has_name = |text: &str| {
+                find_word(text, name).is_some() || text.contains(&format!("TF_VAR_{name}"))
+            };
+            has_name(text) && has_name(&without_comments(text))
         };
         let mut receivers = self.elsewhere.by_name.get(name).into_iter().flatten();
 
@@ -68,6 +73,7 @@ impl<'a> VariableSetters<'a> {
         match receiver {
             Receiver::Any => true,
             Receiver::Module(directory) => directory == self.directory,
+            Receiver::Named(name) => self.directory.ends_with(name),
             Receiver::Nearest(Some(directory)) if directory == self.directory => true,
             // A root module can be given any file of values.
             Receiver::Nearest(nearest) => {
@@ -123,8 +129,22 @@ enum Receiver {
     Module(PathBuf),
     /// Probably the one at or above a file of values.
     Nearest(Option<PathBuf>),
+    /// Any whose directory has this name. A template has such a call, whose path only works in a copy.
+    Named(OsString),
     /// The source of the call is computed.
     Any,
+}
+
+impl Receiver {
+    /// Returns `None` for a local module that exists, and for one that is not in the repository.
+    fn of_call(call: &Call, directory: &Path, files: Files<'_>) -> Option<Self> {
+        let Some(source) = &call.source else { return Some(Self::Any) };
+        match source.local_path() {
+            Some(path) if files.directory(directory, &*path).is_some() => None,
+            Some(path) => Some(Self::Named(Path::new(&*path).file_name()?.to_owned())),
+            None => Some(Self::Module(files.repository(directory).join(source.subdirectory()?))),
+        }
+    }
 }
 
 /// The variables that the files in a directory set, besides the arguments of local calls.
@@ -177,20 +197,15 @@ impl Assignments {
         self.named.extend(names.map(|name| (name, receiver.clone())));
     }
 
-    /// Adds the calls whose source is computed, or may be a remote copy of this repository.
+    /// Adds the calls whose source is computed, leads nowhere, or may be a remote copy of this repository.
     fn add_other_calls(&mut self, directory: &Path, path: &Path, files: Files<'_>) {
-        if !files.text(path).is_some_and(|text| may_have_other_source(&text)) {
+        if !files.may_contain(path, "module") {
             return;
         }
 
         let file = files.get::<FileDefinitions>(path);
         for call in file.definitions.iter().filter_map(|definition| definition.call()) {
-            let in_repository = |below| Receiver::Module(files.repository(directory).join(below));
-            let receiver = match &call.source {
-                Some(source) => source.subdirectory().map(in_repository),
-                None => Some(Receiver::Any),
-            };
-            if let Some(receiver) = receiver {
+            if let Some(receiver) = Receiver::of_call(call, directory, files) {
                 self.add(names(&call.arguments), &receiver);
             }
         }
@@ -208,18 +223,6 @@ impl Assignments {
             self.add(variables.map(|symbol| symbol.name().into()), &Receiver::Module(module));
         }
     }
-}
-
-/// Checks, without parsing a file, whether a `source` in it may be computed or have a subdirectory.
-fn may_have_other_source(text: &str) -> bool {
-    memchr::memmem::find_iter(text.as_bytes(), "source").any(|start| {
-        let rest = text[start + "source".len()..].trim_start_matches([' ', '\t', '"']);
-        let Some(after_separator) = rest.strip_prefix(['=', ':']) else { return false };
-        let Some(value) = after_separator.lines().next() else { return false };
-
-        let may_be_computed = !value.trim_start().starts_with('"') || value.contains("${");
-        may_be_computed || value.contains("//")
-    })
 }
 
 /// The [`Assignments`] of all directories of a repository.

@@ -1,7 +1,7 @@
 //! The `unit` and `stack` blocks of a stack: what they copy, and which values the copy reads.
 
 use super::STACK_FILE;
-use super::texts::{certain_text, tree_of};
+use super::evaluation::{CertainText, tree_of};
 use crate::db::{Files, ParsedFile, parent};
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::{keys, unwrapped};
@@ -41,7 +41,7 @@ impl<'a> Component<'a> {
     /// Returns the text of an attribute, if it is certain.
     pub(super) fn text(self, name: &str, files: Files<'_>) -> Option<String> {
         let tree = tree_of(self.block.attribute(name)?)?;
-        certain_text(tree.expression(), self.stack, parent(self.stack), files)
+        Some(CertainText::of(&tree, tree.expression(), self.stack, parent(self.stack), files)?.text)
     }
 
     pub(super) fn local_source(self, files: Files<'_>) -> Option<String> {

@@ -1,83 +1,164 @@
 //! The values of the `inputs` of a unit, with which its module is evaluated.
 
+use super::Unit;
+use super::evaluation::{Config, Evaluator, tree_of};
 use super::readers::is_template;
-use super::texts::tree_of;
+use super::settings::{ExtraArguments, may_merge_deeply, may_skip_merge};
 use crate::db::{Derived, Files, ParsedFile};
+use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::{keys, unwrapped};
-use crate::table_checker::type_at;
-use crate::terraform::deployment::{Deployment, Input, Inputs};
-use crate::terraform::model::{Role, module_paths};
-use crate::types::Type;
+use crate::terraform::deployment::{Deployment, Generated, Input, Inputs};
+use crate::terraform::model::{ModuleFile, Role, module_paths};
+use crate::types::Field;
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
 use std::path::Path;
 use std::sync::Arc;
 
-/// Signs in a configuration that inputs are replaced by other values, or merged in another way.
-const OTHER_SOURCES: [&str; 5] = ["var_files", "-var", "TF_VAR_", "\"deep", "\"no_merge"];
+/// The objects that are merged into the inputs of the unit in a directory. A later one takes precedence.
+pub(super) struct UnitInputs(pub(super) Arc<[Inputs]>);
 
-/// Returns the inputs of the files that a unit includes, followed by its own. Returns `None` if
-/// something else may replace any of them.
-pub(super) fn of_unit(unit: &Deployment, files: Files<'_>) -> Option<Vec<Arc<Inputs>>> {
-    let (own, included) = unit.configs.split_first()?;
-    let has_other_source =
-        |path: &Path| OTHER_SOURCES.iter().any(|sign| files.may_contain(path, sign));
+impl Derived for UnitInputs {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let unit = files.get::<Unit>(directory);
+        let Some((own, included)) = unit.configs.split_first() else { return Self(Arc::default()) };
+
+        let evaluator = Evaluator::new(files);
+        let mut reader = InputReader { evaluator: &evaluator, all: Vec::new() };
+        for path in included.iter().chain([own]) {
+            reader.add_config(evaluator.config(path, directory));
+        }
+        Self(reader.all.into())
+    }
+}
+
+/// Returns the inputs of a unit, or the reason why something else may replace any of them.
+pub(super) fn of_unit(unit: &Deployment, files: Files<'_>) -> Result<Arc<[Inputs]>, &'static str> {
+    let Some(own) = unit.configs.first() else { return Ok(Arc::default()) };
+    let arguments = ExtraArguments::of(unit, files);
     let copies_files =
         !unit.modules.contains(&unit.directory) && !module_paths(&unit.directory, files).is_empty();
-    let generates_values = unit.generated.iter().any(|file| {
-        Role::of_file(&file.name) == Role::Values
-            || (Role::of_file(&file.name) == Role::Override && file.text.contains("variable"))
-    });
-    let is_doubtful = unit.is_partial
-        || unit.modules.len() != 1
+
+    if unit.modules.len() != 1 || is_template(own, files) {
+        Err("it is not known whether a Terragrunt unit runs the module with its inputs")
+    } else if unit.is_partial
         || copies_files
-        || generates_values
-        || unit.configs.iter().any(|path| has_other_source(path))
-        || is_template(own, files);
-    (!is_doubtful).then(|| included.iter().chain([own]).map(|path| files.get(path)).collect())
-}
-
-impl Derived for Inputs {
-    fn derive(path: &Path, files: Files<'_>) -> Self {
-        let mut inputs = Self { path: path.to_owned(), ..Self::default() };
-        let file = files.get::<ParsedFile>(path);
-        let Some(document) = file.valid_document() else { return inputs };
-        let written = document.top_level().find("inputs");
-        let tree = written.and_then(tree_of);
-        inputs.is_complete = written.is_none() || tree.is_some();
-        if let Some(tree) = tree {
-            add(&mut inputs, &tree, tree.expression(), files);
-        }
-        inputs
+        || unit.generated.iter().any(|file| affects_variables(file, files))
+    {
+        Err("a Terragrunt unit adds files that may replace its inputs")
+    } else if arguments.may_set_any || !arguments.names.is_empty() {
+        Err("a Terragrunt unit has `extra_arguments` that may replace its inputs")
+    } else if may_merge_deeply(own, files) || may_skip_merge(own, files) {
+        Err("a Terragrunt unit merges its inputs with a `merge_strategy`")
+    } else {
+        Ok(Arc::clone(&files.get::<UnitInputs>(&unit.directory).0))
     }
 }
 
-/// Adds the value of `inputs`, or that of an argument of `merge` in it.
-fn add(inputs: &mut Inputs, tree: &ValueTree<'_>, part: &Expression, files: Files<'_>) {
-    let part = unwrapped(part);
-    let merge = part.as_func_call().filter(|call| call.name.name.as_str() == "merge");
-    if let Some(merge) = merge.filter(|merge| !merge.args.expand_final()) {
-        return merge.args.iter().for_each(|argument| add(inputs, tree, argument, files));
-    }
-    let whole = tree.span_of(part);
-    let value = type_at(&inputs.path, whole, files).filter(Type::is_present);
-    let Some(fields) = value.as_ref().and_then(Type::fields) else {
-        inputs.values.clear();
-        inputs.is_complete = false;
-        return;
-    };
-    let keys: HashMap<_, _> = keys(part).map(|key| (key.name, key)).collect();
-    inputs
-        .values
-        .retain(|earlier| value.as_ref().and_then(|value| value.field(&earlier.name)).is_none());
-    inputs.values.extend(fields.iter().map(|field| {
-        let key = keys.get(&*field.name);
-        Input {
-            name: Arc::clone(&field.name),
-            value: field.of.clone(),
-            name_span: key.map_or(whole, |key| tree.place(key.span)),
-            value_span: key.map_or(whole, |key| tree.span_of(key.value)),
+/// Checks whether a generated file sets variables, or overrides their definitions.
+fn affects_variables(generated: &Generated, files: Files<'_>) -> bool {
+    match Role::of_file(&generated.name) {
+        Role::Values => true,
+        Role::Override => {
+            let file = ModuleFile::generated(generated, files);
+            file.is_broken()
+                || file.definitions.iter().any(|definition| definition.variable().is_some())
         }
-    }));
+        _ => false,
+    }
+}
+
+struct InputReader<'a> {
+    evaluator: &'a Evaluator<'a>,
+    all: Vec<Inputs>,
+}
+
+impl InputReader<'_> {
+    fn add_config(&mut self, config: Config<'_>) {
+        let file = config.files.get::<ParsedFile>(config.file);
+        let Some(document) = file.valid_document() else { return self.add_unknown(config) };
+
+        // A unit without inputs is a scenario too.
+        let Some(attribute) = document.top_level().find("inputs") else {
+            return self.all.push(Inputs {
+                path: config.file.to_owned(),
+                values: Vec::new(),
+                is_complete: true,
+            });
+        };
+        match tree_of(attribute) {
+            Some(tree) => self.add(config, &tree, tree.expression()),
+            None => self.add_unknown(config),
+        }
+    }
+
+    fn add_unknown(&mut self, config: Config<'_>) {
+        self.all.push(Inputs {
+            path: config.file.to_owned(),
+            values: Vec::new(),
+            is_complete: false,
+        });
+    }
+
+    /// Adds the value of `inputs`, or that of an argument of `merge` in it. The arguments are kept apart, since
+    /// those after an unknown one still hold.
+    fn add(&mut self, config: Config<'_>, tree: &ValueTree<'_>, part: &Expression) {
+        let part = unwrapped(part);
+        if let Expression::FuncCall(call) = part
+            && call.name.name.as_str() == "merge"
+            && !call.args.expand_final()
+        {
+            for argument in &call.args {
+                self.add(config, tree, argument);
+            }
+            return;
+        }
+
+        let value = config.value(tree, part);
+        let Some(fields) = value.fields().filter(|_| value.is_present()) else {
+            return self.add_unknown(config);
+        };
+
+        // An input is shown where its key is written, or else at the expression that gives it.
+        let read_file = self.evaluator.file_with_locals(&value).filter(|_| !part.is_object());
+        let (path, places) = match read_file {
+            Some(path) => {
+                let places = places_of_locals(&path, config.files);
+                (path, places)
+            }
+            None => (config.file.to_owned(), places_of_keys(tree, part)),
+        };
+
+        let whole = tree.span_of(part);
+        let input = |field: &Field| {
+            let (name_span, value_span) =
+                places.get(&*field.name).copied().unwrap_or((whole, whole));
+            let value = field.of.clone().marked(value.marks());
+            Input { name: Arc::clone(&field.name), value, name_span, value_span }
+        };
+        self.all.push(Inputs {
+            path,
+            values: fields.iter().map(input).collect(),
+            is_complete: true,
+        });
+    }
+}
+
+/// Returns the spans of the name and of the value of each key of an object that is written out.
+fn places_of_keys(tree: &ValueTree<'_>, object: &Expression) -> HashMap<String, (Span, Span)> {
+    keys(object)
+        .map(|key| (key.name.to_owned(), (tree.place(key.span), tree.span_of(key.value))))
+        .collect()
+}
+
+/// Like [`places_of_keys`], for the local values of a file.
+fn places_of_locals(path: &Path, files: Files<'_>) -> HashMap<String, (Span, Span)> {
+    let file = files.get::<ParsedFile>(path);
+    let blocks =
+        file.document().into_iter().flat_map(|document| document.top_level().blocks("locals", 0));
+    let locals = blocks.flat_map(|block| block.items().iter());
+    locals
+        .map(|local| (local.name().into_owned(), (local.name_span(), local.value_span())))
+        .collect()
 }

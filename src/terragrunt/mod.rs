@@ -5,14 +5,15 @@ mod analyzer;
 mod checks;
 mod components;
 mod editor;
+mod evaluation;
 mod known_inputs;
 mod orchestrator;
 mod readers;
 mod rename;
 mod secrets;
+mod settings;
 mod stacks;
 mod symbols;
-mod texts;
 mod unit;
 
 pub(crate) use analyzer::Terragrunt;

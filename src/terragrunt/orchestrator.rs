@@ -44,7 +44,11 @@ impl Orchestrator for Terragrunt {
         Some(texts)
     }
 
-    fn inputs_of(&self, deployment: &Deployment, files: Files<'_>) -> Option<Vec<Arc<Inputs>>> {
+    fn inputs_of(
+        &self,
+        deployment: &Deployment,
+        files: Files<'_>,
+    ) -> Result<Arc<[Inputs]>, &'static str> {
         known_inputs::of_unit(deployment, files)
     }
 

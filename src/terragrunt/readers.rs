@@ -1,11 +1,12 @@
 //! Which configurations include or read which others.
 
 use super::components::Component;
-use super::texts::{Budget, Scope, Texts, UNKNOWN, tree_of, unknown};
+use super::evaluation::{Config, Evaluator, Texts, UNKNOWN, tree_of, unknown};
 use super::unit::config_in;
 use super::{STACK_FILE, Stacks, Unit, Units};
 use crate::db::{Derived, Files, ParsedFile, parent};
-use crate::syntax::document::{Document, Node};
+use crate::syntax::document::{Document, Node, ValueTree};
+use crate::syntax::parse::unwrapped;
 use crate::syntax::token::Token;
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::{Expression, FuncCall};
@@ -45,58 +46,72 @@ struct Evaluated {
     unit: PathBuf,
 }
 
-/// Collects the paths in calls of [`READ_CONFIG`].
+/// Collects the paths in the calls of [`READ_CONFIG`] in one value.
 struct ReadCalls<'a> {
-    scope: Scope<'a>,
-    paths: Texts,
+    config: Config<'a>,
+    tree: &'a ValueTree<'a>,
+    paths: &'a mut Texts,
 }
 
 /// Returns the name in `find_in_parent_folders("NAME")`.
 fn searched_name(path: &Expression) -> Option<&str> {
-    let call =
-        path.as_func_call().filter(|call| call.name.name.as_str() == "find_in_parent_folders")?;
-    call.args.get(0)?.as_str()
+    let call = unwrapped(path).as_func_call()?;
+    let name = unwrapped(call.args.get(0)?).as_str()?;
+    (call.name.name.as_str() == "find_in_parent_folders").then_some(name)
+}
+
+impl ReadCalls<'_> {
+    fn add(&mut self, path: &Expression) {
+        let texts = self.config.texts(self.tree, path);
+        if texts.iter().any(|text| text.contains(UNKNOWN)) {
+            self.paths.extend(self.config.default_path(self.tree, path));
+        }
+
+        // A search that fails here can succeed where the unit is copied to.
+        match searched_name(path) {
+            Some(name) if texts == [UNKNOWN] => self.paths.push(format!("{UNKNOWN}{name}")),
+            _ => self.paths.extend(texts),
+        }
+    }
 }
 
 impl Visit for ReadCalls<'_> {
     fn visit_func_call(&mut self, call: &FuncCall) {
-        if let Some(path) = call.args.get(0).filter(|_| call.name.name.as_str() == READ_CONFIG) {
-            let texts = self.scope.texts(path);
-            // A search that fails here can succeed where the unit is copied to.
-            match searched_name(path).filter(|_| texts == [UNKNOWN]) {
-                Some(name) => self.paths.push(format!("{UNKNOWN}{name}")),
-                None => self.paths.extend(texts),
-            }
+        if call.name.name.as_str() == READ_CONFIG
+            && let Some(path) = call.args.get(0)
+        {
+            self.add(path);
         }
         visit_func_call(self, call);
     }
 }
 
 /// Returns the paths that a configuration gives to [`READ_CONFIG`].
-fn read_paths(document: Document<'_>, scope: Scope<'_>) -> Texts {
-    let mut calls = ReadCalls { scope, paths: Vec::new() };
-    let may_call = |item: &Node<'_>| item.text(item.extent()).contains(READ_CONFIG);
+fn read_paths(document: Document<'_>, config: Config<'_>) -> Texts {
+    let may_call = |item: &Node<'_>| item.has_name_in_code(READ_CONFIG);
+
+    let mut paths = Vec::new();
     let mut left: Vec<_> = document.top_level().iter().filter(may_call).collect();
     while let Some(item) = left.pop() {
         if item.is_block() {
             left.extend(item.items().iter().filter(may_call));
         } else if let Some(tree) = tree_of(item) {
-            calls.visit_expr(tree.expression());
+            ReadCalls { config, tree: &tree, paths: &mut paths }.visit_expr(tree.expression());
         } else {
-            calls.paths.extend(unknown());
+            paths.extend(unknown());
         }
     }
-    calls.paths
+    paths
 }
 
 /// Returns the paths of the includes whose values a configuration may see.
-fn exposed_paths(document: Document<'_>, scope: Scope<'_>) -> Texts {
-    let exposed = document
-        .top_level()
-        .blocks("include", 0)
-        .filter(|block| block.text(block.extent()).contains("expose"));
+fn exposed_paths(document: Document<'_>, config: Config<'_>) -> Texts {
+    let exposed =
+        document.top_level().blocks("include", 0).filter(|block| block.has_name_in_code("expose"));
     exposed
-        .flat_map(|block| block.attribute("path").map_or_else(unknown, |path| scope.texts_of(path)))
+        .flat_map(|block| {
+            block.attribute("path").map_or_else(unknown, |path| config.texts_of(path))
+        })
         .collect()
 }
 
@@ -144,29 +159,29 @@ impl Reads {
     fn of(mut left: Vec<Evaluated>, files: Files<'_>) -> Self {
         let mut reads = Self::default();
         let mut seen = HashSet::default();
-        let budget = Budget::default();
+        let evaluator = Evaluator::new(files);
         while let Some(Evaluated { file, unit }) = left.pop() {
             let parsed = files.get::<ParsedFile>(&file);
             let Some(document) = parsed.document() else { continue };
-            let scope = Scope::new(&file, &unit, &budget, files);
-            for path in read_paths(document, scope) {
+            let config = evaluator.config(&file, &unit);
+            for path in read_paths(document, config) {
                 if let Some(found) =
-                    reads.add(&path, scope).filter(|found| seen.insert(found.clone()))
+                    reads.add(&path, config).filter(|found| seen.insert(found.clone()))
                 {
                     left.push(Evaluated { unit: parent(&found).to_owned(), file: found });
                 }
             }
-            for path in exposed_paths(document, scope) {
-                reads.add(&path, scope);
+            for path in exposed_paths(document, config) {
+                reads.add(&path, config);
             }
         }
         reads
     }
 
-    /// Records that the file of `scope` reads `path`. Returns the configuration there, if it is found.
-    fn add(&mut self, path: &str, scope: Scope<'_>) -> Option<PathBuf> {
-        let reader = scope.file.to_owned();
-        let found = config_at(scope.unit, path, scope.files);
+    /// Records that the file of `config` reads `path`. Returns the configuration there, if it is found.
+    fn add(&mut self, path: &str, config: Config<'_>) -> Option<PathBuf> {
+        let reader = config.file.to_owned();
+        let found = config_at(config.unit, path, config.files);
         if let Some(file) = &found {
             self.known.push(Read { file: file.clone(), reader });
         } else {

@@ -1,7 +1,7 @@
 //! The directories that the stacks of a repository copy and create.
 
 use super::components::Component;
-use super::texts::{Budget, Scope, UNKNOWN};
+use super::evaluation::{Evaluator, UNKNOWN};
 use super::unit::SourcePath;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::source::absolute;
@@ -63,10 +63,13 @@ impl Stacks {
         let Some(document) = parsed.document() else { return };
         let directory = parent(file);
         for Component { block, .. } in Component::all(file, document) {
-            let budget = Budget::default();
-            let scope = Scope::new(file, directory, &budget, files);
+            let evaluator = Evaluator::new(files);
+            let config = evaluator.config(file, directory);
             let texts = |name| {
-                block.attribute(name).map(|attribute| scope.texts_of(attribute)).unwrap_or_default()
+                block
+                    .attribute(name)
+                    .map(|attribute| config.texts_of(attribute))
+                    .unwrap_or_default()
             };
             for source in texts("source") {
                 let Some(SourcePath { is_remote, path }) = SourcePath::of(&source) else {

@@ -1,7 +1,7 @@
 //! Names of Terraform variables and outputs in a configuration of Terragrunt.
 
 use super::Unit;
-use super::texts::{Budget, Scope, tree_of};
+use super::evaluation::{Evaluator, tree_of};
 use crate::db::{Files, ParsedFile};
 use crate::span::Span;
 use crate::symbol::{Occurrence, Role, Symbol};
@@ -98,7 +98,8 @@ fn dependency_modules(unit: &Unit, label: &str, files: Files<'_>) -> Option<Vec<
     unit.configs.iter().find_map(|file| {
         let parsed = files.get::<ParsedFile>(file);
         let block = parsed.document()?.top_level().blocks("dependency", 1).find(has_label)?;
-        let paths = Scope::new(file, &unit.directory, &Budget::default(), files)
+        let paths = Evaluator::new(files)
+            .config(file, &unit.directory)
             .texts_of(block.attribute("config_path")?);
         Some(paths.into_iter().map(modules_at).collect::<Option<Vec<_>>>()?.concat())
     })

@@ -1,11 +1,13 @@
 //! Units: directories with a `terragrunt.hcl`.
 
-use super::texts::{Budget, Scope, Texts, UNKNOWN, tree_of, unknown};
+use super::evaluation::{Config, Evaluator, Texts, UNKNOWN, texts_of_values, tree_of, unknown};
+use super::settings::may_copy_files;
 use crate::db::{Derived, Files, Listing, ParsedFile};
 use crate::source::absolute;
-use crate::syntax::document::{Document, Items, Node, ValueTree};
-use crate::syntax::parse::keys;
+use crate::syntax::document::{Document, Items, ValueTree};
+use crate::syntax::parse::{keys, unwrapped};
 use crate::terraform::deployment::{Deployment, Generated, UNKNOWN_NAME};
+use crate::types::Type;
 use foldhash::{HashMap, HashSet};
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
@@ -67,7 +69,7 @@ impl Derived for Unit {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let budget = Budget::default();
+        let evaluator = Evaluator::new(files);
         let deployment = Deployment { directory: directory.to_owned(), ..Deployment::default() };
         let mut reader = UnitReader {
             deployment,
@@ -78,12 +80,10 @@ impl Derived for Unit {
         let mut sources = None;
         if let Some(own) = config_in(directory, files) {
             reader.deployment.configs.push(own.clone());
-            reader.add_includes(Scope::new(&own, directory, &budget, files));
+            reader.add_includes(evaluator.config(&own, directory));
             let configs = reader.deployment.configs.clone();
-            let mut written: Vec<_> = configs
-                .iter()
-                .map(|file| reader.read(Scope::new(file, directory, &budget, files)))
-                .collect();
+            let mut written: Vec<_> =
+                configs.iter().map(|file| reader.read(evaluator.config(file, directory))).collect();
             // The unit overrides what it includes, and a later include an earlier one.
             sources = written.remove(0).or_else(|| written.into_iter().flatten().last());
             match &sources {
@@ -93,7 +93,7 @@ impl Derived for Unit {
         }
         let UnitReader { mut deployment, possible_modules, has_unknown_include, .. } = reader;
         deployment.is_partial |= has_unknown_include;
-        deployment.templates = budget.into_read_files();
+        deployment.templates = evaluator.text_files();
         let has_several_sources = sources.is_some_and(|texts| texts.len() > 1);
         Self {
             deployment: Arc::new(deployment),
@@ -142,12 +142,12 @@ struct UnitReader<'a> {
 
 impl UnitReader<'_> {
     /// Adds the files that the unit's own configuration includes. Terragrunt allows only one level.
-    fn add_includes(&mut self, scope: Scope<'_>) {
-        let parsed = self.files.get::<ParsedFile>(scope.file);
+    fn add_includes(&mut self, config: Config<'_>) {
+        let parsed = self.files.get::<ParsedFile>(config.file);
         for block in
             parsed.document().iter().flat_map(|document| document.top_level().blocks("include", 0))
         {
-            match block.attribute("path").and_then(|path| scope.file_of(path)) {
+            match block.attribute("path").and_then(|path| config.file_of(path)) {
                 Some(included) => self.deployment.configs.push(included),
                 None => self.has_unknown_include = true,
             }
@@ -155,8 +155,8 @@ impl UnitReader<'_> {
     }
 
     /// Adds what a configuration generates, and returns its sources if it has any.
-    fn read(&mut self, scope: Scope<'_>) -> Option<Texts> {
-        let parsed = self.files.get::<ParsedFile>(scope.file);
+    fn read(&mut self, config: Config<'_>) -> Option<Texts> {
+        let parsed = self.files.get::<ParsedFile>(config.file);
         self.deployment.is_partial |= parsed.valid_document().is_none_or(Document::is_json);
         let items = parsed.document()?.top_level();
         let source = items.blocks("terraform", 0).find_map(|block| block.attribute("source"));
@@ -164,10 +164,11 @@ impl UnitReader<'_> {
             // A JSON string without escapes is also a template in native syntax.
             let tree =
                 tree_of(source).or_else(|| ValueTree::of_text(source.text(source.value_span())));
-            tree.map_or_else(unknown, |tree| scope.texts(tree.expression()))
+            tree.map_or_else(unknown, |tree| config.texts(&tree, tree.expression()))
         });
-        self.add_generated(items, scope);
-        self.deployment.is_partial |= items.blocks("terraform", 0).any(may_copy_files);
+        self.add_generated(items, config);
+        self.deployment.is_partial |=
+            items.blocks("terraform", 0).any(|block| may_copy_files(block, config));
         sources
     }
 
@@ -191,31 +192,33 @@ impl UnitReader<'_> {
         }
     }
 
-    fn add_generated(&mut self, items: Items<'_>, scope: Scope<'_>) {
+    fn add_generated(&mut self, items: Items<'_>, config: Config<'_>) {
         for block in items.blocks("generate", 1) {
-            if block
-                .attribute("disable")
-                .is_none_or(|disable| disable.text(disable.value_span()) != "true")
-            {
-                let texts = |name| {
-                    block
-                        .attribute(name)
-                        .map_or_else(unknown, |attribute| scope.texts_of(attribute))
-                };
-                self.add_file(scope.file, &texts("path"), &texts("contents"));
+            let disable = block.attribute("disable").map(|disable| config.value_of(disable));
+            if disable.and_then(|disable| disable.as_bool()) == Some(true) {
+                continue;
             }
+
+            let texts = |name| match block.attribute(name) {
+                Some(attribute) => config.texts_of(attribute),
+                None => unknown(),
+            };
+            self.add_file(config.file, &texts("path"), &texts("contents"));
         }
-        if let Some(tree) = items.attribute("generate").and_then(tree_of) {
-            let all = tree.expression();
-            self.deployment.is_partial |=
-                all.as_object().is_none_or(|object| object.len() != keys(all).count());
-            for file in keys(all).map(|key| key.value) {
-                self.add_file(
-                    scope.file,
-                    &scope.select(file, &["path"]),
-                    &scope.select(file, &["contents"]),
-                );
-            }
+
+        // The same can be written as an attribute, with an object for each file.
+        let Some(tree) = items.attribute("generate").and_then(tree_of) else { return };
+        let all = unwrapped(tree.expression());
+        self.deployment.is_partial |=
+            all.as_object().is_none_or(|object| object.len() != keys(all).count());
+        for key in keys(all) {
+            let files = config.alternatives(&tree, key.value);
+            let texts = |name| {
+                texts_of_values(
+                    files.iter().map(|file| file.field(name).cloned().unwrap_or(Type::UNKNOWN)),
+                )
+            };
+            self.add_file(config.file, &texts("path"), &texts("contents"));
         }
     }
 
@@ -233,13 +236,6 @@ impl UnitReader<'_> {
             }
         }
     }
-}
-
-/// Checks whether a `terraform` block has a hook that may copy files into the module.
-fn may_copy_files(block: Node<'_>) -> bool {
-    let text = block.text(block.extent());
-    text.contains("_hook")
-        && text.split(['"', ' ']).any(|word| matches!(word, "cp" | "ln" | "rsync"))
 }
 
 /// The units of a repository.

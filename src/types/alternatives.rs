@@ -4,7 +4,7 @@
 //! is only reported if it is wrong for all of them, so the result has the attributes of every one.
 
 use super::marks::Marks;
-use super::unify::{common, is_alike};
+use super::unify::{common, is_alike, is_same};
 use super::value::{Collection, Field, Shape, Type};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -18,14 +18,16 @@ pub(super) fn any_of(values: &[&Type], is_from_file: bool) -> Type {
     }
 
     let non_null = || values.iter().copied().filter(|value| !value.is_null());
+    let Some(first) = non_null().next() else { return common([]) };
+
     let is_object = |value: &Type| matches!(value.shape(), Shape::Object(_));
-    let can_combine = match non_null().next() {
-        Some(first) => {
-            non_null().all(|value| is_object(value) && (is_from_file || is_alike(value, first)))
-        }
-        None => false,
-    };
-    if !can_combine {
+    if first.is_present()
+        && first.kind() == Some(Collection::Map)
+        && values.len() == non_null().count()
+    {
+        return any_map_of(values, is_from_file);
+    }
+    if !non_null().all(|value| is_object(value) && (is_from_file || is_alike(value, first))) {
         return common(non_null());
     }
 
@@ -39,6 +41,23 @@ pub(super) fn any_of(values: &[&Type], is_from_file: bool) -> Type {
         .into_iter()
         .map(|(name, all)| Field::new(Arc::clone(name), any_of(&all, is_from_file)));
     Type::object(fields).or_null()
+}
+
+/// Combines maps key by key, if all have the same keys.
+fn any_map_of(maps: &[&Type], is_from_file: bool) -> Type {
+    let first = maps[0];
+    let has_same_keys =
+        |map: &&Type| is_same(map, first) && map.is_present() && map.names() == first.names();
+    let Some(fields) = first.fields().filter(|_| maps.iter().all(has_same_keys)) else {
+        return common(maps.iter().copied());
+    };
+
+    let combined = fields.iter().map(|field| {
+        let elements: Vec<&Type> = maps.iter().filter_map(|map| map.field(&field.name)).collect();
+        field.with(any_of(&elements, is_from_file))
+    });
+    let marks = maps.iter().fold(Marks::DEFERRED, |marks, map| marks | map.marks());
+    Type::filled(Collection::Map, first.element(), Type::object(combined)).marked(marks)
 }
 
 impl Type {

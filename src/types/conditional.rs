@@ -17,8 +17,19 @@ impl<'a> Inference<'a> {
         self.converted(expr, &Type::BOOL, &"the condition", Certainty::Evaluated)
     }
 
+    /// Like [`Self::condition`], but lets the scope [choose](super::Scope::choose) an unknown value.
+    pub(super) fn chosen_condition(&mut self, expr: &'a Expression) -> Type {
+        let condition = self.condition(expr);
+        if condition.as_bool().is_none()
+            && let Some(choice) = self.scope.choose(2)
+        {
+            return Type::bool(choice == 0);
+        }
+        condition
+    }
+
     pub(super) fn conditional(&mut self, expr: &'a Conditional) -> Type {
-        let condition = self.condition(&expr.cond_expr);
+        let condition = self.chosen_condition(&expr.cond_expr);
         let yes = self.branch(&expr.true_expr, &condition, true);
         let no = self.branch(&expr.false_expr, &condition, false);
         let (yes, no) = match (yes, no) {
@@ -52,14 +63,18 @@ impl<'a> Inference<'a> {
             if !taken.is_null() && (is_untyped_null(&yes) || is_untyped_null(&no)) {
                 return taken.clone().marked(marks);
             }
-            return convert_taken_branch(taken, unified).marked(marks);
+            // The other branch could only convert a string to a string.
+            if self.scope.is_applied() && taken.text().is_some() {
+                return taken.clone().marked(marks);
+            }
+            return convert_taken_branch(taken, unified).with_guarantee_of(&[taken]).marked(marks);
         }
 
         // In a plan, two objects of the same type keep the values on which they agree.
         if self.is_planning && matches!(yes.shape(), Shape::Object(_)) && is_same(&yes, &no) {
             return any_of(&[&yes, &no], false).marked(marks);
         }
-        unified.marked(marks.without(Marks::DEFERRED) | deferred)
+        unified.with_guarantee_of(&[&yes, &no]).marked(marks.without(Marks::DEFERRED) | deferred)
     }
 
     /// Infers the branch that is taken if `condition` has the value `when`. Returns `None` if it is
@@ -131,6 +146,8 @@ const fn is_untyped_null(value: &Type) -> bool {
 /// Returns whether a branch fails on purpose to show a sentence, as `tobool("no such zone")` does.
 fn is_assertion(expr: &Expression) -> bool {
     let Some(call) = unwrapped(expr).as_func_call() else { return false };
-    matches!(call.name.name.as_str(), "file" | "tobool" | "tonumber")
-        && call.args.get(0).and_then(Expression::as_str).is_some_and(|text| text.contains(' '))
+    let Some(text) = call.args.get(0).map(unwrapped).and_then(Expression::as_str) else {
+        return false;
+    };
+    matches!(call.name.name.as_str(), "file" | "tobool" | "tonumber") && text.contains(' ')
 }

@@ -35,7 +35,9 @@ fn compare_parts(a: &Type, b: &Type) -> Ordering {
 /// Returns the result of `a == b`, if it is known.
 pub(super) fn equals(a: &Type, b: &Type) -> Option<bool> {
     if a.is_null() || b.is_null() {
-        let is_known = |value: &Type| value.is_null() || value.is_present();
+        // A provider does not tell Terraform that an `id` will be set, so this is left to collections.
+        let is_built = |value: &Type| value.is_never_null() && value.kind().is_some();
+        let is_known = |value: &Type| value.is_null() || value.is_present() || is_built(value);
         if !is_known(a) || !is_known(b) {
             return None;
         }

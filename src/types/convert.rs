@@ -120,7 +120,7 @@ impl Conversion {
         } else if value.is_present() {
             converted
         } else {
-            converted.erased()
+            converted.erased().with_guarantee_of(&[value])
         };
         converted.marked(value.marks())
     }

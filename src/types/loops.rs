@@ -15,11 +15,11 @@ const MAX_ITERATIONS: usize = 64;
 
 /// Results of the body of a loop.
 pub(super) struct Iterations<T> {
-    results: Vec<T>,
+    pub(super) results: Vec<T>,
     /// Whether there is one result for each element, instead of one for an arbitrary element.
-    is_exact: bool,
+    pub(super) is_exact: bool,
     /// Marks of the collection.
-    marks: Marks,
+    pub(super) marks: Marks,
 }
 
 /// The variables that a loop defines: `for key, value in …`.
@@ -135,7 +135,7 @@ impl<'a> Inference<'a> {
         entries.retain(|entry| entry.filter.as_bool() != Some(false));
         let is_known = |entry: &Entry| entry.filter.is_constant() && entry.key.is_constant();
         if !is_exact || !entries.iter().all(is_known) {
-            return collection_of_entries(expr, &entries).marked(marks);
+            return collection_of_entries(expr, &entries).not_null().marked(marks);
         }
 
         match &expr.key_expr {

@@ -34,7 +34,7 @@ mod value;
 pub(crate) use budget::StepBudget;
 pub(crate) use constraint::declared_type;
 pub(crate) use convert::{Key, Mismatch, convert, misspelled_attributes};
-pub(crate) use functions::{Functions, Signature};
+pub(crate) use functions::{Functions, STANDARD_FUNCTIONS, STANDARD_TABLE, Signature, decode_yaml};
 pub(crate) use marks::Marks;
 pub(crate) use partial::{known_parts, may_equal};
 pub(crate) use scope::{
@@ -45,5 +45,6 @@ pub(crate) use source::{
 };
 pub(crate) use table::TypeTable;
 pub(crate) use template_file::TemplateFile;
+pub(crate) use unify::common as common_type;
 pub(crate) use validation::ValidationScope;
 pub(crate) use value::{Collection, Field, Shape, Type};

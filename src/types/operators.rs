@@ -83,9 +83,11 @@ impl<'a> Inference<'a> {
         let marks = (left.all_marks() | right.all_marks()).without(Marks::LATE | Marks::CREATED);
         let late = (left.marks() | right.marks()) & Marks::LATE;
 
-        // A string that is known in part can decide the result here before the tool knows it.
-        let has_partial_string = left.as_partial().is_some() || right.as_partial().is_some();
-        derived(result, marks | late | Marks::DEFERRED.when(has_partial_string))
+        // A part of a string, or that a value is not `null`, can decide the result before the tool knows it.
+        let is_early = |operand: &Type| {
+            operand.as_partial().is_some() || (operand.is_never_null() && !operand.is_present())
+        };
+        derived(result, marks | late | Marks::DEFERRED.when(is_early(&left) || is_early(&right)))
     }
 
     /// Infers `&&` or `||`. An operand that decides the result hides failures inside of the other.
@@ -150,7 +152,7 @@ impl<'a> Inference<'a> {
         };
 
         match result {
-            Ok(result) => derived(result, left.marks() | right.marks()),
+            Ok(result) => derived(result.not_null(), left.marks() | right.marks()),
             Err(reason) => {
                 let span = self.span(&operation.lhs_expr).to(self.span(&operation.rhs_expr));
                 let certainty = Certainty::of(&left).min(Certainty::of(&right));

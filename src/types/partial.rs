@@ -5,45 +5,44 @@
 use super::value::Type;
 
 /// Maximum length in bytes of a computed string.
-pub(super) const MAX_LENGTH: usize = 20 << 10;
+pub(super) const MAX_LENGTH: usize = 64 << 10;
 
 /// The gap for a part of which nothing is known.
 const UNKNOWN_GAP: char = '\0';
 
-/// Returns whether a character is a gap. The gaps besides [`UNKNOWN_GAP`] stand for directories
-/// that have a name in a language, such as `path.module`.
+/// Returns whether a character is a gap. A language gives those besides [`UNKNOWN_GAP`] a meaning, such as
+/// the directory `path.module`.
 const fn is_gap(character: char) -> bool {
-    character < '\u{3}'
+    character < '\u{4}'
 }
 
 /// A builder for a string whose parts can be unknown.
+#[derive(Default)]
 pub(super) struct Concatenation {
-    /// `None` if nothing is known.
-    text: Option<String>,
+    text: String,
     has_gaps: bool,
+    /// Whether the text has reached [`MAX_LENGTH`]. It then ends with a gap for the rest.
+    is_full: bool,
 }
 
 impl Concatenation {
-    pub(super) const fn new() -> Self {
-        Self { text: Some(String::new()), has_gaps: false }
-    }
-
-    /// Returns a string that stays unknown, whatever is added to it.
-    pub(super) const fn unknown() -> Self {
-        Self { text: None, has_gaps: false }
-    }
-
-    /// Makes the whole string unknown.
-    pub(super) fn make_unknown(&mut self) {
-        self.text = None;
-    }
-
-    /// Adds known text. The string becomes unknown if it exceeds [`MAX_LENGTH`].
+    /// Adds known text.
     pub(super) fn push_str(&mut self, part: &str) {
-        match &mut self.text {
-            Some(text) if text.len() + part.len() <= MAX_LENGTH => text.push_str(part),
-            _ => self.make_unknown(),
+        if self.is_full {
+            return;
         }
+
+        let room = MAX_LENGTH - self.text.len();
+        if part.len() <= room {
+            self.text.push_str(part);
+            return;
+        }
+
+        let end = (0..=room).rfind(|end| part.is_char_boundary(*end)).unwrap_or_default();
+        self.text.push_str(&part[..end]);
+        self.text.push(UNKNOWN_GAP);
+        self.has_gaps = true;
+        self.is_full = true;
     }
 
     /// Adds a string value, or a gap if its text is unknown.
@@ -57,12 +56,12 @@ impl Concatenation {
 
     /// Returns the string: constant, known in part, or unknown if it consists only of unknown gaps.
     pub(super) fn finish(self) -> Type {
-        match self.text {
-            Some(text) if !self.has_gaps => Type::string(text),
-            Some(text) if text.contains(|character| character != UNKNOWN_GAP) => {
-                Type::partial(&text)
-            }
-            _ => Type::STRING,
+        if !self.has_gaps {
+            Type::string(self.text)
+        } else if self.text.contains(|character| character != UNKNOWN_GAP) {
+            Type::partial(&self.text)
+        } else {
+            Type::STRING.not_null()
         }
     }
 }
@@ -143,7 +142,7 @@ mod tests {
         fn a_string_may_equal_what_it_is_a_part_of(
             parts in prop::collection::vec(("[ab-]{0,3}", any::<bool>()), 0..6),
         ) {
-            let mut joined = Concatenation::new();
+            let mut joined = Concatenation::default();
             for (part, is_known) in &parts {
                 joined.push(&if *is_known { Type::string(&**part) } else { Type::STRING });
             }

@@ -47,6 +47,30 @@ pub(crate) trait Scope {
         false
     }
 
+    /// Returns the result of a call of a function in the table, if only the scope can compute it.
+    fn apply(&mut self, _call: &FuncCall, _arguments: &[Type]) -> Option<Type> {
+        None
+    }
+
+    /// Selects one of `count` branches when it is not known which is taken. A scope that does so gets the
+    /// alternatives of a value by inferring it several times.
+    fn choose(&mut self, _count: usize) -> Option<usize> {
+        None
+    }
+
+    /// Checks whether the value of a whole reference is certainly a string that is not empty.
+    fn is_never_empty(&self, _root: &str, _steps: &[Step<'_>]) -> bool {
+        false
+    }
+
+    /// Returns the text, with gaps, that an unknown expression in a template certainly has.
+    fn form_of_text(&self, _expression: &Expression) -> Option<&'static str> {
+        None
+    }
+
+    /// Receives the reason why the content of a data file stays unknown.
+    fn skip_file(&mut self, _reason: &'static str) {}
+
     /// Looks for the file that `path` [names](Type::as_path).
     fn file(&mut self, _path: &Type, _reading: Reading) -> File {
         File::Unknown

@@ -1,5 +1,4 @@
-//! Inference of templates. Nothing is known of their text if they have directives, strip markers
-//! or unusual indentation.
+//! Inference of templates. Their text has a gap for each interpolation or directive that is not known.
 
 use super::infer::{Inference, Reach};
 use super::loops::LoopVariables;
@@ -8,108 +7,128 @@ use super::operators::derived;
 use super::partial::Concatenation;
 use super::scope::Certainty;
 use super::value::Type;
-use hcl_edit::template::{Directive, Element, HeredocTemplate, Strip, Template};
+use crate::syntax::template_parts::{Part, heredoc_parts, quoted_parts};
+use hcl_edit::expr::Expression;
+use hcl_edit::template::{Element, ForDirective, HeredocTemplate, IfDirective, Strip, Template};
 
-/// Returns whether the tree of the heredoc with this `source` has the same text as HCL reads.
-fn is_text_reliable(source: &str) -> bool {
-    if source.contains('\r') {
-        return false;
-    }
-    if !source.starts_with("<<-") {
-        return true;
-    }
-
-    // The first and the last line are the delimiters.
-    let mut lines = source.lines();
-    lines.next_back();
-    lines.skip(1).all(is_plainly_indented)
+/// The text of a template so far, with the marks of the values in it.
+#[derive(Default)]
+struct Rendered {
+    text: Concatenation,
+    marks: Marks,
 }
 
-/// Returns whether a line of a `<<-` heredoc is empty, or has spaces and then literal text. hcl-edit
-/// only removes the indentation as HCL does if all lines are like this.
-fn is_plainly_indented(line: &str) -> bool {
-    let starts_text = |c: char| !c.is_whitespace() && c != '$';
-    line.is_empty()
-        || (line.starts_with(' ') && line.trim_start_matches(' ').starts_with(starts_text))
+impl Rendered {
+    fn push(&mut self, value: &Type) {
+        self.marks = self.marks | value.marks();
+        self.text.push(value);
+    }
+
+    fn finish(self) -> Type {
+        derived(self.text.finish(), self.marks)
+    }
+}
+
+/// Checks whether a template has neither directives nor strip markers, so that its tree has the right text.
+fn is_plain(template: &Template) -> bool {
+    template.iter().all(|element| match element {
+        Element::Literal(_) => true,
+        Element::Interpolation(part) => part.strip == Strip::None,
+        Element::Directive(_) => false,
+    })
 }
 
 impl<'a> Inference<'a> {
     /// Infers a quoted template. A single interpolation, as in `"${var.zones}"`, keeps its type.
     pub(super) fn quoted_template(&mut self, template: &'a Template) -> Type {
-        match template.as_single_element() {
-            Some(Element::Interpolation(part)) => self.expression(&part.expr),
-            _ => self.template(template, Concatenation::new()),
+        if let Some(Element::Interpolation(part)) = template.as_single_element() {
+            return self.expression(&part.expr);
         }
+        if !is_plain(template) {
+            return self.render(&quoted_parts(template, self.text));
+        }
+
+        // Most templates are plain, and their literals need not be copied into parts.
+        let mut rendered = Rendered::default();
+        for element in template {
+            if let Element::Literal(literal) = element {
+                rendered.text.push_str(literal.as_str());
+            } else if let Element::Interpolation(part) = element {
+                rendered.push(&self.interpolation(&part.expr));
+            }
+        }
+        rendered.finish()
     }
 
     pub(super) fn heredoc(&mut self, heredoc: &'a HeredocTemplate) -> Type {
-        let source = hcl_edit::Span::span(heredoc).and_then(|range| self.text.get(range));
-        let text = match source {
-            Some(source) if is_text_reliable(source) => Concatenation::new(),
-            _ => Concatenation::unknown(),
+        self.render(&heredoc_parts(heredoc, self.text))
+    }
+
+    fn render(&mut self, parts: &[Part<'a>]) -> Type {
+        let mut rendered = Rendered::default();
+        for part in parts {
+            match part {
+                Part::Literal(literal) => rendered.text.push_str(literal),
+                Part::Interpolation(expr) => rendered.push(&self.interpolation(expr)),
+                Part::If { directive, yes, no } => {
+                    let no = no.as_deref().unwrap_or_default();
+                    rendered.push(&self.if_directive(directive, yes, no));
+                }
+                Part::For { directive, body } => {
+                    rendered.push(&self.for_directive(directive, body));
+                }
+            }
+        }
+        rendered.finish()
+    }
+
+    fn interpolation(&mut self, expr: &'a Expression) -> Type {
+        let value = self.converted(expr, &Type::STRING, &"an interpolation", Certainty::Evaluated);
+        if value.text().is_none()
+            && let Some(form) = self.scope.form_of_text(expr)
+        {
+            return Type::partial(form).marked(value.marks());
+        }
+        value
+    }
+
+    fn if_directive(
+        &mut self,
+        directive: &'a IfDirective,
+        yes: &[Part<'a>],
+        no: &[Part<'a>],
+    ) -> Type {
+        let condition = self.chosen_condition(&directive.if_expr.cond_expr);
+        let yes = self.within(Reach::under(&condition, true), |this| this.render(yes));
+        let no = self.within(Reach::under(&condition, false), |this| this.render(no));
+
+        let marks = condition.marks() | yes.marks() | no.marks();
+        let text = match condition.as_bool() {
+            Some(true) => yes,
+            Some(false) => no,
+            None => Type::STRING,
         };
-        self.template(&heredoc.template, text)
+        text.marked(marks)
     }
 
-    /// Checks the elements of a template, appends them to `text`, and returns the string.
-    fn template(&mut self, template: &'a Template, mut text: Concatenation) -> Type {
-        let mut marks = Marks::NONE;
-        for element in template {
-            match element {
-                Element::Literal(literal) => text.push_str(literal.as_str()),
-                Element::Interpolation(part) => {
-                    let subject = &"an interpolation";
-                    let value =
-                        self.converted(&part.expr, &Type::STRING, subject, Certainty::Evaluated);
-                    marks = marks | value.marks();
+    fn for_directive(&mut self, directive: &'a ForDirective, body: &[Part<'a>]) -> Type {
+        let intro = &directive.for_expr;
+        let variables = LoopVariables {
+            key: intro.key_var.as_ref().map(|name| name.as_str()),
+            value: intro.value_var.as_str(),
+        };
+        let iterations = self.iterate(variables, &intro.collection_expr, |this| this.render(body));
+        let Some(iterations) = iterations else { return Type::STRING };
 
-                    text.push(&value);
-                    if part.strip != Strip::None {
-                        text.make_unknown();
-                    }
-                }
-                Element::Directive(directive) => {
-                    marks = marks | self.directive(directive);
-                    text.make_unknown();
-                }
-            }
+        // A scope that asks for alternatives gets the body once, with gaps for the unknown element.
+        if !iterations.is_exact && self.scope.choose(1).is_none() {
+            return Type::STRING;
         }
 
-        derived(text.finish(), marks)
-    }
-
-    /// Checks a directive, and returns the marks of its text.
-    fn directive(&mut self, directive: &'a Directive) -> Marks {
-        match directive {
-            Directive::If(directive) => {
-                let condition = self.condition(&directive.if_expr.cond_expr);
-                let mut check_branch = |body: &'a Template, when: bool| {
-                    self.within(Reach::under(&condition, when), |this| this.directive_body(body))
-                };
-
-                let mut marks = condition.marks() | check_branch(&directive.if_expr.template, true);
-                if let Some(branch) = &directive.else_expr {
-                    marks = marks | check_branch(&branch.template, false);
-                }
-                marks
-            }
-            Directive::For(directive) => {
-                let intro = &directive.for_expr;
-                let variables = LoopVariables {
-                    key: intro.key_var.as_ref().map(|name| name.as_str()),
-                    value: intro.value_var.as_str(),
-                };
-
-                self.iterate(variables, &intro.collection_expr, |this| {
-                    this.directive_body(&intro.template)
-                });
-                Marks::NONE
-            }
+        let mut rendered = Rendered { marks: iterations.marks, ..Rendered::default() };
+        for text in &iterations.results {
+            rendered.push(text);
         }
-    }
-
-    /// Checks the template inside of a directive, and returns the marks of its text.
-    fn directive_body(&mut self, body: &'a Template) -> Marks {
-        self.template(body, Concatenation::unknown()).marks()
+        rendered.finish()
     }
 }

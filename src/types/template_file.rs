@@ -117,7 +117,7 @@ impl TemplateFile {
     }
 
     fn text_with_gaps(&self) -> Option<Type> {
-        let mut result = Concatenation::new();
+        let mut result = Concatenation::default();
         let mut depth = 0_usize;
 
         for token in &self.wrapped.tokens {

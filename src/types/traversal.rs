@@ -9,6 +9,7 @@ use crate::messages::{invalid_index, unknown_attribute};
 use crate::span::Span;
 use hcl_edit::Decorated;
 use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
+use std::convert::identity;
 
 /// Maximum nesting depth of splats whose result is inferred.
 const MAX_SPLAT_DEPTH: u8 = 8;
@@ -59,7 +60,7 @@ impl<'a> Inference<'a> {
         }
 
         let value = self.expression(&traversal.expr);
-        self.apply_steps(value, span, &steps, 0)
+        self.apply_steps(value, span, &steps, 0, identity)
     }
 
     fn step(&self, operator: &'a Decorated<TraversalOperator>) -> Step<'a> {
@@ -85,16 +86,22 @@ impl<'a> Inference<'a> {
 
         let span = reference.span_to(name_steps);
         self.scope.observe(span, &value);
-        self.apply_steps(value, span, steps.get(name_steps..).unwrap_or_default(), 0)
+
+        let rest = steps.get(name_steps..).unwrap_or_default();
+        let is_never_empty = !rest.is_empty() && self.scope.is_never_empty(root, steps);
+        let finish = if is_never_empty { Type::not_empty } else { identity };
+        self.apply_steps(value, span, rest, 0, finish)
     }
 
-    /// Applies steps to the value at `span`. `splat_depth` is the number of splats around them.
+    /// Applies steps to the value at `span`. `splat_depth` is the number of splats around them, and
+    /// `finish` adds what else is known of the result of the last step.
     fn apply_steps(
         &mut self,
         mut value: Type,
         mut span: Span,
         steps: &[Step<'a>],
         splat_depth: u8,
+        finish: fn(Type) -> Type,
     ) -> Type {
         let mut rest = steps;
         while let Some((step, after)) = rest.split_first() {
@@ -126,6 +133,10 @@ impl<'a> Inference<'a> {
             };
 
             value = part.marked(value.marks().without(Marks::CREATED));
+            if rest.is_empty() {
+                value = finish(value);
+            }
+
             let last_applied = &steps[steps.len() - rest.len() - 1];
             span = span.to(last_applied.span);
             self.scope.observe(span, &value);
@@ -256,7 +267,13 @@ impl<'a> Inference<'a> {
 
         let mut parts = Vec::with_capacity(items.len());
         for item in items {
-            parts.push(self.apply_steps(item.clone().marked(inherited), span, steps, depth));
+            parts.push(self.apply_steps(
+                item.clone().marked(inherited),
+                span,
+                steps,
+                depth,
+                identity,
+            ));
             self.fuel = self.fuel.saturating_sub(1 + steps.len());
             if self.problems.len() > start || self.fuel == 0 {
                 return Type::UNKNOWN;
@@ -283,7 +300,7 @@ impl<'a> Inference<'a> {
         };
 
         let start = self.problems.len();
-        let part = self.apply_steps(element, span, steps, depth).erased();
+        let part = self.apply_steps(element, span, steps, depth, identity).erased();
         if self.problems.len() > start {
             return Type::UNKNOWN;
         }

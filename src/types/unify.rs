@@ -33,7 +33,7 @@ pub(super) fn is_same(a: &Type, b: &Type) -> bool {
 }
 
 /// Returns the type of a value that is any one of `types`, without conversion.
-pub(super) fn common<'t>(types: impl IntoIterator<Item = &'t Type>) -> Type {
+pub(crate) fn common<'t>(types: impl IntoIterator<Item = &'t Type>) -> Type {
     let mut types = types.into_iter();
     let first = types.next().map_or(Type::UNKNOWN, Type::erased);
     types.fold(first, |all, next| either(&all, next)).marked(Marks::DEFERRED)

@@ -355,3 +355,39 @@ fn values_of_a_stack_are_checked_when_its_unit_changes_or_listed_as_not_checked(
         assert_eq!(out.contains("a source of the stack"), is_listed, "{out}");
     }
 }
+
+#[test]
+fn what_a_scenario_leaves_out_is_listed() {
+    let repeated = "resource \"terraform_data\" \"a\" {\n  count = 65\n}\n";
+    let decoded = "output \"a\" {\n  value = yamldecode(file(\"a.yaml\"))\n}\n";
+    let unit = "terraform {\n  extra_arguments \"a\" {\n    commands = []\n    arguments = [\"-var-file=a\"]\n  }\n}\n";
+    let matrix = "target \"a\" {\n  name = \"a-${x}-${y}\"\n  matrix = { x = range(17), y = range(16) }\n}\n";
+
+    for (files, reason) in [
+        (&[("main.tf", repeated)][..], "only the first 64 instances"),
+        (&[("main.tf", decoded), ("a.yaml", &"#".repeat(70_000))], "too large"),
+        (&[("main.tf", decoded), ("a.yaml", "a: !tag 1\n---\nb: 2\n")], "cannot decode"),
+        (&[("main.tf", "variable \"a\" {}\n"), ("terragrunt.hcl", unit)], "`extra_arguments`"),
+        (&[("docker-bake.hcl", matrix)], "more than 256 combinations"),
+    ] {
+        let listed = not_checked(files);
+        assert!(listed.len() == 1 && listed[0].contains(reason), "{reason}: {listed:?}");
+    }
+}
+
+#[test]
+fn a_misspelled_input_in_a_file_that_a_unit_reads_is_reported_there() {
+    let unit = "inputs = read_terragrunt_config(\"../app.hcl\").locals\n";
+    let found = |locals: &str| {
+        let settings = format!("locals {{\n{locals}\n}}\n");
+        let files = [
+            ("a/main.tf", "variable \"subnet\" {}\n"),
+            ("a/terragrunt.hcl", unit),
+            ("app.hcl", &settings),
+        ];
+        diagnostics(&files, &[])
+    };
+    assert_eq!(found("subent = 1"), ["app.hcl warning unknown variable `subent`"]);
+    assert_eq!(found("subnet = 1\nsubnets = 2"), [""; 0]);
+    assert!(found("owner = 1")[0].contains("missing"));
+}

@@ -1,6 +1,6 @@
 //! The new text of a setting, with all its comments. The formatter indents it afterwards.
 
-use super::values::converted;
+use super::conversion::converted;
 use crate::providers::migrations::{Body, Content, Item};
 use crate::source::text::line_break;
 use crate::span::Span;

@@ -2,9 +2,9 @@
 //! deprecated and removed attributes have them too.
 
 mod body;
+mod conversion;
 mod obstacles;
 mod order;
-mod values;
 
 use crate::diagnostic::FileDiagnostic;
 use crate::edit::{Edit, Fix};

@@ -4,6 +4,7 @@ use super::Setting;
 use super::order::Dependents;
 use crate::db::Files;
 use crate::providers::migrations::{Companion, Destination, NeededBy};
+use crate::syntax::comments::without_comments;
 use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
 use crate::terraform::model::{
@@ -121,10 +122,10 @@ impl<'a> Obstacles<'a> {
     /// Checks whether an expression may read the attribute `name` of the resource.
     fn may_be_read(&mut self, setting: &Setting<'_>, name: &'static str) -> bool {
         let context = self.context;
-        let own_text = setting.block.text(setting.block.extent());
+        let own_code = without_comments(setting.block.text(setting.block.extent()));
         let mut references =
             self.references.get(&*setting.resource.symbol.address).into_iter().flatten();
-        find_word(own_text, &format!("self.{name}")).is_some()
+        find_word(&own_code, &format!("self.{name}")).is_some()
             || references.any(|&(file, reference)| {
                 match selected_attribute(
                     &context.sources().text(file)[reference.span.end as usize..],
@@ -163,7 +164,7 @@ fn oldest_major(module: &Module, address: &str, files: Files<'_>) -> Option<u64>
 fn is_ignored(resource: Node<'_>, name: &str) -> bool {
     let lifecycles = resource.items().blocks("lifecycle", 0);
     lifecycles.filter_map(|lifecycle| lifecycle.attribute("ignore_changes")).any(|ignored| {
-        let written = ignored.text(ignored.value_span());
+        let written = &without_comments(ignored.text(ignored.value_span()));
         written.contains('*') || [name, "all"].iter().any(|word| find_word(written, word).is_some())
     })
 }
@@ -203,8 +204,12 @@ fn is_selected_nearby(name: &str, context: &ModuleContext<'_>) -> bool {
                 .iter()
                 .any(|key| text.contains(key))
     };
-    let has_selection =
-        |module: &Module| module.files.iter().any(|file| selects(&file.text(files)));
+    let has_selection = |module: &Module| {
+        module.files.iter().any(|file| {
+            let text = file.text(files);
+            selects(&text) && selects(&without_comments(&text))
+        })
+    };
     let neighbors = [callers(&module.directory, files), local_calls(&module.directory, files)];
     has_selection(module)
         || neighbors.iter().flat_map(|all| all.iter()).any(|other| has_selection(&files.get(other)))

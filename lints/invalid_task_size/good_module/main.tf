@@ -12,7 +12,6 @@ terraform {
 variable "memory" {
   description = "The memory in MiB."
   type        = number
-  default     = 512
 }
 
 resource "aws_ecs_task_definition" "on_instances" {

@@ -8,6 +8,7 @@ pub use json::is_bodies;
 pub(crate) use node::{Dynamic, Items, Node, NodeId};
 pub(crate) use tree::ValueTree;
 
+use super::literal::group;
 use crate::span::{Name, Span};
 use crate::syntax::json::Value as JsonValue;
 use crate::syntax::literal::{elements, quoted, span_of, trimmed, unescape, wrapped};
@@ -146,6 +147,20 @@ impl ValueRef<'_> {
                 ranges.map(|range| Self::Native(&tokens[range])).collect()
             }
         })
+    }
+
+    /// Returns the value without the parentheses around all of it.
+    pub(crate) fn without_parentheses(self) -> Self {
+        let Self::Native(tokens) = self else { return self };
+
+        let mut tokens = trimmed(tokens);
+        while let [open, inner @ .., _] = tokens
+            && open.kind == TokenKind::OpenParen
+            && group(tokens) == Some(tokens.len())
+        {
+            tokens = trimmed(inner);
+        }
+        Self::Native(tokens)
     }
 
     /// Returns the value inside of `"${…}"`, if it is a native value with such wrappers.

@@ -109,7 +109,7 @@ impl<'a> ModuleCheck<'a> {
     fn add_type_errors(&mut self) {
         let Analysis { module, files, .. } = *self.analysis;
         let typing = self.analysis.typing();
-        let scenarios = files.get::<Scenarios>(&module.directory);
+        let scenarios = Scenarios::of(&module.directory, files);
         self.omissions.extend(&typing.omissions);
         self.omissions.extend(&scenarios.omissions);
 
@@ -164,7 +164,7 @@ impl<'a> ModuleCheck<'a> {
         let Some(check) = CustomCheck::new(&self.passes.custom, language, budget) else { return };
 
         let always = self.analysis.typing().check_custom(&check, sources);
-        let scenarios = files.get::<Scenarios>(&module.directory);
+        let scenarios = Scenarios::of(&module.directory, files);
         let all = always.into_iter().chain(scenarios.of_custom_lints.iter().cloned());
 
         let mut places = HashSet::default();

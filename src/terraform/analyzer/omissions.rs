@@ -50,7 +50,7 @@ fn add_values(
     let owner = OnceCell::new();
     let is_in_scenario = |path: &Path| {
         let owner = owner.get_or_init(|| owning_module(path, files)).as_ref();
-        owner.is_some_and(|owner| files.get::<Scenarios>(owner).have_values_of(path))
+        owner.is_some_and(|owner| Scenarios::of(owner, files).have_values_of(path))
     };
 
     for (file, references) in module.files.iter().zip(&references.files) {

@@ -1,18 +1,18 @@
 //! The answers to what passes ask about a module. Each is computed when it is first needed.
 
 use super::deployed::with_added_files;
-use crate::analysis::{Resource, TypedUnit};
+use crate::analysis::TypedUnit;
 use crate::db::Files;
 use crate::diagnostic::{RelatedFile, Severity};
 use crate::span::Span;
-use crate::syntax::document::Node;
-use crate::terraform::model::{
-    Argument, Declaration, Module, References, Sources, SymbolKind, callers, reachable,
-};
+use crate::syntax::fingerprint::Fingerprint;
+use crate::syntax::parse::unwrapped;
+use crate::terraform::model::{Declaration, Module, References, Sources, callers, reachable};
 use crate::terraform::pass::{Analysis, ModuleQueries};
 use crate::types::{Marks, Type};
-use foldhash::HashMap;
-use hcl_edit::expr::{Expression, TraversalOperator};
+use foldhash::{HashMap, HashSet};
+use hcl_edit::expr::{BinaryOp, Expression};
+use hcl_edit::visit::{Visit, visit_binary_op};
 use std::cell::{OnceCell, RefCell};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -26,8 +26,7 @@ pub(super) struct Queries<'a> {
     roots: OnceCell<Vec<Arc<Module>>>,
     /// By the id of the call.
     called: RefCell<HashMap<usize, Option<Arc<Module>>>>,
-    /// By the id of the variable.
-    nullable: RefCell<HashMap<usize, bool>>,
+    tested_for_null: OnceCell<HashSet<Fingerprint>>,
 }
 
 impl<'a> Queries<'a> {
@@ -40,33 +39,43 @@ impl<'a> Queries<'a> {
             references: OnceCell::new(),
             roots: OnceCell::new(),
             called: RefCell::default(),
-            nullable: RefCell::default(),
+            tested_for_null: OnceCell::new(),
         }
     }
 
-    /// Checks whether a variable is `null` by default, the module tests it for that, or it is given
-    /// something that is not a written list or object.
-    fn may_be_null(&self, variable: &Declaration) -> bool {
-        let items = self.sources.items(variable);
-        let written = |name: &str| items.iter().find(|item| item.is(name)).map(|item| item.word());
-        if written("nullable") == Some("false") {
-            return false;
+    /// Checks whether the module compares an expression with `null`, and so expects that value.
+    fn is_tested_for_null(&self, expression: &Expression) -> bool {
+        let tested = self.tested_for_null.get_or_init(|| {
+            let mut tests = NullTests::default();
+            for document in
+                (0..self.module.files.len()).filter_map(|file| self.sources.valid_document(file))
+            {
+                document.visit_trees(
+                    |source| source.contains("null"),
+                    |tree| tests.visit_expr(tree.expression()),
+                );
+            }
+            tests.operands
+        });
+        tested.contains(&Fingerprint::of(expression))
+    }
+}
+
+/// Collects the expressions that are compared with `null`.
+#[derive(Default)]
+struct NullTests {
+    operands: HashSet<Fingerprint>,
+}
+
+impl Visit for NullTests {
+    fn visit_binary_op(&mut self, node: &BinaryOp) {
+        for (operand, other) in [(&node.lhs_expr, &node.rhs_expr), (&node.rhs_expr, &node.lhs_expr)]
+        {
+            if unwrapped(other).is_null() {
+                self.operands.insert(Fingerprint::of(operand));
+            }
         }
-        let name = variable.symbol.name();
-        let tests = ["==", "!="].map(|operator| format!("var.{name} {operator} null"));
-        let has_test =
-            |file: usize| tests.iter().any(|test| self.sources.text(file).contains(test));
-        let may_pass_null =
-            |argument: &Argument| *argument.name.name == *name && !argument.is_collection;
-        let caller_may_pass_null = |caller: &Module| {
-            caller.call_blocks().flat_map(|block| &block.call.arguments).any(may_pass_null)
-        };
-        written("default").is_some_and(|default| !default.starts_with(['[', '{']))
-            || (0..self.module.files.len()).any(has_test)
-            || self.module.files.iter().flat_map(|file| &file.values).any(may_pass_null)
-            || callers(&self.module.directory, self.files)
-                .iter()
-                .any(|caller| caller_may_pass_null(&self.files.get(caller)))
+        visit_binary_op(self, node);
     }
 }
 
@@ -125,79 +134,66 @@ impl TypedUnit for Queries<'_> {
         Some(self.analysis.typing().types.get(file, span)?.marked(marks))
     }
 
-    fn resources(&self, type_name: &str) -> Vec<Resource<'_>> {
-        let is_wanted = |declaration: &&Declaration| {
-            declaration.symbol.kind == SymbolKind::Resource
-                && declaration.symbol.type_name() == Some(type_name)
-                && self.module.is_reliable(declaration)
-        };
-        let resource = |declaration: &Declaration| {
-            let block: Node<'_> = self.sources.nodes(declaration).next()?;
-            let schema = self.analysis.typing().schemas[declaration.id].clone();
-            Some(Resource { block, items: self.sources.items(declaration), schema })
-        };
-        self.module.declarations.iter().filter(is_wanted).filter_map(resource).collect()
-    }
-
-    fn is_never_null(&self, expression: &Expression) -> bool {
-        if let Expression::Traversal(traversal) = expression
-            && traversal.expr.as_variable().is_some_and(|root| root.as_str() == "var")
-            && let [step] = &traversal.operators[..]
-            && let TraversalOperator::GetAttr(name) = step.value()
-            && let Some(variable) = self.module.named(SymbolKind::Variable, &[name])
-        {
-            return !*self
-                .nullable
-                .borrow_mut()
-                .entry(variable.id)
-                .or_insert_with(|| self.may_be_null(variable));
-        }
-        false
+    fn is_never_null(&self, file: usize, span: Span, expression: &Expression) -> bool {
+        let Some(values) = self.analysis.possible_values_at(file, span) else { return false };
+        values.iter().all(Type::is_never_null) && !self.is_tested_for_null(expression)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::analysis::{UnitContext, UnitFile, UnitPass};
+    use crate::analysis::Options;
     use crate::diagnostic::Diagnostic;
     use crate::project::{Overrides, Project};
+    use crate::terraform::pass::ModuleContext;
 
-    const MODULE: &str = r#"
-        variable "zones" { type = list(string) }
-        resource "aws_vpc" "main" { cidr_block = "10.${1 + 1}.0.0/16" }
-        output "first" { value = var.zones[0] }
-    "#;
+    const NAME: &str = "open-network";
 
-    /// Reports what it finds out about the module.
-    fn describe(context: &UnitContext<'_>) {
-        let say = |node: Node<'_>, fact: String| {
-            context.report(node.file, Diagnostic::new("", node.header(), fact));
-        };
+    fn check(context: &ModuleContext<'_>) {
         for network in context.resources("aws_vpc") {
-            let range = context.value_of(network.attribute("cidr_block").unwrap());
-            say(network.block, range.as_str().unwrap().to_owned());
-            say(network.block, network.schema.unwrap().get("tags").unwrap().value().to_string());
-        }
-        for output in context.blocks("output", 1) {
-            say(output, context.value_of(output.attribute("value").unwrap()).to_string());
+            let Some(range) = context.argument(network, "cidr_block") else { continue };
+
+            for value in context.values_of(range) {
+                if value.as_str() == Some("0.0.0.0/0") {
+                    let message = "this network contains all addresses";
+                    context.report_value(&value, Diagnostic::new(NAME, value.span, message));
+                }
+            }
         }
     }
 
     #[test]
-    fn a_pass_gets_blocks_values_types_and_schemas() {
+    fn the_example_of_the_guide_finds_a_value_in_a_file_of_values() {
+        let words = |text: &str| text.split_whitespace().collect::<String>();
+        let guide = include_str!("../../../CONTRIBUTING.md");
+        let example =
+            guide.split("```").find_map(|code| Some(&code[code.find("fn check(")?..])).unwrap();
+        assert!(words(include_str!("queries.rs")).contains(&words(example)));
+
         let directory = std::path::absolute("/memory").unwrap();
-        let path = &*directory.join("main.tf");
-        let project =
-            Project::in_memory([(path.into(), MODULE.into())], Overrides::default()).unwrap();
+        let main =
+            "variable \"range\" {}\nresource \"aws_vpc\" \"a\" {\n  cidr_block = var.range\n}\n";
+        let texts = [
+            ("main.tf", main),
+            ("dev.tfvars", "range = \"10.0.0.0/16\"\n"),
+            ("live.tfvars", "range = \"0.0.0.0/0\"\n"),
+        ];
+        let texts = texts.map(|(name, text)| (directory.join(name), text.into()));
+        let project = Project::in_memory(texts, Overrides::default()).unwrap();
+
         let files = project.workspace().files();
         let module = files.get::<Module>(&directory);
         let sources = Sources::new(&module, files);
-        let file = UnitFile { index: 0, path, document: sources.valid_document(0).unwrap() };
         let analysis = Analysis::new(&module, &sources, files);
         let queries = Queries::new(&analysis);
-        let found = UnitPass(describe).run(&[file], &queries);
-        let facts: Vec<_> = found.iter().map(|found| &found.diagnostic.message).collect();
-        assert_eq!(facts, ["10.2.0.0/16", "map(string)", "string"]);
+        let options = Options::default();
+        let context = ModuleContext::new(&module, &queries, options.of_lint(NAME, &[]));
+        check(&context);
+
+        let [found] = &context.into_diagnostics()[..] else { panic!("one diagnostic") };
+        let cause = &found.diagnostic.related[0];
+        assert_eq!(cause.message, "`range` is set here");
+        assert!(cause.file.as_ref().unwrap().path.ends_with("live.tfvars"));
     }
 }

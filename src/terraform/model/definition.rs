@@ -85,8 +85,6 @@ pub(crate) struct Call {
 #[derive(Clone, Debug)]
 pub(crate) struct Argument {
     pub(crate) name: Place,
-    /// Whether it is written as a list or an object, and so is not `null`.
-    pub(crate) is_collection: bool,
 }
 
 /// The `providers` of a call.

@@ -266,8 +266,7 @@ pub(super) fn place(item: Node<'_>, name: &Name<'_>) -> Place {
 }
 
 fn argument(item: Node<'_>) -> Argument {
-    let is_collection = item.text(item.value_span()).starts_with(['[', '{']);
-    Argument { name: place(item, &item.key()), is_collection }
+    Argument { name: place(item, &item.key()) }
 }
 
 /// Converts a constant to a string, such as `1` to `"1"`.

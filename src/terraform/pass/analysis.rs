@@ -1,10 +1,14 @@
 //! The costly facts about a module, which are only computed if a lint or a check asks for them.
 
 use crate::db::Files;
-use crate::terraform::model::{Module, Sources};
+use crate::diagnostic::Related;
+use crate::span::Span;
+use crate::terraform::model::{Declaration, Module, Sources};
 use crate::terraform::policies::Policies;
-use crate::terraform::typing::Typing;
+use crate::terraform::typing::{CauseSearch, Plans, Purpose, Typing};
+use crate::types::{StepBudget, Type};
 use std::cell::OnceCell;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The syntax of a module, with the results that have been computed from it so far.
@@ -13,7 +17,13 @@ pub(crate) struct Analysis<'a> {
     pub(in crate::terraform) sources: &'a Sources<'a>,
     pub(in crate::terraform) files: Files<'a>,
     typing: OnceCell<Arc<Typing>>,
+    plans: OnceCell<Arc<Plans>>,
+    plans_for_proof: OnceCell<Plans>,
     pub(super) policies: OnceCell<Policies>,
+    /// The blocks of the declarations and of their overrides, by file and start: their ends and their ids.
+    blocks: OnceCell<BTreeMap<(usize, u32), (u32, usize)>>,
+    /// The steps that are left for finding the causes of values.
+    budget: StepBudget,
 }
 
 impl<'a> Analysis<'a> {
@@ -22,7 +32,17 @@ impl<'a> Analysis<'a> {
         sources: &'a Sources<'a>,
         files: Files<'a>,
     ) -> Self {
-        Self { module, sources, files, typing: OnceCell::new(), policies: OnceCell::new() }
+        Self {
+            module,
+            sources,
+            files,
+            typing: OnceCell::new(),
+            plans: OnceCell::new(),
+            plans_for_proof: OnceCell::new(),
+            policies: OnceCell::new(),
+            blocks: OnceCell::new(),
+            budget: StepBudget::for_size(sources.size()),
+        }
     }
 
     pub(in crate::terraform) fn typing(&self) -> &Typing {
@@ -32,5 +52,72 @@ impl<'a> Analysis<'a> {
     /// Returns the types, if anything has asked for them.
     pub(in crate::terraform) fn typing_if_inferred(&self) -> Option<&Typing> {
         self.typing.get().map(Arc::as_ref)
+    }
+
+    pub(super) fn plans(&self) -> &Plans {
+        self.plans.get_or_init(|| self.files.get(&self.module.directory))
+    }
+
+    /// Returns the declaration whose block, or one that overrides it, contains a span.
+    pub(super) fn declaration_at(&self, file: usize, span: Span) -> Option<&'a Declaration> {
+        let blocks = self.blocks.get_or_init(|| {
+            let mut blocks = BTreeMap::new();
+            for declaration in &self.module.declarations {
+                let overrides = declaration.overrides.iter().map(|other| (other.file, other.span));
+                for (file, span) in overrides.chain([(declaration.file, declaration.span)]) {
+                    blocks.insert((file, span.start), (span.end, declaration.id));
+                }
+            }
+            blocks
+        });
+
+        let (_, &(end, id)) = blocks.range((file, 0)..=(file, span.start)).next_back()?;
+        (span.end <= end).then(|| &self.module.declarations[id])
+    }
+
+    /// See [`ModuleContext::possible_values_at`](super::ModuleContext::possible_values_at).
+    pub(in crate::terraform) fn possible_values_at(
+        &self,
+        file: usize,
+        span: Span,
+    ) -> Option<Vec<Type>> {
+        let always = self.typing().types.get(file, span)?;
+        if always.is_constant() {
+            return Some(vec![always]);
+        }
+
+        let evaluate = || Plans::new(&self.module.directory, Purpose::Proof, self.files);
+        let plans = self.plans_for_proof.get_or_init(evaluate);
+        if !plans.is_exhaustive {
+            return None;
+        }
+
+        let evaluations = plans.evaluations(self.declaration_at(file, span)?);
+        let mut values = Vec::new();
+        // In the scenarios before its first evaluation, the declaration is as it is for all inputs.
+        if evaluations.first().is_none_or(|first| first.scenario > 0) {
+            values.push(always.clone());
+        }
+        for evaluation in evaluations {
+            for instance in 0..evaluation.instance_count().unwrap_or(1) {
+                match &evaluation.values_at(instance, file, span)[..] {
+                    [] => values.push(always.clone()),
+                    planned => values.extend(planned.iter().copied().cloned()),
+                }
+            }
+        }
+        Some(values)
+    }
+
+    /// Returns the places of the inputs from which a scenario computes the expression at a span.
+    pub(super) fn causes(&self, scenario: usize, file: usize, span: Span) -> Vec<Related> {
+        let Some(declaration) = self.declaration_at(file, span) else { return Vec::new() };
+        let search = CauseSearch {
+            typing: self.typing(),
+            sources: self.sources,
+            budget: &self.budget,
+            files: self.files,
+        };
+        self.plans().causes(&search, scenario, declaration, (file, span))
     }
 }

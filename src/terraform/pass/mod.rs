@@ -4,10 +4,12 @@
 
 mod analysis;
 mod fixes;
+mod values;
 
 pub(crate) use analysis::Analysis;
+pub(crate) use values::{Instance, InstanceId, Value};
 
-use super::model::{Declaration, Module, References, Sources};
+use super::model::{Declaration, Module, References, Sources, SymbolKind};
 use super::policies::Policies;
 use super::typing::{Interface, Scenarios, Typing};
 use crate::analysis::{LintOptions, Pass};
@@ -17,6 +19,7 @@ use crate::providers::Member;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::types::{Type, infer_constant};
+use foldhash::HashMap;
 use indexmap::map::{Entry, IndexMap};
 use std::cell::{Cell, RefCell};
 use std::ops::Deref;
@@ -67,6 +70,8 @@ pub(crate) struct ModuleContext<'a> {
     pub(crate) options: LintOptions<'a>,
     queries: &'a dyn ModuleQueries,
     found: RefCell<Vec<FileDiagnostic>>,
+    /// For each file and span, the first instance with a diagnostic there.
+    reporters: RefCell<HashMap<(usize, Span), InstanceId>>,
     fixer: Cell<Option<Fixer>>,
 }
 
@@ -84,7 +89,14 @@ impl<'a> ModuleContext<'a> {
         queries: &'a dyn ModuleQueries,
         options: LintOptions<'a>,
     ) -> Self {
-        Self { module, options, queries, found: RefCell::default(), fixer: Cell::new(None) }
+        Self {
+            module,
+            options,
+            queries,
+            found: RefCell::default(),
+            reporters: RefCell::default(),
+            fixer: Cell::new(None),
+        }
     }
 
     /// Returns the syntax of the module.
@@ -98,6 +110,22 @@ impl<'a> ModuleContext<'a> {
 
     pub(crate) fn typing(&self) -> &'a Typing {
         self.queries.analysis().typing()
+    }
+
+    /// Returns the managed resources of one type, such as `aws_vpc`.
+    pub(crate) fn resources(
+        &self,
+        type_name: &'a str,
+    ) -> impl Iterator<Item = &'a Declaration> + use<'a> {
+        let module = self.module;
+        module.symbols(SymbolKind::Resource).filter(move |resource| {
+            resource.symbol.type_name() == Some(type_name) && module.is_reliable(resource)
+        })
+    }
+
+    /// Returns an argument of a declaration, after override files are applied.
+    pub(crate) fn argument(&self, declaration: &Declaration, name: &str) -> Option<Node<'a>> {
+        self.sources().nodes(declaration).filter_map(|block| block.attribute(name)).last()
     }
 
     /// Returns the types of the variables, also of those in called modules.
@@ -115,7 +143,8 @@ impl<'a> ModuleContext<'a> {
         self.typing().argument(argument)
     }
 
-    /// Returns what is known about the value of an attribute whatever the inputs of the module are.
+    /// Returns what is known about the value of an attribute whatever the inputs of the module are. See
+    /// also [`Self::values_of`].
     pub(crate) fn value_of(&self, attribute: Node<'_>) -> Type {
         // Inference skips literals that are certainly valid.
         let inferred = self.typing().types.get(attribute.file, attribute.value_span());
@@ -134,7 +163,7 @@ impl<'a> ModuleContext<'a> {
 
     /// Returns the result of evaluating the module with the inputs that the repository gives it.
     pub(crate) fn scenarios(&self) -> Arc<Scenarios> {
-        self.files().get(&self.module.directory)
+        Scenarios::of(&self.module.directory, self.files())
     }
 
     /// Returns a place for a diagnostic in the file `reported_in` to refer to.

@@ -5,14 +5,16 @@ mod origin;
 mod part;
 mod reader;
 
+pub(crate) use super::identifiers::FIELD;
 pub(crate) use actions::{Scope, Service};
-pub(crate) use part::{ANY, FIELD, Part, Place, Value};
+pub(crate) use part::{ANY, Part, Place, Value};
 
-use super::model::SymbolKind;
-use super::pass::ModuleContext;
+use super::model::{Declaration, SymbolKind};
+use super::pass::{Instance, InstanceId, ModuleContext};
+use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::types::known_parts;
-use reader::{DOCUMENT, Reader};
+use reader::{DOCUMENT, Reader, defining_declaration};
 
 /// What a policy is attached to, which decides what its statements need.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -82,21 +84,30 @@ const ARGUMENTS: [(&str, &str, Kind, Option<Limit>); 17] = [
 pub(super) const USER_DATA: Limit =
     Limit { what: "user data", unit: "bytes", max: 16_384, is_fixed: true };
 
-/// A policy in an argument, or an `aws_iam_policy_document` on its own.
+/// The types of resources with a `user_data` argument.
+const WITH_USER_DATA: [&str; 3] =
+    ["aws_instance", "aws_launch_configuration", "aws_spot_instance_request"];
+
+/// A policy in an argument, or an `aws_iam_policy_document` on its own, in one instance.
 pub(crate) struct Policy {
     pub(crate) document: Part,
     /// It is not known for a document on its own. One that an argument uses is also a policy of that kind.
     pub(crate) kind: Option<Kind>,
+    pub(crate) instance: InstanceId,
 }
 
-/// The least size of a value that has a limit.
+/// The least size that a value with a limit has in one instance.
 pub(crate) struct Size {
+    pub(crate) file: usize,
     /// The name of its argument.
-    pub(crate) place: Place,
+    pub(crate) name: Span,
     pub(crate) least: usize,
     pub(crate) limit: Limit,
+    pub(crate) instance: InstanceId,
 }
 
+/// The policies and sizes in a module. Each is there for all inputs, and then for each scenario and instance
+/// in which more is known of it.
 #[derive(Default)]
 pub(crate) struct Policies {
     pub(crate) all: Vec<Policy>,
@@ -106,61 +117,97 @@ pub(crate) struct Policies {
 impl Policies {
     pub(super) fn of(context: &ModuleContext<'_>) -> Self {
         let module = context.module;
-        let reader = Reader { context };
         let mut policies = Self::default();
-        for declaration in module.declarations.iter().filter(|found| found.resource().is_some()) {
-            let type_name = declaration.symbol.type_name().unwrap_or_default();
-            let argument = |name: &str| {
-                context.sources().items(declaration).into_iter().find(|item| item.is(name))
-            };
-            let size = |argument: Node<'_>, least, limit| Size {
-                place: Place::new(argument.file, argument.name_span()),
-                least,
-                limit,
-            };
-            let known = ARGUMENTS
-                .binary_search_by_key(&type_name, |(name, ..)| name)
-                .map(|at| ARGUMENTS[at]);
-            match (declaration.symbol.kind, type_name, known) {
-                _ if !module.is_reliable(declaration) => {}
-                (SymbolKind::Data, DOCUMENT, _) => {
-                    policies
-                        .all
-                        .push(Policy { document: reader.document(declaration), kind: None });
+
+        for declaration in module.declarations.iter().filter(|found| module.is_reliable(found)) {
+            match (declaration.symbol.kind, declaration.symbol.type_name()) {
+                (SymbolKind::Data, Some(DOCUMENT)) => policies.add_document(declaration, context),
+                (SymbolKind::Resource, Some(name)) if WITH_USER_DATA.contains(&name) => {
+                    policies.add_user_data(declaration, context);
                 }
-                (
-                    SymbolKind::Resource,
-                    "aws_instance" | "aws_launch_configuration" | "aws_spot_instance_request",
-                    _,
-                ) => {
-                    let Some(data) = argument("user_data") else { continue };
-                    let least = reader
-                        .attribute(data)
-                        .text()
-                        .map_or(0, |text| known_parts(text).map(str::len).sum());
-                    policies.sizes.push(size(data, least, USER_DATA));
-                }
-                (SymbolKind::Resource, _, Ok((_, name, kind, limit))) => {
-                    // An organization has other types of policies too.
-                    let is_other = |of: Node<'_>| {
-                        kind == Kind::ServiceControl && of.word() != "SERVICE_CONTROL_POLICY"
-                    };
-                    let Some(policy) =
-                        argument(name).filter(|_| !argument("type").is_some_and(is_other))
-                    else {
-                        continue;
-                    };
-                    let document = reader.argument(policy, true);
-                    if let Some(limit) = limit {
-                        policies.sizes.push(size(policy, document.least_size(), limit));
-                    }
-                    policies.all.push(Policy { document, kind: Some(kind) });
+                (SymbolKind::Resource, Some(name)) => {
+                    policies.add_argument(name, declaration, context);
                 }
                 _ => {}
             }
         }
         policies
     }
+
+    fn add_document<'a>(&mut self, source: &'a Declaration, context: &ModuleContext<'a>) {
+        for instance in context.instances(source) {
+            let document = Reader { context, instance }.document();
+            self.all.push(Policy { document, kind: None, instance: instance.id });
+        }
+    }
+
+    fn add_user_data<'a>(&mut self, resource: &'a Declaration, context: &ModuleContext<'a>) {
+        let Some(argument) = context.argument(resource, "user_data") else { return };
+        for instance in context.instances(resource) {
+            if let Some(text) = instance.value_of(argument).text() {
+                let least = known_parts(text).map(str::len).sum();
+                self.add_size(argument, least, USER_DATA, instance.id);
+            }
+        }
+    }
+
+    /// Adds the policy of a resource whose type is in [`ARGUMENTS`].
+    fn add_argument<'a>(
+        &mut self,
+        type_name: &str,
+        resource: &'a Declaration,
+        context: &ModuleContext<'a>,
+    ) {
+        let Ok(row) = ARGUMENTS.binary_search_by_key(&type_name, |(name, ..)| name) else { return };
+        let (_, name, kind, limit) = ARGUMENTS[row];
+        let Some(argument) = context.argument(resource, name) else { return };
+
+        for instance in instances_with_policy(resource, argument, context) {
+            // An organization has other types of policies too.
+            if kind == Kind::ServiceControl
+                && let Some(policy_type) = context.argument(resource, "type")
+                && instance.value_of(policy_type).as_str() != Some("SERVICE_CONTROL_POLICY")
+            {
+                continue;
+            }
+
+            let document = Reader { context, instance }.argument(argument);
+            if let Some(limit) = limit {
+                self.add_size(argument, document.least_size(), limit, instance.id);
+            }
+            self.all.push(Policy { document, kind: Some(kind), instance: instance.id });
+        }
+    }
+
+    fn add_size(&mut self, argument: Node<'_>, least: usize, limit: Limit, instance: InstanceId) {
+        self.sizes.push(Size {
+            file: argument.file,
+            name: argument.name_span(),
+            least,
+            limit,
+            instance,
+        });
+    }
+}
+
+/// Returns the instances of a resource in which the policy in an argument can differ.
+fn instances_with_policy<'a>(
+    resource: &'a Declaration,
+    argument: Node<'_>,
+    context: &ModuleContext<'a>,
+) -> Vec<Instance<'a>> {
+    let mut instances = vec![context.for_all_inputs(resource)];
+
+    // The text of a policy is mostly unknown, so the resource does not change with what it refers to.
+    if let Some(source) = defining_declaration(argument, context.module) {
+        let scenarios = context.scenarios_of(source).filter(|at| context.exists_in(resource, *at));
+        instances.extend(scenarios.map(|at| context.in_scenario(resource, Some(at))));
+    } else {
+        instances.extend(
+            context.instances(resource).into_iter().filter(|instance| instance.changes(argument)),
+        );
+    }
+    instances
 }
 
 impl Policy {

@@ -1,6 +1,6 @@
 //! The position of a part of a policy in the file that it is read from.
 
-use super::{ANY, FIELD, Place};
+use super::{ANY, FIELD, Place, Policy};
 use crate::db::{Derived, Files, SMALL_FILE};
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::span::Span;
@@ -27,14 +27,22 @@ impl Derived for HiddenFile {
 impl ModuleContext<'_> {
     /// Reports a mistake in the `text` of a policy. If the message cannot quote that because it is read from
     /// a file, its position there is added.
-    pub(crate) fn report_in_policy(&self, place: Place, text: &str, diagnostic: Diagnostic) {
-        let diagnostic = match place.is_secret.then(|| self.origin(place, text)).flatten() {
-            Some((file, span)) => diagnostic.related_in(file, span, "written here"),
-            None => diagnostic,
-        };
-        self.report(place.file, diagnostic);
+    pub(crate) fn report_in_policy(
+        &self,
+        policy: &Policy,
+        place: Place,
+        text: &str,
+        mut diagnostic: Diagnostic,
+    ) {
+        if place.is_secret
+            && let Some((file, span)) = self.origin(place, text)
+        {
+            diagnostic = diagnostic.related_in(file, span, "written here");
+        }
+        self.report_in(policy.instance, place.file, diagnostic);
     }
 
+    /// Searches the files that the declaration around a place reads for a text.
     fn origin(&self, place: Place, text: &str) -> Option<(Arc<RelatedFile>, Span)> {
         let longest_part = text.split([ANY, FIELD]).max_by_key(|part| part.len())?;
         let readers = self.readers(place);

@@ -1,17 +1,16 @@
 //! A policy as a tree of JSON with places and unknown parts, however it is written.
 
 use crate::span::Span;
+use crate::terraform::identifiers::FIELD;
 use crate::text::spelled;
-use crate::types::{Marks, Type, convert, known_parts};
+use crate::types::{Field, Marks, Type, convert, known_parts};
 use foldhash::HashSet;
 use serde_json::Value as Json;
 
 /// The gap in a text for a part of which nothing is known.
 pub(crate) const ANY: char = '\0';
 
-/// The gap for one field of an ARN, such as the region. It has no `:`.
-pub(crate) const FIELD: char = '\u{1}';
-
+/// A value in a policy, with the place at which its mistakes are reported.
 #[derive(Clone)]
 pub(crate) struct Part {
     pub(crate) place: Place,
@@ -67,67 +66,67 @@ impl Part {
         Self { place, value: Value::Unknown }
     }
 
-    /// Returns what is known of a value that is not written out at `place`.
-    pub(super) fn of_type(of: &Type, place: Place) -> Self {
-        let place = Place { is_secret: place.is_secret || of.marks().has(Marks::SECRET), ..place };
-        let value = match (of.fields(), of.items()) {
-            _ if of.is_null() => Value::Null,
-            _ if !of.is_present() => Value::Unknown,
-            (Some(fields), _) => {
-                let entries = fields.iter().map(|field| Entry {
-                    key: field.name.to_string(),
-                    place,
-                    value: Self::of_type(&field.of, place),
-                });
-                Value::Object(entries.collect())
-            }
-            (_, Some(items)) => {
-                Value::List(items.iter().map(|item| Self::of_type(item, place)).collect())
-            }
-            _ => {
-                let text = convert(of, &Type::STRING).ok();
-                let parts = text
-                    .as_ref()
-                    .and_then(Type::text)
-                    .map(|text| known_parts(text).collect::<Vec<_>>());
-                parts.map_or(Value::Unknown, |parts| {
-                    Value::Text(parts.join(ANY.encode_utf8(&mut [0])))
-                })
-            }
+    /// Returns what is known of a value. All its parts have the same `place`.
+    pub(super) fn of_type(of: &Type, mut place: Place) -> Self {
+        place.is_secret |= of.marks().has(Marks::SECRET);
+
+        let value = if of.is_null() {
+            Value::Null
+        } else if !of.is_present() {
+            Value::Unknown
+        } else if let Some(fields) = of.fields() {
+            let entry = |field: &Field| Entry {
+                key: field.name.to_string(),
+                place,
+                value: Self::of_type(&field.of, place),
+            };
+            Value::Object(fields.iter().map(entry).collect())
+        } else if let Some(items) = of.items() {
+            Value::List(items.iter().map(|item| Self::of_type(item, place)).collect())
+        } else {
+            text_with_gaps(of).map_or(Value::Unknown, Value::Text)
         };
         Self { place, value }
     }
 
     /// Parses a text with gaps, whose `source` is at `place`.
     pub(super) fn of_json(text: &str, source: &str, place: Place) -> Self {
+        // A gap becomes an escape in a string, and elsewhere a string of its own.
         let mut json = String::with_capacity(text.len());
         let mut is_in_string = false;
         let mut is_escaped = false;
         for character in text.chars() {
             match character {
                 ANY if is_in_string => json.push_str("\\u0000"),
-                FIELD if is_in_string => json.push_str("\\u0001"),
+                FIELD if is_in_string => json.push_str("\\u0003"),
                 ANY | FIELD => json.push_str("\"\\u0000\""),
                 _ => json.push(character),
             }
             is_in_string ^= character == '"' && !is_escaped;
             is_escaped = character == '\\' && !is_escaped;
         }
+
         let first_line = Span::new(0, source.find(['\r', '\n']).unwrap_or(source.len()));
         let whole = place.at(first_line.shifted(place.span.start));
-        serde_json::from_str(&json)
-            .map_or(Self::unknown(place), |json| Self::of_parsed(&json, source, whole))
+        match serde_json::from_str(&json) {
+            Ok(json) => Self::of_parsed(&json, source, whole),
+            Err(_) => Self::unknown(place),
+        }
     }
 
-    /// `whole` is the first line of the `source`, which stands for the parts that cannot be found in it.
+    /// Converts parsed JSON. A string gets its own place if `source` has it exactly once. Everything else
+    /// gets `whole`, the first line of the source.
     fn of_parsed(json: &Json, source: &str, whole: Place) -> Self {
         let place_of = |text: &str| {
             let start = known_parts(text).next().unwrap_or_default();
-            let quoted = ["\"", start, if start.len() == text.len() { "\"" } else { "" }].concat();
+            let closing = if start.len() == text.len() { "\"" } else { "" };
+            let quoted = ["\"", start, closing].concat();
+
             let mut found = memchr::memmem::find_iter(source.as_bytes(), &quoted);
             let (Some(at), None) = (found.next(), found.next()) else { return whole };
             whole.at(Span::new(at, at + quoted.len()).shifted(whole.span.start))
         };
+
         let part = |json| Self::of_parsed(json, source, whole);
         let value = match json {
             Json::Null => Value::Null,
@@ -192,28 +191,43 @@ impl Part {
     /// Returns the number of characters of its JSON without white space. Unknown and generated parts
     /// count as empty.
     pub(crate) fn least_size(&self) -> usize {
-        let size = |text: &str| {
-            2 + text.chars().filter(|c| !c.is_whitespace() && ![ANY, FIELD].contains(c)).count()
-        };
-        let joined = |sizes: &mut dyn Iterator<Item = usize>| {
-            let total: usize = sizes.filter(|size| *size > 0).map(|size| size + 1).sum();
-            total + usize::from(total > 0)
-        };
+        if self.place.is_generated {
+            return 0;
+        }
+
         match &self.value {
-            _ if self.place.is_generated => 0,
             Value::Unknown | Value::Null => 0,
-            Value::Text(text) => size(text),
+            Value::Text(text) => quoted_size(text),
             // The provider writes a list of one element as that element.
             Value::List(items) if items.len() == 1 => items[0].least_size(),
-            Value::List(items) => joined(&mut items.iter().map(Self::least_size)),
+            Value::List(items) => bracketed_size(items.iter().map(Self::least_size)),
             Value::Object(entries) => {
-                let entry = |entry: &Entry| {
-                    Some(entry.value.least_size())
-                        .filter(|size| *size > 0)
-                        .map_or(0, |value| size(&entry.key) + 1 + value)
-                };
-                joined(&mut entries.iter().map(entry))
+                bracketed_size(entries.iter().map(|entry| match entry.value.least_size() {
+                    0 => 0,
+                    value => quoted_size(&entry.key) + ":".len() + value,
+                }))
             }
         }
     }
+}
+
+fn quoted_size(text: &str) -> usize {
+    let is_counted = |c: &char| !c.is_whitespace() && ![ANY, FIELD].contains(c);
+    2 + text.chars().filter(is_counted).count()
+}
+
+/// Returns the size of a list or an object from those of its elements. It is 0 if none has any.
+fn bracketed_size(sizes: impl Iterator<Item = usize>) -> usize {
+    // Each element is followed by a comma or by the closing bracket.
+    let after_opening: usize = sizes.filter(|size| *size > 0).map(|size| size + 1).sum();
+    if after_opening == 0 { 0 } else { 1 + after_opening }
+}
+
+/// Returns a primitive value as a text in which all gaps are [`ANY`] or [`FIELD`].
+fn text_with_gaps(value: &Type) -> Option<String> {
+    let string = convert(value, &Type::STRING).ok()?;
+
+    // The gaps in between stand for directories, such as `path.module`.
+    let is_directory = |character: char| ANY < character && character < FIELD;
+    Some(string.text()?.replace(is_directory, ANY.encode_utf8(&mut [0])))
 }

@@ -1,14 +1,16 @@
-//! The reading of policies from expressions, and from the blocks of `aws_iam_policy_document`.
+//! Reads policies from expressions, and from the blocks of `aws_iam_policy_document`.
+//!
+//! The values come from inference. Lists and objects that are written out are only followed to give each of
+//! their parts its own place.
 
-use super::part::{ANY, Entry, FIELD, Part, Place, Value};
-
+use super::part::{Entry, Part, Place, Value};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{keys, unwrapped};
-use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::ModuleContext;
-use hcl_edit::Ident;
-use hcl_edit::expr::{Expression, TraversalOperator};
-use hcl_edit::template::{Element, Template};
+use crate::terraform::identifiers::{form_of, reference_names};
+use crate::terraform::model::{Declaration, Module, SymbolKind};
+use crate::terraform::pass::{Instance, ModuleContext};
+use crate::types::{NoScope, Type, infer};
+use hcl_edit::expr::Expression;
 
 pub(super) const DOCUMENT: &str = "aws_iam_policy_document";
 
@@ -22,84 +24,87 @@ const ARGUMENTS: [(&str, &str); 6] = [
     ("not_resources", "NotResource"),
 ];
 
-/// The ends of references whose value is one field of an ARN.
-const FIELDS: [&str; 5] =
-    ["account_id", "partition", "region", "aws_region.current.name", "aws_region.current.id"];
+/// Returns the policy document or the local value that is the whole value of an argument.
+pub(super) fn defining_declaration<'m>(
+    argument: Node<'_>,
+    module: &'m Module,
+) -> Option<&'m Declaration> {
+    let tree = native_tree(argument)?;
+    let value = unwrapped(tree.expression());
 
-/// Returns the root and the attributes of a reference, without its indexes.
-fn names(expression: &Expression) -> Vec<&str> {
-    let Some(traversal) = expression.as_traversal() else { return Vec::new() };
-    let attributes = traversal.operators.iter().filter_map(|step| match step.value() {
-        TraversalOperator::GetAttr(name) => Some(name.as_str()),
+    match reference_names(value)?[..] {
+        ["data", DOCUMENT, name, "json" | "minified_json"] => {
+            module.named(SymbolKind::Data, &[DOCUMENT, name])
+        }
+        // The names do not include an index.
+        ["local", name] if value.as_traversal()?.operators.len() == 1 => {
+            module.named(SymbolKind::Local, &[name])
+        }
         _ => None,
-    });
-    traversal.expr.as_variable().map(Ident::as_str).into_iter().chain(attributes).collect()
+    }
 }
 
-fn is_splat(expression: &Expression) -> bool {
-    let mut steps =
-        expression.as_traversal().into_iter().flat_map(|traversal| &traversal.operators);
-    steps.any(|step| {
-        matches!(step.value(), TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_))
-    })
+fn native_tree(attribute: Node<'_>) -> Option<ValueTree<'_>> {
+    if attribute.is_json() { None } else { attribute.tree() }
 }
 
+/// Reads the policies in one instance of a declaration.
 #[derive(Clone, Copy)]
-pub(super) struct Reader<'a> {
-    pub(super) context: &'a ModuleContext<'a>,
+pub(super) struct Reader<'c, 'a> {
+    pub(super) context: &'c ModuleContext<'a>,
+    pub(super) instance: Instance<'a>,
 }
 
-impl Reader<'_> {
-    /// Reads the policy in an argument whose value is JSON. `may_follow` allows a local value in between.
-    pub(super) fn argument(self, argument: Node<'_>, may_follow: bool) -> Part {
-        let module = self.context.module;
-        let whole = Place::new(argument.file, argument.value_span());
-        let tree = argument.tree().filter(|_| !argument.is_json());
-        let value = tree.as_ref().map(|tree| (tree, unwrapped(tree.expression())));
-        if let Some((tree, Expression::FuncCall(call))) = value
+impl<'a> Reader<'_, 'a> {
+    /// Returns the reader for another declaration in the same scenario.
+    fn of(self, declaration: &'a Declaration) -> Self {
+        Self { instance: self.context.in_scenario(declaration, self.instance.id.scenario), ..self }
+    }
+
+    /// Reads the policy in an attribute whose value is a text in JSON.
+    pub(super) fn argument(self, argument: Node<'_>) -> Part {
+        if let Some(source) = defining_declaration(argument, self.context.module) {
+            if source.symbol.kind == SymbolKind::Data {
+                return self.of(source).document();
+            }
+            // Only one local value is followed, since they can form a cycle.
+            if self.instance.declaration.symbol.kind != SymbolKind::Local
+                && let Some(local) = self.context.sources().nodes(source).last()
+            {
+                return self.of(source).argument(local);
+            }
+        }
+
+        if let Some(tree) = native_tree(argument)
+            && let Expression::FuncCall(call) = unwrapped(tree.expression())
             && call.name.name.as_str() == "jsonencode"
             && let Some(encoded) = call.args.get(0)
         {
-            return self.expression(tree, encoded, argument.file);
+            return self.expression(&tree, encoded, argument.file);
         }
-        match value.map(|(_, value)| names(value)).unwrap_or_default()[..] {
-            ["data", DOCUMENT, name, "json" | "minified_json"] => module
-                .named(SymbolKind::Data, &[DOCUMENT, name])
-                .map(|document| self.document(document)),
-            ["local", name] if may_follow && argument.word() == format!("local.{name}") => {
-                let local = module
-                    .named(SymbolKind::Local, &[name])
-                    .and_then(|local| self.context.sources().nodes(local).last());
-                local.map(|local| self.argument(local, false))
-            }
-            _ => {
-                let text = self.attribute(argument);
-                text.text().map(|json| {
-                    Part::of_json(json, argument.text(whole.span), text.place.at(whole.span))
-                })
-            }
+
+        let span = argument.value_span();
+        let value = self.attribute(argument);
+        match value.text() {
+            Some(json) => Part::of_json(json, argument.text(span), value.place.at(span)),
+            None => Part::unknown(Place::new(argument.file, span)),
         }
-        .unwrap_or(Part::unknown(whole))
     }
 
-    /// Reads the value of an attribute.
-    pub(super) fn attribute(self, attribute: Node<'_>) -> Part {
-        match attribute.tree().filter(|_| !attribute.is_json()) {
-            Some(tree) => self.expression(&tree, tree.expression(), attribute.file),
-            None => Part::of_type(
-                &self.context.value_of(attribute),
-                Place::new(attribute.file, attribute.value_span()),
-            ),
+    fn attribute(self, attribute: Node<'_>) -> Part {
+        if let Some(tree) = native_tree(attribute) {
+            return self.expression(&tree, tree.expression(), attribute.file);
         }
+        let place = Place::new(attribute.file, attribute.value_span());
+        Part::of_type(&self.instance.value_of(attribute), place)
     }
 
     fn expression(self, tree: &ValueTree<'_>, expression: &Expression, file: usize) -> Part {
         let expression = unwrapped(expression);
-        let whole = Place::new(file, tree.span_of(expression));
+        let place = Place::new(file, tree.span_of(expression));
+
         let value = match expression {
             Expression::String(text) => Value::Text(text.value().clone()),
-            Expression::StringTemplate(template) => self.template(tree, template, file),
-            Expression::HeredocTemplate(heredoc) => self.template(tree, &heredoc.template, file),
             Expression::Array(items) => {
                 Value::List(items.iter().map(|item| self.expression(tree, item, file)).collect())
             }
@@ -111,110 +116,124 @@ impl Reader<'_> {
                 });
                 Value::Object(entries.collect())
             }
-            _ if matches!(names(expression)[..], ["aws_s3_bucket", _, "arn"])
-                && !is_splat(expression) =>
-            {
-                Value::Text(format!("arn:{FIELD}:s3:::{FIELD}"))
-            }
-            _ => return Part::of_type(&self.context.type_at(file, whole.span), whole),
+            _ => return Part::of_type(&self.value(tree, expression, place), place),
         };
-        Part { place: whole, value }
+        Part { place, value }
     }
 
-    fn template(self, tree: &ValueTree<'_>, template: &Template, file: usize) -> Value {
-        let mut text = String::new();
-        for element in template {
-            match element {
-                Element::Literal(literal) => text.push_str(literal.as_str()),
-                Element::Directive(_) => return Value::Unknown,
-                Element::Interpolation(interpolation) => {
-                    let part = self.expression(tree, &interpolation.expr, file);
-                    let is_field = || {
-                        let reference = names(&interpolation.expr).join(".");
-                        FIELDS.iter().any(|end| reference.ends_with(end))
-                    };
-                    match part.text().filter(|_| !part.place.is_secret) {
-                        Some(known) => text.push_str(known),
-                        None => text.push(if is_field() { FIELD } else { ANY }),
-                    }
-                }
-            }
+    fn value(self, tree: &ValueTree<'_>, expression: &Expression, place: Place) -> Type {
+        // Inference skips attributes that only have literals.
+        let constant =
+            || infer(&mut NoScope, expression, tree.source(), &|span| tree.place(span)).of;
+        let value = self.instance.value_at(place.file, place.span).unwrap_or_else(constant);
+
+        match form_of(expression) {
+            Some(form) if form.starts_with("arn:") && !value.is_present() => Type::partial(form),
+            _ => value,
         }
-        Value::Text(text)
     }
 
-    /// Reads an `aws_iam_policy_document`. Other documents can replace its statements.
-    pub(super) fn document(self, document: &Declaration) -> Part {
-        let whole = Place::new(document.file, document.header);
-        let items = self.context.sources().items(document);
+    /// Reads the instance as an `aws_iam_policy_document`.
+    pub(super) fn document(self) -> Part {
+        let source = self.instance.declaration;
+        let place = Place::new(source.file, source.header);
+        let items = self.context.sources().items(source);
+        // Another document can replace any statement.
         if items.iter().any(|item| item.name().starts_with("override_")) {
-            return Part::unknown(whole);
+            return Part::unknown(place);
         }
-        let mut statements: Vec<Part> = blocks(&items, "statement")
-            .into_iter()
-            .map(|(block, is_dynamic)| self.statement(block).generated_if(is_dynamic))
-            .collect();
-        statements.push(Part::unknown(whole));
-        let entry = Entry {
-            key: "Statement".to_owned(),
-            place: whole,
-            value: Part { place: whole, value: Value::List(statements) },
-        };
-        Part { place: whole, value: Value::Object(vec![entry]) }
+
+        let mut statements = Vec::new();
+        for Block { node, is_dynamic } in blocks(&items, "statement") {
+            statements.push(self.statement(node).generated_if(is_dynamic));
+        }
+        // `source_policy_documents` can add more.
+        statements.push(Part::unknown(place));
+
+        let statements = Part { place, value: Value::List(statements) };
+        Part { place, value: Value::Object(vec![entry("Statement", statements)]) }
     }
 
+    /// Reads a `statement` block as the object that the provider writes for it.
     fn statement(self, block: Node<'_>) -> Part {
-        let whole = Place::new(block.file, block.header());
+        let place = Place::new(block.file, block.header());
         let items: Vec<Node<'_>> = block.items().iter().collect();
-        let entry =
-            |key: &str, value: Part| Entry { key: key.to_owned(), place: value.place, value };
-        let object = |entries: Vec<Entry>| Part { place: whole, value: Value::Object(entries) };
-        let argument = |block: Node<'_>, name: &str| {
-            block.attribute(name).map(|attribute| self.attribute(attribute).into_set())
-        };
-        let mut entries: Vec<Entry> = ARGUMENTS
-            .iter()
-            .filter_map(|(name, key)| Some(entry(key, argument(block, name)?)))
-            .collect();
-        if block.attribute("effect").is_none() {
-            entries.push(entry(
-                "Effect",
-                Part { place: whole, value: Value::Text("Allow".to_owned()) },
-            ));
+
+        let mut entries = Vec::new();
+        for (name, key) in ARGUMENTS {
+            entries.extend(self.set_argument(block, name).map(|value| entry(key, value)));
         }
+        // An argument that is `null` is not set.
+        entries.retain(|entry| !matches!(entry.value.value, Value::Null));
+        if entries.iter().all(|entry| entry.key != "Effect") {
+            entries.push(entry("Effect", Part { place, value: Value::Text("Allow".to_owned()) }));
+        }
+
         for (block_type, key) in [("principals", "Principal"), ("not_principals", "NotPrincipal")] {
-            let all = blocks(&items, block_type);
-            let by_type = all.iter().filter_map(|&(block, is_dynamic)| {
-                let identifiers = argument(block, "identifiers")?.generated_if(is_dynamic);
-                Some(entry(argument(block, "type")?.constant()?, identifiers))
-            });
-            if all.iter().any(|(_, is_dynamic)| !is_dynamic) {
-                entries.push(entry(key, object(by_type.collect())));
-            } else if !all.is_empty() {
-                entries.push(entry(key, Part::unknown(whole)));
+            let principals = blocks(&items, block_type);
+            if !principals.is_empty() {
+                entries.push(entry(key, self.principals(&principals, place)));
             }
         }
-        let tests = blocks(&items, "condition")
-            .into_iter()
-            .filter_map(|(block, _)| argument(block, "test"));
-        let operators =
-            tests.filter_map(|test| Some(entry(test.constant()?, Part::unknown(test.place))));
-        entries.push(entry("Condition", object(operators.collect())));
-        object(entries)
+
+        // Only the operators of conditions are checked.
+        let mut operators = Vec::new();
+        for condition in blocks(&items, "condition") {
+            if let Some(test) = self.set_argument(condition.node, "test")
+                && let Some(operator) = test.constant()
+            {
+                operators.push(entry(operator, Part::unknown(test.place)));
+            }
+        }
+        entries.push(entry("Condition", Part { place, value: Value::Object(operators) }));
+
+        Part { place, value: Value::Object(entries) }
+    }
+
+    /// Reads `principals` blocks as an object with the identifiers of each type.
+    fn principals(self, blocks: &[Block<'_>], place: Place) -> Part {
+        // There may be none at all.
+        if blocks.iter().all(|block| block.is_dynamic) {
+            return Part::unknown(place);
+        }
+
+        let mut by_type = Vec::new();
+        for &Block { node, is_dynamic } in blocks {
+            if let Some(identifiers) = self.set_argument(node, "identifiers")
+                && let Some(principal_type) = self.set_argument(node, "type")
+                && let Some(principal_type) = principal_type.constant()
+            {
+                by_type.push(entry(principal_type, identifiers.generated_if(is_dynamic)));
+            }
+        }
+        Part { place, value: Value::Object(by_type) }
+    }
+
+    /// Reads an argument of a block in a policy document, in which all lists are sets.
+    fn set_argument(self, block: Node<'_>, name: &str) -> Option<Part> {
+        Some(self.attribute(block.attribute(name)?).into_set())
     }
 }
 
-/// Returns the blocks of a type among items, each with whether a `dynamic` block generates it.
-fn blocks<'t>(items: &[Node<'t>], block_type: &str) -> Vec<(Node<'t>, bool)> {
+fn entry(key: &str, value: Part) -> Entry {
+    Entry { key: key.to_owned(), place: value.place, value }
+}
+
+/// A nested block, or the content of a `dynamic` one.
+struct Block<'t> {
+    node: Node<'t>,
+    is_dynamic: bool,
+}
+
+fn blocks<'t>(items: &[Node<'t>], block_type: &str) -> Vec<Block<'t>> {
     let mut found = Vec::new();
     for item in items {
         if item.is(block_type) {
-            found.extend(item.blocks(0).into_iter().map(|block| (block, false)));
+            found.extend(item.blocks(0).into_iter().map(|node| Block { node, is_dynamic: false }));
         }
         for dynamic in item.dynamic_blocks().filter(|dynamic| dynamic.label.text == block_type) {
-            found.extend(dynamic.generated().map(|block| (block, true)));
+            found.extend(dynamic.generated().map(|node| Block { node, is_dynamic: true }));
         }
     }
-
     found
 }

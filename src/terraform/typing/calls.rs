@@ -9,6 +9,8 @@ use super::references::MODULE;
 use crate::messages::exposed_value;
 use crate::omission::OmissionKind;
 use crate::syntax::document::Node;
+use crate::syntax::parse::unwrapped;
+use crate::terraform::identifiers::reference_names;
 use crate::terraform::model::{Declaration, SymbolKind, has_finite_calls};
 use crate::types::{Certainty, Marks, Scope, Type};
 use std::sync::Arc;
@@ -114,8 +116,17 @@ impl<'m> Checker<'m> {
             return None;
         }
 
-        let source = argument.word().trim_start_matches("${").trim_end_matches('}');
-        let name = source.strip_prefix("var.")?;
+        // Most arguments are something else, and need no tree.
+        if !argument.has_name_in_code("var") {
+            return None;
+        }
+        let tree = argument.document().template_tree(argument.value()?)?;
+        let value = unwrapped(tree.expression());
+        let ["var", name] = reference_names(value)?[..] else { return None };
+        if value.as_traversal()?.operators.len() != 1 {
+            return None;
+        }
+
         let variable = self.declaration(SymbolKind::Variable, &[name])?;
         self.inputs.to_mut()[variable.id].as_deref_mut()
     }

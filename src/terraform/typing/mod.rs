@@ -26,12 +26,14 @@ mod test_files;
 mod value_rules;
 mod variables;
 
+pub(crate) use crate::types::STANDARD_FUNCTIONS as FUNCTIONS;
 pub(crate) use interface::Interface;
 pub(crate) use query::{Position, type_at, type_of};
-pub(crate) use scenarios::{Scenarios, evaluated_callers, values_in_scenarios};
+pub(crate) use scenarios::{
+    CauseSearch, Evaluation, Plans, Purpose, Scenarios, evaluated_callers, values_in_scenarios,
+};
 
-use super::model::Declaration;
-use super::model::{Module, ModuleFile, Sources, callers};
+use super::model::{Declaration, Module, ModuleFile, Sources, callers};
 use super::providers::Matches;
 use crate::db::{Derived, Files};
 use crate::diagnostic::{FileDiagnostic, Severity};
@@ -39,22 +41,16 @@ use crate::omission::Omissions;
 use crate::providers::Member;
 use crate::span::{Areas, Span};
 use crate::syntax::document::Node;
-use crate::types::Type;
-use crate::types::{Functions, TypeTable};
+use crate::types::{Functions, STANDARD_TABLE, Type, TypeTable};
 use checker::{Checker, Finding, GivenValues};
 use foldhash::HashSet;
 use std::cell::LazyCell;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
-/// Functions of Terraform and OpenTofu.
-pub(crate) static FUNCTIONS: LazyLock<Functions> =
-    LazyLock::new(|| Functions::new(&[include_str!("functions.txt")]));
-
-/// The same, with a `contains` that rejects `null`, as in OpenTofu and before Terraform 1.16.
-static OLDER_FUNCTIONS: LazyLock<Functions> = LazyLock::new(|| {
-    Functions::new(&[include_str!("functions.txt"), "contains(list: any, value: any) -> bool"])
-});
+/// The [`FUNCTIONS`] with a `contains` that rejects `null`, as in OpenTofu and before Terraform 1.16.
+static OLDER_FUNCTIONS: LazyLock<Functions> =
+    LazyLock::new(|| Functions::new(&[STANDARD_TABLE, "contains(list: any, value: any) -> bool"]));
 
 /// The types of a module, and the mistakes in its values.
 pub(crate) struct Typing {

@@ -11,10 +11,13 @@ use crate::messages::unknown_attribute;
 use crate::omission::OmissionKind;
 use crate::span::Span;
 use crate::suggest::similar_name;
+use crate::terraform::identifiers;
 use crate::terraform::model::{Declaration, Module, SymbolKind, callers, reachable};
 use crate::terraform::providers;
-use crate::types::{File, Functions, Marks, Problem, Reading, Reference, Scope, StepBudget, Type};
-use hcl_edit::expr::FuncCall;
+use crate::types::{
+    File, Functions, Marks, Problem, Reading, Reference, Scope, Step, StepBudget, Type,
+};
+use hcl_edit::expr::{Expression, FuncCall};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
@@ -92,6 +95,18 @@ impl Scope for Checker<'_> {
         file
     }
 
+    fn skip_file(&mut self, reason: &'static str) {
+        self.omissions.add(OmissionKind::Values, reason, None);
+    }
+
+    fn is_never_empty(&self, root: &str, steps: &[Step<'_>]) -> bool {
+        identifiers::is_always_set(root, steps)
+    }
+
+    fn form_of_text(&self, expression: &Expression) -> Option<&'static str> {
+        identifiers::form_of(expression)
+    }
+
     fn is_planning(&self) -> bool {
         self.focus.is_some()
     }
@@ -99,6 +114,7 @@ impl Scope for Checker<'_> {
     fn observe(&mut self, span: Span, of: &Type) {
         if let Some(focus) = &mut self.focus {
             focus.has_secret |= of.all_marks().has(Marks::CONFIDENTIAL);
+            focus.observed.record(self.file, span, of);
         } else if self.context.section != Section::Addresses {
             self.types.record(self.file, span, of);
         }
@@ -285,7 +301,11 @@ impl<'m> Checker<'m> {
         match reading {
             Reading::Text => {
                 self.add_read_file(&path);
-                self.files.text_up_to(&path, File::MAX_TEXT_SIZE).map(File::Text)
+                let text = self.files.text_up_to(&path, File::MAX_TEXT_SIZE);
+                if text.is_none() {
+                    self.skip_file("a data file is too large, or cannot be read");
+                }
+                text.map(File::Text)
             }
             Reading::Template => {
                 self.add_read_file(&path);

@@ -8,7 +8,9 @@ use crate::diagnostic::Diagnostic;
 use crate::eval::Number;
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::{exposed_value, invalid_repetition, late_repetition, missing_instance};
-use crate::syntax::document::Node;
+use crate::syntax::document::{Node, ValueRef};
+use crate::syntax::parse::unwrapped;
+use crate::syntax::token::TokenKind;
 use crate::terraform::model::{Declaration, Repetition};
 use crate::types::{
     Access, Certainty, Collection, Field, Marks, Problem, Reference, Scope, Shape, Type, convert,
@@ -33,12 +35,16 @@ fn is_guard(value: &Type) -> bool {
 /// Returns whether the value of an attribute is a call of `try`.
 fn is_try(attribute: Node<'_>) -> bool {
     let Some(tree) = attribute.tree() else { return false };
-    tree.expression().as_func_call().is_some_and(|call| call.name.name.as_str() == "try")
+    unwrapped(tree.expression()).as_func_call().is_some_and(|call| call.name.name.as_str() == "try")
 }
 
 /// Returns whether a fix can wrap a value, as in `toset(…)`. It cannot in JSON, or around a heredoc.
 fn is_editable(attribute: Node<'_>) -> bool {
-    !attribute.is_json() && !attribute.word().contains("<<")
+    !attribute.is_json() && !has_token(attribute, TokenKind::OpenHeredoc)
+}
+
+fn has_token(attribute: Node<'_>, kind: TokenKind) -> bool {
+    matches!(attribute.value(), Some(ValueRef::Native(tokens)) if tokens.iter().any(|token| token.kind == kind))
 }
 
 impl<'m> Checker<'m> {
@@ -60,7 +66,8 @@ impl<'m> Checker<'m> {
         }
 
         self.context.index = count.map(|_| Type::NUMBER);
-        self.context.each = collection.map(|collection| iterator(Type::STRING, &collection));
+        self.context.each =
+            collection.map(|collection| iterator(Type::STRING.not_null(), &collection));
     }
 
     /// Checks a `count`, and returns it as a number. It is unknown if it is invalid.
@@ -74,7 +81,7 @@ impl<'m> Checker<'m> {
             _ if value.is_null() => invalid_repetition::count(span, &value.instead_of("a number")),
             Err(_) if matches!(value.shape(), Shape::Bool(_)) => {
                 // The fix appends `? 1 : 0`, which would only apply to a part of a conditional.
-                let can_fix = is_editable(attribute) && !attribute.word().contains('?');
+                let can_fix = is_editable(attribute) && !has_token(attribute, TokenKind::Question);
                 invalid_repetition::boolean_count(span, can_fix)
             }
             Err(mismatches) => invalid_repetition::count(span, &mismatches[0].reason),

@@ -100,7 +100,9 @@ impl<'m> Checker<'m> {
         let is_never_write_only = owner.kind == SymbolKind::Data
             || (owner.type_name() == Some("terraform_data") && !is_nested);
         // Only the provider knows which arguments are write-only. By convention, their names say so.
-        if !is_never_write_only && (is_nested || argument.name().contains("_wo")) {
+        if !is_never_write_only
+            && (is_nested || argument.name().split('_').any(|word| word == "wo"))
+        {
             return;
         }
 

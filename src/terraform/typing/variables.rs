@@ -85,6 +85,7 @@ impl<'m> Checker<'m> {
             exposure: OnceLock::new(),
         };
 
+        let is_never_null = flag(&items, "nullable", true) == Some(false);
         if input.is_secret {
             self.add_secret_variable(variable);
         }
@@ -94,7 +95,8 @@ impl<'m> Checker<'m> {
             self.given.defaults.insert(variable.id, valid);
         }
 
-        self.values[variable.id] = Some(input.constraint.without_defaults().marked(input.marks));
+        let value = input.constraint.without_defaults().marked(input.marks);
+        self.values[variable.id] = Some(if is_never_null { value.not_null() } else { value });
         self.inputs.to_mut()[variable.id] = Some(Box::new(input));
     }
 

@@ -6,8 +6,8 @@ use crate::analysis::cycles::{Cycle, TooManyVertices, components, shortest_cycle
 use crate::db::{Derived, Files};
 use crate::messages::reference_cycle;
 use crate::table_checker::Checker;
+use crate::terragrunt::evaluation::{relative, shown};
 use crate::terragrunt::readers::runs_in_place;
-use crate::terragrunt::texts::{relative, shown};
 use crate::terragrunt::{Unit, Units};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};

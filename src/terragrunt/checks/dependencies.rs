@@ -3,17 +3,19 @@
 use super::DEPENDENCY;
 use super::inputs::UnitModule;
 use super::judge::requires_1_0;
+use super::paths::listed_paths;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{unknown_attribute, unknown_symbol};
 use crate::span::Span;
-use crate::syntax::document::{Document, Node, ValueTree};
+use crate::syntax::document::{Document, Node};
 use crate::table_checker::{
     Checker, Item, NamedStep, failure, fits_step, named_step, unknown_name,
 };
 use crate::terragrunt::Unit;
+use crate::terragrunt::evaluation::{CertainText, tree_of};
 use crate::terragrunt::readers::{config_at, own_unit, runs_in_place};
-use crate::terragrunt::texts::{certain_text, tree_of};
+use crate::terragrunt::settings::{may_merge_deeply, may_skip_merge};
 use crate::types::{Marks, Problem, Reference, Type};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
@@ -38,7 +40,7 @@ impl Derived for Dependencies {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let unit = files.get::<Unit>(directory);
         let Some((own, included)) = unit.configs.split_first() else { return Self::default() };
-        let merged = included.iter().rev().filter(|_| !files.may_contain(own, "no_merge"));
+        let merged = included.iter().rev().filter(|_| !may_skip_merge(own, files));
         let mut all = Vec::new();
         // Of the blocks with the same label, the first in this order applies.
         let mut labels = HashSet::default();
@@ -51,9 +53,8 @@ impl Derived for Dependencies {
                 items.blocks("dependencies", 0).chain(items.blocks("dependency", 1)).collect();
             for block in blocks.into_iter().rev() {
                 let label = block.label().map(|label| label.text.into_owned());
-                let is_enabled = block
-                    .attribute("enabled")
-                    .is_none_or(|enabled| enabled.text(enabled.value_span()) == "true");
+                let is_enabled =
+                    block.attribute("enabled").is_none_or(|enabled| enabled.word() == "true");
                 if !labels.insert(label.clone()) || !is_enabled {
                     continue;
                 }
@@ -68,16 +69,19 @@ impl Derived for Dependencies {
 
 /// Returns the directories of the units that a block in `file` certainly names for the one in `unit`.
 fn named_units(block: Node<'_>, file: &Path, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
-    let list = block.attribute("paths").and_then(tree_of);
-    let single = block.attribute("config_path").and_then(tree_of);
-    let listed = list.iter().filter_map(|list| list.expression().as_array()).flatten();
-    let paths = listed.chain(single.iter().map(ValueTree::expression));
-    let configs =
-        paths.filter_map(|path| config_at(unit, &certain_text(path, file, unit, files)?, files));
-    configs
-        .filter(|config| config.ends_with("terragrunt.hcl"))
-        .map(|config| parent(&config).to_owned())
-        .collect()
+    let mut directories = Vec::new();
+    for name in ["paths", "config_path"] {
+        let Some(tree) = block.attribute(name).and_then(tree_of) else { continue };
+        for path in listed_paths(tree.expression()) {
+            if let Some(path) = CertainText::of(&tree, path, file, unit, files)
+                && let Some(config) = config_at(unit, &path.text, files)
+                && config.ends_with("terragrunt.hcl")
+            {
+                directories.push(parent(&config).to_owned());
+            }
+        }
+    }
+    directories
 }
 
 /// Returns the outputs of a dependency of the configuration at `path` as an object, if all are known.
@@ -144,7 +148,7 @@ fn check_output<'a>(
     let has_only_mocks = block
         .attribute("skip_outputs")
         .is_some_and(|skip| checker.type_of(skip).as_bool() == Some(true));
-    let may_be_merged = attribute.node.document().may_hold("\"deep");
+    let may_be_merged = may_merge_deeply(path, checker.files);
     if (may_be_mocked && keeps_mocks) || may_be_merged || own_unit(path, checker.files).is_none() {
         return None;
     }

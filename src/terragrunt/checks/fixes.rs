@@ -4,11 +4,13 @@ use crate::db::Files;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::syntax::parse::unwrapped;
 use crate::table_checker::Item;
 use crate::terragrunt::Readers;
+use crate::terragrunt::settings::{has_word_in_code, may_merge_deeply};
 use hcl_edit::Span as _;
-use hcl_edit::expr::{Expression, ForIntro, TraversalOperator};
-use hcl_edit::visit::{Visit, visit_expr, visit_for_intro};
+use hcl_edit::expr::{Expression, ForIntro, FuncCall, TraversalOperator};
+use hcl_edit::visit::{Visit, visit_expr, visit_for_intro, visit_func_call};
 
 /// The deprecated switch, which `MERGE_STRATEGY` replaces.
 pub(super) const MERGE_SWITCH: &str = "mock_outputs_merge_with_state";
@@ -28,8 +30,8 @@ pub(super) fn merge_strategy(switch: Item<'_>, files: Files<'_>) -> Option<Fix> 
     let units = Readers::around(switch.path(), files).units(switch.path(), files);
     let may_be_overruled = units.iter().any(|unit| {
         let mut others = unit.configs.iter().filter(|path| *path != switch.path());
-        unit.configs.first().is_some_and(|own| files.may_contain(own, "\"deep"))
-            && others.any(|path| files.may_contain(path, MERGE_STRATEGY))
+        unit.configs.first().is_some_and(|own| may_merge_deeply(own, files))
+            && others.any(|path| has_word_in_code(path, MERGE_STRATEGY, files))
     });
     if may_be_overruled || switch.parent()?.attribute(MERGE_STRATEGY).is_some() {
         return None;
@@ -45,25 +47,24 @@ pub(super) fn include_label(include: Item<'_>) -> Option<Fix> {
     let labels: Vec<_> = document.top_level().blocks("include", 1).map(Node::label).collect();
     let is_free = |label: &&str| labels.iter().flatten().all(|taken| taken.text != *label);
     let label = LABELS.into_iter().find(is_free)?;
-    // Functions such as `path_relative_to_include` select the block by its empty name.
     let is_ambiguous = labels.iter().filter(|label| label.is_none()).count() > 1;
-    if is_ambiguous || document.text().contains("(\"\")") {
+    if is_ambiguous {
         return None;
     }
     let mut edits = vec![Edit::insert(include.key().span.end as usize, format!(" \"{label}\""))];
-    let mut is_shadowed = false;
+    let mut is_unfixable = false;
     document.visit_trees(
-        |source| source.contains("include"),
+        |source| source.contains("include") || source.contains("get_parent"),
         |tree| {
             let mut uses = IncludeUses { is_alone: labels.len() == 1, ..IncludeUses::default() };
             uses.visit_expr(tree.expression());
-            is_shadowed |= uses.is_shadowed;
+            is_unfixable |= uses.is_unfixable;
             edits.extend(
                 uses.keys.iter().map(|key| Edit::replace(tree.place(*key), format!(".{label}"))),
             );
         },
     );
-    (!is_shadowed).then(|| Fix::risky(format!("add the label `{label}`"), edits))
+    (!is_unfixable).then(|| Fix::risky(format!("add the label `{label}`"), edits))
 }
 
 /// The references to the `include` without a label in an expression.
@@ -73,8 +74,9 @@ struct IncludeUses {
     is_alone: bool,
     /// The spans that the label replaces, which are empty if there is no key.
     keys: Vec<Span>,
-    /// Whether a loop gives the name another meaning.
-    is_shadowed: bool,
+    /// Whether a loop gives the name another meaning, or a function such as `path_relative_to_include` selects
+    /// the block by its empty label.
+    is_unfixable: bool,
 }
 
 impl Visit for IncludeUses {
@@ -92,9 +94,17 @@ impl Visit for IncludeUses {
         visit_expr(self, expression);
     }
 
+    fn visit_func_call(&mut self, call: &FuncCall) {
+        let name = call.name.name.as_str();
+        let takes_label = name.ends_with("_include") || name == "get_parent_terragrunt_dir";
+        self.is_unfixable |=
+            takes_label && call.args.iter().any(|label| unwrapped(label).as_str() == Some(""));
+        visit_func_call(self, call);
+    }
+
     fn visit_for_intro(&mut self, intro: &ForIntro) {
         let mut names = intro.key_var.iter().chain([&intro.value_var]);
-        self.is_shadowed |= names.any(|name| name.as_str() == "include");
+        self.is_unfixable |= names.any(|name| name.as_str() == "include");
         visit_for_intro(self, intro);
     }
 }

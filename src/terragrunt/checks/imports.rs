@@ -3,14 +3,14 @@
 use super::INCLUDE;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::messages::unknown_symbol;
-use crate::syntax::document::{Document, Node};
+use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::token::TokenKind;
 use crate::table_checker::{
     Checker, Item, LOCAL, Mention, failure, fits_step, named_step, unknown_name,
 };
+use crate::terragrunt::evaluation::{CertainText, tree_of};
 use crate::terragrunt::readers::{READ_CONFIG, config_at, own_unit, runs_in_place};
-use crate::terragrunt::texts::{certain_text, tree_of};
 use crate::terragrunt::{Readers, STACK_FILE};
 use crate::types::{Field, Marks, Problem, Reference, Type, infer_constant};
 use foldhash::{HashMap, HashSet};
@@ -57,23 +57,29 @@ impl Derived for Imports {
             return Self::default();
         };
         let unit = parent(path);
-        let config = |expression: &Expression| {
-            config_at(unit, &certain_text(expression, path, unit, files)?, files)
+        let config = |tree: &ValueTree<'_>, expression: &Expression| {
+            config_at(unit, &CertainText::of(tree, expression, path, unit, files)?.text, files)
         };
-        let included = document.top_level().blocks("include", 1).filter_map(|block| {
-            let other = config(tree_of(block.attribute("path")?)?.expression())?;
-            Some((format!("include.{}", block.label()?.text), other))
-        });
-        let read = locals(document).filter(|local| local.word().contains(READ_CONFIG)).filter_map(
-            |local| {
-                let tree = tree_of(local)?;
-                let call = unwrapped(tree.expression())
-                    .as_func_call()
-                    .filter(|call| call.name.name.as_str() == READ_CONFIG)?;
-                Some((format!("local.{}", local.name()), config(call.args.get(0)?)?))
-            },
-        );
-        Self { by_address: included.chain(read).collect() }
+
+        let mut by_address = HashMap::default();
+        for block in document.top_level().blocks("include", 1) {
+            if let Some(label) = block.label()
+                && let Some(tree) = block.attribute("path").and_then(tree_of)
+                && let Some(included) = config(&tree, tree.expression())
+            {
+                by_address.insert(format!("include.{}", label.text), included);
+            }
+        }
+        for local in locals(document).filter(|local| local.has_name_in_code(READ_CONFIG)) {
+            if let Some(tree) = tree_of(local)
+                && let Expression::FuncCall(call) = unwrapped(tree.expression())
+                && call.name.name.as_str() == READ_CONFIG
+                && let Some(read) = call.args.get(0).and_then(|argument| config(&tree, argument))
+            {
+                by_address.insert(format!("local.{}", local.name()), read);
+            }
+        }
+        Self { by_address }
     }
 }
 

@@ -1,8 +1,11 @@
 //! The inputs of a unit, compared with the variables of its local module.
 
+use super::read_inputs::misspellings;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{missing_argument, unknown_argument};
+use crate::syntax::document::Document;
+use crate::syntax::token::TokenKind;
 use crate::table_checker::{Checker, Item, mismatches};
 use crate::terraform::deployment::{Generated, UNKNOWN_NAME};
 use crate::terraform::model::{
@@ -10,7 +13,9 @@ use crate::terraform::model::{
 };
 use crate::terraform::scripts::Scripts;
 use crate::terraform::typing::Interface;
+use crate::terragrunt::known_inputs::UnitInputs;
 use crate::terragrunt::readers::{is_template, runs_in_place};
+use crate::terragrunt::settings::{ExtraArguments, has_word_in_code, may_merge_deeply};
 use crate::terragrunt::symbols::ModuleNames;
 use crate::terragrunt::{Readers, Unit};
 use crate::types::{Field, Shape, Type, convert};
@@ -23,14 +28,21 @@ use std::path::Path;
 pub(super) struct UnitModule {
     /// The outputs as an object. `None` unless the whole module is known.
     pub(super) outputs: Option<Type>,
-    variables: BTreeSet<String>,
+    pub(super) variables: BTreeSet<String>,
     /// The variables without a default.
     required: BTreeSet<String>,
     /// The variables that `*.tfvars` files set.
     values: HashSet<String>,
 }
 
-/// Most generated files only configure providers.
+fn affects_interface(file: &FileDefinitions) -> bool {
+    let is_in_interface = |kind| matches!(kind, SymbolKind::Variable | SymbolKind::Output);
+    file.is_broken()
+        || !file.values.is_empty()
+        || file.definitions.iter().any(|definition| is_in_interface(definition.symbol.kind))
+}
+
+/// Like [`affects_interface`], without parsing the file. Most generated files only configure providers.
 fn may_affect_interface(file: &Generated) -> bool {
     file.text.contains("variable")
         || file.text.contains("output")
@@ -47,6 +59,7 @@ impl Derived for UnitModule {
         let source = files.get::<Module>(source);
         let generated = unit.generated.iter().filter(|file| may_affect_interface(file));
         let mut added: Vec<_> = generated.map(|file| ModuleFile::generated(file, files)).collect();
+        added.retain(|file| affects_interface(file));
         if source.directory != directory {
             added.extend(files.get::<Module>(directory).files.iter().map(ModuleFile::copied));
         }
@@ -109,87 +122,83 @@ pub(crate) fn unchecked_inputs(path: &Path, files: Files<'_>) -> Option<&'static
     (!Readers::around(path, files).is_included(path)).then_some(reason)
 }
 
-/// The ways in which the configurations of a unit set variables.
-#[derive(Default)]
-struct Settings {
-    /// The keys of all `inputs`.
-    inputs: HashSet<String>,
-    /// Whether there may be further keys.
-    has_computed_inputs: bool,
-    /// The text of the `terraform` blocks, which has the arguments and the environment of Terraform.
-    arguments: String,
-}
-
-impl Settings {
-    /// Checks whether a variable may be set on the command line or in the environment.
-    fn may_pass(&self, name: &str) -> bool {
-        ["var_files", "-var", &format!("TF_VAR_{name}")]
-            .iter()
-            .any(|sign| self.arguments.contains(sign))
+/// Returns the required variables of the module that nothing sets. It is empty unless all inputs are known.
+pub(super) fn missing_variables<'m>(
+    unit: &Unit,
+    module: &'m UnitModule,
+    files: Files<'_>,
+) -> Vec<&'m str> {
+    if module.outputs.is_none() || module.required.is_empty() {
+        return Vec::new();
+    }
+    let all_inputs = files.get::<UnitInputs>(&unit.directory);
+    if !all_inputs.0.iter().all(|inputs| inputs.is_complete) {
+        return Vec::new();
     }
 
-    fn may_set_any(&self) -> bool {
-        let is_computed =
-            |after_name: &str| !after_name.trim_start_matches([' ', '=']).starts_with('{');
-        self.has_computed_inputs
-            || self.arguments.contains("TF_VAR_$")
-            || self.arguments.split("env_vars").skip(1).any(is_computed)
+    let inputs = all_inputs.0.iter().flat_map(|inputs| &inputs.values);
+    let names: HashSet<&str> = inputs.map(|input| &*input.name).collect();
+    let mut missing: Vec<&str> = module.required.iter().map(String::as_str).collect();
+    missing.retain(|name| !names.contains(name) && !module.values.contains(*name));
+
+    // These searches take longer, and are rarely needed.
+    if !missing.is_empty() {
+        let arguments = ExtraArguments::of(unit, files);
+        missing.retain(|name| !arguments.may_set(name));
+        missing.retain(|name| !Scripts::around(&unit.directory, files).may_pass(name));
     }
+    missing
 }
 
+/// Checks the inputs in the own configuration of a unit.
 pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
     let files = checker.files;
     let path = &checker.unit.paths[0];
     let module = files.get::<UnitModule>(&unit.directory);
     let Some(source) = unit.module().filter(|_| module.outputs.is_some()) else { return };
+    let Some(document) = checker.unit.parsed[0].document() else { return };
     let inputs = checker.unit.select("inputs").pop();
-    let inputs_type = inputs.map_or(Type::UNKNOWN, |inputs| checker.type_of(inputs));
-    let mut settings = Settings {
-        inputs: inputs_type.names().into_iter().map(str::to_owned).collect(),
-        ..Settings::default()
-    };
+
+    // A misspelled input is reported in place of the variable that it leaves without a value.
     let mut found = Vec::new();
-    for config in &unit.configs {
-        let file = files.get::<ParsedFile>(config);
-        let Some(document) = file.document() else { return };
-        let is_own = config == path;
-        let names = ModuleNames::of_inputs(document, &unit.modules);
-        settings.has_computed_inputs |=
-            names.computed_inputs.is_some() && !(is_own && inputs_type.fields().is_some());
-        settings.arguments.extend(
-            document.top_level().blocks("terraform", 0).map(|block| block.text(block.extent())),
-        );
-        for input in names.found {
-            let name = input.symbol.name;
-            if is_own && !module.variables.contains(&name) && !may_be_read(path, &name, files) {
-                let suggestion = checker
-                    .searches
-                    .similar_name(&name, module.variables.iter().map(String::as_str));
-                found.push(unknown_argument::ignored(input.name, &name, suggestion));
-                settings.inputs.extend(suggestion.map(str::to_owned));
-            }
-            settings.inputs.insert(name);
+    let mut missing = missing_variables(unit, &module, files);
+    for input in ModuleNames::of_inputs(document, &unit.modules).found {
+        let name = &input.symbol.name;
+        if !module.variables.contains(name) && !may_be_read(path, name, files) {
+            let suggestion =
+                checker.searches.similar_name(name, module.variables.iter().map(String::as_str));
+            found.push(unknown_argument::ignored(input.name, name, suggestion));
+            missing.retain(|variable| Some(*variable) != suggestion);
         }
     }
-    let is_passed = |name: &str| settings.may_pass(name) || module.values.contains(name);
-    let required = module.required.iter().map(String::as_str);
-    let mut missing: Vec<_> =
-        required.filter(|name| !settings.inputs.contains(*name) && !is_passed(name)).collect();
-    missing.retain(|name| !Scripts::around(&unit.directory, files).may_pass(name));
+    if !missing.is_empty() {
+        let elsewhere = misspellings(unit, &missing, files);
+        missing.retain(|variable| elsewhere.iter().all(|found| found.variable != *variable));
+    }
     if !missing.is_empty()
-        && !settings.may_set_any()
         && let Some(item) = inputs.or(checker.unit.top_level().next())
     {
         found.push(missing_argument::missing(item.key().span, "input", &missing).warning());
     }
+
     // A deep merge can complete an object.
-    if let Some(inputs) = inputs.filter(|inputs| !inputs.node.document().may_hold("\"deep")) {
-        // A file of the unit can replace one of the module.
-        let may_be_replaced =
-            source != unit.directory && !module_paths(&unit.directory, files).is_empty();
-        let severity = |name: &str| Severity::warning_if(may_be_replaced || is_passed(name));
-        found.extend(check_types(inputs, &inputs_type, &Interface::of(source, files), severity));
+    if let Some(inputs) = inputs.filter(|_| !may_merge_deeply(path, files)) {
+        let severity = |name: &str| {
+            // A file of the unit can replace one of the module.
+            let has_own_files =
+                source != unit.directory && !module_paths(&unit.directory, files).is_empty();
+            let may_be_unused =
+                module.values.contains(name) || ExtraArguments::of(unit, files).may_set(name);
+            Severity::warning_if(has_own_files || may_be_unused)
+        };
+        found.extend(check_types(
+            inputs,
+            &checker.type_of(inputs),
+            &Interface::of(source, files),
+            severity,
+        ));
     }
+
     if !found.is_empty() && runs_in_place(path, files) {
         checker.report_in(0, found);
     }
@@ -197,11 +206,19 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
 
 /// Checks whether another configuration may read an input of the one at `path`.
 fn may_be_read(path: &Path, name: &str, files: Files<'_>) -> bool {
+    let selects_inputs = |reader: &Path| {
+        let file = files.get::<ParsedFile>(reader);
+        let Some(Document::Native { text, tokens, .. }) = file.document() else { return true };
+        tokens
+            .windows(2)
+            .any(|pair| pair[0].kind == TokenKind::Dot && pair[1].text(text) == "inputs")
+    };
+
     let readers = Readers::around(path, files);
     readers
         .of(path)
         .iter()
-        .any(|reader| files.may_contain(reader, ".inputs") && files.may_contain(reader, name))
+        .any(|reader| has_word_in_code(reader, name, files) && selects_inputs(reader))
 }
 
 /// Checks the types of inputs. They reach the module as text: strings as they are, and the rest as JSON.

@@ -10,6 +10,7 @@ use crate::messages::{
 use crate::table_checker::Item;
 use crate::terragrunt::Readers;
 use crate::terragrunt::readers::own_unit;
+use crate::terragrunt::settings::may_merge_deeply;
 use crate::version::Constraint;
 use std::path::Path;
 
@@ -59,10 +60,7 @@ fn may_get_path_from_merge(block: Item<'_>, missing: &Diagnostic, files: Files<'
         && block.attribute("config_path").is_none();
     lacks_path && {
         let units = Readers::around(path, files).units(path, files);
-        units
-            .iter()
-            .filter_map(|unit| unit.configs.first())
-            .any(|own| files.may_contain(own, "\"deep"))
+        units.iter().filter_map(|unit| unit.configs.first()).any(|own| may_merge_deeply(own, files))
     }
 }
 

@@ -7,7 +7,7 @@ use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::table_checker::{Checker, Item};
 use crate::terragrunt::Unit;
-use crate::terragrunt::texts::{Budget, Scope};
+use crate::terragrunt::evaluation::Evaluator;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 
@@ -47,8 +47,7 @@ fn shallowly_merged<'a>(
     let path = include
         .attribute("path")
         .filter(|_| strategy.is_none_or(|name| name.as_str() == Some("shallow")))?;
-    Scope::new(include.path(), &unit.directory, &Budget::default(), checker.files)
-        .file_of(path.node)
+    Evaluator::new(checker.files).config(include.path(), &unit.directory).file_of(path.node)
 }
 
 fn generated_names(path: &Path, files: Files<'_>) -> Vec<(String, Span)> {

@@ -8,6 +8,7 @@ mod inputs;
 mod judge;
 mod merging;
 mod paths;
+mod read_inputs;
 mod stack;
 
 pub(super) use dependencies::{Dependencies, outputs};
@@ -173,9 +174,9 @@ impl Rules for TerragruntRules {
 
     fn is_used_elsewhere(&self, item: Item<'_>, name: &str, files: Files<'_>) -> bool {
         // It may only be there to run a program, or for Atlantis, which reads some local values.
-        let written = item.node.text(item.span());
-        written.contains("run_cmd")
-            || written.contains("_as_read")
+        ["run_cmd", "mark_as_read", "mark_glob_as_read"]
+            .iter()
+            .any(|function| item.node.has_name_in_code(function))
             || name.contains("atlantis")
             || files.get::<imports::Exported>(item.path()).contains(name)
     }
@@ -207,6 +208,8 @@ impl Rules for TerragruntRules {
             cycles::check(checker, &unit);
             inputs::check(checker, &unit);
             merging::check(checker, &unit);
+        } else {
+            read_inputs::check(checker);
         }
     }
 

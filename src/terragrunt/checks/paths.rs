@@ -4,9 +4,11 @@ use crate::db::{Files, Listing, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{invalid_source, missing_file};
 use crate::source::absolute;
+use crate::syntax::document::ValueTree;
+use crate::syntax::parse::unwrapped;
 use crate::table_checker::{Call, Checker, Item};
+use crate::terragrunt::evaluation::{CertainText, tree_of};
 use crate::terragrunt::readers::{READ_CONFIG, is_template, own_unit, runs_in_place};
-use crate::terragrunt::texts::{CertainText, tree_of};
 use crate::terragrunt::{Readers, Stacks, Unit};
 use hcl_edit::expr::Expression;
 use std::path::Path;
@@ -50,7 +52,9 @@ pub(super) fn check_call(call: Call<'_, '_>, files: Files<'_>) -> Option<Diagnos
     // The second argument is the fallback for a missing file.
     let name = match arguments.len() {
         0 if is_search => CertainText { text: "terragrunt.hcl".to_owned(), is_secret: false },
-        count if count == 1 || is_text => CertainText::of(arguments.get(0)?, path, unit, files)?,
+        count if count == 1 || is_text => {
+            CertainText::of(&tree_of(call.attribute.node)?, arguments.get(0)?, path, unit, files)?
+        }
         _ => return None,
     };
     let found = if is_search {
@@ -98,14 +102,23 @@ fn check_search(
     )
 }
 
+/// Returns the elements of a list that is written out, or else the value itself.
+pub(super) fn listed_paths(value: &Expression) -> Vec<&Expression> {
+    match unwrapped(value) {
+        Expression::Array(list) => list.iter().collect(),
+        _ => vec![value],
+    }
+}
+
 /// Checks the attributes that are paths.
 pub(super) fn check(checker: &mut Checker<'_>) {
     let attributes = PATH_ATTRIBUTES.iter().flat_map(|path| checker.unit.select(path));
     for attribute in attributes.filter(|attribute| attribute.top().attribute("enabled").is_none()) {
         let Some(tree) = tree_of(attribute.node) else { continue };
-        let value = tree.expression();
-        for expression in value.as_array().map_or(vec![value], |list| list.iter().collect()) {
-            let Some(path) = missing_path(attribute, expression, checker.files) else { continue };
+        for expression in listed_paths(tree.expression()) {
+            let Some(path) = missing_path(attribute, &tree, expression, checker.files) else {
+                continue;
+            };
             let file = attribute.path();
             let is_certain = own_unit(file, checker.files).is_some()
                 && !matches!(attribute.name(), "config_path" | "source")
@@ -119,6 +132,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
 /// Returns the text of a path at which nothing is. In an included file, it has to be wrong for all units.
 fn missing_path(
     attribute: Item<'_>,
+    tree: &ValueTree<'_>,
     expression: &Expression,
     files: Files<'_>,
 ) -> Option<CertainText> {
@@ -127,7 +141,7 @@ fn missing_path(
         attribute.name() != "source" || (path.starts_with(['.', '/']) && !path.contains('?'))
     };
     let missing_for = |unit: &Unit| {
-        CertainText::of(expression, file, &unit.directory, files)
+        CertainText::of(tree, expression, file, &unit.directory, files)
             .filter(|path| is_local(&path.text) && is_missing(&unit.directory, &path.text, files))
     };
     // Most paths are right, which the unit shows without a search of the repository.

@@ -32,6 +32,10 @@ fn is_skipped_by_tool(arguments: &[Type]) -> bool {
     arguments.iter().any(Type::is_unknown)
 }
 
+fn is_file_text(value: &Type) -> bool {
+    value.as_str().is_some() && value.marks().has(Marks::FROM_FILE)
+}
+
 /// Adds the marks that the result of a call gets from its arguments.
 fn mark_result(result: Type, signature: &Signature, arguments: &[Type]) -> Type {
     let are_constant = arguments.iter().all(Type::is_constant);
@@ -114,7 +118,7 @@ impl<'a> Inference<'a> {
                 Some(items) if last.is_present() => items,
                 // The number of arguments is unknown, so nothing more can be checked.
                 _ if signature.rule == "merge" => {
-                    return Type::collection(Collection::Mapping, Type::UNKNOWN);
+                    return Type::collection(Collection::Mapping, Type::UNKNOWN).not_null();
                 }
                 _ => return signature.result.clone().marked(Marks::DEFERRED),
             };
@@ -202,12 +206,21 @@ impl<'a> Inference<'a> {
             return found.clone();
         }
 
+        if let Some(result) = self.scope.apply(call, &arguments) {
+            return result;
+        }
+
         match rule::apply(signature.rule, &arguments, &signature.result) {
             Ok(result) => {
+                if result.is_none() && signature.rule == "yamldecode" && is_file_text(&arguments[0])
+                {
+                    self.scope.skip_file("a YAML file has syntax that `rf` cannot decode");
+                }
+
                 let result = result
                     .or_else(|| self.read_file(signature, call, &arguments))
                     .unwrap_or_else(|| signature.result.clone());
-                mark_result(result, signature, &arguments)
+                mark_result(rule::with_guarantee(signature.rule, result), signature, &arguments)
             }
             Err(failure) => self.fail_call(signature, call, &arguments, &failure),
         }
@@ -300,8 +313,12 @@ impl<'a> Inference<'a> {
             [] if self.problems.len() == start => {
                 self.fail(Certainty::Always, invalid_call::no_success(span))
             }
+            [] => common([]).marked(Marks::GUARD),
             [only] if is_decided => only.clone(),
-            all => common(all).marked(Marks::GUARD),
+            all => match self.scope.choose(all.len()) {
+                Some(choice) => all[choice].clone(),
+                None => common(all).marked(Marks::GUARD),
+            },
         }
     }
 

@@ -59,7 +59,7 @@ pub(super) fn apply(rule: &str, format: &Type, values: &[Type]) -> Outcome {
     // Positions start at 1, so they are also the indexes of the arguments of the call.
     let mut position = 1_usize;
     let mut last_used = 0;
-    let mut text = Concatenation::new();
+    let mut text = Concatenation::default();
     while let Some((literal, after)) = rest.split_once('%') {
         text.push_str(literal);
         if let Some(after) = after.strip_prefix('%') {

@@ -27,10 +27,19 @@ mod sequences;
 mod strings;
 mod yaml;
 
+pub(crate) use yaml::decode as decode_yaml;
+
 use super::constraint::constraint;
 use super::value::Type;
 use crate::syntax::parse::expression;
 use foldhash::HashMap;
+use std::sync::LazyLock;
+
+/// The table of the functions of Terraform and OpenTofu, from which other languages take theirs.
+pub(crate) const STANDARD_TABLE: &str = include_str!("standard.txt");
+
+pub(crate) static STANDARD_FUNCTIONS: LazyLock<Functions> =
+    LazyLock::new(|| Functions::new(&[STANDARD_TABLE]));
 
 /// The rules that give a constant for constant arguments, in all but unusual cases.
 #[rustfmt::skip]

@@ -91,6 +91,30 @@ pub(super) fn apply(rule: &str, arguments: &[Type], result: &Type) -> Outcome {
     }
 }
 
+/// The rules whose result is never `null`. Others, such as `lookup` or `tolist`, can pass one on.
+#[rustfmt::skip]
+const NEVER_NULL: [&str; 26] = [
+    "chunklist", "coalesce", "compact", "concat", "distinct", "flatten", "format", "join", "keys",
+    "lower", "max", "merge", "min", "range", "regexall", "replace", "setintersection", "setproduct",
+    "setsubtract", "setunion", "slice", "sort", "split", "title", "upper", "values",
+];
+
+/// The rules whose result is a whole document.
+const NEVER_EMPTY: [&str; 3] = ["file", "jsonencode", "templatefile"];
+
+/// Adds to the result of a rule what holds for it whatever the arguments are.
+pub(super) fn with_guarantee(rule: &str, result: Type) -> Type {
+    if result.is_present() {
+        result
+    } else if NEVER_EMPTY.contains(&rule) {
+        result.not_empty()
+    } else if NEVER_NULL.contains(&rule) {
+        result.not_null()
+    } else {
+        result
+    }
+}
+
 /// Returns the marks that the result of a call certainly gets from its arguments.
 pub(super) fn marks(rule: &str, arguments: &[Type]) -> Marks {
     // The marks of the arguments themselves, and those that include their parts.

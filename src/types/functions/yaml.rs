@@ -31,7 +31,7 @@ struct OpenCollection {
 
 /// Returns the value of a text with one document and without tags. An alias shares the parts of its
 /// anchor, and a value that exceeds the limits of inference is unknown.
-pub(super) fn decode(text: &str) -> Option<Type> {
+pub(crate) fn decode(text: &str) -> Option<Type> {
     let mut anchors = HashMap::default();
     let mut open: Vec<OpenCollection> = Vec::new();
     let mut documents = Vec::new();

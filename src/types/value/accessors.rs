@@ -2,6 +2,7 @@
 
 use super::{Collection, Field, Knowledge, Shape, Type};
 use crate::eval::Number;
+use crate::types::known_parts;
 use crate::types::marks::Marks;
 use crate::types::unify::common;
 
@@ -28,6 +29,19 @@ impl Type {
     /// Checks whether the outermost level of the value is known, and is not `null`.
     pub(crate) const fn is_present(&self) -> bool {
         matches!(self.knowledge, Knowledge::Partial | Knowledge::Constant)
+    }
+
+    /// Checks whether the value is known not to be `null`, even if nothing else is.
+    pub(crate) const fn is_never_null(&self) -> bool {
+        !matches!(self.knowledge, Knowledge::None | Knowledge::Null)
+    }
+
+    /// Checks whether the value is known to be a string with more than white space.
+    pub(crate) fn is_never_empty(&self) -> bool {
+        match self.text() {
+            Some(text) => known_parts(text).any(|part| !part.trim().is_empty()),
+            None => self.knowledge == Knowledge::NotEmpty,
+        }
     }
 
     /// Checks whether the whole value is known.

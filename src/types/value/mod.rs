@@ -106,6 +106,10 @@ impl PartialEq for Shape {
 enum Knowledge {
     /// Nothing: it can be `null`.
     None,
+    /// Only that it is not `null`, like the result of `merge`.
+    NotNull,
+    /// Only that it is neither `null` nor an empty string, like the result of `jsonencode`.
+    NotEmpty,
     /// It is `null`.
     Null,
     /// It is not `null`, and its outermost level is known.
@@ -262,6 +266,34 @@ impl Type {
         match self.shape {
             Shape::Tuple(_) | Shape::Object(_) => Self { knowledge: Knowledge::None, ..self },
             _ => self.erased(),
+        }
+    }
+
+    /// Returns the value with the fact that it is not `null`, unless more is known of it.
+    pub(crate) fn not_null(mut self) -> Self {
+        if self.knowledge == Knowledge::None {
+            self.knowledge = Knowledge::NotNull;
+        }
+        self
+    }
+
+    /// Like [`Self::not_null`], for a value that is not an empty string either.
+    pub(crate) fn not_empty(mut self) -> Self {
+        if matches!(self.knowledge, Knowledge::None | Knowledge::NotNull) {
+            self.knowledge = Knowledge::NotEmpty;
+        }
+        self
+    }
+
+    /// Returns a value that is one of `sources`, with the fact that it is not `null` or not empty if all
+    /// of them have it.
+    pub(super) fn with_guarantee_of(self, sources: &[&Self]) -> Self {
+        if sources.iter().all(|source| source.is_never_empty()) {
+            self.not_empty()
+        } else if sources.iter().all(|source| source.is_never_null()) {
+            self.not_null()
+        } else {
+            self
         }
     }
 

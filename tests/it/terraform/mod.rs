@@ -3,6 +3,7 @@
 mod evidence;
 mod files;
 mod fixes;
+mod inputs;
 mod installed;
 mod migrations;
 mod modules;

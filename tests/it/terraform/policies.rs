@@ -89,3 +89,9 @@ fn only_statements_that_certainly_exist_count_for_the_size() {
     let dynamic = "dynamic \"statement\" {\nfor_each = compact([var.text])\ncontent {";
     assert_eq!(with_buckets(300, dynamic, "}\n}"), "");
 }
+
+#[test]
+fn an_effect_that_is_null_has_its_default() {
+    let document = "data \"aws_iam_policy_document\" \"a\" {\n  statement {\n    effect = null\n    actions = [\"s3:*\"]\n    resources = [\"*\"]\n  }\n}\n";
+    assert_eq!(messages(&(managed("data.aws_iam_policy_document.a.json") + document)), [""; 0]);
+}

@@ -15,7 +15,7 @@ pub(crate) fn cases() -> Vec<(&'static str, String)> {
     cases_in(include_str!("structure.txt"))
 }
 
-pub(super) fn cases_in(table: &str) -> Vec<(&str, String)> {
+pub(crate) fn cases_in(table: &str) -> Vec<(&str, String)> {
     let (mut cases, mut around) = (Vec::new(), "");
     for (word, text) in table.lines().filter_map(|line| line.split_once(' ')) {
         match word {
@@ -33,11 +33,19 @@ pub(crate) fn write(dir: &TestDir, directory: &str, case: &str) {
 }
 
 pub(super) fn write_files(dir: &TestDir, directory: &str, case: &str) {
-    for file in format!("main.tf {case}").split('@') {
+    for (name, text) in files_of(case) {
+        dir.write(&format!("{directory}{name}"), text);
+    }
+}
+
+/// Returns the names and the texts of the files of a case.
+pub(crate) fn files_of(case: &str) -> Vec<(String, String)> {
+    let file = |file: &str| {
         let (name, text) = file.split_once(' ').unwrap();
         let text = text.replace("; ", "\n").replace("{ ", "{\n").replace(" }", "\n}");
-        dir.write(&format!("{directory}{name}"), text + "\n");
-    }
+        (name.to_owned(), text + "\n")
+    };
+    format!("main.tf {case}").split('@').map(file).collect()
 }
 
 /// Returns the level of the first diagnostic that is more than advice, errors first.

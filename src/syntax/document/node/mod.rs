@@ -11,7 +11,7 @@ pub(crate) use dynamic::Dynamic;
 use super::{Block, BodyRef, Document, ValueRef, ValueTree, json, labels};
 use crate::span::{Name, Span};
 use crate::syntax::outline::{self, Outline};
-use crate::syntax::token::Token;
+use crate::syntax::token::{Token, TokenKind};
 use property::{JsonNode, MAX_LABELS, json_name};
 use smallvec::SmallVec;
 use std::borrow::Cow;
@@ -276,9 +276,26 @@ impl<'t> Node<'t> {
         self.value().map_or_else(|| self.name_span(), ValueRef::span)
     }
 
-    /// Returns the source of a value without quotes, for values that are a keyword or a name.
+    /// Returns the source of a value without quotes and parentheses, for values that are a keyword or a name.
     pub(crate) fn word(self) -> &'t str {
-        self.text(self.value_span()).trim_matches('"')
+        let span = match self.value() {
+            Some(value) => value.without_parentheses().span(),
+            None => self.name_span(),
+        };
+        self.text(span).trim_matches('"')
+    }
+
+    /// Checks whether an item has an identifier outside of its strings and comments. In JSON, where
+    /// expressions are in strings, any occurrence counts.
+    pub(crate) fn has_name_in_code(self, name: &str) -> bool {
+        if !self.text(self.extent()).contains(name) {
+            return false;
+        }
+        let Syntax::Native(node) = self.syntax else { return true };
+
+        let item = node.item();
+        let mut tokens = node.tokens[item.name..item.end].iter();
+        tokens.any(|token| token.kind == TokenKind::Identifier && token.text(self.text) == name)
     }
 
     /// Returns the value if it is a string without interpolations. The span includes the quotes.

@@ -8,11 +8,10 @@ use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Sources};
 use crate::terraform::typing::Typing;
-use crate::terraform::typing::checker::{Checker, Finding};
+use crate::terraform::typing::checker::Checker;
 use crate::types::Type;
 use foldhash::{HashMap, HashSet};
 use std::cell::Cell;
-use std::mem;
 
 /// The custom lints of a module, and what they have found in its scenarios so far.
 pub(super) struct CustomRun<'m> {
@@ -30,9 +29,12 @@ impl<'m> CustomRun<'m> {
         typing: &'m Typing,
         sources: &'m Sources<'m>,
     ) -> Self {
-        let subjects = typing.subjects(&check, sources).into_iter();
-        let blocks =
-            subjects.filter_map(|found| Some((found.declaration?.id, found.block))).collect();
+        let mut blocks = HashMap::default();
+        for subject in typing.subjects(&check, sources) {
+            if let Some(declaration) = subject.declaration {
+                blocks.insert(declaration.id, subject.block);
+            }
+        }
         Self { check, blocks, places: HashSet::default(), found: Vec::new() }
     }
 
@@ -45,21 +47,20 @@ impl<'m> CustomRun<'m> {
         is_refined: &dyn Fn(usize) -> bool,
     ) {
         let Some(block) = self.blocks.get(&declaration.id) else { return };
+
         let cause = &Cell::new(None);
         let has_focus = declaration.provider().is_none();
         let mut values = InScenario { checker, has_focus, cause, known: HashMap::default() };
         let mut all = Vec::new();
         self.check.check(block, &mut values, &mut |found| all.push((found, cause.get())));
+
+        let causes = Causes::new(checker, scenario, is_refined);
         for (FileDiagnostic { file, mut diagnostic }, cause) in all {
-            if !self.places.insert((file, diagnostic.span, diagnostic.lint)) {
-                continue;
+            if self.places.insert((file, diagnostic.span, diagnostic.lint)) {
+                // The inputs are searched from the item that has another value in the scenario.
+                diagnostic.related.extend(causes.of(declaration, file, cause.unwrap_or_default()));
+                self.found.push(FileDiagnostic { file, diagnostic });
             }
-            // The inputs are searched from the item that has another value in the scenario.
-            let header = mem::replace(&mut diagnostic.span, cause.unwrap_or_default());
-            let mut finding = Finding { file, diagnostic, only_in_root: false };
-            Causes { checker, scenario, is_refined }.add_to(&mut finding, declaration);
-            finding.diagnostic.span = header;
-            self.found.push(FileDiagnostic { file, diagnostic: finding.diagnostic });
         }
     }
 }
@@ -84,6 +85,7 @@ impl<'m> Values<'m> for InScenario<'_, 'm> {
             self.checker.findings.truncate(first_finding);
             value
         };
+
         self.known.entry((attribute.file, attribute.value_span())).or_insert_with(infer).clone()
     }
 

@@ -1,44 +1,61 @@
 //! The parts of a declaration that are evaluated again in a scenario.
 
+use super::plans::Observed;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::typing::checker::Checker;
 
-/// The references in the current declaration to those of which a scenario knows more.
+/// The state of the evaluation of one declaration in a scenario.
 #[derive(Default)]
 pub(in crate::terraform::typing) struct Focus {
-    /// Each after the index of its file, in order.
+    /// The references to declarations of which the scenario knows more, each after the index of its file.
+    /// They are in order.
     pub(super) references: Vec<(usize, Span)>,
     /// Whether a secret was evaluated in the declaration. An input may be one without being marked.
     pub(in crate::terraform::typing) has_secret: bool,
+    /// The values in the current instance.
+    pub(in crate::terraform::typing) observed: Observed,
 }
 
 impl Focus {
     pub(super) fn on(mut references: Vec<(usize, Span)>) -> Self {
         references.sort_unstable();
-        Self { references, has_secret: false }
+        Self { references, ..Self::default() }
+    }
+
+    fn has_reference_in(&self, item: Node<'_>) -> bool {
+        let extent = item.extent();
+        let is_before =
+            |(file, span): &(usize, Span)| (*file, span.start) < (item.file, extent.start);
+        match self.references.get(self.references.partition_point(is_before)) {
+            Some((file, span)) => *file == item.file && extent.covers(*span),
+            None => false,
+        }
     }
 }
 
 impl Checker<'_> {
-    /// Limits the focus to what differs between the instances of a block.
-    pub(super) fn focus_on_keys(&mut self) {
-        if let Some(focus) = &mut self.focus {
-            focus.references.clear();
-        }
+    /// Returns the values in the instance that was just evaluated. For the next one, only the items that
+    /// depend on its key stay in focus.
+    pub(super) fn finish_instance(&mut self) -> Observed {
+        let Some(focus) = &mut self.focus else { return Observed::default() };
+        focus.references.clear();
+        std::mem::take(&mut focus.observed)
     }
 
     /// Checks whether an item has to be evaluated. In a scenario, it has to if it can have another value.
     pub(in crate::terraform::typing) fn is_in_focus(&self, item: Node<'_>) -> bool {
-        let Some(Focus { references, .. }) = &self.focus else { return true };
-        let extent = item.extent();
+        match &self.focus {
+            Some(focus) => focus.has_reference_in(item) || self.uses_iterator(item),
+            None => true,
+        }
+    }
+
+    /// Checks whether an item has the name `each`, `count`, or that of the iterator of a `dynamic` block.
+    fn uses_iterator(&self, item: Node<'_>) -> bool {
         let context = &self.context;
-        let mut iterators = (context.iterators.iter().map(|iterator| &*iterator.name))
-            .chain(context.each.as_ref().map(|_| "each."))
-            .chain(context.index.as_ref().map(|_| "count.index"));
-        let first = references
-            .partition_point(|(file, span)| (*file, span.start) < (item.file, extent.start));
-        references.get(first).is_some_and(|(file, span)| *file == item.file && extent.covers(*span))
-            || iterators.any(|name| item.text(extent).contains(name))
+        (context.each.is_some() && item.has_name_in_code("each"))
+            || (context.index.is_some() && item.has_name_in_code("count"))
+            || context.iterators.iter().any(|iterator| item.has_name_in_code(&iterator.name))
     }
 }

@@ -2,7 +2,9 @@
 
 use super::MAX_EVALUATIONS;
 use crate::messages::failed_validation;
+use crate::omission::OmissionKind;
 use crate::syntax::document::{Dynamic, Node};
+use crate::terraform::model::Repetition;
 use crate::terraform::typing::checker::{Checker, find};
 use crate::terraform::typing::context::{BlockIterator, Context, Section};
 use crate::types::{Certainty, Collection, Field, Marks, Type, convert, infer_constant};
@@ -15,37 +17,58 @@ pub(super) enum Instances {
     Count(usize),
     /// The value of `for_each`.
     ForEach(Type),
+    /// One instance that stands for all, since they are not known.
+    Any(Option<Repetition>),
 }
 
 impl Instances {
+    pub(super) fn count(&self) -> Option<usize> {
+        match self {
+            Self::Single(exists) => Some(usize::from(*exists)),
+            Self::Count(count) => Some(*count),
+            Self::ForEach(collection) => collection.length(),
+            Self::Any(_) => None,
+        }
+    }
+
     /// Returns the context of each instance that is evaluated.
     pub(super) fn contexts<'m>(&self, block: &Context<'m>) -> Vec<Context<'m>> {
+        let with_index = |index| Context { index: Some(index), ..block.clone() };
+        let with_each = |each| Context { each: Some(each), ..block.clone() };
+
         match self {
-            Self::Single(exists) => exists.then(|| block.clone()).into_iter().collect(),
-            Self::Count(count) => (0..MAX_EVALUATIONS.min(*count))
-                .map(|index| Context { index: Some(Type::count(index)), ..block.clone() })
-                .collect(),
-            Self::ForEach(collection) => iterators(collection)
-                .map(|each| Context { each: Some(each), ..block.clone() })
-                .collect(),
+            Self::Single(false) => Vec::new(),
+            Self::Single(true) | Self::Any(None) => vec![block.clone()],
+            Self::Count(count) => {
+                (0..MAX_EVALUATIONS.min(*count)).map(Type::count).map(with_index).collect()
+            }
+            Self::ForEach(collection) => iterators(collection).map(with_each).collect(),
+            Self::Any(Some(Repetition::Count)) => vec![with_index(Type::NUMBER.not_null())],
+            Self::Any(Some(Repetition::ForEach)) => {
+                vec![with_each(iterator(Type::STRING.not_null(), Type::UNKNOWN))]
+            }
         }
     }
 
     /// Returns a tuple or an object with an element for each instance of a repeated block.
     pub(super) fn keys(&self) -> Option<Type> {
+        let count = self.count().filter(|count| *count <= MAX_EVALUATIONS)?;
         match self {
-            Self::Count(count @ ..=MAX_EVALUATIONS) => {
-                Some(Type::tuple(vec![Type::UNKNOWN; *count]))
-            }
-            Self::ForEach(collection) if collection.length()? <= MAX_EVALUATIONS => {
-                let field =
-                    |each: Type| Some(Field::new(each.field("key")?.as_str()?, Type::UNKNOWN));
-                let fields: Vec<Field> = iterators(collection).map(field).collect::<Option<_>>()?;
+            Self::Count(_) => Some(Type::tuple(vec![Type::UNKNOWN; count])),
+            Self::ForEach(collection) => {
+                let mut fields = Vec::new();
+                for each in iterators(collection) {
+                    fields.push(Field::new(each.field("key")?.as_str()?, Type::UNKNOWN));
+                }
                 Some(Type::object(fields).marked(collection.all_marks() & Marks::ORIGIN))
             }
-            _ => None,
+            Self::Single(_) | Self::Any(_) => None,
         }
     }
+}
+
+fn iterator(key: Type, value: Type) -> Type {
+    Type::object([Field::new("key", key), Field::new("value", value)])
 }
 
 /// Returns the objects with the `key` and the `value` of the first elements of a known collection.
@@ -56,8 +79,7 @@ fn iterators(collection: &Type) -> impl Iterator<Item = Type> {
             None if collection.kind() == Some(Collection::Set) => value.clone(),
             None => Type::count(index),
         };
-        Type::object([Field::new("key", key), Field::new("value", value.clone())])
-            .marked(collection.marks() & (Marks::SECRET | Marks::ORIGIN))
+        iterator(key, value.clone()).marked(collection.marks() & (Marks::SECRET | Marks::ORIGIN))
     })
 }
 
@@ -69,26 +91,27 @@ impl<'m> Checker<'m> {
         items: &[Node<'m>],
         are_known: bool,
     ) -> Option<Instances> {
-        let repetition = find(items, "count").or_else(|| find(items, "for_each"));
-        if repetition.is_some_and(|repetition| !are_known && !self.is_in_focus(repetition)) {
-            return None;
+        if let Some(repetition) = find(items, "count").or_else(|| find(items, "for_each")) {
+            // The scenario cannot know more of them than the types do.
+            if !are_known && !self.is_in_focus(repetition) {
+                return None;
+            }
+            if repetition.is("count") {
+                return self.check_count(repetition).as_number()?.as_index().map(Instances::Count);
+            }
+            let collection = self.check_for_each(repetition);
+            return collection.is_present().then_some(Instances::ForEach(collection));
         }
-        if let Some(count) = find(items, "count") {
-            return self.check_count(count).as_number()?.as_index().map(Instances::Count);
-        }
-        if let Some(for_each) = find(items, "for_each") {
-            return Some(self.check_for_each(for_each))
-                .filter(Type::is_present)
-                .map(Instances::ForEach);
-        }
-        match find(items, "lifecycle").and_then(|lifecycle| lifecycle.attribute("enabled")) {
-            Some(enabled) => convert(&self.infer(enabled), &Type::BOOL).ok()?.as_bool(),
-            None => Some(true),
-        }
-        .map(Instances::Single)
+
+        let lifecycle = find(items, "lifecycle");
+        let Some(enabled) = lifecycle.and_then(|lifecycle| lifecycle.attribute("enabled")) else {
+            return Some(Instances::Single(true));
+        };
+        convert(&self.infer(enabled), &Type::BOOL).ok()?.as_bool().map(Instances::Single)
     }
 
-    /// Evaluates what a plan evaluates of one instance of a resource.
+    /// Evaluates the arguments and the preconditions of one instance of a resource. Provisioners and
+    /// postconditions only run in an apply.
     pub(super) fn plan_resource(&mut self, items: &[Node<'m>]) {
         for &item in items {
             match &*item.name() {
@@ -104,10 +127,21 @@ impl<'m> Checker<'m> {
         }
     }
 
+    /// Evaluates the content of a `dynamic` block for each of its elements, if these are known.
     pub(in crate::terraform::typing) fn plan_dynamic(&mut self, dynamic: &Dynamic<'m>) {
         let Some(for_each) = dynamic.for_each() else { return };
         let collection = self.collection(for_each);
-        for of in iterators(&collection).filter(|_| collection.is_present()) {
+        if !collection.is_present() {
+            return;
+        }
+        if collection.length() > Some(MAX_EVALUATIONS) {
+            let reason = format!(
+                "only the first {MAX_EVALUATIONS} elements of a `dynamic` block are evaluated"
+            );
+            self.omissions.add(OmissionKind::Values, &reason, None);
+        }
+
+        for of in iterators(&collection) {
             self.context.iterators.push(BlockIterator { name: dynamic.iterator.clone(), of });
             self.check_items_except(dynamic.block.items().iter(), &["for_each", "iterator"]);
             self.context.iterators.pop();
@@ -122,6 +156,7 @@ impl<'m> Checker<'m> {
     ) {
         let Some(value) = self.try_infer(condition) else { return };
         self.expect(condition, &value, &Type::BOOL);
+
         if value.as_bool() == Some(false) {
             let message =
                 block.attribute("error_message").map(|message| infer_constant(message).of);

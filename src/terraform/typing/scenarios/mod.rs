@@ -4,6 +4,7 @@
 //! Types flow from called modules to their callers, and scenarios the other way. So the [`Typing`] of a
 //! module never depends on its scenarios.
 
+mod calls;
 mod causes;
 mod custom;
 mod exposure;
@@ -11,40 +12,40 @@ mod focus;
 mod instances;
 mod places;
 mod planner;
+mod plans;
 mod scenario;
 mod sources;
 mod value_files;
+mod variables;
 
 pub(super) use exposure::Exposure;
 pub(super) use focus::Focus;
+pub(crate) use plans::{CauseSearch, Evaluation, Plans, Purpose};
 pub(crate) use sources::evaluated_callers;
 
 use super::Typing;
 use super::checker::Finding;
-use super::legacy::is_untyped;
-use crate::analysis::custom::CustomCheck;
 use crate::db::{Derived, Files};
 use crate::diagnostic::FileDiagnostic;
-use crate::languages::FileType;
-use crate::omission::{OmissionKind, Omissions};
+use crate::omission::Omissions;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, Module, Sources};
 use crate::types::Type;
-use custom::CustomRun;
+use calls::Call;
 use planner::Planner;
-use scenario::Scenario;
 use std::path::{Path, PathBuf};
-use std::rc::Rc;
+use std::sync::Arc;
 
 /// Maximum number of scenarios of a module, and of instances of a block, that are evaluated.
 const MAX_EVALUATIONS: usize = 64;
 
-/// The result of evaluating a module in all its scenarios.
+/// The part of the [`Plans`] of a module that is kept after its check: the mistakes, and the inputs that
+/// it gives to other modules.
 #[derive(Default)]
 pub(crate) struct Scenarios {
     /// The mistakes that do not show without a scenario.
     pub(super) findings: Vec<Finding>,
-    /// What custom lints report in any of them.
+    /// The diagnostics of custom lints in any scenario.
     pub(crate) of_custom_lints: Vec<FileDiagnostic>,
     pub(crate) omissions: Omissions,
     /// The files of values and the Terragrunt units that were evaluated.
@@ -56,61 +57,37 @@ pub(crate) struct Scenarios {
     presence: Vec<Box<[Option<bool>]>>,
 }
 
-/// A scenario for the module in a directory.
-struct Call {
-    directory: PathBuf,
-    scenario: Scenario,
-}
+/// The [`Scenarios`] of a module, which outlive its plans.
+struct Kept(Arc<Scenarios>);
 
-impl Derived for Scenarios {
+impl Derived for Kept {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let module = files.get::<Module>(directory);
-        let mut result = Self::default();
-        // A file that is missing can override anything.
-        if !module.is_complete || is_untyped(&module, files) {
-            return result;
-        }
-        let typing = files.get::<Typing>(directory);
-        let (scenarios, are_all) = sources::scenarios_of(&typing, files);
-        let sources = Sources::new(&module, files);
-        let passes = files.engine().passes(&mut module.files.iter().map(|file| &*file.path), files);
-        let mut planner = Planner::new(&typing, &sources, files);
-        let budget = Rc::clone(planner.budget());
-        planner.custom =
-            CustomCheck::new(&passes.custom, FileType::TERRAFORM.language.name, || budget)
-                .map(|check| CustomRun::new(check, &typing, &sources));
-        for scenario in &scenarios {
-            planner.run(scenario);
-            result.environments.extend(scenario.environment.clone());
-            if !scenario.layers.is_empty() {
-                result.presence.push(planner.presence().into());
-            }
-        }
-        if typing.is_complete() && (!are_all || planner.budget().is_exhausted()) {
-            let reason = "the repository has more inputs for the module than are evaluated";
-            result.omissions.add(OmissionKind::Values, reason, None);
-        }
-        result.of_custom_lints = planner.custom.take().map(|run| run.found).unwrap_or_default();
-        (result.findings, result.calls) = planner.finish();
+        let scenarios = Arc::clone(&files.get::<Plans>(directory).results);
+
         // No check is going to free a caller that was not asked for.
+        let module = files.get::<Module>(directory);
         if !module.files.iter().any(|file| files.is_requested(&file.path)) {
             module.release(files);
         }
-        result
+        Self(scenarios)
     }
 }
 
 impl Scenarios {
+    /// Evaluates the module in `directory` in all its scenarios, unless the last result still holds.
+    pub(crate) fn of(directory: &Path, files: Files<'_>) -> Arc<Self> {
+        Arc::clone(&files.get::<Kept>(directory).0)
+    }
+
     /// Checks whether the repository gives scenarios, and `needed` has instances in all of them in which
     /// `user` may have any.
     pub(crate) fn always_provide(&self, needed: &Declaration, user: &Declaration) -> bool {
-        let has =
-            |presence: &[Option<bool>], of: &Declaration| presence.get(of.id).copied().flatten();
-        let mut all = self.presence.iter();
-        !self.presence.is_empty()
-            && all.all(|presence| {
-                has(presence, needed) == Some(true) || has(presence, user) == Some(false)
-            })
+        let provides = |presence: &[Option<bool>]| {
+            // A declaration that Terragrunt adds is not in the list.
+            let has_instances = |of: &Declaration| presence.get(of.id).copied().flatten();
+            has_instances(needed) == Some(true) || has_instances(user) == Some(false)
+        };
+        !self.presence.is_empty() && self.presence.iter().all(|presence| provides(presence))
     }
 
     /// Checks whether the module is evaluated with a file of values.
@@ -124,24 +101,28 @@ impl Scenarios {
     }
 }
 
-/// Returns the value of a variable or a local value in each scenario that knows more of it than its
-/// type does, after the name of the scenario.
+/// Returns the name of each scenario that knows more of a variable or a local value than its type does,
+/// with the value there. It is for the editor.
 pub(crate) fn values_in_scenarios(
     directory: &Path,
     address: &str,
     files: Files<'_>,
 ) -> Vec<(String, Type)> {
     let module = files.get::<Module>(directory);
-    let Some(declaration) = module.symbol(address).filter(|_| module.is_complete) else {
+    let Some(declaration) = module.symbol(address).filter(|_| !module.is_excerpt) else {
         return Vec::new();
     };
+
     let typing = files.get::<Typing>(directory);
-    let (scenarios, _) = sources::scenarios_of(&typing, files);
     let sources = Sources::new(&module, files);
-    let mut planner = Planner::new(&typing, &sources, files);
-    let value_in = |scenario: &Scenario| {
-        planner.run(scenario);
-        Some((scenario.name(files), planner.refined_value(declaration.id)?.clone()))
-    };
-    scenarios.iter().filter_map(value_in).collect()
+    let mut planner = Planner::new(&typing, &sources, Purpose::Mistakes, files);
+
+    let mut values = Vec::new();
+    for scenario in sources::scenarios_of(&typing, Purpose::Mistakes, files).scenarios {
+        planner.run(&scenario);
+        if let Some(value) = planner.refined_value(declaration.id) {
+            values.push((scenario.name(files), value.clone()));
+        }
+    }
+    values
 }

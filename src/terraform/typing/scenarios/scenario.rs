@@ -7,6 +7,7 @@ use crate::types::Type;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+/// The values of the variables of a module in one run.
 #[derive(Clone, Default)]
 pub(super) struct Scenario {
     /// A value in a later layer replaces that in an earlier one.
@@ -20,12 +21,19 @@ pub(super) struct Scenario {
 #[derive(Clone)]
 pub(super) struct Layer {
     pub(super) path: PathBuf,
-    /// The address and the header of the call, if the values are its arguments.
-    pub(super) call: Option<(Box<str>, Span)>,
+    /// The call, if the values are its arguments.
+    pub(super) call: Option<CallSite>,
     /// Sorted by their variables. Many scenarios share them.
     pub(super) given: Arc<[Given]>,
     /// Whether the values were converted and validated where they are written.
     pub(super) is_checked: bool,
+}
+
+/// The `module` block that gives a scenario its inputs.
+#[derive(Clone)]
+pub(super) struct CallSite {
+    pub(super) address: Box<str>,
+    pub(super) header: Span,
 }
 
 impl Layer {
@@ -85,16 +93,18 @@ impl Scenario {
 
     /// Returns the name for messages, such as `module.db` with `prod.tfvars`.
     pub(super) fn name(&self, files: Files<'_>) -> String {
-        let shown = |path: &PathBuf| quoted_path(path, files);
-        let environment = self.environment.as_ref().map(shown);
-        match (self.layers.last(), environment) {
-            (Some(Layer { path, call: Some((address, _)), .. }), environment) => {
-                let with = environment.map(|environment| format!(" with {environment}"));
-                format!("`{address}` in {}{}", shown(path), with.unwrap_or_default())
+        let environment = self.environment.as_ref().map(|path| quoted_path(path, files));
+        let Some(last) = self.layers.last() else {
+            return environment.unwrap_or_else(|| "the defaults".to_owned());
+        };
+
+        let file = quoted_path(&last.path, files);
+        match (&last.call, environment) {
+            (Some(call), Some(environment)) => {
+                format!("`{}` in {file} with {environment}", call.address)
             }
-            (_, Some(environment)) => environment,
-            (Some(layer), None) => shown(&layer.path),
-            (None, None) => "the defaults".to_owned(),
+            (Some(call), None) => format!("`{}` in {file}", call.address),
+            (None, environment) => environment.unwrap_or(file),
         }
     }
 }

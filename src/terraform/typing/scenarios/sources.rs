@@ -2,15 +2,17 @@
 
 use super::scenario::{Layer, Scenario, Unset};
 use super::value_files::ValueFiles;
-use super::{MAX_EVALUATIONS, Scenarios};
-use crate::db::Files;
-use crate::terraform::deployment::{Deployment, Inputs, orchestrator};
+use super::{MAX_EVALUATIONS, Plans, Purpose, Scenarios};
+use crate::db::{Derived, Files};
+use crate::omission::{OmissionKind, Omissions};
+use crate::terraform::deployment::{Inputs, orchestrator};
 use crate::terraform::model::{Module, Sources, SymbolKind, callers, has_finite_calls, runs};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::checker::find;
 use crate::terraform::typing::inputs::Given;
 use crate::types::{Shape, Type, convert};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// Maximum number of files of values whose scenarios are compared. Many of them can be the same.
 const MAX_VALUE_FILES: usize = 4 * MAX_EVALUATIONS;
@@ -20,6 +22,7 @@ pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBu
     if !module.has_variables() {
         return Vec::new();
     }
+
     // Without a cycle of calls, no scenario waits for itself. An override can replace a source.
     let is_evaluated = |caller: &&PathBuf| {
         runs(caller, &module.directory, files) && has_finite_calls(caller, files)
@@ -28,78 +31,133 @@ pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBu
     all.iter().take(MAX_EVALUATIONS).filter(is_evaluated).cloned().collect()
 }
 
-/// Returns the different scenarios of a module, of which there is at least one, and whether these are
-/// all. Searches the repository.
-pub(super) fn scenarios_of(typing: &Typing, files: Files<'_>) -> (Vec<Scenario>, bool) {
-    let module = &*typing.interface.module;
-    if !module.has_variables() {
-        return (vec![Scenario::default()], true);
-    }
-    let directory = &module.directory;
-    let value_files = ValueFiles::of(typing, files);
-    let mut units = orchestrator(files).deployments_of(directory, files);
-    units.retain(|unit| unit.modules.contains(directory));
-    let caller_count = callers(directory, files).len();
-    let is_root = units.is_empty() && (caller_count == 0 || module.has_backend());
-    let mut distinct = Distinct { scenarios: Vec::new(), are_all: caller_count <= MAX_EVALUATIONS };
-    if is_root {
-        let mut scenarios = value_files.scenarios();
-        for scenario in scenarios.by_ref().take(MAX_VALUE_FILES) {
-            distinct.add(&scenario);
-        }
-        distinct.are_all &= scenarios.next().is_none();
-    }
-    for unit in &units {
-        distinct.add(&of_unit(unit, &value_files, typing, files));
-    }
-    for caller in evaluated_callers(module, files) {
-        let scenarios = files.get::<Scenarios>(&caller);
-        let calls = scenarios.calls.iter().filter(|call| call.directory == *directory);
-        calls.for_each(|call| distinct.add(&call.scenario));
-    }
-    if distinct.scenarios.is_empty() {
-        distinct.add(&Scenario::default());
-    }
-    (distinct.scenarios, distinct.are_all)
+/// The first scenarios of a module that have different inputs.
+pub(super) struct FoundScenarios {
+    /// There is at least one.
+    pub(super) scenarios: Vec<Scenario>,
+    /// Whether none was left out because of a limit.
+    pub(super) are_all: bool,
+    pub(super) omissions: Omissions,
 }
 
-/// The first scenarios with different inputs.
-struct Distinct {
-    scenarios: Vec<Scenario>,
-    are_all: bool,
-}
-
-impl Distinct {
+impl FoundScenarios {
     fn add(&mut self, scenario: &Scenario) {
         if self.scenarios.iter().any(|other| other.has_same_inputs(scenario)) {
             return;
         }
+
         if self.scenarios.len() == MAX_EVALUATIONS {
             self.are_all = false;
         } else {
             self.scenarios.push(scenario.clone());
         }
     }
+
+    fn add_value_files(&mut self, value_files: &ValueFiles) {
+        let mut scenarios = value_files.scenarios();
+        for scenario in scenarios.by_ref().take(MAX_VALUE_FILES) {
+            self.add(&scenario);
+        }
+        self.are_all &= scenarios.next().is_none();
+    }
+
+    fn add_calls(&mut self, module: &Module, purpose: Purpose, files: Files<'_>) {
+        self.are_all &= callers(&module.directory, files).len() <= MAX_EVALUATIONS;
+
+        for caller in evaluated_callers(module, files) {
+            let of_caller = match purpose {
+                Purpose::Mistakes => Scenarios::of(&caller, files),
+                Purpose::Proof => {
+                    let for_proof = files.get::<ForProof>(&caller);
+                    self.are_all &= for_proof.is_exhaustive;
+                    Arc::clone(&for_proof.scenarios)
+                }
+            };
+            for call in of_caller.calls.iter().filter(|call| call.directory == module.directory) {
+                self.add(&call.scenario);
+            }
+        }
+    }
 }
 
-/// Returns the scenario of a Terragrunt unit. Files that Terraform loads by itself replace its inputs.
+/// The result of evaluating a caller with [`Purpose::Proof`].
+struct ForProof {
+    scenarios: Arc<Scenarios>,
+    is_exhaustive: bool,
+}
+
+impl Derived for ForProof {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let plans = Plans::new(directory, Purpose::Proof, files);
+        // The check of a caller comes first, so nothing else is going to free it again.
+        files.get::<Module>(directory).release(files);
+        Self { scenarios: plans.results, is_exhaustive: plans.is_exhaustive }
+    }
+}
+
+/// Returns the scenarios of a module. Searches the repository.
+pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) -> FoundScenarios {
+    let module = &*typing.interface.module;
+    let directory = &module.directory;
+    let mut found =
+        FoundScenarios { scenarios: Vec::new(), are_all: true, omissions: Omissions::default() };
+
+    // A caller in another repository may leave all variables at their defaults.
+    if purpose == Purpose::Proof || !module.has_variables() {
+        found.add(&Scenario::default());
+    }
+    if !module.has_variables() {
+        return found;
+    }
+
+    let value_files = ValueFiles::of(typing, files);
+    let mut units = orchestrator(files).deployments_of(directory, files);
+    units.retain(|unit| unit.modules.contains(directory));
+
+    // A module that examples or tests call can also be run with its own files.
+    let is_root =
+        module.has_backend() || value_files.has_inputs() || callers(directory, files).is_empty();
+    if is_root && (units.is_empty() || purpose == Purpose::Proof) {
+        found.add_value_files(&value_files);
+    }
+
+    for unit in &units {
+        let environment = unit.configs.first().cloned();
+        match orchestrator(files).inputs_of(unit, files) {
+            Ok(inputs) => found
+                .add(&Scenario { environment, ..of_unit(&inputs, &value_files, typing, files) }),
+            Err(reason) => {
+                found.omissions.add(OmissionKind::Values, reason, None);
+                found.add(&Scenario { environment, ..Scenario::default() });
+            }
+        }
+    }
+
+    found.add_calls(module, purpose, files);
+    if found.scenarios.is_empty() {
+        found.add(&Scenario::default());
+    }
+    found
+}
+
+/// Returns the scenario of a Terragrunt unit, from the `inputs` of its configurations.
 fn of_unit(
-    unit: &Deployment,
+    configs: &[Inputs],
     value_files: &ValueFiles,
     typing: &Typing,
     files: Files<'_>,
 ) -> Scenario {
-    let mut scenario =
-        Scenario { environment: unit.configs.first().cloned(), ..Scenario::default() };
-    let Some(configs) = orchestrator(files).inputs_of(unit, files) else { return scenario };
-    scenario.unset = Unset::RealDefault;
-    for inputs in &configs {
+    let mut scenario = Scenario { unset: Unset::RealDefault, ..Scenario::default() };
+    for inputs in configs {
+        // The keys that are not known can replace any earlier one.
         if !inputs.is_complete {
             scenario.layers.clear();
             scenario.unset = Unset::Unknown;
         }
         scenario.layers.push(layer_of(inputs, typing, files));
     }
+
+    // Inputs are environment variables, over which the files that Terraform loads take precedence.
     scenario.layers.extend_from_slice(&value_files.automatic);
     scenario
 }
@@ -107,25 +165,35 @@ fn of_unit(
 fn layer_of(inputs: &Inputs, typing: &Typing, files: Files<'_>) -> Layer {
     let interface = &typing.interface;
     let sources = Sources::new(&interface.module, files);
-    let given = inputs.values.iter().filter_map(|input| {
-        let variable = interface.find(SymbolKind::Variable, &input.name)?;
-        let target = interface.input(variable)?;
+
+    let mut given = Vec::new();
+    for input in &inputs.values {
+        let Some(variable) = interface.find(SymbolKind::Variable, &input.name) else { continue };
+        let Some(target) = interface.input(variable) else { continue };
+
+        // A variable without a type gets the text of the environment variable as it is.
         let has_type =
             || find(&sources.items(&interface.module.declarations[variable]), "type").is_some();
-        let constraint = if target.constraint.is_unknown() && !has_type() {
-            &Type::STRING
-        } else {
-            &target.constraint
-        };
+        let is_untyped = target.constraint.is_unknown() && !has_type();
+        let constraint = if is_untyped { &Type::STRING } else { &target.constraint };
+
         let value = from_environment(&input.value, constraint).unwrap_or(Type::UNKNOWN);
-        Some(Given { variable, value, name_span: input.name_span, value_span: input.value_span })
-    });
-    Layer::new(inputs.path.clone(), given.collect(), files)
+        given.push(Given {
+            variable,
+            value,
+            name_span: input.name_span,
+            value_span: input.value_span,
+        });
+    }
+    Layer::new(inputs.path.clone(), given, files)
 }
 
 /// Returns what a variable gets from `TF_VAR_name`, if that is known and has the right type. Terraform
 /// takes the text as it is for a primitive type, and parses it for the others.
 fn from_environment(value: &Type, constraint: &Type) -> Option<Type> {
     let is_parsed_text = !constraint.is_primitive() && matches!(value.shape(), Shape::String(_));
-    convert(value, constraint).ok().filter(|_| value.is_present() && !is_parsed_text)
+    if is_parsed_text || !value.is_present() {
+        return None;
+    }
+    convert(value, constraint).ok()
 }

@@ -19,9 +19,10 @@ const MAX_DEPTH: usize = 3;
 /// The directories whose files can be invalid on purpose.
 const TEST_DIRECTORIES: [&str; 3] = ["tests", "testdata", "fixtures"];
 
-/// The starts of the names of files that are used together with others, which can override them.
+/// The first words in the names of files that are used together with others, which can override them.
 const SHARED_FILES: [&str; 5] = ["common", "base", "default", "global", "shared"];
 
+/// The files of values of a module, by the way in which they are used.
 #[derive(Default)]
 pub(super) struct ValueFiles {
     /// Those that Terraform loads by itself, in that order.
@@ -30,58 +31,75 @@ pub(super) struct ValueFiles {
     selected: Vec<Layer>,
     /// Those that users fill in. Their values are unknown.
     samples: Vec<Layer>,
+    /// Whether the `samples` have taken the place of `selected`.
+    has_only_samples: bool,
 }
 
 impl ValueFiles {
     pub(super) fn of(typing: &Typing, files: Files<'_>) -> Self {
-        let interface = &typing.interface;
-        let module = &interface.module;
         let mut all = Self::default();
+        all.add_files_of_module(typing);
+        all.add_hidden_files(&typing.interface, files);
+        all.add_files_below(&typing.interface, files);
+        all.automatic.sort_by(|a, b| load_order(&a.path).cmp(&load_order(&b.path)));
 
+        // A sample only stands for the real files if the repository has none of them.
+        if all.selected.iter().all(|file| all.is_shared(file)) {
+            all.has_only_samples = all.selected.is_empty();
+            all.selected.append(&mut all.samples);
+        }
+        all
+    }
+
+    /// Adds the files in the directory of the module, whose values were checked with it.
+    fn add_files_of_module(&mut self, typing: &Typing) {
+        let module = &typing.interface.module;
         for (index, file) in module.files.iter().enumerate() {
             if file.role != Role::Values {
                 continue;
             }
+
             let given = if file.is_broken() {
-                nothing_known(interface)
+                nothing_known(&typing.interface)
             } else {
                 typing.given.files.get(&index).cloned().unwrap_or_default()
             };
             let layer = Layer::of_checked(file.path.clone(), given);
+
             if is_loaded_automatically(&file.path) {
-                all.automatic.push(layer);
+                self.automatic.push(layer);
             } else {
-                all.add_selectable(layer, file.values.len(), module.purpose_of(file));
+                self.add_selectable(layer, file.values.len(), module.purpose_of(file));
             }
         }
+    }
 
-        for path in hidden_value_files(&module.directory, files) {
+    /// Adds files such as `.local.auto.tfvars`. Terraform loads them, although a search skips them.
+    fn add_hidden_files(&mut self, interface: &Interface, files: Files<'_>) {
+        for path in hidden_value_files(&interface.module.directory, files) {
             let given = match files.get::<ParsedFile>(&path).valid_document() {
                 Some(document) => given_in(document, interface),
                 None => nothing_known(interface),
             };
-            all.automatic.push(Layer::new(path, given, files));
+            self.automatic.push(Layer::new(path, given, files));
         }
-        all.automatic.sort_by(|a, b| load_order(&a.path).cmp(&load_order(&b.path)));
+    }
 
-        let mut below = Vec::new();
-        find_below(&module.directory, MAX_DEPTH, &mut below, files);
-        for path in below {
+    /// Adds the files in subdirectories such as `environments`.
+    fn add_files_below(&mut self, interface: &Interface, files: Files<'_>) {
+        let mut paths = Vec::new();
+        find_below(&interface.module.directory, MAX_DEPTH, &mut paths, files);
+
+        for path in paths {
             let file = files.get::<ParsedFile>(&path);
             let Some(document) = file.valid_document() else { continue };
             let names: Vec<_> = document.top_level().iter().map(Node::name).collect();
             let names: Vec<&str> = names.iter().map(|name| &**name).collect();
 
-            let purpose = Purpose::of(&path, &names, module);
+            let purpose = Purpose::of(&path, &names, &interface.module);
             let layer = Layer::new(path, given_in(document, interface), files);
-            all.add_selectable(layer, names.len(), purpose);
+            self.add_selectable(layer, names.len(), purpose);
         }
-
-        // A sample only stands for the real files if the repository has none of them.
-        if all.selected.iter().all(is_shared) {
-            all.selected.append(&mut all.samples);
-        }
-        all
     }
 
     /// Adds a file that sets `name_count` names, unless most of them are not variables of the module.
@@ -96,6 +114,26 @@ impl ValueFiles {
         }
     }
 
+    /// Checks whether the module has a file with real inputs.
+    pub(super) fn has_inputs(&self) -> bool {
+        !self.automatic.is_empty() || (!self.selected.is_empty() && !self.has_only_samples)
+    }
+
+    /// Checks whether a file is used together with others. One such as `shared-services.tfvars` is an
+    /// environment of its own if it sets the same variables as another environment.
+    fn is_shared(&self, file: &Layer) -> bool {
+        let variables =
+            |layer: &Layer| layer.given.iter().map(|given| given.variable).collect::<Vec<_>>();
+        let is_alike =
+            |other: &Layer| shared_name(other).is_none() && variables(other) == variables(file);
+
+        match shared_name(file) {
+            Some(SharedName::Whole) => true,
+            Some(SharedName::Start) => !self.selected.iter().any(is_alike),
+            None => false,
+        }
+    }
+
     /// Returns one scenario for each file that can be selected, or one without any.
     pub(super) fn scenarios(&self) -> impl Iterator<Item = Scenario> {
         let plain = Scenario {
@@ -106,7 +144,7 @@ impl ValueFiles {
         let alone = self.selected.is_empty().then(|| plain.clone());
 
         let (shared, own): (Vec<&Layer>, Vec<&Layer>) =
-            self.selected.iter().partition(|file| is_shared(file));
+            self.selected.iter().partition(|file| self.is_shared(file));
         let environments = if own.is_empty() { shared.clone() } else { own.clone() };
         let with_file = move |file: &Layer| {
             let mut scenario = Scenario { environment: Some(file.path.clone()), ..plain.clone() };
@@ -135,9 +173,20 @@ fn companions(file: &Layer, shared: &[&Layer], others: &[&Layer]) -> Option<Laye
     Some(Layer::of_checked(companions.first()?.path.clone(), given))
 }
 
-fn is_shared(file: &Layer) -> bool {
+/// The part of the name of a file that is one of [`SHARED_FILES`].
+enum SharedName {
+    /// As in `common.tfvars` or `defaults.tfvars`.
+    Whole,
+    /// As in `common-tags.tfvars` or `shared-services.tfvars`.
+    Start,
+}
+
+fn shared_name(file: &Layer) -> Option<SharedName> {
     let (_, stem) = Role::of(&file.path);
-    SHARED_FILES.iter().any(|start| stem.starts_with(start))
+    match SHARED_FILES.iter().find_map(|word| stem.strip_prefix(word))? {
+        "" | "s" => Some(SharedName::Whole),
+        _ => Some(SharedName::Start),
+    }
 }
 
 /// Returns the values of a file that cannot be read, and so may set any variable.
@@ -165,6 +214,7 @@ fn find_below(directory: &Path, depth: usize, found: &mut Vec<PathBuf>, files: F
         if !is_searched {
             continue;
         }
+
         let listing = files.get::<Listing>(&entry.path);
         let of_tools = listing
             .entries
@@ -174,6 +224,7 @@ fn find_below(directory: &Path, depth: usize, found: &mut Vec<PathBuf>, files: F
         if listing.is_foreign || paths.iter().any(|path| Role::of_file(path) != Role::Values) {
             continue;
         }
+
         found.extend(paths.into_iter().cloned());
         if depth > 1 {
             find_below(&entry.path, depth - 1, found, files);

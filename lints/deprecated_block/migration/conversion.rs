@@ -1,0 +1,97 @@
+//! The source that an argument gets in a migration, if its values can be carried over.
+
+use crate::eval::Number;
+use crate::providers::migrations::Conversion;
+use crate::source::text::line_break;
+use crate::syntax::document::Node;
+use crate::terraform::pass::ModuleContext;
+use crate::types::Type;
+use hcl_edit::expr::Expression;
+
+/// Returns the new source of the value of an argument.
+pub(super) fn converted(
+    argument: Node<'_>,
+    conversion: Conversion,
+    context: &ModuleContext<'_>,
+) -> Option<String> {
+    let is_kept = match conversion {
+        Conversion::Any => true,
+        Conversion::NotNull => is_always(argument, Type::is_never_null, context),
+        Conversion::NotEmpty => is_always(argument, is_set, context),
+        Conversion::Document => {
+            // Callers in other repositories often pass `""` for no document.
+            context.value_of(argument).is_never_empty() && is_always(argument, is_set, context)
+        }
+        Conversion::Keys(count) => argument.entries()?.len() >= count,
+        Conversion::Literal { old, new } => {
+            return (argument.word() == old).then(|| format!("\"{new}\""));
+        }
+        Conversion::Switch { on, off } => return switch(argument, on, off),
+        Conversion::Date => return timestamp(argument),
+        Conversion::Url { scheme } => return url(argument, scheme),
+    };
+    is_kept.then(|| argument.text(argument.value_span()).to_owned())
+}
+
+/// Checks whether all values that an argument can have pass a test.
+fn is_always(argument: Node<'_>, test: fn(&Type) -> bool, context: &ModuleContext<'_>) -> bool {
+    let always = context.value_of(argument);
+    if always.is_constant() {
+        return test(&always);
+    }
+
+    let possible = context.possible_values_at(argument.file, argument.value_span());
+    possible.is_some_and(|values| values.iter().all(test))
+}
+
+/// Checks for a value other than those that the old arguments treat as not set: `null`, `""`, 0 and `false`.
+fn is_set(value: &Type) -> bool {
+    value.is_never_null()
+        && !matches!(value.as_str(), Some("" | "0"))
+        && !value.as_number().is_some_and(Number::is_zero)
+        && value.as_bool().is_none()
+}
+
+/// Turns a boolean into one of the strings `on` and `off`.
+fn switch(argument: Node<'_>, on: &str, off: &str) -> Option<String> {
+    let written = argument.text(argument.value_span());
+    let condition = match (argument.word(), argument.tree()?.expression()) {
+        ("true", _) => return Some(format!("\"{on}\"")),
+        ("false", _) => return Some(format!("\"{off}\"")),
+        (_, Expression::HeredocTemplate(_)) => return None,
+        (_, Expression::Conditional(_)) => format!("({written})"),
+        _ => written.to_owned(),
+    };
+    Some(format!("{condition} ? \"{on}\" : \"{off}\""))
+}
+
+/// Turns `"2030-01-31"` into `"2030-01-31T00:00:00Z"`.
+fn timestamp(argument: Node<'_>) -> Option<String> {
+    let date = argument.literal()?.text;
+    let is_date =
+        date.len() == 10 && date.bytes().all(|byte| byte.is_ascii_digit() || byte == b'-');
+    is_date.then(|| format!("\"{date}T00:00:00Z\""))
+}
+
+/// Returns the source of a URL without its scheme, followed by a line that sets the argument `name`
+/// to that.
+fn url(argument: Node<'_>, name: &str) -> Option<String> {
+    let written = argument.text(argument.value_span());
+    if !matches!(
+        argument.tree()?.expression(),
+        Expression::String(_) | Expression::StringTemplate(_)
+    ) {
+        return None;
+    }
+
+    for scheme in ["https", "http"] {
+        if let Some(rest) = written.strip_prefix(&format!("\"{scheme}://")) {
+            let line_break = line_break(argument.document().text());
+            return Some(format!("\"{rest}{line_break}{name} = \"{scheme}\""));
+        }
+    }
+
+    // An interpolation could add a scheme.
+    let host = argument.literal()?.text;
+    (!host.is_empty() && !host.contains(':')).then(|| written.to_owned())
+}

@@ -1,0 +1,214 @@
+//! The parts of a template, with its literals as HCL reads them: unescaped, stripped and unindented.
+//!
+//! Literals are read from the source text, because hcl-edit keeps the escapes in literals inside
+//! directives, and does not remove the indentation of `<<-` heredocs as HCL does.
+
+use super::literal::unescape;
+use hcl_edit::Span as _;
+use hcl_edit::expr::Expression;
+use hcl_edit::template::{
+    Directive, Element, ForDirective, HeredocTemplate, IfDirective, Template,
+};
+
+/// Part of a template, with unescaped and stripped literals.
+pub(crate) enum Part<'t> {
+    Literal(String),
+    Interpolation(&'t Expression),
+    If { directive: &'t IfDirective, yes: Vec<Part<'t>>, no: Option<Vec<Part<'t>>> },
+    For { directive: &'t ForDirective, body: Vec<Part<'t>> },
+}
+
+/// Source of the literals of a template.
+#[derive(Clone, Copy)]
+struct Literals<'s> {
+    text: &'s str,
+    in_heredoc: bool,
+}
+
+/// Returns the parts of a template in quotes that was parsed from `text`.
+pub(crate) fn quoted_parts<'t>(template: &'t Template, text: &str) -> Vec<Part<'t>> {
+    parts(template, Literals { text, in_heredoc: false }, (false, false))
+}
+
+/// Returns the parts of a heredoc that was parsed from `text`.
+pub(crate) fn heredoc_parts<'t>(heredoc: &'t HeredocTemplate, text: &str) -> Vec<Part<'t>> {
+    let mut parts = parts(&heredoc.template, Literals { text, in_heredoc: true }, (false, false));
+
+    let source = heredoc.span().and_then(|range| text.get(range)).unwrap_or_default();
+    if source.starts_with("<<-") {
+        let mut found = Indent { line_start: true, least: None };
+        found.measure(&parts);
+        Indent { line_start: true, ..found }.remove(&mut parts);
+    }
+    parts
+}
+
+/// Returns the parts of a template. `strip` contains whether the surrounding tags strip whitespace
+/// at its start and end.
+fn parts<'t>(template: &'t Template, literals: Literals<'_>, strip: (bool, bool)) -> Vec<Part<'t>> {
+    let elements: Vec<&Element> = template.iter().collect();
+    let mut parts = Vec::with_capacity(elements.len());
+    for (at, element) in elements.iter().enumerate() {
+        match element {
+            Element::Literal(literal) => {
+                let before = at.checked_sub(1).and_then(|at| elements.get(at));
+                let start = before.map_or(strip.0, |element| strips(element).1);
+                let end = elements.get(at + 1).map_or(strip.1, |element| strips(element).0);
+                let raw = literal.span().and_then(|span| literals.text.get(span));
+                let raw = raw.unwrap_or_default();
+                let texts = if literals.in_heredoc {
+                    raw.split_inclusive('\n').map(unescape_heredoc).collect()
+                } else {
+                    vec![unescape(raw).into_owned()]
+                };
+                parts.extend(stripped(texts, start, end).into_iter().map(Part::Literal));
+            }
+            Element::Interpolation(interpolation) => {
+                parts.push(Part::Interpolation(&interpolation.expr));
+            }
+            Element::Directive(directive) => parts.push(directive_part(directive, literals)),
+        }
+    }
+    parts
+}
+
+fn directive_part<'t>(directive: &'t Directive, literals: Literals<'_>) -> Part<'t> {
+    match directive {
+        Directive::If(directive) => {
+            let open = &directive.if_expr;
+            let end = &directive.endif_expr;
+            let middle = directive.else_expr.as_ref();
+            let next = middle.map_or(end.strip, |middle| middle.strip);
+            let inner = (open.strip.strip_end(), next.strip_start());
+            Part::If {
+                directive,
+                yes: parts(&open.template, literals, inner),
+                no: middle.map(|middle| {
+                    let inner = (middle.strip.strip_end(), end.strip.strip_start());
+                    parts(&middle.template, literals, inner)
+                }),
+            }
+        }
+        Directive::For(directive) => {
+            let open = &directive.for_expr;
+            let end = &directive.endfor_expr;
+            let inner = (open.strip.strip_end(), end.strip.strip_start());
+            Part::For { directive, body: parts(&open.template, literals, inner) }
+        }
+    }
+}
+
+/// Checks whether an element strips whitespace from the literal before it and from the one after
+/// it.
+fn strips(element: &Element) -> (bool, bool) {
+    match element {
+        Element::Literal(_) => (false, false),
+        Element::Interpolation(part) => (part.strip.strip_start(), part.strip.strip_end()),
+        Element::Directive(directive) => match &**directive {
+            Directive::If(part) => {
+                (part.if_expr.strip.strip_start(), part.endif_expr.strip.strip_end())
+            }
+            Directive::For(part) => {
+                (part.for_expr.strip.strip_start(), part.endfor_expr.strip.strip_end())
+            }
+        },
+    }
+}
+
+/// Removes whitespace from the start of the first text and the end of the last one. In heredocs,
+/// each line is a separate text, so a strip marker removes at most one line break.
+fn stripped(mut texts: Vec<String>, start: bool, end: bool) -> Vec<String> {
+    if start && let Some(first) = texts.first_mut() {
+        *first = first.trim_start().to_owned();
+    }
+    if end && let Some(last) = texts.last_mut() {
+        *last = last.trim_end().to_owned();
+    }
+    texts
+}
+
+/// Returns the text of a heredoc literal. Heredocs have no escapes except `$${` and `%%{`.
+fn unescape_heredoc(raw: &str) -> String {
+    raw.replace("$${", "${").replace("%%{", "%{")
+}
+
+/// Common indentation of the lines of a `<<-` heredoc, in characters. Blank lines are ignored and
+/// not changed.
+struct Indent {
+    line_start: bool,
+    least: Option<usize>,
+}
+
+impl Indent {
+    fn measure(&mut self, parts: &[Part<'_>]) {
+        for part in parts {
+            match part {
+                Part::Literal(text) => {
+                    if self.line_start && !is_blank_line(text) {
+                        let own = text.chars().take_while(|c| c.is_whitespace()).count();
+                        self.least = Some(self.least.map_or(own, |least| least.min(own)));
+                    }
+                    self.line_start = text.ends_with('\n');
+                }
+                Part::Interpolation(_) => self.tag(),
+                Part::If { yes, no, .. } => {
+                    self.tag();
+                    self.measure(yes);
+                    if let Some(no) = no {
+                        self.tag();
+                        self.measure(no);
+                    }
+                    self.tag();
+                }
+                Part::For { body, .. } => {
+                    self.tag();
+                    self.measure(body);
+                    self.tag();
+                }
+            }
+        }
+    }
+
+    /// Handles an interpolation or the tag of a directive. At the start of a line, it means that
+    /// the line has no indentation.
+    fn tag(&mut self) {
+        if self.line_start {
+            self.least = Some(0);
+        }
+        self.line_start = false;
+    }
+
+    fn remove(&mut self, parts: &mut [Part<'_>]) {
+        let least = self.least.unwrap_or(0);
+        for part in parts {
+            match part {
+                Part::Literal(text) => {
+                    let cut = self.line_start && !is_blank_line(text);
+                    self.line_start = text.ends_with('\n');
+                    if cut {
+                        *text = text.chars().skip(least).collect();
+                    }
+                }
+                Part::Interpolation(_) => self.line_start = false,
+                Part::If { yes, no, .. } => {
+                    self.line_start = false;
+                    self.remove(yes);
+                    if let Some(no) = no {
+                        self.line_start = false;
+                        self.remove(no);
+                    }
+                    self.line_start = false;
+                }
+                Part::For { body, .. } => {
+                    self.line_start = false;
+                    self.remove(body);
+                    self.line_start = false;
+                }
+            }
+        }
+    }
+}
+
+fn is_blank_line(text: &str) -> bool {
+    text.ends_with('\n') && text.trim().is_empty()
+}

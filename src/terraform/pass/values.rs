@@ -1,0 +1,249 @@
+//! The values of arguments in each scenario and instance, and reports that show the inputs behind them.
+
+use super::ModuleContext;
+use crate::diagnostic::Diagnostic;
+use crate::schema::redact::without_source;
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::terraform::model::Declaration;
+use crate::terraform::typing::{Evaluation, Plans, Typing};
+use crate::types::{Marks, Type, infer_constant};
+use std::ops::Deref;
+
+/// One instance of a declaration in one scenario, or the declaration as it is for all inputs.
+///
+/// A lint that compares several arguments takes them from the same instance.
+#[derive(Clone, Copy)]
+pub(crate) struct Instance<'a> {
+    pub(crate) declaration: &'a Declaration,
+    pub(crate) id: InstanceId,
+    evaluation: Option<&'a Evaluation>,
+    typing: &'a Typing,
+}
+
+/// The position of an [`Instance`] among those of a module.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct InstanceId {
+    declaration: usize,
+    /// The index of the scenario. Without one, the values hold for all inputs.
+    pub(crate) scenario: Option<usize>,
+    index: usize,
+}
+
+/// The value of an attribute in one instance.
+pub(crate) struct Value {
+    known: Type,
+    instance: InstanceId,
+    file: usize,
+    pub(crate) span: Span,
+}
+
+impl Deref for Value {
+    type Target = Type;
+
+    fn deref(&self) -> &Type {
+        &self.known
+    }
+}
+
+impl Value {
+    /// Checks whether any part of it must not appear in a message.
+    pub(crate) fn is_secret(&self) -> bool {
+        self.known.all_marks().has(Marks::SECRET)
+    }
+}
+
+impl Instance<'_> {
+    /// Returns the value of an attribute of the declaration.
+    pub(crate) fn value_of(&self, attribute: Node<'_>) -> Value {
+        // Inference skips literals that are certainly valid.
+        let inferred = self.value_at(attribute.file, attribute.value_span());
+        self.value(attribute, inferred.unwrap_or_else(|| infer_constant(attribute).of))
+    }
+
+    /// Returns the value of any expression in the declaration, if it was inferred.
+    pub(crate) fn value_at(&self, file: usize, span: Span) -> Option<Type> {
+        let planned =
+            self.evaluation.and_then(|planned| planned.value_at(self.id.index, file, span));
+        planned.or_else(|| self.typing.types.get(file, span))
+    }
+
+    /// Checks whether the scenario or the key of the instance can give an attribute another value than it has
+    /// for all inputs.
+    pub(crate) fn changes(&self, attribute: Node<'_>) -> bool {
+        !self.planned_values(attribute).is_empty()
+    }
+
+    /// Returns the values that the scenario gives an attribute. It has several in a `dynamic` block.
+    fn planned_values(&self, attribute: Node<'_>) -> Vec<Value> {
+        let Some(evaluation) = self.evaluation else { return Vec::new() };
+        let all = evaluation.values_at(self.id.index, attribute.file, attribute.value_span());
+        all.into_iter().map(|value| self.value(attribute, value.clone())).collect()
+    }
+
+    fn value(&self, attribute: Node<'_>, value: Type) -> Value {
+        Value {
+            known: value,
+            instance: self.id,
+            file: attribute.file,
+            span: attribute.value_span(),
+        }
+    }
+}
+
+impl<'a> ModuleContext<'a> {
+    /// Returns a declaration as it is for all inputs, followed by its instances in each scenario that
+    /// changes any of its values.
+    pub(crate) fn instances(&self, declaration: &'a Declaration) -> Vec<Instance<'a>> {
+        let mut all = vec![self.for_all_inputs(declaration)];
+        all.extend(self.planned_instances(declaration, self.plans()));
+        all
+    }
+
+    /// Returns a declaration with the values that hold whatever the inputs are.
+    pub(crate) fn for_all_inputs(&self, declaration: &'a Declaration) -> Instance<'a> {
+        let id = InstanceId { declaration: declaration.id, scenario: None, index: 0 };
+        Instance { declaration, id, evaluation: None, typing: self.typing() }
+    }
+
+    /// Returns the indexes of the scenarios that change any value of a declaration.
+    pub(crate) fn scenarios_of(
+        &self,
+        declaration: &Declaration,
+    ) -> impl Iterator<Item = usize> + use<'a> {
+        self.plans().evaluations(declaration).iter().map(|evaluation| evaluation.scenario)
+    }
+
+    /// Checks whether a declaration certainly has an instance in a scenario.
+    pub(crate) fn exists_in(&self, declaration: &Declaration, scenario: usize) -> bool {
+        match self.plans().evaluation_in(declaration, scenario).and_then(Evaluation::instance_count)
+        {
+            Some(count) => count > 0,
+            None => declaration.repetition.is_none(),
+        }
+    }
+
+    /// Returns the only instance of a declaration in a scenario. If it has none or several there, the values
+    /// are those that hold for all inputs.
+    pub(crate) fn in_scenario(
+        &self,
+        declaration: &'a Declaration,
+        scenario: Option<usize>,
+    ) -> Instance<'a> {
+        let mut instance = self.for_all_inputs(declaration);
+        if let Some(scenario) = scenario
+            && let Some(evaluation) = self.plans().evaluation_in(declaration, scenario)
+            && evaluation.instance_count() == Some(1)
+        {
+            instance.evaluation = Some(evaluation);
+        }
+        instance.id.scenario = scenario;
+        instance
+    }
+
+    /// Returns the value that an attribute has for all inputs, followed by those in each scenario and
+    /// instance.
+    pub(crate) fn values_of(&self, attribute: Node<'_>) -> Vec<Value> {
+        let Some(declaration) = self.declaration_at(attribute.file, attribute.name_span()) else {
+            return Vec::new();
+        };
+
+        let mut values = vec![self.for_all_inputs(declaration).value_of(attribute)];
+        if !values[0].is_constant() {
+            for instance in self.planned_instances(declaration, self.plans()) {
+                values.extend(instance.planned_values(attribute));
+            }
+        }
+        values
+    }
+
+    /// Returns values that cover all that an expression can have with the inputs in the repository, or
+    /// `None` if there are too many. A fix asks this. It assumes that required variables are not `null`.
+    pub(crate) fn possible_values_at(&self, file: usize, span: Span) -> Option<Vec<Type>> {
+        self.queries.analysis().possible_values_at(file, span)
+    }
+
+    /// Reports a mistake in a value, without quoting it if it is secret. See [`Self::report_in`].
+    pub(crate) fn report_value(&self, value: &Value, diagnostic: Diagnostic) {
+        self.report_values(&[value], diagnostic);
+    }
+
+    /// Like [`Self::report_value`], for values of one scenario that do not fit together. The diagnostic is in
+    /// the file of the first.
+    pub(crate) fn report_values(&self, values: &[&Value], mut diagnostic: Diagnostic) {
+        if values.iter().any(|value| value.is_secret()) {
+            diagnostic.message = without_source(&diagnostic.message);
+            diagnostic.help = diagnostic.help.as_deref().map(without_source);
+        }
+
+        let places: Vec<_> = values.iter().map(|value| (value.file, value.span)).collect();
+        self.report_because(values[0].instance, values[0].file, diagnostic, &places);
+    }
+
+    /// Reports a mistake in an instance, unless another instance has one at the same place.
+    ///
+    /// A mistake that needs a scenario is a warning, and shows the inputs that cause it. It has no fix,
+    /// since other inputs may need the code as it is.
+    pub(crate) fn report_in(&self, instance: InstanceId, file: usize, diagnostic: Diagnostic) {
+        let span = diagnostic.span;
+        self.report_because(instance, file, diagnostic, &[(file, span)]);
+    }
+
+    /// Like [`Self::report_in`], for a mistake that is due to the values at other places.
+    pub(crate) fn report_because(
+        &self,
+        instance: InstanceId,
+        file: usize,
+        mut diagnostic: Diagnostic,
+        places: &[(usize, Span)],
+    ) {
+        let first = *self.reporters.borrow_mut().entry((file, diagnostic.span)).or_insert(instance);
+        let Some(scenario) = instance.scenario else { return self.report(file, diagnostic) };
+        if first != instance {
+            return;
+        }
+
+        for &(cause_file, span) in places {
+            for mut cause in self.queries.analysis().causes(scenario, cause_file, span) {
+                // A cause without a file is in that of the place.
+                if cause.file.is_none() && cause_file != file {
+                    cause.file = Some(self.related(cause_file));
+                }
+                if diagnostic.related.iter().all(|known| known.message != cause.message) {
+                    diagnostic.related.push(cause);
+                }
+            }
+        }
+
+        diagnostic.fix_in_words();
+        self.report(file, diagnostic.warning());
+    }
+
+    fn declaration_at(&self, file: usize, span: Span) -> Option<&'a Declaration> {
+        self.queries.analysis().declaration_at(file, span)
+    }
+
+    fn plans(&self) -> &'a Plans {
+        self.queries.analysis().plans()
+    }
+
+    fn planned_instances(
+        &self,
+        declaration: &'a Declaration,
+        plans: &'a Plans,
+    ) -> Vec<Instance<'a>> {
+        let mut all = Vec::new();
+        for evaluation in plans.evaluations(declaration) {
+            let scenario = Some(evaluation.scenario);
+            for index in 0..evaluation.instance_count().unwrap_or(0) {
+                let id = InstanceId { declaration: declaration.id, scenario, index };
+                all.push(Instance {
+                    id,
+                    evaluation: Some(evaluation),
+                    ..self.for_all_inputs(declaration)
+                });
+            }
+        }
+        all
+    }
+}

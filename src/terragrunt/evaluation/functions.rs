@@ -1,0 +1,154 @@
+//! The functions whose results depend on the unit or on files.
+
+use super::Config;
+use super::scope::{ConfigScope, Run};
+use crate::db::{Derived, Files, SMALL_FILE, parent};
+use crate::source::absolute;
+use crate::syntax::parse::expression;
+use crate::syntax::template::JsonTemplate;
+use crate::terragrunt::readers::{READ_CONFIG, config_at};
+use crate::types::{File, Marks, Type, decode_yaml};
+use hcl_edit::expr::FuncCall;
+use std::path::{Component, Path, PathBuf};
+use std::sync::Arc;
+
+/// Returns a path with `/` as its separator, as Terragrunt does on all systems.
+pub(crate) fn shown(path: &Path) -> String {
+    path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
+}
+
+/// Returns the relative path between two absolute ones.
+pub(crate) fn relative(from: &Path, to: &Path) -> PathBuf {
+    let common = from.components().zip(to.components()).take_while(|(a, b)| a == b).count();
+    let up = from.components().skip(common).map(|_| Component::ParentDir);
+
+    let path: PathBuf = up.chain(to.components().skip(common)).collect();
+    if path.as_os_str().is_empty() { ".".into() } else { path }
+}
+
+/// The value in a YAML file. Hundreds of units can decode the same one.
+struct DecodedYaml(Type);
+
+impl Derived for DecodedYaml {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let text = files.text_up_to(path, File::MAX_TEXT_SIZE);
+        Self(text.as_deref().and_then(decode_yaml).unwrap_or(Type::UNKNOWN))
+    }
+}
+
+impl ConfigScope<'_, '_> {
+    /// Returns the result of a call, or `None` to leave it to the rules of the standard functions.
+    pub(super) fn call_function(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
+        let result = match (call.name.name.as_str(), arguments) {
+            (READ_CONFIG, [path, ..]) => self.read_terragrunt_config(call, path)?,
+            ("get_env", [_, default]) if self.run.has_empty_environment => default.clone(),
+            ("find_in_parent_folders", []) => Type::string(self.find_above("terragrunt.hcl")?),
+            ("find_in_parent_folders", [name, fallback @ ..]) => {
+                match self.find_above(name.as_str()?) {
+                    Some(path) => Type::string(path),
+                    None => fallback.first()?.clone(),
+                }
+            }
+            ("file", [path]) => Type::string(self.read_text(path.as_str()?)?).marked(Marks::ORIGIN),
+            ("templatefile", [path, variables]) => self.render(path.as_str()?, variables)?,
+            ("yamldecode", [text]) => self.decode_last_file(text.as_str()?)?,
+            ("dirname", [path]) => Type::string(dirname(path.as_str()?)?),
+            ("basename", [path]) => {
+                Type::string(shown(Path::new(path.as_str()?).file_name()?.as_ref()))
+            }
+            ("abspath", [path]) => {
+                Type::string(shown(&absolute(self.config.unit, path.as_str()?.as_ref())))
+            }
+            (function, []) => Type::string(shown(&self.directory(function, None)?)),
+            (function, [label]) => {
+                Type::string(shown(&self.directory(function, Some(label.as_str()?))?))
+            }
+            _ => return None,
+        };
+        Some(arguments.iter().fold(result, |result, argument| result.marked(argument.marks())))
+    }
+
+    /// Returns the result of a function that names a directory. `label` is that of an `include` block.
+    fn directory(&self, function: &str, label: Option<&str>) -> Option<PathBuf> {
+        let Config { files, unit, file, .. } = self.config;
+        let including = || parent(self.included(label).as_deref().unwrap_or(file)).to_owned();
+
+        Some(match function {
+            "get_terragrunt_dir" => unit.to_owned(),
+            "get_original_terragrunt_dir" if !self.run.is_in_read_config => unit.to_owned(),
+            "get_parent_terragrunt_dir" => including(),
+            "get_repo_root" => files.repository(unit),
+            "get_path_from_repo_root" => relative(&files.repository(unit), unit),
+            "get_path_to_repo_root" => relative(unit, &files.repository(unit)),
+            "path_relative_to_include" => relative(&including(), unit),
+            "path_relative_from_include" => relative(unit, &including()),
+            _ => return None,
+        })
+    }
+
+    fn find_above(&self, name: &str) -> Option<String> {
+        let Config { files, unit, .. } = self.config;
+        let mut paths = files.ancestors(unit).skip(1).map(|directory| directory.join(name));
+        paths.find(|path| files.locate(unit, path).is_some()).map(|path| shown(&path))
+    }
+
+    /// Reads a configuration. If only the default of `get_env` selects it, its values get [`Marks::GUARD`].
+    fn read_terragrunt_config(&self, call: &FuncCall, path: &Type) -> Option<Type> {
+        let Config { files, unit, .. } = self.config;
+        if let Some(path) = path.as_str() {
+            return self.read_config(&config_at(unit, path, files)?);
+        }
+
+        let mut run = Run { has_empty_environment: true, ..self.nested_run() };
+        let path = ConfigScope::new(self.config, &mut run).infer_in(self.source, call.args.get(0)?);
+        let config = self.read_config(&config_at(unit, path.as_str()?, files)?)?;
+        Some(config.marked(Marks::GUARD))
+    }
+
+    /// Reads a file. Unlike other paths, this one starts at the file with the expression.
+    fn read_text(&self, path: &str) -> Option<Arc<str>> {
+        let Config { evaluator, files, unit, file } = self.config;
+        let path = files.file(parent(file), path).or_else(|| files.file(unit, path))?;
+
+        let text = files.text_up_to(&path, SMALL_FILE)?;
+        evaluator.text_files.borrow_mut().push(path);
+        Some(text)
+    }
+
+    /// Decodes a text that is that of the file which was just read, as in `yamldecode(file(…))`.
+    fn decode_last_file(&self, text: &str) -> Option<Type> {
+        let Config { evaluator, files, .. } = self.config;
+        let path = evaluator.text_files.borrow().last()?.clone();
+        (files.text(&path).as_deref() == Some(text))
+            .then(|| files.get::<DecodedYaml>(&path).0.clone())
+    }
+
+    /// Returns the result of `templatefile`.
+    fn render(&mut self, path: &str, variables: &Type) -> Option<Type> {
+        let text = self.read_text(path)?;
+        self.config.evaluator.budget.spend(text.len());
+        let heredoc = JsonTemplate::of(&text).text;
+        let template = expression(&heredoc)?;
+
+        let scope = ConfigScope {
+            template_variables: Some(variables),
+            ..ConfigScope::new(self.config, self.run)
+        };
+        let rendered = scope.infer_in(&heredoc, &template);
+
+        // The heredoc has a line break after the text of the file.
+        let with_break = rendered.text()?;
+        let text = with_break.strip_suffix('\n').unwrap_or(with_break);
+        let result = if rendered.is_constant() { Type::string(text) } else { Type::partial(text) };
+        Some(result.marked(rendered.marks() | Marks::ORIGIN))
+    }
+}
+
+/// Returns the directory of a path as Go does: it is `.` for a single name, and `a` for `a/`.
+fn dirname(path: &str) -> Option<String> {
+    if path.ends_with('/') && path.len() > 1 {
+        return Some(path.trim_end_matches('/').to_owned());
+    }
+    let directory = shown(Path::new(path).parent()?);
+    Some(if directory.is_empty() { ".".to_owned() } else { directory })
+}

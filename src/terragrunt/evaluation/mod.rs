@@ -1,0 +1,194 @@
+//! The values of expressions for one unit, as far as they are known without running Terragrunt.
+//!
+//! [`crate::types`] computes them. This module gives it the names and the functions of Terragrunt. The check
+//! of a file cannot do that, since an included file has other values in each unit.
+
+mod choices;
+mod functions;
+mod scope;
+
+pub(super) use functions::{relative, shown};
+
+use crate::db::Files;
+use crate::syntax::document::{Node, ValueTree};
+use crate::table_checker::has_placeholder;
+use crate::types::{Marks, StepBudget, Type, convert};
+use choices::Choices;
+use foldhash::HashMap;
+use hcl_edit::expr::Expression;
+use scope::{ConfigScope, Run};
+use std::cell::RefCell;
+use std::path::{Path, PathBuf};
+use std::rc::Rc;
+
+/// The gap in a text for a part that is not known.
+pub(super) const UNKNOWN: &str = "\0";
+
+/// The alternatives of a text, with gaps. There is at least one.
+pub(super) type Texts = Vec<String>;
+
+pub(super) fn unknown() -> Texts {
+    vec![UNKNOWN.to_owned()]
+}
+
+/// Returns the tree of the value of an attribute. Those in JSON are not evaluated.
+pub(super) fn tree_of(attribute: Node<'_>) -> Option<ValueTree<'_>> {
+    if attribute.is_json() { None } else { attribute.tree() }
+}
+
+/// The state that the evaluations for one unit share.
+pub(super) struct Evaluator<'a> {
+    files: Files<'a>,
+    budget: Rc<StepBudget>,
+    /// The files that were read with `file` or `templatefile`.
+    text_files: RefCell<Vec<PathBuf>>,
+    /// The results of `read_terragrunt_config`.
+    read_configs: RefCell<HashMap<PathBuf, Type>>,
+}
+
+impl<'a> Evaluator<'a> {
+    pub(super) fn new(files: Files<'a>) -> Self {
+        Self {
+            files,
+            budget: Rc::new(StepBudget::for_size(0)),
+            text_files: RefCell::default(),
+            read_configs: RefCell::default(),
+        }
+    }
+
+    /// Returns the configuration in `file`, as a part of the unit in the directory `unit`.
+    pub(super) fn config(&'a self, file: &'a Path, unit: &'a Path) -> Config<'a> {
+        Config { evaluator: self, files: self.files, unit, file }
+    }
+
+    /// Returns the file whose `locals` a value is, if `read_terragrunt_config` has read one.
+    pub(super) fn file_with_locals(&self, value: &Type) -> Option<PathBuf> {
+        let has_them =
+            |config: &Type| config.field("locals").is_some_and(|own| own.shape() == value.shape());
+        let configs = self.read_configs.borrow();
+        configs.iter().filter(|(_, config)| has_them(config)).map(|(path, _)| path).min().cloned()
+    }
+
+    /// Returns the files whose text was read.
+    pub(super) fn text_files(&self) -> Vec<PathBuf> {
+        let mut all = self.text_files.borrow().clone();
+        all.sort();
+        all.dedup();
+        all
+    }
+}
+
+/// A configuration that is evaluated for a unit.
+#[derive(Clone, Copy)]
+pub(super) struct Config<'a> {
+    evaluator: &'a Evaluator<'a>,
+    pub(super) files: Files<'a>,
+    /// The directory of the unit, where relative paths start.
+    pub(super) unit: &'a Path,
+    /// The unit's own file, or one that it includes.
+    pub(super) file: &'a Path,
+}
+
+impl Config<'_> {
+    /// Returns what is known of an expression in `tree`, whichever branches are taken.
+    pub(super) fn value(self, tree: &ValueTree<'_>, expression: &Expression) -> Type {
+        ConfigScope::new(self, &mut Run::default()).infer(tree, expression)
+    }
+
+    pub(super) fn value_of(self, attribute: Node<'_>) -> Type {
+        match tree_of(attribute) {
+            Some(tree) => self.value(&tree, tree.expression()),
+            None => Type::UNKNOWN,
+        }
+    }
+
+    /// Returns the values that an expression has with the different branches of its conditions.
+    pub(super) fn alternatives(self, tree: &ValueTree<'_>, expression: &Expression) -> Vec<Type> {
+        let mut values = Vec::new();
+        let mut next = Some(Choices::default());
+        while let Some(choices) = next {
+            let mut run = Run { choices: Some(choices), ..Run::default() };
+            let value = ConfigScope::new(self, &mut run).infer(tree, expression);
+            if !values.contains(&value) {
+                values.push(value);
+            }
+            next = run.choices.and_then(Choices::next);
+        }
+        values
+    }
+
+    /// Returns the texts that an expression can have.
+    pub(super) fn texts(self, tree: &ValueTree<'_>, expression: &Expression) -> Texts {
+        texts_of_values(self.alternatives(tree, expression))
+    }
+
+    pub(super) fn texts_of(self, attribute: Node<'_>) -> Texts {
+        match tree_of(attribute) {
+            Some(tree) => self.texts(&tree, tree.expression()),
+            None => unknown(),
+        }
+    }
+
+    /// Returns the file that the value of an attribute names, if no environment variable is set.
+    pub(super) fn file_of(self, attribute: Node<'_>) -> Option<PathBuf> {
+        let tree = tree_of(attribute)?;
+        self.files.file(self.unit, self.default_path(&tree, tree.expression())?)
+    }
+
+    /// Returns the text of a path, in which each `get_env` has its default.
+    pub(super) fn default_path(self, tree: &ValueTree<'_>, path: &Expression) -> Option<String> {
+        let mut run = Run { has_empty_environment: true, ..Run::default() };
+        Some(ConfigScope::new(self, &mut run).infer(tree, path).as_str()?.to_owned())
+    }
+}
+
+/// Returns the different texts of values.
+pub(super) fn texts_of_values(values: impl IntoIterator<Item = Type>) -> Texts {
+    let mut texts = Texts::new();
+    for value in values {
+        let string = convert(&value, &Type::STRING).unwrap_or(Type::UNKNOWN);
+        let text = string.text().unwrap_or(UNKNOWN);
+        if !texts.iter().any(|known| known == text) {
+            texts.push(text.to_owned());
+        }
+    }
+    texts
+}
+
+/// The only text that an expression can have.
+pub(super) struct CertainText {
+    pub(super) text: String,
+    /// Whether it may contain the text of a file, or a value from a confidential one.
+    pub(super) is_secret: bool,
+}
+
+impl CertainText {
+    /// Evaluates an expression in `file` for the unit in the directory `unit`.
+    pub(super) fn of(
+        tree: &ValueTree<'_>,
+        expression: &Expression,
+        file: &Path,
+        unit: &Path,
+        files: Files<'_>,
+    ) -> Option<Self> {
+        let value = Evaluator::new(files).config(file, unit).value(tree, expression);
+        let text = value.as_str()?;
+
+        // The file that the default of `get_env` selects may never be used.
+        if value.marks().has(Marks::GUARD) || has_placeholder(text) {
+            return None;
+        }
+        Some(Self { text: text.to_owned(), is_secret: value.marks().has(Marks::SECRET) })
+    }
+
+    /// Returns the text for a message.
+    pub(super) fn shown(&self) -> &str {
+        if self.is_secret { "…" } else { &self.text }
+    }
+
+    /// Returns the last name of a path for a message.
+    pub(super) fn last_name(&self) -> &str {
+        let path = self.shown();
+        path.trim_end_matches('/').rsplit('/').next().unwrap_or(path)
+    }
+}

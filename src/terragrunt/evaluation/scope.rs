@@ -1,0 +1,221 @@
+//! The names that expressions can use: local values, and those of included and read configurations.
+
+use super::choices::Choices;
+use super::{Config, tree_of};
+use crate::db::{ParsedFile, parent};
+use crate::syntax::document::{Node, ValueTree};
+use crate::terragrunt::TERRAGRUNT;
+use crate::types::{Access, Field, Functions, Problem, Reference, Scope, StepBudget, Type, infer};
+use foldhash::HashMap;
+use hcl_edit::expr::{Expression, FuncCall};
+use std::path::{Path, PathBuf};
+use std::rc::Rc;
+
+/// Maximum length of a chain of local values and files that need each other.
+const MAX_DEPTH: usize = 24;
+
+/// One evaluation of an expression, with everything that it refers to.
+#[derive(Default)]
+pub(super) struct Run {
+    /// The branches at unknown conditions. Without them, the result of such a condition is unknown.
+    pub(super) choices: Option<Choices>,
+    /// Whether `get_env` returns its default.
+    pub(super) has_empty_environment: bool,
+    /// Whether the file is evaluated for `read_terragrunt_config`, and not for the unit that is run.
+    pub(super) is_in_read_config: bool,
+    /// The local values so far, by their files and names.
+    pub(super) locals: HashMap<(PathBuf, String), Type>,
+    pub(super) depth: usize,
+}
+
+pub(super) struct ConfigScope<'a, 'r> {
+    pub(super) config: Config<'a>,
+    pub(super) run: &'r mut Run,
+    /// The text from which the current expression was parsed.
+    pub(super) source: &'r str,
+    /// In a file that `templatefile` renders, its variables. It can use no other names.
+    pub(super) template_variables: Option<&'r Type>,
+}
+
+impl<'a, 'r> ConfigScope<'a, 'r> {
+    pub(super) fn new(config: Config<'a>, run: &'r mut Run) -> Self {
+        Self { config, run, source: "", template_variables: None }
+    }
+
+    pub(super) fn infer(self, tree: &'r ValueTree<'_>, expression: &Expression) -> Type {
+        self.infer_in(tree.source(), expression)
+    }
+
+    /// Infers an expression that was parsed from `source`. The check of its file reports the mistakes.
+    pub(super) fn infer_in(mut self, source: &'r str, expression: &Expression) -> Type {
+        if self.run.depth == MAX_DEPTH {
+            return Type::UNKNOWN;
+        }
+
+        self.source = source;
+        self.run.depth += 1;
+        let value = infer(&mut self, expression, source, &|span| span).of;
+        self.run.depth -= 1;
+        value
+    }
+
+    /// Returns a run that starts anew, for a value that this one needs.
+    pub(super) fn nested_run(&self) -> Run {
+        Run {
+            depth: self.run.depth,
+            is_in_read_config: self.run.is_in_read_config,
+            ..Run::default()
+        }
+    }
+
+    /// Evaluates an attribute in `file`, for the same unit.
+    fn attribute(&mut self, file: &Path, attribute: Node<'_>) -> Type {
+        let Some(tree) = tree_of(attribute) else { return Type::UNKNOWN };
+        let config = Config { file, ..self.config };
+        let value = ConfigScope::new(config, self.run).infer(&tree, tree.expression());
+        if config.files.is_confidential(file) { value.hidden() } else { value }
+    }
+
+    fn local(&mut self, file: &Path, name: &str) -> Option<Type> {
+        let key = (file.to_owned(), name.to_owned());
+        if let Some(known) = self.run.locals.get(&key) {
+            return Some(known.clone());
+        }
+
+        let parsed = self.config.files.get::<ParsedFile>(file);
+        let mut blocks = parsed.valid_document()?.top_level().blocks("locals", 0);
+        let attribute = blocks.find_map(|block| block.attribute(name))?;
+
+        // In a cycle, it is needed before it is known.
+        self.run.locals.insert(key.clone(), Type::UNKNOWN);
+        let value = self.attribute(file, attribute);
+        self.run.locals.insert(key, value.clone());
+        Some(value)
+    }
+
+    /// Returns all local values of a file as an object.
+    fn locals(&mut self, file: &Path) -> Option<Type> {
+        let parsed = self.config.files.get::<ParsedFile>(file);
+
+        let mut fields = Vec::new();
+        for block in parsed.valid_document()?.top_level().blocks("locals", 0) {
+            for local in block.items().iter() {
+                fields.push(Field::new(local.name(), self.local(file, &local.name())?));
+            }
+        }
+        Some(Type::object(fields))
+    }
+
+    fn inputs(&mut self, file: &Path) -> Option<Type> {
+        let parsed = self.config.files.get::<ParsedFile>(file);
+        let items = parsed.valid_document()?.top_level();
+        // Those of an included file would be merged into them.
+        if items.find("include").is_some() {
+            return None;
+        }
+        Some(self.attribute(file, items.attribute("inputs")?))
+    }
+
+    /// Returns the file of the `include` block with this label, or of the first one.
+    pub(super) fn included(&self, label: Option<&str>) -> Option<PathBuf> {
+        let Config { files, file, unit, .. } = self.config;
+        let parsed = files.get::<ParsedFile>(file);
+        let has_label = |block: &Node<'_>| match label {
+            Some(label) => block.label().is_some_and(|own| own.text == label),
+            None => true,
+        };
+        let block = parsed.valid_document()?.top_level().blocks("include", 1).find(has_label)?;
+
+        let tree = tree_of(block.attribute("path")?)?;
+        let mut run = Run { has_empty_environment: true, ..self.nested_run() };
+        let path = ConfigScope::new(self.config, &mut run).infer(&tree, tree.expression());
+        files.file(unit, path.as_str()?)
+    }
+
+    /// Resolves `include.root.locals.name` and the like. The only `include` of a file needs no label.
+    fn resolve_include(&mut self, reference: &Reference<'_>) -> Option<(Type, usize)> {
+        let label = key(reference, 0).filter(|name| !matches!(*name, "locals" | "inputs"));
+        let file = self.included(label)?;
+
+        let part = usize::from(label.is_some());
+        match (key(reference, part)?, key(reference, part + 1)) {
+            ("locals", Some(name)) => Some((self.local(&file, name)?, part + 2)),
+            ("locals", None) => Some((self.locals(&file)?, part + 1)),
+            ("inputs", _) => Some((self.inputs(&file)?, part + 1)),
+            _ => None,
+        }
+    }
+
+    /// Returns the result of `read_terragrunt_config`, which evaluates a file in its own directory.
+    pub(super) fn read_config(&self, file: &Path) -> Option<Type> {
+        let evaluator = self.config.evaluator;
+        if let Some(known) = evaluator.read_configs.borrow().get(file) {
+            return Some(known.clone());
+        }
+        // Files can read each other.
+        evaluator.read_configs.borrow_mut().insert(file.to_owned(), Type::UNKNOWN);
+
+        let parsed = evaluator.files.get::<ParsedFile>(file);
+        let items = parsed.valid_document().filter(|document| !document.is_json())?.top_level();
+        let mut run = Run { is_in_read_config: true, ..self.nested_run() };
+        let mut scope = ConfigScope::new(evaluator.config(file, parent(file)), &mut run);
+
+        let mut fields: Vec<Field> =
+            items.iter().map(|item| Field::new(item.name(), Type::UNKNOWN)).collect();
+        fields.push(Field::new("locals", scope.locals(file)?));
+        fields.push(Field::new("inputs", scope.inputs(file).unwrap_or(Type::UNKNOWN)));
+
+        let config = Type::object(fields);
+        evaluator.read_configs.borrow_mut().insert(file.to_owned(), config.clone());
+        Some(config)
+    }
+}
+
+/// Returns the name in a step such as `.name` or `["name"]`.
+fn key<'a>(reference: &Reference<'a>, step: usize) -> Option<&'a str> {
+    match reference.steps.get(step)?.access {
+        Access::Attribute(name) => Some(name),
+        Access::Index(key) => key.as_str(),
+        _ => None,
+    }
+}
+
+impl Scope for ConfigScope<'_, '_> {
+    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+        if let Some(variables) = self.template_variables {
+            return (variables.field(reference.root).cloned().unwrap_or(Type::UNKNOWN), 0);
+        }
+
+        let file = self.config.file;
+        let resolved = match (reference.root, key(reference, 0)) {
+            ("local", Some(name)) => self.local(file, name).map(|value| (value, 1)),
+            ("include", _) => self.resolve_include(reference),
+            _ => None,
+        };
+        resolved.unwrap_or((Type::UNKNOWN, 0))
+    }
+
+    fn budget(&self) -> Option<Rc<StepBudget>> {
+        Some(Rc::clone(&self.config.evaluator.budget))
+    }
+
+    fn functions(&self) -> Option<&'static Functions> {
+        Some(&TERRAGRUNT.functions)
+    }
+
+    fn apply(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
+        self.call_function(call, arguments)
+    }
+
+    fn choose(&mut self, count: usize) -> Option<usize> {
+        self.run.choices.as_mut()?.choose(count)
+    }
+
+    fn is_planning(&self) -> bool {
+        true
+    }
+
+    fn is_applied(&self) -> bool {
+        true
+    }
+}

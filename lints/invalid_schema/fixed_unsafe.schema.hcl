@@ -27,7 +27,7 @@ body {
     conflicts_with = ["prot"]
 
     validation {
-      condition     = length(self) > 1
+      condition     = md5(self) != "a"
       error_message = "too short"
     }
   }

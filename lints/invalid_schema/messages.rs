@@ -152,11 +152,11 @@ pub(crate) fn unknown_variable(span: Span, name: &str) -> Diagnostic {
         .help("use `self`, which is the value of the attribute")
 }
 
-/// Reports a function call in a condition. The condition is not checked.
+/// Reports a function in a condition whose result is never known. The condition is not checked.
 pub(crate) fn function_in_condition(span: Span, name: &str) -> Diagnostic {
     error(
         span,
-        format!("this condition is not checked: functions such as `{name}` are not supported"),
+        format!("this condition is not checked: `rf` does not evaluate the function `{name}`"),
     )
     .help("use `min`, `max` or `pattern` instead")
     .warning()

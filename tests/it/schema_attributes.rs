@@ -237,7 +237,7 @@ fn contradictory_attribute_rules_are_reported() {
         ("description = [x]", &["3:15 error"]),
         ("validation {}", &["3:1 error", "3:1 error"]),
         ("validation {\ncondition = other > 1\nerror_message = \"x\"\n}", &["4:13 error"]),
-        ("validation {\ncondition = length(self) > 1\nerror_message = \"x\"\n}", &["4:13 warning"]),
+        ("validation {\ncondition = md5(self) != 1\nerror_message = \"x\"\n}", &["4:13 warning"]),
         ("default = x", &["3:11 error"]),
     ] {
         let text = format!("body {{\nattribute \"a\" {{\n{inside}\n}}\n}}\n");
@@ -289,4 +289,15 @@ fn draft_is_read_from_a_path_segment() {
         );
         assert_eq!(faults("s.schema.hcl.json", &text), [format!("3:2 {level}")], "{named}");
     }
+}
+
+#[test]
+fn validations_can_call_functions() {
+    let rules = |condition: &str| {
+        format!("validation {{\ncondition = {condition}\nerror_message = \"x\"\n}}")
+    };
+    alike(&rules("length(self) > 1"), "[1, 2]", "");
+    alike(&rules("length(self) > 1"), "[1]", "failed-validation");
+    alike(&rules("can(regex(\"^a\", self))"), "\"b\"", "failed-validation");
+    alike(&rules("tonumber(self) > 1"), "\"b\"", "failed-validation");
 }

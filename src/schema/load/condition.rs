@@ -11,6 +11,7 @@ use crate::schema::rules::{Located, Validation};
 use crate::schema::types::Type;
 use crate::span::Span;
 use crate::syntax::document::Block as Written;
+use crate::types::{STANDARD_FUNCTIONS, Signature};
 use hcl_edit::Span as _;
 use hcl_edit::expr::{BinaryOperator, Expression, ForExpr, FuncCall, UnaryOperator};
 use hcl_edit::visit::{Visit, visit_expr, visit_for_expr, visit_func_call};
@@ -41,7 +42,10 @@ impl Loader<'_> {
             self.fault(reading.file, invalid_schema::unknown_variable(source.place(part), name));
             return None;
         }
-        if let Some((name, part)) = names.functions.first() {
+
+        let is_evaluated =
+            |name: &str| STANDARD_FUNCTIONS.get(name).is_some_and(Signature::is_evaluated);
+        if let Some((name, part)) = names.functions.iter().find(|(name, _)| !is_evaluated(name)) {
             // The condition can be valid in other programs, but it cannot be evaluated here.
             let diagnostic = invalid_schema::function_in_condition(source.place(*part), name);
             self.fault(reading.file, diagnostic);
@@ -165,7 +169,9 @@ impl Visit for Names {
 
     fn visit_func_call(&mut self, call: &FuncCall) {
         let span = hcl_edit::Span::span(call).map(Span::from);
-        self.functions.push((call.name.name.as_str().to_owned(), span));
+        let parts: Vec<&str> =
+            call.name.namespace.iter().chain([&call.name.name]).map(|part| part.as_str()).collect();
+        self.functions.push((parts.join("::"), span));
         visit_func_call(self, call);
     }
 

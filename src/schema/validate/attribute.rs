@@ -2,7 +2,7 @@
 
 use super::{UndecidedRules, Walk};
 use crate::diagnostic::Diagnostic;
-use crate::eval::{Constant, Number, Value, evaluate_with};
+use crate::eval::{Constant, EvalError, Number, Value, evaluate_with};
 use crate::messages::value_not_permitted::{self, Accepted};
 use crate::messages::{
     failed_validation, invalid_schema, out_of_bounds, pattern_mismatch, wrong_type,
@@ -19,7 +19,9 @@ use crate::syntax::json::JsonString;
 use crate::syntax::literal::trimmed;
 use crate::text::spelled;
 use crate::types::convert;
+use crate::types::{Certainty, Inferred, STANDARD_FUNCTIONS, StepBudget, ValidationScope, infer};
 use std::cmp::Ordering;
+use std::rc::Rc;
 
 /// Attribute whose value is checked.
 struct Subject<'a> {
@@ -196,11 +198,9 @@ impl<'t> Walk<'t, '_> {
 
     /// Evaluates a condition.
     fn invalid(&self, subject: &Subject<'_>, value: &Value, validation: &Validation) -> Outcome {
-        let variables = [("self", value.clone())];
         let Subject { name, span, rules, .. } = *subject;
         let message = &validation.message;
-        let diagnostic = match evaluate_with(&validation.condition, &validation.source, &variables)
-        {
+        let diagnostic = match evaluate_condition(validation, value) {
             Constant::Known(value) => match value.to_bool() {
                 Ok(Value::Bool(true)) => return Outcome::Holds,
                 Ok(Value::Bool(false)) => failed_validation::failed(span, name, message),
@@ -217,6 +217,31 @@ impl<'t> Walk<'t, '_> {
             validation.origin,
             "condition defined here",
         )))
+    }
+}
+
+/// Evaluates a condition for a value. The exact evaluator has the better messages, but knows no functions.
+fn evaluate_condition(validation: &Validation, value: &Value) -> Constant {
+    let Validation { condition, source, .. } = validation;
+    let exact = evaluate_with(condition, source, &[("self", value.clone())]);
+    if !matches!(exact, Constant::NotConstant(_)) {
+        return exact;
+    }
+
+    let mut scope = ValidationScope {
+        root: None,
+        name: "self",
+        value: &value.into(),
+        functions: &STANDARD_FUNCTIONS,
+        budget: &Rc::new(StepBudget::for_size(0)),
+    };
+    let Inferred { of: result, problems } = infer(&mut scope, condition, source, &|span| span);
+
+    match problems.into_iter().find(|problem| problem.certainty > Certainty::Possible) {
+        Some(problem) => {
+            Constant::Error(EvalError { reason: problem.diagnostic.message, span: None })
+        }
+        None => result.to_value().map_or(exact, Constant::Known),
     }
 }
 

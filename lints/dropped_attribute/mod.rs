@@ -5,6 +5,7 @@ use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::parse::unwrapped;
 use crate::terraform::model::{Declaration, Symbol, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::{listed, spelled};
@@ -25,7 +26,8 @@ fn check(context: &ModuleContext<'_>) {
     let uses = LazyCell::new(|| count_uses(context));
     // Returns the local value that an argument consists of, if nothing else uses it.
     let exclusive_local = |argument: Node<'_>| {
-        let name = argument.text(argument.value_span()).strip_prefix("local.")?;
+        let name =
+            argument.text(argument.value()?.without_parentheses().span()).strip_prefix("local.")?;
         let local = context.module.named(SymbolKind::Local, &[name])?;
         let is_exclusive = context.module.is_complete && uses.get(&local.symbol) == Some(&1);
         context.sources().nodes(local).last().filter(|_| is_exclusive)
@@ -99,7 +101,7 @@ struct Assignment<'a> {
 
 impl Assignment<'_> {
     fn check(&self, value: &Expression, of: &Type) {
-        match (value, of.shape()) {
+        match (unwrapped(value), of.shape()) {
             (Expression::Object(object), Shape::Object(fields)) => {
                 self.check_object(object, fields);
             }

@@ -5,6 +5,7 @@ use crate::edit::Fix;
 use crate::lint::declare_lint;
 use crate::suggest::similar_name;
 use crate::syntax::document::ValueTree;
+use crate::syntax::parse::unwrapped;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::Shape;
@@ -31,7 +32,7 @@ fn check(context: &ModuleContext<'_>) {
     for (file, _) in context.module.configuration() {
         let Some(document) = context.sources().valid_document(file) else { continue };
         document.visit_trees(
-            |source| source.contains("try("),
+            |source| source.contains("try"),
             |tree| Calls { context, file, tree }.visit_expr(tree.expression()),
         );
     }
@@ -46,7 +47,7 @@ struct Reference<'e> {
 
 impl<'e> Reference<'e> {
     fn of(expression: &'e Expression) -> Option<Self> {
-        let traversal = expression.as_traversal()?;
+        let traversal = unwrapped(expression).as_traversal()?;
         let (first, steps) = traversal.operators.split_first()?;
         let TraversalOperator::GetAttr(name) = first.value() else { return None };
         Some(Self { root: traversal.expr.as_variable()?.as_str(), name: name.as_str(), steps })

@@ -5,6 +5,8 @@ use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix, Safety};
 use crate::lint::declare_lint;
 use crate::syntax::document::ValueTree;
+use crate::syntax::lexer::lex;
+use crate::syntax::token::TokenKind;
 use crate::types::{Collection, Marks};
 use hcl_edit::expr::{Expression, FuncCall, ObjectKey, TraversalOperator};
 use hcl_edit::visit::{Visit, visit_func_call, visit_object_key};
@@ -89,7 +91,9 @@ impl Lookups<'_, '_> {
         });
         let written = |range: &Range<usize>| &self.tree.source()[range.clone()];
         // A heredoc must be followed by a line break.
-        if has_comment || written(&inner).contains("<<") || written(&key).contains("<<") {
+        let has_heredoc =
+            |range| lex(written(range)).iter().any(|token| token.kind == TokenKind::OpenHeredoc);
+        if has_comment || has_heredoc(&inner) || has_heredoc(&key) {
             return Some(diagnostic.help("write the key in brackets after the map"));
         }
         let is_grouped = !can_be_indexed(map) || written(&inner).contains('\n');

@@ -56,6 +56,9 @@ fn check_item(context: &ModuleContext<'_>, owner: &Declaration, outermost: Node<
             );
             continue;
         };
+
+        let tokens: Vec<Token> =
+            tokens.iter().filter(|token| !token.kind.is_comment()).copied().collect();
         for (at, string) in tokens.windows(3).enumerate() {
             if let [open, content, close] = string
                 && open.kind == TokenKind::OpenQuote
@@ -64,7 +67,7 @@ fn check_item(context: &ModuleContext<'_>, owner: &Declaration, outermost: Node<
                 && let Some(target) = spelled_symbol(context.module, text)
                 && target.id != owner.id
                 && !is_key(&tokens[..at], &tokens[at + 3..])
-                && !is_prose(item, &tokens[..at])
+                && !is_prose(item, without_parentheses(&tokens[..at], &tokens[at + 3..]).0)
             {
                 let span = open.span.to(close.span);
                 let diagnostic = Diagnostic::new(NAME, span, format!("`{text}` is in quotes"))
@@ -115,6 +118,7 @@ fn name_of_step(step: &str) -> Option<&str> {
 /// Checks whether the string between these tokens is the key of an object, or an index.
 fn is_key(before: &[Token], after: &[Token]) -> bool {
     use TokenKind::{CloseBracket, CloseParen, Colon, Equal, Identifier, OpenBracket, Question};
+    let (before, after) = without_parentheses(before, after);
     match (before, after.first().map(|next| next.kind)) {
         (_, Some(Equal)) => true,
         ([.., last], Some(Colon)) => last.kind != Question,
@@ -124,6 +128,20 @@ fn is_key(before: &[Token], after: &[Token]) -> bool {
         }
         _ => false,
     }
+}
+
+/// Returns the tokens before and after a string, without the parentheses around it.
+fn without_parentheses<'t>(
+    mut before: &'t [Token],
+    mut after: &'t [Token],
+) -> (&'t [Token], &'t [Token]) {
+    while let [outside @ .., open] = before
+        && let [close, rest @ ..] = after
+        && (open.kind, close.kind) == (TokenKind::OpenParen, TokenKind::CloseParen)
+    {
+        (before, after) = (outside, rest);
+    }
+    (before, after)
 }
 
 /// Checks whether the string after the tokens `before` in an attribute is a description or a message.

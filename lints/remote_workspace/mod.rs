@@ -6,9 +6,11 @@ use crate::languages::FileType;
 use crate::lint::declare_lint;
 use crate::providers::CORE;
 use crate::span::Span;
+use crate::syntax::comments::without_comments;
 use crate::syntax::lexer::lex;
 use crate::terraform::model::{Module, ModuleFile};
 use crate::terraform::pass::{ModuleContext, ModulePass};
+use crate::text::find_word;
 use crate::version::{Constraint, Version};
 
 declare_lint! {
@@ -22,7 +24,10 @@ declare_lint! {
 fn check(context: &ModuleContext<'_>) {
     let module = context.module;
     let is_remote = |(index, file): (usize, &ModuleFile)| {
-        file.backend.is_some_and(|header| context.text(index)[header.range()].contains("remote"))
+        file.backend.is_some_and(|header| {
+            let header = without_comments(&context.text(index)[header.range()]);
+            find_word(&header, "remote").is_some()
+        })
     };
     if !module.configuration().any(is_remote) || !allows_1_0(module) {
         return;

@@ -36,7 +36,7 @@ const EXEMPT_ITEMS: [&str; 6] =
     ["connection", "keepers", "lifecycle", "provisioner", "triggers", "triggers_replace"];
 
 fn check(context: &ModuleContext<'_>) {
-    let may_call = |text: &str| file_contains(text, "timestamp()") || file_contains(text, "uuid()");
+    let may_call = |text: &str| FUNCTIONS.iter().any(|(name, _)| file_contains(text, name));
     if !context.module.configuration().any(|(file, _)| may_call(context.sources().text(file))) {
         return;
     }
@@ -80,13 +80,21 @@ fn is_exempt(item: Node<'_>, ignored: Option<Node<'_>>) -> bool {
 
 fn check_argument(context: &ModuleContext<'_>, argument: Node<'_>) {
     let Some(ValueRef::Native(tokens)) = argument.value() else { return };
+    if !FUNCTIONS.iter().any(|(name, _)| argument.has_name_in_code(name)) {
+        return;
+    }
+
+    let tokens: Vec<Token> =
+        tokens.iter().filter(|token| !token.kind.is_comment()).copied().collect();
     for (at, call) in tokens.windows(3).enumerate() {
-        if let [name, open, close] = call
-            && open.kind == TokenKind::OpenParen
-            && close.kind == TokenKind::CloseParen
-            && let called = argument.text(name.span)
-            && let Some((function, replacement)) =
-                FUNCTIONS.iter().find(|(function, _)| *function == called)
+        let [name, open, close] = call else { continue };
+        if open.kind != TokenKind::OpenParen || close.kind != TokenKind::CloseParen {
+            continue;
+        }
+
+        let called = argument.text(name.span);
+        if let Some((function, replacement)) =
+            FUNCTIONS.iter().find(|(function, _)| *function == called)
             && !is_intended(argument, &tokens[..at])
             && !may_be_skipped(argument, &tokens[..at])
         {
@@ -100,19 +108,26 @@ fn check_argument(context: &ModuleContext<'_>, argument: Node<'_>) {
     }
 }
 
-/// Checks the name of an argument, and its line up to the end of the tokens `before`, for [`INTENT`].
+/// Checks the name of an argument, and the last key in the tokens `before` a call, for [`INTENT`].
 fn is_intended(argument: Node<'_>, before: &[Token]) -> bool {
-    let line = before.iter().rev().take_while(|token| token.kind != TokenKind::Newline);
-    let mut words = line
-        .map(|token| token.span)
-        .chain([argument.name_span()])
-        .map(|span| argument.text(span).to_lowercase());
-    words.any(|word| INTENT.iter().any(|intent| word.contains(intent)))
+    let assignment =
+        before.iter().rposition(|token| matches!(token.kind, TokenKind::Equal | TokenKind::Colon));
+    let before_assignment = &before[..assignment.unwrap_or(0)];
+    let key = before_assignment
+        .iter()
+        .rfind(|token| matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText));
+
+    key.map(|key| key.span).into_iter().chain([argument.name_span()]).any(|name| {
+        let name = argument.text(name).to_lowercase();
+        INTENT.iter().any(|intent| name.contains(intent))
+    })
 }
 
 /// Checks whether only some inputs may use what follows the tokens `before` in an argument.
 fn may_be_skipped(argument: Node<'_>, before: &[Token]) -> bool {
-    before
-        .iter()
-        .any(|token| matches!(argument.text(token.span), "?" | "coalesce" | "lookup" | "try"))
+    before.iter().any(|token| match token.kind {
+        TokenKind::Question => true,
+        TokenKind::Identifier => matches!(argument.text(token.span), "coalesce" | "lookup" | "try"),
+        _ => false,
+    })
 }

@@ -15,6 +15,7 @@ use crate::languages::{FileType, Semantics, is_template};
 use crate::messages::{invalid_label, invalid_source, invalid_version, syntax_error};
 use crate::schema::find::Subject;
 use crate::span::Span;
+use crate::syntax::comments::without_comments;
 use crate::syntax::other_format::OtherFormat;
 use crate::syntax::tags::{self, Syntax};
 use crate::syntax::{conflict, hcl1, json};
@@ -235,7 +236,11 @@ impl Candidate<'_> {
 
         subject.has_given_schema()
             || parsed.document().is_some_and(|document| subject.schema_link(document).is_some())
-            || self.text.lines().any(|line| line.trim_end() == "locals {")
+            || without_comments(self.text).lines().any(starts_locals)
             || Readers::around(self.path, files).is_used(self.path)
     }
+}
+
+fn starts_locals(line: &str) -> bool {
+    line.strip_prefix("locals").is_some_and(|rest| rest.trim() == "{")
 }

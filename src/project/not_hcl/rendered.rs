@@ -3,6 +3,7 @@
 use crate::db::{Derived, Entry, Files, Listing, parent};
 use crate::languages::FileType;
 use crate::source::absolute;
+use crate::syntax::comments::without_comments;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{group, is_trivia};
 use crate::syntax::token::{Token, TokenKind as T};
@@ -65,9 +66,11 @@ impl Derived for RenderedFrom {
 
         // `template_file` and `templatestring` take the text of a template, which often passes through a
         // local value. So any call of `file` may read a template.
-        let renders_text = texts.iter().any(|text| {
-            file_contains(text, "\"template_file\"") || file_contains(text, "templatestring(")
-        });
+        let renders = |code: &str| {
+            file_contains(code, "\"template_file\"") || file_contains(code, "templatestring")
+        };
+        let renders_text =
+            texts.iter().any(|text| renders(text) && renders(&without_comments(text)));
         let functions: &[&str] =
             if renders_text { &["templatefile", "file"] } else { &["templatefile"] };
         texts.retain(|text| functions.iter().any(|name| file_contains(text, name)));
@@ -89,8 +92,11 @@ impl Derived for RenderedFrom {
 /// Returns the tokens in the quotes of the first argument, if `tokens` start with a call of one of
 /// `functions`.
 fn quoted_argument<'t>(text: &str, tokens: &'t [Token], functions: &[&str]) -> Option<&'t [Token]> {
-    let [name, parenthesis, argument @ ..] = tokens else { return None };
-    let is_call = parenthesis.kind == T::OpenParen && argument.first()?.kind == T::OpenQuote;
+    let (name, rest) = tokens.split_first()?;
+    let parentheses = rest.iter().take_while(|token| token.kind == T::OpenParen).count();
+    let argument = &rest[parentheses..];
+
+    let is_call = parentheses > 0 && argument.first()?.kind == T::OpenQuote;
     if !is_call || !functions.contains(&name.text(text)) {
         return None;
     }

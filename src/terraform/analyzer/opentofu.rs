@@ -1,6 +1,6 @@
 //! Evidence that a module with `*.tf` files is run with OpenTofu.
 
-use crate::db::{Files, SMALL_FILE};
+use crate::db::{Files, ParsedFile, SMALL_FILE};
 use crate::diagnostic::Assumptions;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{Module, ModuleFile, Role, callers, module_paths, reachable};
@@ -45,8 +45,16 @@ fn has_evidence(directory: &Path, files: Files<'_>) -> bool {
         let text = files.file(directory, name).and_then(|path| files.text_up_to(&path, SMALL_FILE));
         text.is_some_and(|text| text.contains(sign))
     };
-    let is_for_opentofu = |path: &PathBuf| {
-        Role::of_file(path) == Role::OpenTofu || files.may_contain(path, "compatible_with")
-    };
+    let is_for_opentofu =
+        |path: &PathBuf| Role::of_file(path) == Role::OpenTofu || has_language_block(path, files);
     EVIDENCE.iter().any(contains) || module_paths(directory, files).iter().any(is_for_opentofu)
+}
+
+/// Checks for the `language` block, in which OpenTofu declares the versions that a module is compatible with.
+fn has_language_block(path: &Path, files: Files<'_>) -> bool {
+    if !files.may_contain(path, "compatible_with") {
+        return false;
+    }
+    let file = files.get::<ParsedFile>(path);
+    file.document().is_some_and(|document| document.top_level().find("language").is_some())
 }

@@ -7,6 +7,7 @@ use crate::messages::value_not_permitted::{self, Accepted};
 use crate::messages::{invalid_address as message, quoted_reference, unknown_attribute};
 use crate::schema::match_body::BodyContents;
 use crate::span::Name;
+use crate::syntax::comments::without_comments;
 use crate::syntax::document::{Attribute, ValueRef};
 use crate::syntax::lexer::lex;
 use crate::syntax::token::Token;
@@ -198,7 +199,7 @@ impl<'t> Rules<'_, 't> {
                 address.kind().is_some() && address.is_constant()
             }),
             // Newer versions of OpenTofu override all instances.
-            _ if self.written(value).contains('*') => return,
+            _ if without_comments(self.written(value)).contains('*') => return,
             _ => ("the address of a resource or module", |address| address.kind().is_some()),
         };
         self.expect_address(value, Quotes::Rejected, expected, is_valid);

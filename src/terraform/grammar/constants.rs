@@ -80,7 +80,9 @@ impl<'t> Rules<'_, 't> {
             !matches!(root.text(text), "var" | "local" | "path" | "terraform" | "tofu")
         });
         // In a `for` expression, the root can be a loop variable.
-        let has_loop = tokens.iter().any(|token| token.text(text) == "for");
+        let has_loop = tokens
+            .iter()
+            .any(|token| token.kind == TokenKind::Identifier && token.text(text) == "for");
 
         if !has_loop && let Some(root) = late_root {
             self.out.push(message::not_known_yet(root.span, name));

@@ -54,9 +54,10 @@ impl Run {
         if unit.directory != root.directory {
             added.extend(unit.files.iter().map(ModuleFile::copied));
         }
-        let with_versions =
-            deployment.generated.iter().filter(|file| file.text.contains("version"));
-        added.extend(with_versions.map(|file| ModuleFile::generated(file, files)));
+        // Both `provider` and `required_providers` have this word.
+        let with_providers =
+            deployment.generated.iter().filter(|file| file.text.contains("provider"));
+        added.extend(with_providers.map(|file| ModuleFile::generated(file, files)));
 
         let mut modules = self.modules.clone();
         modules[0] = Arc::new(Requirements::new(root.files.iter().chain(&added)));

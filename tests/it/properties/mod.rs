@@ -21,4 +21,5 @@ mod report;
 mod repositories;
 mod schema_bundle;
 mod schema_json;
+mod spelling;
 mod terraform_order;

@@ -95,7 +95,7 @@ impl<'t> Collector<'t> {
         let mut element = None;
         if let Some(for_each) = block.attribute("for_each")
             && !for_each.is_json()
-            && for_each.word().contains("module")
+            && for_each.has_name_in_code("module")
             && let Some(tree) = for_each.tree()
         {
             element = self.visitor(Some(&tree), Meaning::Expression).elements_of(tree.expression());

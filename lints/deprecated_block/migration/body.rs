@@ -1,6 +1,8 @@
-//! The new text of a setting, with all its comments. The formatter indents it afterwards.
+//! Builds the text that a migration turns a setting into, with all its comments. The formatter indents it
+//! afterwards.
 
 use super::conversion::converted;
+use super::end_with_comments;
 use crate::providers::migrations::{Body, Content, Item};
 use crate::source::text::line_break;
 use crate::span::Span;
@@ -9,49 +11,72 @@ use crate::syntax::document::Node;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::pass::ModuleContext;
 
-/// An item or comments in a new body.
+/// The text of an argument, a block or comments in a new body.
 #[derive(Clone, Default)]
-pub(super) struct Piece {
+pub(super) struct Fragment {
     text: String,
-    /// The new blocks around it, as in `filter.and`.
+    /// The new blocks around it, outermost first, as in `filter.and`.
     parents: &'static str,
     is_block: bool,
     follows_blank_line: bool,
 }
 
-impl Piece {
+impl Fragment {
     pub(super) fn line(text: &str) -> Self {
         Self { text: text.to_owned(), ..Self::default() }
     }
 
-    /// Returns a block with these pieces, of which those with the same parents share them.
-    pub(super) fn block(header: &str, mut pieces: Vec<Self>, line_break: &str) -> Self {
+    /// Returns a block that contains `fragments`. Those with the same parent go into one nested block.
+    pub(super) fn block(header: &str, mut fragments: Vec<Self>, line_break: &str) -> Self {
         let mut text = format!("{header} {{");
-        let mut is_after_block = None;
-        while !pieces.is_empty() {
-            let piece = Self::take_first(&mut pieces, line_break);
-            if is_after_block
-                .is_some_and(|is_after| is_after || piece.is_block || piece.follows_blank_line)
-            {
+        let mut is_first = true;
+        let mut is_after_block = false;
+
+        while !fragments.is_empty() {
+            let fragment = Self::take_first(&mut fragments, line_break);
+            let wants_blank_line =
+                is_after_block || fragment.is_block || fragment.follows_blank_line;
+            if wants_blank_line && !is_first {
                 text += line_break;
             }
             text += line_break;
-            text += piece.text.trim();
-            is_after_block = Some(piece.is_block);
+            text += fragment.text.trim();
+
+            is_first = false;
+            is_after_block = fragment.is_block;
         }
+
         Self { text: text + line_break + "}", is_block: true, ..Self::default() }
     }
 
-    /// Removes the first piece. If it has a parent, returns that with all pieces in it.
-    fn take_first(pieces: &mut Vec<Self>, line_break: &str) -> Self {
-        let split = |piece: &Self| piece.parents.split_once('.').unwrap_or((piece.parents, ""));
-        let (parent, _) = split(&pieces[0]);
+    /// Removes and returns the first fragment. If it has a parent, removes all fragments with that parent
+    /// instead, and returns them as one block.
+    fn take_first(fragments: &mut Vec<Self>, line_break: &str) -> Self {
+        let parent = fragments[0].outermost_parent();
         if parent.is_empty() {
-            return pieces.remove(0);
+            return fragments.remove(0);
         }
-        let inside = pieces.extract_if(.., |piece| split(piece).0 == parent);
-        let inside = inside.map(|piece| Self { parents: split(&piece).1, ..piece }).collect();
-        Self::block(parent, inside, line_break)
+
+        let children = fragments
+            .extract_if(.., |fragment| fragment.outermost_parent() == parent)
+            .map(Self::without_outermost_parent)
+            .collect();
+        Self::block(parent, children, line_break)
+    }
+
+    /// Returns `filter` for the parents `filter.and`, and `""` if there are none.
+    fn outermost_parent(&self) -> &'static str {
+        match self.parents.split_once('.') {
+            Some((outermost, _)) => outermost,
+            None => self.parents,
+        }
+    }
+
+    fn without_outermost_parent(self) -> Self {
+        match self.parents.split_once('.') {
+            Some((_, inner)) => self.inside(inner),
+            None => self.inside(""),
+        }
     }
 
     pub(super) fn inside(self, parents: &'static str) -> Self {
@@ -67,7 +92,10 @@ impl Piece {
     }
 }
 
-/// Rewrites items of one file. Each method returns `None` if the migration does not describe them.
+/// A rewriter for the items of one file.
+///
+/// Its methods take a `node` as it is written, and the `rule` of the migration for it. They return `None` if
+/// the rule does not cover the node.
 pub(super) struct Rewriter<'a> {
     pub(super) context: &'a ModuleContext<'a>,
     pub(super) text: &'a str,
@@ -76,96 +104,134 @@ pub(super) struct Rewriter<'a> {
 
 impl Rewriter<'_> {
     /// Rewrites an item of a resource, with the comments directly above and after it.
-    pub(super) fn setting(&self, node: Node<'_>, item: &Item) -> Option<Vec<Piece>> {
-        let first = self.tokens[with_comments(self.tokens, node.extent()).start];
-        self.item(node, item, first.span.start as usize)
+    pub(super) fn setting(&self, node: Node<'_>, rule: &Item) -> Option<Vec<Fragment>> {
+        let first_token = self.tokens[with_comments(self.tokens, node.extent()).start];
+        self.item(node, rule, first_token.span.start as usize)
     }
 
     /// Rewrites an argument, without the comments around it.
-    pub(super) fn argument(&self, node: Node<'_>, item: &Item) -> Option<String> {
-        let Content::Value(conversion) = item.content else { return None };
-        let value = node.value()?.span();
-        let name = item.path.rsplit('.').next()?;
-        let between = Span { start: node.name_span().end, end: value.start };
-        let converted = converted(node, conversion, self.context)?;
-        Some(format!("{name}{}{converted}", node.text(between)))
+    pub(super) fn argument(&self, node: Node<'_>, rule: &Item) -> Option<String> {
+        let Content::Value(conversion) = rule.content else { return None };
+        let old_value = node.value()?.span();
+        // The `=`, with the spaces and comments around it.
+        let separator = node.text(Span { start: node.name_span().end, end: old_value.start });
+
+        let name = rule.path.rsplit('.').next()?;
+        let value = converted(node, conversion, self.context)?;
+        Some(format!("{name}{separator}{value}"))
     }
 
-    /// Rewrites an item with the text from the offset `start` on, and the comments after it.
-    fn item(&self, node: Node<'_>, item: &Item, start: usize) -> Option<Vec<Piece>> {
-        let extent = node.extent().range();
-        let above = &self.text[start..extent.start];
-        let beside = &self.text[extent.end..self.end_of(node)];
-        let mut pieces = match item.content {
-            Content::Value(_) => vec![Piece::line(&self.argument(node, item)?)],
-            Content::Neutral(literal) => {
-                (node.word() == literal).then(|| vec![Piece::default()])?
-            }
-            Content::Body(body) if item.path.is_empty() => self.body(node, body)?,
-            Content::Body(body) => {
-                let name = item.path.rsplit('.').next()?;
-                vec![Piece::block(name, self.body(node, body)?, line_break(self.text))]
-            }
-        };
-        if let Some((parents, _)) = item.path.rsplit_once('.') {
-            pieces[0].parents = parents;
+    /// Rewrites an item, and keeps the comments after it and those from the offset `start` up to it.
+    fn item(&self, node: Node<'_>, rule: &Item, start: usize) -> Option<Vec<Fragment>> {
+        let mut fragments = self.item_without_comments(node, rule)?;
+        if let Some((parents, _)) = rule.path.rsplit_once('.') {
+            fragments[0].parents = parents;
         }
-        let first = pieces.first_mut()?;
-        first.text.insert_str(0, above.trim_start());
-        let space = &above[..above.len() - above.trim_start().len()];
-        first.follows_blank_line = space.matches('\n').count() > 1;
-        pieces.last_mut()?.text += beside;
-        pieces.retain(|piece| !piece.text.is_empty());
-        Some(pieces)
+
+        let extent = node.extent().range();
+        let before = &self.text[start..extent.start];
+        let leading_comments = before.trim_start();
+        let whitespace = &before[..before.len() - leading_comments.len()];
+        let first = fragments.first_mut()?;
+        first.text.insert_str(0, leading_comments);
+        first.follows_blank_line = whitespace.matches('\n').count() > 1;
+
+        let trailing_comments = &self.text[extent.end..self.end_of(node)];
+        fragments.last_mut()?.text += trailing_comments;
+
+        fragments.retain(|fragment| !fragment.text.is_empty());
+        Some(fragments)
     }
 
-    /// Returns the end of an item and the comments after it, before the line break.
+    /// Rewrites an item, without the comments around it.
+    fn item_without_comments(&self, node: Node<'_>, rule: &Item) -> Option<Vec<Fragment>> {
+        match rule.content {
+            Content::Value(_) => Some(vec![Fragment::line(&self.argument(node, rule)?)]),
+            // The item is left out. The empty fragment takes its comments.
+            Content::Neutral(literal) if node.word() == literal => Some(vec![Fragment::default()]),
+            Content::Neutral(_) => None,
+            // The contents of the block take its place.
+            Content::Body(body) if rule.path.is_empty() => self.body(node, body),
+            Content::Body(body) => {
+                let name = rule.path.rsplit('.').next()?;
+                Some(vec![Fragment::block(name, self.body(node, body)?, line_break(self.text))])
+            }
+        }
+    }
+
     fn end_of(&self, node: Node<'_>) -> usize {
-        let last = self.tokens[with_comments(self.tokens, node.extent()).end - 1];
-        self.text[..last.span.end as usize].trim_end_matches(['\r', '\n']).len()
+        end_with_comments(self.text, self.tokens, node.extent())
     }
 
     /// Rewrites the contents of a block.
-    fn body(&self, block: Node<'_>, body: &Body) -> Option<Vec<Piece>> {
-        let name = self.tokens.partition_point(|token| token.span.start < block.extent().start);
-        let brace = self.tokens.get(name + 1).filter(|token| token.kind == TokenKind::OpenBrace)?;
-        let has = |name: &&str| block.items().find(name).is_some();
-        if !body.needs_any.is_empty() && !body.needs_any.iter().any(has) {
+    fn body(&self, block: Node<'_>, body: &Body) -> Option<Vec<Fragment>> {
+        // Only a block without labels has its `{` directly after the name.
+        let name_index =
+            self.tokens.partition_point(|token| token.span.start < block.extent().start);
+        let brace = self.tokens.get(name_index + 1)?;
+        if brace.kind != TokenKind::OpenBrace {
             return None;
         }
-        let variants = if body.variants.is_empty() { &[&[][..]] } else { body.variants };
-        let mut pieces = variants.iter().find_map(|variant| {
-            self.items(block, &[body.items, variant].concat(), brace.span.end as usize)
-        })?;
+
+        let is_written = |name: &&str| block.items().find(name).is_some();
+        if !body.needs_any.is_empty() && !body.needs_any.iter().any(is_written) {
+            return None;
+        }
+
+        // The first variant that fits applies.
+        let start = brace.span.end as usize;
+        let mut fragments = if body.variants.is_empty() {
+            self.items(block, body.items, start)?
+        } else {
+            let mut variants = body.variants.iter();
+            variants
+                .find_map(|variant| self.items(block, &[body.items, variant].concat(), start))?
+        };
+
         for default in body.defaults {
             let name = default.split(' ').next()?;
-            let is_written = |node: Node<'_>| {
-                let all = body.items.iter().chain(body.variants.iter().copied().flatten());
-                all.filter(|item| node.is(item.name))
-                    .any(|item| item.path.split('.').next() == Some(name))
-            };
-            if !block.items().iter().any(is_written) {
-                let is_block = default.ends_with('}');
-                let arguments =
-                    pieces.iter().take_while(|piece| !piece.is_block && piece.parents.is_empty());
-                pieces.insert(arguments.count(), Piece { is_block, ..Piece::line(default) });
+            if !produces_item(block, body, name) {
+                insert_default(&mut fragments, default);
             }
         }
-        Some(pieces)
+        Some(fragments)
     }
 
     /// Rewrites the items in a block, whose contents start at the offset `start`.
-    fn items(&self, block: Node<'_>, known: &[Item], mut start: usize) -> Option<Vec<Piece>> {
-        if known.iter().any(|item| item.is_required && block.items().find(item.name).is_none()) {
+    fn items(&self, block: Node<'_>, rules: &[Item], mut start: usize) -> Option<Vec<Fragment>> {
+        if rules.iter().any(|rule| rule.is_required && block.items().find(rule.name).is_none()) {
             return None;
         }
-        let mut pieces = Vec::new();
+
+        let mut fragments = Vec::new();
         for node in block.items().iter() {
-            pieces.extend(self.item(node, known.iter().find(|item| node.is(item.name))?, start)?);
+            let rule = rules.iter().find(|rule| node.is(rule.name))?;
+            fragments.extend(self.item(node, rule, start)?);
             start = self.end_of(node);
         }
-        let last_comments = self.text[start..block.extent().end as usize - 1].trim();
-        pieces.extend((!last_comments.is_empty()).then(|| Piece::line(last_comments)));
-        Some(pieces)
+
+        let closing_brace = block.extent().end as usize - 1;
+        let last_comments = self.text[start..closing_brace].trim();
+        if !last_comments.is_empty() {
+            fragments.push(Fragment::line(last_comments));
+        }
+        Some(fragments)
     }
+}
+
+/// Returns whether an item of the old `block` becomes the new item `name`, or moves into it.
+fn produces_item(block: Node<'_>, body: &Body, name: &str) -> bool {
+    block.items().iter().any(|node| {
+        let mut rules = body.items.iter().chain(body.variants.iter().copied().flatten());
+        rules.any(|rule| node.is(rule.name) && rule.path.split('.').next() == Some(name))
+    })
+}
+
+/// Inserts a default, such as `filter {}`, before the first block.
+fn insert_default(fragments: &mut Vec<Fragment>, default: &str) {
+    let is_argument = |fragment: &&Fragment| !fragment.is_block && fragment.parents.is_empty();
+    let position = fragments.iter().take_while(is_argument).count();
+
+    let is_block = default.ends_with('}');
+    fragments.insert(position, Fragment { is_block, ..Fragment::line(default) });
 }

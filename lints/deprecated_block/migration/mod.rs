@@ -1,5 +1,8 @@
-//! The fixes that the [migrations](crate::providers::migrations) of providers describe. The lints for
-//! deprecated and removed attributes have them too.
+//! Fixes that rewrite a deprecated setting of a resource as its [migration](crate::providers::migrations)
+//! describes. For example, the `versioning` block of `aws_s3_bucket` moves to a new resource
+//! `aws_s3_bucket_versioning`, which is called a companion.
+//!
+//! The lints for deprecated and removed attributes offer these fixes too.
 
 mod body;
 mod conversion;
@@ -22,7 +25,7 @@ use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Declaration, Repetition, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 use crate::text::find_word;
-use body::{Piece, Rewriter};
+use body::{Fragment, Rewriter};
 use foldhash::HashMap;
 use obstacles::Obstacles;
 use std::collections::BTreeMap;
@@ -34,42 +37,44 @@ const MAX_BLOCKS: usize = 100;
 /// The arguments that a new resource copies, before its link to the old one.
 const META_ARGUMENTS: [&str; 3] = ["count", "for_each", "provider"];
 
-/// The pass of the lints whose diagnostics, which the engine reports, can have a migration.
+/// Adds the fixes of migrations to the diagnostics of a lint, once the engine has reported them.
 pub(crate) fn offer_fixes(context: &ModuleContext<'_>) {
     context.fix_with(add_fixes);
 }
 
-fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut FileDiagnostic]) {
+fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut FileDiagnostic]) {
     let resources: BTreeMap<_, _> = context
         .module
         .symbols(SymbolKind::Resource)
         .map(|resource| ((resource.file, resource.span.start), resource))
         .collect();
     let mut obstacles = Obstacles::new(context);
+    // All blocks of one setting share a fix, so it is computed once.
     let mut fixes = HashMap::default();
-    for FileDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
-        let mut before = resources.range((*file, 0)..(*file, diagnostic.span.start));
-        let Some(setting) = before
-            .next_back()
-            .and_then(|(_, resource)| Setting::at(diagnostic.span, resource, context))
-        else {
-            continue;
-        };
-        let fix = fixes
-            .entry((setting.resource.id, setting.migration.setting.name))
-            .or_insert_with(|| setting.fix(context).filter(|_| !obstacles.prevent(&setting)));
+
+    for FileDiagnostic { file, diagnostic } in diagnostics.iter_mut().map(|found| &mut **found) {
+        // Only the last resource that starts before the diagnostic can contain it.
+        let mut earlier = resources.range((*file, 0)..(*file, diagnostic.span.start));
+        let Some((_, resource)) = earlier.next_back() else { continue };
+        let Some(setting) = Setting::at(diagnostic.span, resource, context) else { continue };
+
+        let fix = fixes.entry((resource.id, setting.migration.setting.name)).or_insert_with(|| {
+            let fix = setting.fix(context)?;
+            if obstacles.prevent(&setting) { None } else { Some(fix) }
+        });
         if let Some(fix) = fix {
             diagnostic.set_fix(fix.clone());
         }
     }
 }
 
-/// A setting of a resource that has a migration.
+/// An argument of a resource, or all its blocks of one type, for which there is a migration.
 struct Setting<'a> {
     migration: &'static Migration,
     resource: &'a Declaration,
     /// The block of the resource.
     block: Node<'a>,
+    /// The text of the whole file.
     text: &'a str,
     tokens: &'a [Token],
 }
@@ -80,48 +85,60 @@ impl<'a> Setting<'a> {
         let block = context.sources().nodes(resource).next()?;
         let migration = Migration::find(resource.symbol.type_name()?, block.text(span))?;
         let Document::Native { text, tokens, .. } = block.document() else { return None };
+
         let is_item = block.items().iter().any(|item| item.name_span() == span);
         is_item.then_some(Self { migration, resource, block, text, tokens })
     }
 
+    /// Returns the fix, or `None` if the migration does not cover the setting as it is written.
     fn fix(&self, context: &ModuleContext<'_>) -> Option<Fix> {
         let name = self.migration.setting.name;
-        let written: Vec<_> = self.block.items().iter().filter(|item| item.is(name)).collect();
+        let items: Vec<_> = self.block.items().iter().filter(|item| item.is(name)).collect();
         // The blocks can only move together.
-        if written.len() > MAX_BLOCKS || written.iter().any(|item| self.is_suppressed(*item)) {
+        if items.len() > MAX_BLOCKS || items.iter().any(|item| self.is_suppressed(*item)) {
             return None;
         }
+
+        // Whatever the destination is, this checks that the migration covers each item.
         let rewriter = Rewriter { context, text: self.text, tokens: self.tokens };
-        let rewrite = |item: &Node<'_>| rewriter.setting(*item, &self.migration.setting);
-        let pieces = written.iter().map(rewrite).collect::<Option<Vec<_>>>()?.concat();
-        let document = self.block.document();
-        let (title, edits) = match (self.migration.destination, &written[..]) {
+        let mut fragments = Vec::new();
+        for item in &items {
+            fragments.extend(rewriter.setting(*item, &self.migration.setting)?);
+        }
+
+        match (self.migration.destination, &items[..]) {
             (Destination::InPlace, [old]) => {
                 let new = rewriter.argument(*old, &self.migration.setting)?;
-                (format!("write `{new}`"), vec![Edit::replace(old.extent(), new)])
+                Some(Fix::risky(format!("write `{new}`"), [Edit::replace(old.extent(), new)]))
             }
             (Destination::Nowhere(_), [old]) => {
+                let document = self.block.document();
                 let edit = plain_removal(document, old.extent())
                     .or_else(|| removal::attribute(document, old.extent()))?;
-                ("remove it, since this is the default".to_owned(), vec![edit])
+                Some(Fix::risky("remove it, since this is the default", [edit]))
             }
             (Destination::Resource(companion), _) => {
-                let mut edits = self.removals(&written);
-                edits.push(self.insertion(&self.new_resource(companion, pieces), context)?);
-                let address =
-                    format!("{}.{}", companion.resource_type, self.resource.symbol.name());
-                (format!("move it to the new resource `{address}`"), edits)
+                let mut edits = self.removals(&items);
+                edits.push(self.insertion(&self.new_resource(companion, fragments), context)?);
+
+                let address = self.companion_address(companion);
+                Some(Fix::risky(format!("move it to the new resource `{address}`"), edits))
             }
-            _ => return None,
-        };
-        Some(Fix::risky(title, edits))
+            _ => None,
+        }
     }
 
-    /// Checks whether a comment at an item of the resource allows its deprecation.
+    /// Returns the address of the new resource, which has the name of the old one.
+    fn companion_address(&self, companion: Companion) -> String {
+        format!("{}.{}", companion.resource_type, self.resource.symbol.name())
+    }
+
+    /// Returns whether a comment at an item of the resource suppresses the report of its deprecation.
     fn is_suppressed(&self, item: Node<'_>) -> bool {
         let tokens = self.tokens[with_comments(self.tokens, item.extent())].iter();
         let mut comments =
             tokens.filter(|token| token.kind.is_comment()).map(|token| token.text(self.text));
+
         comments.any(|comment| {
             comment.contains("rf-lint:")
                 && (comment.contains("deprecated") || find_word(comment, "all").is_some())
@@ -130,64 +147,79 @@ impl<'a> Setting<'a> {
 
     /// Returns the edits that remove items of the resource. Neighbors are removed together.
     fn removals(&self, items: &[Node<'_>]) -> Vec<Edit> {
+        let is_blank = |between: Range<usize>| {
+            self.tokens[between].iter().all(|token| token.kind == TokenKind::Newline)
+        };
+
+        // The tokens of each run of adjacent items.
         let mut runs: Vec<Range<usize>> = Vec::new();
         for item in items {
-            let own = with_comments(self.tokens, item.extent());
-            let is_adjacent = |run: &&mut Range<usize>| {
-                self.tokens[run.end..own.start].iter().all(|token| token.kind == TokenKind::Newline)
-            };
-            match runs.last_mut().filter(is_adjacent) {
-                Some(run) => run.end = own.end,
-                None => runs.push(own),
+            let tokens = with_comments(self.tokens, item.extent());
+            match runs.last_mut() {
+                Some(run) if is_blank(run.end..tokens.start) => run.end = tokens.end,
+                _ => runs.push(tokens),
             }
         }
+
         runs.into_iter().map(|run| removal_with_comments(self.text, self.tokens, run)).collect()
     }
 
-    /// Returns the text of a resource with these pieces, and with one instance for each of the old one.
-    fn new_resource(&self, companion: Companion, pieces: Vec<Piece>) -> String {
-        let copy = |item: Node<'_>| Piece::line(item.text(item.extent()));
+    /// Returns the unformatted text of the new resource that contains `setting`. It has one instance for
+    /// each instance of the old resource.
+    fn new_resource(&self, companion: Companion, setting: Vec<Fragment>) -> String {
+        let copy = |item: Node<'_>| Fragment::line(item.text(item.extent()));
+
+        // Such as `bucket = aws_s3_bucket.logs[count.index].id`.
         let key = match self.resource.repetition {
             Some(Repetition::Count) => "[count.index]",
             Some(Repetition::ForEach) => "[each.key]",
             None => "",
         };
-        let link =
-            Piece::line(&format!("{} = {}{key}.id", companion.link, self.resource.symbol.address));
-        let lifecycle = self.block.items().blocks("lifecycle", 0).next();
-        let enabled = lifecycle.and_then(|lifecycle| lifecycle.attribute("enabled"));
-        let body: Vec<Piece> = META_ARGUMENTS
-            .into_iter()
-            .filter_map(|name| self.block.attribute(name).map(copy))
-            .chain([link.after_blank_line()])
-            .chain(self.block.attribute("region").map(copy))
-            .chain(pieces)
-            .chain(enabled.map(|enabled| copy(enabled).inside("lifecycle")))
-            .collect();
+        let link = format!("{} = {}{key}.id", companion.link, self.resource.symbol.address);
+
+        let mut body = Vec::new();
+        for name in META_ARGUMENTS {
+            body.extend(self.block.attribute(name).map(copy));
+        }
+        body.push(Fragment::line(&link).after_blank_line());
+        body.extend(self.block.attribute("region").map(copy));
+        body.extend(setting);
+        if let Some(lifecycle) = self.block.items().blocks("lifecycle", 0).next()
+            && let Some(enabled) = lifecycle.attribute("enabled")
+        {
+            body.push(copy(enabled).inside("lifecycle"));
+        }
+
         let header =
             format!("resource \"{}\" \"{}\"", companion.resource_type, self.resource.symbol.name());
-        Piece::block(&header, body, line_break(self.text)).into_text()
+        Fragment::block(&header, body, line_break(self.text)).into_text()
     }
 
-    /// Returns the edit that adds a resource after the old one, and after those that it has already.
-    fn insertion(&self, resource: &str, context: &ModuleContext<'_>) -> Option<Edit> {
+    /// Returns the edit that inserts a new resource after the old one and the companions that follow it.
+    fn insertion(&self, new_resource: &str, context: &ModuleContext<'_>) -> Option<Edit> {
         let Declaration { id, file, .. } = *self.resource;
-        let is_companion = |other: &&Declaration| {
+        let is_same_or_companion = |other: &&Declaration| {
             other.file == file
                 && other.symbol.kind == SymbolKind::Resource
                 && other.symbol.name() == self.resource.symbol.name()
                 && other.symbol.address.starts_with(self.migration.resource_type)
         };
-        let last = context.module.declarations[id..].iter().take_while(is_companion).last()?;
-        let last_token = self.tokens[with_comments(self.tokens, last.span).end - 1];
-        let line_end =
-            self.text[..last_token.span.end as usize].trim_end_matches(['\r', '\n']).len();
-        let resource =
-            match Formatter::default().format(resource, FileType::HCL, Options::default()) {
+        let last =
+            context.module.declarations[id..].iter().take_while(is_same_or_companion).last()?;
+        let offset = end_with_comments(self.text, self.tokens, last.span);
+
+        let formatted =
+            match Formatter::default().format(new_resource, FileType::HCL, Options::default()) {
                 Formatted::Changed(formatted) => formatted,
-                Formatted::Unchanged => resource.to_owned(),
+                Formatted::Unchanged => new_resource.to_owned(),
                 Formatted::Invalid(_) | Formatted::Rejected(_) => return None,
             };
-        Some(Edit::insert(line_end, line_break(self.text).repeat(2) + &resource))
+        Some(Edit::insert(offset, line_break(self.text).repeat(2) + &formatted))
     }
+}
+
+/// Returns the offset at which an item and the comments after it end, before the line break.
+fn end_with_comments(text: &str, tokens: &[Token], item: Span) -> usize {
+    let last = tokens[with_comments(tokens, item).end - 1];
+    text[..last.span.end as usize].trim_end_matches(['\r', '\n']).len()
 }

@@ -1,4 +1,5 @@
-//! What else in a module can make the result of a migration differ.
+//! Finds reasons to withhold the fix of a migration: other code that could behave differently afterwards,
+//! such as an expression that reads the old setting.
 
 use super::Setting;
 use super::order::Dependents;
@@ -19,16 +20,16 @@ use hcl_edit::expr::{Expression, TraversalOperator};
 /// The arguments in which a reference is not a use of the attributes of the resource.
 const ADDRESS_LISTS: [&str; 2] = ["depends_on", "replace_triggered_by"];
 
-/// The search for obstacles in one module. It remembers what several settings need.
+/// The search for obstacles in one module, with caches for the results that settings share.
 pub(super) struct Obstacles<'a> {
     context: &'a ModuleContext<'a>,
-    /// The references to resources by their addresses, each after the index of its file.
+    /// The references to resources by their addresses, each with the index of its file.
     references: HashMap<&'a str, Vec<(usize, &'a Reference)>>,
-    /// By the type of the companions.
+    /// For each resource type, the resources that those of this type are linked to.
     links: HashMap<&'static str, Links>,
-    /// Whether anything in or next to the module selects an attribute with this name.
+    /// For each name of an attribute, the result of [`is_selected_nearby`].
     selected: HashMap<&'static str, bool>,
-    /// By the address of the provider.
+    /// For each address of a provider, the result of [`oldest_major`].
     oldest_majors: HashMap<String, Option<u64>>,
     dependents: Dependents<'a>,
 }
@@ -41,6 +42,7 @@ impl<'a> Obstacles<'a> {
                 references.entry(&*reference.symbol.address).or_default().push((file, reference));
             }
         }
+
         Self {
             context,
             references,
@@ -51,26 +53,26 @@ impl<'a> Obstacles<'a> {
         }
     }
 
+    /// Returns whether anything prevents the migration of a setting.
     pub(super) fn prevent(&mut self, setting: &Setting<'_>) -> bool {
         let Setting { migration, resource, block, .. } = *setting;
         let name = migration.setting.name;
-        let mut dynamic_blocks = block.items().iter().flat_map(Node::dynamic_blocks);
-        let is_beside = |other: &str| other == name || migration.not_beside.contains(&other);
+
         !resource.overrides.is_empty()
             || !resource.alternatives.is_empty()
             // A part of the module that cannot be read mentions the resource.
             || self.context.module.absence(resource.symbol.name()) == Absence::Unlikely
-            || dynamic_blocks.any(|dynamic| is_beside(&dynamic.label.text))
-            || migration.not_beside.iter().any(|other| block.items().find(other).is_some())
-            || is_ignored(block, name)
+            || has_conflicting_item(setting)
+            || is_in_ignore_changes(block, name)
             || self.allows_older_provider(setting)
             || self.has_companion(setting)
-            || self.is_named_by_user(setting)
+            || self.may_be_needed_by_link(setting)
             || self.dependents.may_need(setting)
-            || [name].iter().chain(migration.derived).any(|name| self.may_be_read(setting, name))
+            || self.may_be_read(setting, name)
+            || migration.derived.iter().any(|derived| self.may_be_read(setting, derived))
     }
 
-    /// Checks whether the module, or one that calls it, is meant for versions of the provider that lack the
+    /// Returns whether the module, or one that calls it, is meant for versions of the provider that lack the
     /// replacement.
     fn allows_older_provider(&mut self, setting: &Setting<'_>) -> bool {
         let module = self.context.module;
@@ -83,65 +85,83 @@ impl<'a> Obstacles<'a> {
         oldest.is_some_and(|oldest| oldest < setting.migration.since)
     }
 
-    /// Checks whether the name of the new resource is taken, or another one may have its job.
+    /// Returns whether the address of the new resource is taken, or a resource that conflicts with it may
+    /// already belong to the old one.
     fn has_companion(&mut self, setting: &Setting<'_>) -> bool {
         let (Destination::Resource(companion) | Destination::Nowhere(companion)) =
             setting.migration.destination
         else {
             return false;
         };
-        let context = self.context;
-        let address = format!("{}.{}", companion.resource_type, setting.resource.symbol.name());
+
+        let address = setting.companion_address(companion);
+        if self.context.module.symbol(&address).is_some() || self.references.contains_key(&*address)
+        {
+            return true;
+        }
+
         let mut types = [&companion.resource_type].into_iter().chain(setting.migration.not_with);
-        context.module.symbol(&address).is_some()
-            || self.references.contains_key(&*address)
-            || types.any(|resource_type| {
-                self.may_be_linked(setting, Companion { resource_type, ..companion })
-            })
+        types.any(|resource_type| {
+            self.may_be_linked(setting, Companion { resource_type, ..companion })
+        })
     }
 
-    /// Checks whether a resource that needs the setting may be for this resource without referring to it.
-    fn is_named_by_user(&mut self, setting: &Setting<'_>) -> bool {
+    /// Returns whether a resource that needs the setting may belong to this resource. Unlike [`Dependents`],
+    /// this also finds one that has no reference to it, but `bucket = "logs"`.
+    fn may_be_needed_by_link(&mut self, setting: &Setting<'_>) -> bool {
         let (NeededBy::Some { types, .. }, Destination::Resource(companion)) =
             (setting.migration.needed_by, setting.migration.destination)
         else {
             return false;
         };
+
         types.iter().any(|resource_type| {
             self.may_be_linked(setting, Companion { resource_type, ..companion })
         })
     }
 
-    /// Checks whether a resource of the type of `companion` may belong to the resource of `setting`.
+    /// Returns whether a resource of the type of `companion` may belong to the resource of `setting`.
     fn may_be_linked(&mut self, setting: &Setting<'_>, companion: Companion) -> bool {
         let find = || Links::of(companion, self.context);
         let links = self.links.entry(companion.resource_type).or_insert_with(find);
         links.may_include(setting, companion.link)
     }
 
-    /// Checks whether an expression may read the attribute `name` of the resource.
+    /// Returns whether an expression may read the attribute `name` of the resource.
     fn may_be_read(&mut self, setting: &Setting<'_>, name: &'static str) -> bool {
-        let context = self.context;
         let own_code = without_comments(setting.block.text(setting.block.extent()));
-        let mut references =
-            self.references.get(&*setting.resource.symbol.address).into_iter().flatten();
-        find_word(&own_code, &format!("self.{name}")).is_some()
-            || references.any(|&(file, reference)| {
-                match selected_attribute(
-                    &context.sources().text(file)[reference.span.end as usize..],
-                ) {
-                    Some(attribute) => attribute == name,
-                    // The whole resource is passed on.
-                    None => {
-                        *self
-                            .selected
-                            .entry(name)
-                            .or_insert_with(|| is_selected_nearby(name, context))
-                            && !is_address(file, reference, context)
-                    }
-                }
-            })
+        if find_word(&own_code, &format!("self.{name}")).is_some() {
+            return true;
+        }
+
+        let context = self.context;
+        let Some(references) = self.references.get(&*setting.resource.symbol.address) else {
+            return false;
+        };
+        references.iter().any(|&(file, reference)| {
+            let after_address = &context.sources().text(file)[reference.span.end as usize..];
+            if let Some(attribute) = selected_attribute(after_address) {
+                return attribute == name;
+            }
+
+            // The whole resource is passed on, so the attribute could be selected elsewhere.
+            let is_selected =
+                *self.selected.entry(name).or_insert_with(|| is_selected_nearby(name, context));
+            is_selected && !is_only_address(file, reference, context)
+        })
     }
+}
+
+/// Returns whether the resource has an item that the migration excludes, or generates the setting itself with
+/// a `dynamic` block.
+fn has_conflicting_item(setting: &Setting<'_>) -> bool {
+    let Setting { migration, block, .. } = *setting;
+    let conflicts =
+        |name: &str| name == migration.setting.name || migration.not_beside.contains(&name);
+
+    let mut dynamic_blocks = block.items().iter().flat_map(Node::dynamic_blocks);
+    dynamic_blocks.any(|dynamic| conflicts(&dynamic.label.text))
+        || migration.not_beside.iter().any(|name| block.items().find(name).is_some())
 }
 
 /// Returns the oldest major version of a provider that a module or any of its callers asks for.
@@ -161,108 +181,136 @@ fn oldest_major(module: &Module, address: &str, files: Files<'_>) -> Option<u64>
     })
 }
 
-fn is_ignored(resource: Node<'_>, name: &str) -> bool {
+/// Returns whether the `ignore_changes` of a resource may cover the item `name`.
+fn is_in_ignore_changes(resource: Node<'_>, name: &str) -> bool {
     let lifecycles = resource.items().blocks("lifecycle", 0);
     lifecycles.filter_map(|lifecycle| lifecycle.attribute("ignore_changes")).any(|ignored| {
-        let written = &without_comments(ignored.text(ignored.value_span()));
-        written.contains('*') || [name, "all"].iter().any(|word| find_word(written, word).is_some())
+        let code = without_comments(ignored.text(ignored.value_span()));
+        code.contains('*') || find_word(&code, name).is_some() || find_word(&code, "all").is_some()
     })
 }
 
-/// Returns the attribute that the text after the address of a resource selects, after a simple key.
-fn selected_attribute(after: &str) -> Option<&str> {
-    let after_key = match after.strip_prefix('[') {
-        Some(key) => key.split_once(']').filter(|(key, _)| !key.contains('['))?.1,
-        None => after,
-    };
-    let is_in_name = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
-    let rest = after_key.strip_prefix('.')?;
-    let name = &rest[..rest.find(|c| !is_in_name(c)).unwrap_or(rest.len())];
+/// Returns the attribute that the text after the address of a resource selects: `arn` for `.arn`, `[0].arn`
+/// and `.*.arn`. Returns `None` after a key with nested brackets.
+fn selected_attribute(after_address: &str) -> Option<&str> {
+    let mut rest = after_address;
+    if let Some(in_brackets) = rest.strip_prefix('[') {
+        let (key, after_key) = in_brackets.split_once(']')?;
+        if key.contains('[') {
+            return None;
+        }
+        rest = after_key;
+    }
+
+    let rest = rest.strip_prefix('.')?;
+    let name = &rest[..rest.find(|c| !is_name_character(c)).unwrap_or(rest.len())];
     if name.starts_with(char::is_alphabetic) {
         return Some(name);
     }
-    // An index or a splat in the old syntax.
+
+    // Skip an index or a splat in the old syntax: `.0` or `.*`.
     selected_attribute(rest.get(name.len().max(1)..)?)
 }
 
-fn is_address(file: usize, reference: &Reference, context: &ModuleContext<'_>) -> bool {
-    let document = context.sources().valid_document(file);
-    let around =
-        document.and_then(|document| document.top_level().attribute_around(reference.span));
-    reference.usage == Usage::Address
-        || around.is_some_and(|(attribute, _)| ADDRESS_LISTS.iter().any(|name| attribute.is(name)))
+fn is_name_character(c: char) -> bool {
+    c.is_alphanumeric() || c == '_' || c == '-'
 }
 
-/// Checks whether the module, its callers or the modules that it calls contain `.name` or `["name"]`.
+/// Returns whether a reference only names a resource and reads none of its attributes, as in `depends_on`.
+fn is_only_address(file: usize, reference: &Reference, context: &ModuleContext<'_>) -> bool {
+    if let Some(document) = context.sources().valid_document(file)
+        && let Some((attribute, _)) = document.top_level().attribute_around(reference.span)
+        && ADDRESS_LISTS.iter().any(|name| attribute.is(name))
+    {
+        return true;
+    }
+    reference.usage == Usage::Address
+}
+
+/// Returns whether the module, its callers or the modules that it calls may select an attribute `name` of
+/// any value.
 fn is_selected_nearby(name: &str, context: &ModuleContext<'_>) -> bool {
     let module = context.module;
     let files = context.files();
-    let selects = |text: &str| {
-        let is_in_name = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
-        text.split(&format!(".{name}")).skip(1).any(|after| !after.starts_with(is_in_name))
-            || [format!("[\"{name}\"]"), format!(", \"{name}\"")]
-                .iter()
-                .any(|key| text.contains(key))
-    };
     let has_selection = |module: &Module| {
         module.files.iter().any(|file| {
+            // The first search avoids removing the comments of files that have no match.
             let text = file.text(files);
-            selects(&text) && selects(&without_comments(&text))
+            contains_selection(&text, name) && contains_selection(&without_comments(&text), name)
         })
     };
+
     let neighbors = [callers(&module.directory, files), local_calls(&module.directory, files)];
     has_selection(module)
         || neighbors.iter().flat_map(|all| all.iter()).any(|other| has_selection(&files.get(other)))
 }
 
-/// The resources that the companions of one type in a module belong to.
+/// Returns whether a text contains `.name`, `["name"]`, or `, "name"` as in a call of `lookup`.
+fn contains_selection(text: &str, name: &str) -> bool {
+    text.split(&format!(".{name}")).skip(1).any(|after| !after.starts_with(is_name_character))
+        || text.contains(&format!("[\"{name}\"]"))
+        || text.contains(&format!(", \"{name}\""))
+}
+
+/// The values of the link argument, such as `bucket`, in all resources of one type in a module.
 #[derive(Default)]
 struct Links {
+    /// The addresses in values such as `aws_s3_bucket.logs.id`.
     addresses: HashSet<String>,
-    /// The names that are written as literals.
+    /// The literal values, such as `"logs"`.
     names: HashSet<String>,
+    /// Whether a value has another form, so that it could name any resource.
     has_unknown: bool,
 }
 
 impl Links {
     fn of(companion: Companion, context: &ModuleContext<'_>) -> Self {
         let mut links = Self::default();
-        let resources = context.module.symbols(SymbolKind::Resource);
-        for resource in resources
-            .filter(|resource| resource.symbol.type_name() == Some(companion.resource_type))
-        {
+
+        for resource in context.module.symbols(SymbolKind::Resource) {
+            if resource.symbol.type_name() != Some(companion.resource_type) {
+                continue;
+            }
+
             let items = context.sources().items(resource);
             let link = items.into_iter().find(|item| item.is(companion.link) && !item.is_json());
-            let tree = link.and_then(Node::tree);
-            let value = tree.as_ref().map(|tree| unwrapped(tree.expression()));
-            if let Some(name) = value.and_then(Expression::as_str) {
-                links.names.insert(name.to_owned());
-            } else if let Some(address) = value.and_then(|value| address_in(value, context.module))
-            {
-                links.addresses.insert(address);
-            } else {
-                links.has_unknown = true;
+            match link.and_then(Node::tree) {
+                Some(tree) => links.add(unwrapped(tree.expression()), context.module),
+                None => links.has_unknown = true,
             }
         }
         links
     }
 
-    /// Checks whether one may belong to the resource of `setting`, whose name is in the argument `link`.
+    fn add(&mut self, value: &Expression, module: &Module) {
+        if let Some(name) = value.as_str() {
+            self.names.insert(name.to_owned());
+        } else if let Some(address) = address_in(value, module) {
+            self.addresses.insert(address);
+        } else {
+            self.has_unknown = true;
+        }
+    }
+
+    /// Returns whether a link may point to the resource of `setting`, whose name is in its argument `link`.
     fn may_include(&self, setting: &Setting<'_>, link: &str) -> bool {
         let has_name = match setting.block.attribute(link).and_then(Node::literal) {
             Some(name) => self.names.contains(&*name.text),
+            // A name that is not a literal could equal any of them.
             None => !self.names.is_empty(),
         };
         self.has_unknown || has_name || self.addresses.contains(&*setting.resource.symbol.address)
     }
 }
 
-/// Returns the address of the resource or the module call of which `value` is an attribute.
+/// Returns the address of the resource or the module call that `value` starts with, such as
+/// `aws_s3_bucket.logs` for `aws_s3_bucket.logs.id`.
 pub(super) fn address_in(value: &Expression, module: &Module) -> Option<String> {
     let traversal = value.as_traversal()?;
     let TraversalOperator::GetAttr(name) = traversal.operators.first()?.value() else {
         return None;
     };
+
     let address = format!("{}.{}", traversal.expr.as_variable()?.as_str(), name.as_str());
     let kind = module.symbol(&address)?.symbol.kind;
     matches!(kind, SymbolKind::Resource | SymbolKind::Module).then_some(address)

@@ -1,5 +1,7 @@
-//! The order in which resources are created. A migrated setting is applied later than before, and what
-//! waits for the old resource does not wait for the new one.
+//! Finds resources that a migration could create too early.
+//!
+//! A setting that moves to a new resource is applied later than before. Resources that wait for the old
+//! resource do not wait for the new one, so an object could be uploaded before its bucket is encrypted.
 
 use super::Setting;
 use super::obstacles::address_in;
@@ -10,10 +12,10 @@ use crate::terraform::model::{Declaration, SymbolKind, callers};
 use crate::terraform::pass::ModuleContext;
 use foldhash::HashSet;
 
-/// The declarations of a module that depend on others.
+/// The dependency graph of a module, from each declaration to those that depend on it.
 pub(super) struct Dependents<'a> {
     context: &'a ModuleContext<'a>,
-    /// For each declaration, those that refer to it, also in `depends_on`.
+    /// For the ID of each declaration, those that refer to it, also in `depends_on`.
     direct: Vec<Vec<&'a Declaration>>,
 }
 
@@ -29,7 +31,7 @@ impl<'a> Dependents<'a> {
         Self { context, direct }
     }
 
-    /// Checks whether anything that is created after the resource of a setting may need the setting.
+    /// Returns whether anything that depends on the resource, also indirectly, may need the setting.
     pub(super) fn may_need(&self, setting: &Setting<'_>) -> bool {
         if matches!(setting.migration.needed_by, NeededBy::Nothing) {
             return false;
@@ -38,48 +40,63 @@ impl<'a> Dependents<'a> {
             return true;
         }
 
-        let mut seen = HashSet::default();
-        let mut left = vec![setting.resource.id];
-        while let Some(id) = left.pop() {
-            for dependent in self.direct[id].iter().filter(|dependent| seen.insert(dependent.id)) {
+        let mut visited = HashSet::default();
+        let mut pending = vec![setting.resource.id];
+        while let Some(id) = pending.pop() {
+            for dependent in &self.direct[id] {
+                if !visited.insert(dependent.id) {
+                    continue;
+                }
                 if self.needs(dependent, setting) {
                     return true;
                 }
-                left.push(dependent.id);
+                pending.push(dependent.id);
             }
         }
         false
     }
 
+    /// Returns whether `dependent` itself may need the setting when it is created.
     fn needs(&self, dependent: &Declaration, setting: &Setting<'_>) -> bool {
-        let module = self.context.module;
-        let sources = self.context.sources();
-        let files = self.context.files();
         match dependent.symbol.kind {
-            SymbolKind::Resource => {}
-            SymbolKind::Module => return true,
-            // A caller can pass it to any resource.
-            SymbolKind::Output => return !callers(&module.directory, files).is_empty(),
-            _ => return false,
-        }
-
-        let has_any = |names: &[&str]| {
-            sources.nodes(dependent).any(|block| names.iter().any(|name| has_block(block, name)))
-        };
-        let type_name = dependent.symbol.type_name().unwrap_or_default();
-        has_any(&["provisioner"])
-            || match setting.migration.needed_by {
-                NeededBy::Nothing => false,
-                NeededBy::Dependents => !self.is_setting_of(dependent, setting),
-                NeededBy::Some { types, blocks } => types.contains(&type_name) || has_any(blocks),
+            SymbolKind::Resource => self.resource_needs(dependent, setting),
+            // A called module can contain any resource.
+            SymbolKind::Module => true,
+            // A caller can pass the output to any resource.
+            SymbolKind::Output => {
+                !callers(&self.context.module.directory, self.context.files()).is_empty()
             }
+            _ => false,
+        }
     }
 
-    /// Checks whether a resource configures that of `setting`, as `aws_s3_bucket_acl` does a bucket.
-    fn is_setting_of(&self, other: &Declaration, setting: &Setting<'_>) -> bool {
+    fn resource_needs(&self, resource: &Declaration, setting: &Setting<'_>) -> bool {
+        let has_any_block = |block_types: &[&str]| {
+            let mut nodes = self.context.sources().nodes(resource);
+            nodes.any(|node| block_types.iter().any(|block_type| has_block(node, block_type)))
+        };
+
+        // A provisioner can do anything.
+        if has_any_block(&["provisioner"]) {
+            return true;
+        }
+
+        match setting.migration.needed_by {
+            NeededBy::Nothing => false,
+            NeededBy::Dependents => !self.is_companion(resource, setting),
+            NeededBy::Some { types, blocks } => {
+                let type_name = resource.symbol.type_name().unwrap_or_default();
+                types.contains(&type_name) || has_any_block(blocks)
+            }
+        }
+    }
+
+    /// Returns whether `other` configures the resource of `setting`, as `aws_s3_bucket_acl` does a bucket.
+    fn is_companion(&self, other: &Declaration, setting: &Setting<'_>) -> bool {
         let Destination::Resource(companion) = setting.migration.destination else { return false };
+
         let type_name = other.symbol.type_name().unwrap_or_default();
-        // `aws_s3_bucket_object` is only named like a setting.
+        // `aws_s3_bucket_object` is only named like a companion.
         if !type_name.starts_with(setting.migration.resource_type) || type_name.ends_with("_object")
         {
             return false;
@@ -88,12 +105,13 @@ impl<'a> Dependents<'a> {
         let items = self.context.sources().items(other);
         let link = items.into_iter().find(|item| item.is(companion.link) && !item.is_json());
         let Some(tree) = link.and_then(Node::tree) else { return false };
+
         let linked = address_in(unwrapped(tree.expression()), self.context.module);
         linked.as_deref() == Some(&setting.resource.symbol.address)
     }
 }
 
-/// Checks whether a resource has a block of a type, which can be generated.
+/// Returns whether a resource has a block of a type, or a `dynamic` block that generates one.
 fn has_block(resource: Node<'_>, block_type: &str) -> bool {
     resource.items().iter().any(|item| {
         item.is(block_type) || item.dynamic_blocks().any(|dynamic| dynamic.label.text == block_type)

@@ -6,7 +6,7 @@ use crate::lint::declare_lint;
 use crate::providers::is_misspelled;
 use crate::suggest::did_you_mean;
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::policies::{ANY, Part, Policy, Scope, Service};
+use crate::terraform::policies::{ANY, Part, Place, Policy, Scope, Service};
 
 declare_lint! {
     name: "ineffective-iam-action",
@@ -16,7 +16,13 @@ declare_lint! {
     passes: [ModulePass(check)],
 }
 
-/// Names of services that are not their prefixes, each with that.
+/// Maximum edit distance between an unknown action and the one that is suggested for it.
+const MAX_TYPOS: usize = 1;
+
+/// Minimum length of a prefix that is suggested for a misspelled one.
+const MIN_SUGGESTED_PREFIX_LENGTH: usize = 5;
+
+/// Common names of services that are mistaken for their IAM prefixes, as `(wrong, right)`.
 const WRONG_PREFIXES: [(&str, &str); 10] = [
     ("alb", "elasticloadbalancing"),
     ("cloudwatchlogs", "logs"),
@@ -70,82 +76,115 @@ fn check_statement(statement: &Part, policy: &Policy, context: &ModuleContext<'_
     }
 }
 
+/// Checks that an action such as `s3:GetObject` exists, and applies to one of the `resources`.
 fn check_action(action: &Part, resources: Option<&Part>) -> Option<Diagnostic> {
     let place = action.place;
     let text = action.constant()?;
     let (prefix, name) = text.split_once(':')?;
     let prefix = prefix.to_ascii_lowercase();
+
     let Some(known) = Service::get(&prefix).and_then(|service| service.action(name)) else {
-        let suggestion = intended(text, &prefix, name)?;
-        let diagnostic =
-            Diagnostic::new(NAME, place.span, format!("IAM has no action {}", place.quote(text)));
-        return Some(if place.is_secret {
-            diagnostic
-        } else {
-            diagnostic.help(did_you_mean(&suggestion))
-        });
+        // An unknown action that resembles no other may be newer than the table.
+        let suggestion = suggest_action(text, &prefix, name)?;
+        return Some(unknown_action(place, text, &suggestion));
     };
+
     let resources = resources?.elements();
-    let is_other = |resource: &Part| {
+    let is_unaffected = |resource: &Part| {
         resource.text().is_some_and(|arn| is_out_of_scope(arn, &prefix, known.scope))
     };
-    if resources.is_empty() || !resources.iter().all(is_other) {
+    if resources.is_empty() || !resources.iter().all(is_unaffected) {
         return None;
     }
-    let help = match known.scope {
+    Some(inapplicable_action(place, text, known.scope))
+}
+
+fn unknown_action(place: Place, action: &str, suggestion: &str) -> Diagnostic {
+    let message = format!("IAM has no action {}", place.quote(action));
+    let diagnostic = Diagnostic::new(NAME, place.span, message);
+
+    // The suggestion would reveal the secret text.
+    if place.is_secret { diagnostic } else { diagnostic.help(did_you_mean(suggestion)) }
+}
+
+fn inapplicable_action(place: Place, action: &str, scope: Scope) -> Diagnostic {
+    let help = match scope {
         Scope::Objects => {
             "it applies to objects, whose ARNs are that of the bucket followed by `/` and a key"
         }
         Scope::Buckets => "it applies to buckets, whose ARNs have no `/`",
         _ => "it only applies to resources of its own service",
     };
-    let message = format!("{} applies to no resource of its statement", place.quote(text));
-    Some(Diagnostic::new(NAME, place.span, message).help(help))
+    let message = format!("{} applies to no resource of its statement", place.quote(action));
+    Diagnostic::new(NAME, place.span, message).help(help)
 }
 
-/// Returns the action that an unknown one is meant to be. Without one, it may be newer than the table.
-fn intended(text: &str, prefix: &str, name: &str) -> Option<String> {
-    if let Some((_, action)) =
-        OPERATIONS.iter().find(|(operation, _)| operation.eq_ignore_ascii_case(text))
-    {
-        return Some((*action).to_owned());
+/// Returns the action that was probably meant by the unknown action `text`, which is `prefix:name`.
+fn suggest_action(text: &str, prefix: &str, name: &str) -> Option<String> {
+    for (operation, action) in OPERATIONS {
+        if operation.eq_ignore_ascii_case(text) {
+            return Some(action.to_owned());
+        }
     }
-    let Some(service) = Service::get(prefix) else {
-        let has_action = |other: &&str| {
-            Service::get(other).is_some_and(|service| service.action(name).is_some())
-        };
-        let known =
-            WRONG_PREFIXES.iter().find(|(wrong, _)| *wrong == prefix).map(|(_, right)| *right);
-        let similar = || {
-            Service::prefixes()
-                .filter(|other| other.len() > 4 && is_misspelled(prefix, other))
-                .filter(has_action)
-                .min()
-        };
-        return Some(format!("{}:{name}", known.or_else(similar)?));
-    };
-    let last = name.rsplit(':').next().unwrap_or(name).trim().to_ascii_lowercase();
+
+    match Service::get(prefix) {
+        Some(service) => Some(format!("{prefix}:{}", suggest_name(service, name)?)),
+        None => Some(format!("{}:{name}", suggest_prefix(prefix, name)?)),
+    }
+}
+
+/// Returns the service that was probably meant by the unknown `prefix` of the action `name`.
+fn suggest_prefix(prefix: &str, name: &str) -> Option<&'static str> {
+    for (wrong, right) in WRONG_PREFIXES {
+        if wrong == prefix {
+            return Some(right);
+        }
+    }
+
+    Service::prefixes()
+        .filter(|other| other.len() >= MIN_SUGGESTED_PREFIX_LENGTH && is_misspelled(prefix, other))
+        .filter(|other| Service::get(other).is_some_and(|service| service.action(name).is_some()))
+        .min()
+}
+
+/// Returns the action of a service that is at most one typo away from `name`.
+fn suggest_name(service: &Service, name: &str) -> Option<&'static str> {
+    // The name can have a further prefix, as in `s3:s3:GetObject`.
+    let name = name.rsplit(':').next().unwrap_or(name).trim().to_ascii_lowercase();
+
     // Wildcards are not misspelled, and a number is that of a new version.
-    if last.contains(['*', '?']) || last.ends_with(|last: char| last.is_ascii_digit()) {
+    if name.contains(['*', '?']) || name.ends_with(|last: char| last.is_ascii_digit()) {
         return None;
     }
-    let distance = |known: &str| strsim::osa_distance(&last, &known.to_ascii_lowercase());
-    let near = service.actions().iter().filter(|known| known.name.len().abs_diff(last.len()) <= 1);
-    let nearest = near.map(|known| (distance(known.name), known.name)).min();
-    nearest.filter(|(distance, _)| *distance <= 1).map(|(_, known)| format!("{prefix}:{known}"))
+
+    let distance_to = |known: &str| strsim::osa_distance(&name, &known.to_ascii_lowercase());
+    let (distance, nearest) = service
+        .actions()
+        .iter()
+        .filter(|known| known.name.len().abs_diff(name.len()) <= MAX_TYPOS)
+        .map(|known| (distance_to(known.name), known.name))
+        .min()?;
+    (distance <= MAX_TYPOS).then_some(nearest)
 }
 
-/// Checks whether an action of the service `prefix` certainly does not apply to an ARN with gaps.
+/// Returns whether an action of the service `prefix` certainly does not apply to an ARN, in which [`ANY`]
+/// stands for unknown text.
 fn is_out_of_scope(arn: &str, prefix: &str, scope: Scope) -> bool {
     let fields: Vec<&str> = arn.splitn(6, ':').collect();
-    let ["arn", _, service, region, _, resource] = fields[..] else { return false };
-    if scope == Scope::Any || Service::get(service).is_none() || fields[1].contains(ANY) {
+    let ["arn", partition, service, region, _account, resource] = fields[..] else { return false };
+    if scope == Scope::Any || Service::get(service).is_none() || partition.contains(ANY) {
+        return false;
+    }
+
+    if service != prefix {
+        return true;
+    }
+
+    // Access points have a region.
+    if !region.is_empty() {
         return false;
     }
     match scope {
-        _ if service != prefix => true,
-        // Access points have a region.
-        _ if !region.is_empty() => false,
         Scope::Objects => !resource.contains(['/', '*', ANY]),
         Scope::Buckets => resource.contains('/'),
         _ => false,

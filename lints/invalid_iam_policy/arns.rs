@@ -1,35 +1,60 @@
-//! The form of the ARNs in `Resource`.
+//! Checks the form of the ARNs in `Resource` and `NotResource`.
+//!
+//! Parts of an ARN can be unknown: [`ANY`] stands for any text, and [`FIELD`] for a text without `:`.
 
 use crate::terraform::policies::{ANY, FIELD, Service};
 
 const FORM: &str =
     "write `arn:PARTITION:SERVICE:REGION:ACCOUNT:RESOURCE`, of which some fields can be empty";
 
-/// Returns the help for a resource with gaps that is certainly not an ARN. With `needs_arn`, nothing
-/// but `*` may stand in its place.
-pub(super) fn mistake(text: &str, needs_arn: bool) -> Option<String> {
+/// Returns a help text if a resource is certainly invalid. With `needs_arn`, it must be an ARN or `*`;
+/// otherwise only texts that start with `arn:` are checked.
+pub(super) fn check_resource(text: &str, needs_arn: bool) -> Option<String> {
+    // IAM replaces policy variables such as `${aws:username}`.
+    let has_policy_variable = || text.contains("${");
+
     if !text.starts_with("arn:") {
-        let is_other = text != "*" && !text.contains([ANY, FIELD]) && !text.contains("${");
-        return (is_other && needs_arn).then(|| FORM.to_owned());
+        let may_be_valid = text == "*" || text.contains([ANY, FIELD]) || has_policy_variable();
+        return if needs_arn && !may_be_valid { Some(FORM.to_owned()) } else { None };
     }
+
+    // Text directly after an unknown partition means that the `:` between them is missing.
     let fields: Vec<&str> = text.splitn(6, ':').collect();
     let partition = fields[1];
     if partition.starts_with(FIELD) && partition.len() > 1 && !partition.contains(ANY) {
         return Some(FORM.to_owned());
     }
-    let [_, _, service, _, _, resource] = fields[..] else {
-        // A wildcard at the end, a gap, or a variable of the policy can stand for the other fields.
-        let may_have_more = text.ends_with('*') || text.contains(ANY) || text.contains("${");
-        return (!may_have_more).then(|| FORM.to_owned());
+
+    let [_arn, _partition, service, _region, _account, resource] = fields[..] else {
+        // A wildcard at the end, unknown text or a policy variable can stand for the other fields.
+        let may_have_more = text.ends_with('*') || text.contains(ANY) || has_policy_variable();
+        return if may_have_more { None } else { Some(FORM.to_owned()) };
     };
+
+    // Unknown text can contain `:`, which would shift the fields after it.
     if fields[..5].iter().any(|field| field.contains(ANY)) {
         return None;
     }
-    let written = &resource[..=resource.find([':', '/'])?];
-    let starts = || Service::get(service).into_iter().flat_map(Service::resource_starts);
-    let intended =
-        starts().find(|start| start[..start.len() - 1] == written[..written.len() - 1])?;
-    // In S3, the word can be the name of a bucket.
-    (service != "s3" && !starts().any(|start| start == written))
-        .then(|| format!("the last field starts with `{intended}`"))
+    check_separator(service, resource)
+}
+
+/// Returns a help text if the last field of an ARN has the wrong separator after its resource type, such as
+/// `role:` instead of `role/`.
+fn check_separator(service: &str, resource: &str) -> Option<String> {
+    // In S3, the first word can be the name of a bucket.
+    if service == "s3" {
+        return None;
+    }
+
+    let separator = resource.find([':', '/'])?;
+    let resource_type = &resource[..separator];
+    let with_separator = &resource[..=separator];
+
+    let service = Service::get(service)?;
+    if service.resource_starts().any(|start| start == with_separator) {
+        return None;
+    }
+    let expected =
+        service.resource_starts().find(|start| &start[..start.len() - 1] == resource_type)?;
+    Some(format!("the last field starts with `{expected}`"))
 }

@@ -70,6 +70,7 @@ fn check(context: &ModuleContext<'_>) {
     }
 }
 
+/// A checker for one policy.
 struct Checker<'a> {
     context: &'a ModuleContext<'a>,
     policy: &'a Policy,
@@ -81,21 +82,24 @@ impl Checker<'_> {
         self.context.report_in(self.policy.instance, place.file, diagnostic);
     }
 
-    /// Like [`Self::report`], for a mistake in a `text` of the policy.
+    /// Reports a mistake in a `text` of the policy. If the text is from a file, its position there is added.
     fn report_text(&self, place: Place, text: &str, message: String, help: String) {
         let diagnostic = Diagnostic::new(NAME, place.span, message).help(help);
         self.context.report_in_policy(self.policy, place, text, diagnostic);
     }
 
-    /// Reports a `word` that is not one of the `known` ones. `noun` says what it is.
-    fn expect(&self, place: Place, noun: &str, word: &str, known: &[&str]) {
+    /// Reports a `word` unless it is one of the `known` ones. `noun` describes it, such as "effect".
+    fn expect_one_of(&self, place: Place, noun: &str, word: &str, known: &[&str]) {
         if known.contains(&word) {
             return;
         }
-        let help = match similar_name(word, known).filter(|_| !place.is_secret) {
-            Some(suggestion) => did_you_mean(suggestion),
-            None if known.len() < OPERATORS.len() => format!("use {}", listed(known, "or")),
-            None => "use an operator such as `StringEquals`".to_owned(),
+
+        let help = match similar_name(word, known) {
+            // A suggestion would reveal a secret word.
+            Some(suggestion) if !place.is_secret => did_you_mean(suggestion),
+            // Only the operators are too many to list.
+            _ if known.len() < OPERATORS.len() => format!("use {}", listed(known, "or")),
+            _ => "use an operator such as `StringEquals`".to_owned(),
         };
         self.report_text(place, word, format!("unknown {noun} {}", place.quote(word)), help);
     }
@@ -103,31 +107,36 @@ impl Checker<'_> {
     fn check(&self) {
         let document = &self.policy.document;
         for entry in document.entries() {
-            self.expect(entry.place, "key of a policy", &entry.key, &POLICY_KEYS);
+            self.expect_one_of(entry.place, "key of a policy", &entry.key, &POLICY_KEYS);
         }
         if let Some(version) = document.get("Version")
             && let Some(text) = version.constant()
         {
-            self.expect(version.place, "version of the policy language", text, &VERSIONS);
+            self.expect_one_of(version.place, "version of the policy language", text, &VERSIONS);
         }
+
         let mut sids = HashSet::default();
         for statement in self.policy.statements() {
-            self.check_words(statement);
-            self.check_lists(statement);
+            self.check_keys_and_effect(statement);
+            self.check_condition_operators(statement);
+            self.check_actions_and_resources(statement);
             self.check_principals(statement);
-            self.check_completeness(statement);
+            self.check_keys_for_kind(statement);
+
             // Some services accept the same `Sid` twice.
             if self.policy.kind == Some(Kind::Identity)
                 && let Some(sid) = statement.get("Sid")
-                && let Some(text) = sid.constant().filter(|text| !text.is_empty())
+                && let Some(text) = sid.constant()
+                && !text.is_empty()
             {
-                self.check_sid(sid.place, text, sids.insert(text));
+                self.check_sid(sid.place, text, &mut sids);
             }
         }
     }
 
-    fn check_sid(&self, place: Place, sid: &str, is_new: bool) {
-        if !is_new {
+    /// Checks that a `Sid` is unique and alphanumeric, and adds it to the `earlier` ones.
+    fn check_sid<'s>(&self, place: Place, sid: &'s str, earlier: &mut HashSet<&'s str>) {
+        if !earlier.insert(sid) {
             self.report_text(
                 place,
                 sid,
@@ -144,113 +153,144 @@ impl Checker<'_> {
         }
     }
 
-    fn check_words(&self, statement: &Part) {
+    fn check_keys_and_effect(&self, statement: &Part) {
         for entry in statement.entries() {
-            self.expect(entry.place, "key of a statement", &entry.key, &STATEMENT_KEYS);
+            self.expect_one_of(entry.place, "key of a statement", &entry.key, &STATEMENT_KEYS);
         }
+
         if let Some(effect) = statement.get("Effect")
             && let Some(text) = effect.constant()
-            && !self.is_other_case_of_effect(text)
+            && !self.is_effect_of_trust_policy(text)
         {
-            self.expect(effect.place, "effect", text, &EFFECTS);
+            self.expect_one_of(effect.place, "effect", text, &EFFECTS);
         }
+    }
+
+    fn check_condition_operators(&self, statement: &Part) {
         for entry in statement.get("Condition").map(Part::entries).unwrap_or_default() {
             let operator =
                 entry.key.trim_start_matches("ForAllValues:").trim_start_matches("ForAnyValue:");
             let operator = operator.trim_end_matches("IfExists");
             if !OPERATORS.iter().any(|known| known.eq_ignore_ascii_case(operator)) {
-                self.expect(entry.place, "condition operator", operator, &OPERATORS);
+                self.expect_one_of(entry.place, "condition operator", operator, &OPERATORS);
             }
         }
     }
 
-    /// Checks for an effect such as `allow`, which IAM accepts in a trust policy.
-    fn is_other_case_of_effect(&self, text: &str) -> bool {
+    /// Returns whether this is a trust policy, in which IAM accepts `allow` for `Allow`, and `text` is an
+    /// effect in any case.
+    fn is_effect_of_trust_policy(&self, text: &str) -> bool {
         self.policy.kind == Some(Kind::Trust)
             && EFFECTS.iter().any(|effect| effect.eq_ignore_ascii_case(text))
     }
 
-    fn check_lists(&self, statement: &Part) {
+    fn check_actions_and_resources(&self, statement: &Part) {
         for key in ["Action", "NotAction", "Resource", "NotResource"] {
-            for element in statement.get(key).map(Part::elements).unwrap_or_default() {
+            let Some(list) = statement.get(key) else { continue };
+
+            for element in list.elements() {
                 if matches!(element.value, Value::List(_)) {
-                    self.report(
-                        element.place,
-                        format!("`{key}` has a list in a list"),
-                        "use `concat` or `flatten`".to_owned(),
-                    );
-                } else if key.ends_with("Resource")
-                    && let Some(text) = element.text()
-                    && let Some(reason) =
-                        arns::mistake(text, self.policy.kind == Some(Kind::Identity))
-                {
-                    self.report_text(
-                        element.place,
-                        text,
-                        format!("invalid ARN {}", element.place.quote(text)),
-                        reason,
-                    );
+                    let message = format!("`{key}` has a list in a list");
+                    self.report(element.place, message, "use `concat` or `flatten`".to_owned());
+                } else if key.ends_with("Resource") {
+                    self.check_resource(element);
                 }
             }
         }
     }
 
+    fn check_resource(&self, resource: &Part) {
+        let Some(text) = resource.text() else { return };
+        let needs_arn = self.policy.kind == Some(Kind::Identity);
+
+        if let Some(help) = arns::check_resource(text, needs_arn) {
+            let message = format!("invalid ARN {}", resource.place.quote(text));
+            self.report_text(resource.place, text, message, help);
+        }
+    }
+
+    /// Reports principals that contain `*` together with other text.
     fn check_principals(&self, statement: &Part) {
         let principals =
             ["Principal", "NotPrincipal"].into_iter().filter_map(|key| statement.get(key));
         let identifiers =
             principals.flat_map(Part::entries).flat_map(|entry| entry.value.elements());
+
         for identifier in identifiers {
-            if let Some(text) =
-                identifier.text().filter(|text| text.len() > 1 && text.contains('*'))
+            if let Some(text) = identifier.text()
+                && text != "*"
+                && text.contains('*')
             {
                 let message =
                     format!("the principal {} has a wildcard", identifier.place.quote(text));
-                self.report_text(
-                    identifier.place,
-                    text,
-                    message,
-                    "use `*` alone, with a condition on `aws:PrincipalArn`".to_owned(),
-                );
+                let help = "use `*` alone, with a condition on `aws:PrincipalArn`";
+                self.report_text(identifier.place, text, message, help.to_owned());
             }
         }
     }
 
-    /// Checks that a statement has the keys that its kind of policy needs, and no others.
-    fn check_completeness(&self, statement: &Part) {
+    /// Checks that a statement has the keys that its kind of policy requires, and none that it forbids.
+    fn check_keys_for_kind(&self, statement: &Part) {
         let Some(kind) = self.policy.kind else { return };
         // A misspelled key is reported by itself.
         if statement.entries().iter().any(|entry| !STATEMENT_KEYS.contains(&&*entry.key)) {
             return;
         }
-        let (needed, forbidden, noun): (&[&str], &[&str], _) = match kind {
-            Kind::Identity => {
-                (&["Effect", "Action", "Resource"], &["Principal"], "an identity policy")
-            }
-            Kind::Trust => (&["Effect", "Action", "Principal"], &["Resource"], "a trust policy"),
-            Kind::Resource => (&["Effect", "Action", "Principal"], &[], "a resource policy"),
-            Kind::ServiceControl => {
-                (&["Effect", "Action"], &["Principal"], "a service control policy")
-            }
-        };
+
+        let KeyRules { noun, required, forbidden } = KeyRules::of(kind);
         let find = |key: &str| statement.get(key).or_else(|| statement.get(&format!("Not{key}")));
-        for key in needed.iter().filter(|key| find(key).is_none()) {
-            self.report(
-                statement.place,
-                format!("missing `{key}` in a statement of {noun}"),
-                format!("add `{key}`"),
-            );
-        }
-        for key in forbidden {
-            let is_set =
-                |part: &&Part| !matches!(part.value, Value::Unknown) && !part.elements().is_empty();
-            if let Some(part) = find(key).filter(is_set) {
-                self.report(
-                    part.place,
-                    format!("a statement of {noun} cannot have `{key}`"),
-                    "remove it".to_owned(),
-                );
+
+        for key in required {
+            if find(key).is_none() {
+                let message = format!("missing `{key}` in a statement of {noun}");
+                self.report(statement.place, message, format!("add `{key}`"));
             }
+        }
+
+        for key in forbidden {
+            if let Some(part) = find(key)
+                && !matches!(part.value, Value::Unknown)
+                && !part.elements().is_empty()
+            {
+                let message = format!("a statement of {noun} cannot have `{key}`");
+                self.report(part.place, message, "remove it".to_owned());
+            }
+        }
+    }
+}
+
+/// The keys that the statements of one kind of policy must and must not have. A key such as `Action` also
+/// stands for `NotAction`.
+struct KeyRules {
+    /// The kind of policy, for messages.
+    noun: &'static str,
+    required: &'static [&'static str],
+    forbidden: &'static [&'static str],
+}
+
+impl KeyRules {
+    fn of(kind: Kind) -> Self {
+        match kind {
+            Kind::Identity => Self {
+                noun: "an identity policy",
+                required: &["Effect", "Action", "Resource"],
+                forbidden: &["Principal"],
+            },
+            Kind::Trust => Self {
+                noun: "a trust policy",
+                required: &["Effect", "Action", "Principal"],
+                forbidden: &["Resource"],
+            },
+            Kind::Resource => Self {
+                noun: "a resource policy",
+                required: &["Effect", "Action", "Principal"],
+                forbidden: &[],
+            },
+            Kind::ServiceControl => Self {
+                noun: "a service control policy",
+                required: &["Effect", "Action"],
+                forbidden: &["Principal"],
+            },
         }
     }
 }

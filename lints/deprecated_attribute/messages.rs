@@ -16,36 +16,38 @@ pub(crate) fn replacement(name: &str, edit: Edit) -> Fix {
     Fix::risky(format!("rename it to `{name}`"), [edit])
 }
 
-/// Returns the message, which keeps the line breaks of `text`.
+/// Returns a message such as "block `a` is deprecated: TEXT", which keeps the line breaks of `text`.
 pub(crate) fn deprecated(kind: &str, name: &str, text: &str) -> String {
     let text = text.trim();
     let text = if text.contains('\n') { text } else { text.trim_end_matches('.') };
     let colon = if text.is_empty() { "" } else { ": " };
+
     let lines = text.lines().map(str::trim_end).filter(|line| !line.is_empty());
     let lines: Vec<_> = lines.map(|line| on_one_line(line.to_owned())).collect();
     on_one_line(format!("{kind} `{name}` is deprecated{colon}")) + &lines.join("\n")
 }
 
-/// Returns the text for something that a provider deprecates.
+/// Returns "use `replacement` instead", or an empty text if the provider names no replacement.
 pub(crate) fn advice(replacement: Option<&str>) -> String {
     replacement.map(|name| format!("use `{name}` instead")).unwrap_or_default()
 }
 
-/// Reports an attribute that a provider deprecates. `new_name` is set if only its name has to change.
+/// Reports an attribute that a provider deprecates in favor of `successor`. `new_name` is set if only its
+/// name has to change.
 pub(crate) fn of_provider(
     span: Span,
     name: &str,
-    other: Option<&str>,
+    successor: Option<&str>,
     new_name: Option<&str>,
 ) -> Diagnostic {
-    let diagnostic = attribute(span, name, &advice(other));
+    let diagnostic = attribute(span, name, &advice(successor));
     match new_name {
         Some(name) => diagnostic.fix(replacement(name, Edit::replace(span, name))),
         None => diagnostic,
     }
 }
 
-/// Reports an output with a whole resource, of which these attributes are deprecated.
+/// Reports an output that exports a whole resource, including the deprecated attributes `names`.
 pub(crate) fn in_output(span: Span, names: &[&str]) -> Diagnostic {
     let names = crate::text::listed(names, "and");
     Diagnostic::new(NAME, span, format!("this output contains deprecated attributes: {names}"))

@@ -12,6 +12,11 @@ pub(crate) fn block(span: Span, block_type: &str, text: &str) -> Diagnostic {
 
 /// Reports a `noun`, such as "resource type", that a provider deprecates. It has no fix, since a
 /// resource with another type is created anew.
-pub(crate) fn of_provider(span: Span, noun: &str, name: &str, other: Option<&str>) -> Diagnostic {
-    Diagnostic::new(NAME, span, deprecated(noun, name, &advice(other)))
+pub(crate) fn of_provider(
+    span: Span,
+    noun: &str,
+    name: &str,
+    successor: Option<&str>,
+) -> Diagnostic {
+    Diagnostic::new(NAME, span, deprecated(noun, name, &advice(successor)))
 }

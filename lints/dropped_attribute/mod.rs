@@ -1,4 +1,5 @@
-//! `dropped-attribute`: an attribute of a written object that the type of its variable lacks.
+//! `dropped-attribute`: an attribute of an object literal that Terraform silently drops, because the type of
+//! the variable that receives the object lacks it.
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
@@ -23,29 +24,64 @@ declare_lint! {
 }
 
 fn check(context: &ModuleContext<'_>) {
-    let uses = LazyCell::new(|| count_uses(context));
-    // Returns the local value that an argument consists of, if nothing else uses it.
-    let exclusive_local = |argument: Node<'_>| {
-        let name =
-            argument.text(argument.value()?.without_parentheses().span()).strip_prefix("local.")?;
-        let local = context.module.named(SymbolKind::Local, &[name])?;
-        let is_exclusive = context.module.is_complete && uses.get(&local.symbol) == Some(&1);
-        context.sources().nodes(local).last().filter(|_| is_exclusive)
-    };
     for variable in context.module.symbols(SymbolKind::Variable) {
         check_default(context, variable);
     }
+    check_module_calls(context);
+}
+
+fn check_default(context: &ModuleContext<'_>, variable: &Declaration) {
+    if !variable.variable().is_some_and(|variable| variable.has_default && variable.has_type) {
+        return;
+    }
+
+    let name = variable.symbol.name();
+    if let Some(constraint) = context.interface().variable_type(name)
+        && has_objects(constraint)
+        && let Some(default) =
+            context.sources().items(variable).into_iter().find(|item| item.is("default"))
+    {
+        check_value(context, name, default, constraint);
+    }
+}
+
+fn check_module_calls(context: &ModuleContext<'_>) {
+    let use_counts = LazyCell::new(|| count_uses(context));
+
     for call in context.module.symbols(SymbolKind::Module) {
         let Some(called) = context.interface().called(call) else { continue };
+
         for argument in context.sources().items(call) {
             let variable = argument.name();
-            if let Some(of) = called.variable_type(&variable).filter(|of| has_objects(of)) {
-                check_value(context, &variable, exclusive_local(argument).unwrap_or(argument), of);
+            let Some(constraint) = called.variable_type(&variable) else { continue };
+            if !has_objects(constraint) {
+                continue;
             }
+
+            // The object can be in a local value, unless another use of that could need the attribute.
+            let mut value = argument;
+            if let Some(local) = referenced_local(context, argument)
+                && context.module.is_complete
+                && use_counts.get(&local.symbol) == Some(&1)
+                && let Some(definition) = context.sources().nodes(local).last()
+            {
+                value = definition;
+            }
+            check_value(context, &variable, value, constraint);
         }
     }
 }
 
+/// Returns the local value in an argument of the form `name = local.value`.
+fn referenced_local<'a>(
+    context: &ModuleContext<'a>,
+    argument: Node<'_>,
+) -> Option<&'a Declaration> {
+    let source = argument.text(argument.value()?.without_parentheses().span());
+    context.module.named(SymbolKind::Local, &[source.strip_prefix("local.")?])
+}
+
+/// Returns the number of references to each symbol of the module.
 fn count_uses<'a>(context: &'a ModuleContext<'_>) -> HashMap<&'a Symbol, usize> {
     let mut uses = HashMap::default();
     for (_, reference) in context.references().all() {
@@ -54,32 +90,27 @@ fn count_uses<'a>(context: &'a ModuleContext<'_>) -> HashMap<&'a Symbol, usize> 
     uses
 }
 
-fn has_objects(of: &Type) -> bool {
-    match of.shape() {
+/// Returns whether a type is an object, or a collection with objects at any depth.
+fn has_objects(constraint: &Type) -> bool {
+    match constraint.shape() {
         Shape::Object(_) => true,
         Shape::Collection(_, elements) => has_objects(&elements.of),
         _ => false,
     }
 }
 
-fn check_default(context: &ModuleContext<'_>, variable: &Declaration) {
-    let name = variable.symbol.name();
-    if variable.variable().is_some_and(|variable| variable.has_default && variable.has_type)
-        && let Some(of) = context.interface().variable_type(name).filter(|of| has_objects(of))
-        && let Some(default) =
-            context.sources().items(variable).into_iter().find(|item| item.is("default"))
-    {
-        check_value(context, name, default, of);
-    }
-}
-
-/// Checks the value of an attribute, which a variable of the type `of` gets.
-fn check_value(context: &ModuleContext<'_>, variable: &str, attribute: Node<'_>, of: &Type) {
+/// Checks the value of an attribute against the type of the `variable` that receives it.
+fn check_value(
+    context: &ModuleContext<'_>,
+    variable: &str,
+    attribute: Node<'_>,
+    constraint: &Type,
+) {
     if !attribute.is_json()
         && let Some(tree) = attribute.tree()
     {
-        Assignment { context, variable, file: attribute.file, tree: &tree }
-            .check(tree.expression(), of);
+        let assignment = Assignment { context, variable, file: attribute.file, tree: &tree };
+        assignment.check(tree.expression(), constraint);
     }
 }
 
@@ -91,7 +122,7 @@ fn name_of(key: &ObjectKey) -> Option<&str> {
     }
 }
 
-/// A written value for a variable.
+/// An expression that is assigned to a variable.
 struct Assignment<'a> {
     context: &'a ModuleContext<'a>,
     variable: &'a str,
@@ -100,16 +131,21 @@ struct Assignment<'a> {
 }
 
 impl Assignment<'_> {
-    fn check(&self, value: &Expression, of: &Type) {
-        match (unwrapped(value), of.shape()) {
+    /// Checks the object literals in `value` against the matching parts of `constraint`.
+    fn check(&self, value: &Expression, constraint: &Type) {
+        match (unwrapped(value), constraint.shape()) {
             (Expression::Object(object), Shape::Object(fields)) => {
                 self.check_object(object, fields);
             }
             (Expression::Object(object), Shape::Collection(kind, elements)) if kind.is_keyed() => {
-                object.iter().for_each(|(_, part)| self.check(part.expr(), &elements.of));
+                for (_, element) in object {
+                    self.check(element.expr(), &elements.of);
+                }
             }
             (Expression::Array(items), Shape::Collection(kind, elements)) if !kind.is_keyed() => {
-                items.iter().for_each(|item| self.check(item, &elements.of));
+                for item in items {
+                    self.check(item, &elements.of);
+                }
             }
             _ => {}
         }
@@ -119,23 +155,26 @@ impl Assignment<'_> {
         let is_unset =
             |field: &&Field| object.iter().all(|(key, _)| name_of(key) != Some(&*field.name));
         let unset = LazyCell::new(|| fields.iter().filter(is_unset).collect::<Vec<_>>());
-        for (key, part) in object {
+
+        for (key, value) in object {
             let Some(name) = name_of(key) else { continue };
             match fields.binary_search_by(|field| (*field.name).cmp(name)) {
-                Ok(at) => self.check(part.expr(), &fields[at].of),
+                Ok(index) => self.check(value.expr(), &fields[index].of),
                 Err(_) => self.report(self.tree.span_of(key), name, &unset),
             }
         }
     }
 
-    /// Reports the attribute `name` of an object that does not set the attributes `unset` of its type.
+    /// Reports the dropped attribute `name`. `unset` has the attributes of the type that the object omits.
     fn report(&self, span: Span, name: &str, unset: &[&Field]) {
         let names: Vec<&str> = unset.iter().map(|field| &*field.name).collect();
+
         // `wrong-type` reports a missing attribute, and `unknown-attribute` a misspelled optional one.
-        if unset.iter().any(|field| field.default.is_none()) || similar_name(name, &names).is_some()
-        {
+        let lacks_required = unset.iter().any(|field| field.default.is_none());
+        if lacks_required || similar_name(name, &names).is_some() {
             return;
         }
+
         let message = format!(
             "the type of variable `{}` drops the attribute `{}`",
             self.variable,

@@ -14,18 +14,19 @@ declare_lint! {
     languages: [Rootform, Terraform, Nomad, Packer, Terragrunt],
     codes: ["DUPLICATE_ID"],
     reported_for: Unit,
-    passes: [ModulePass(in_module)],
+    passes: [ModulePass(check)],
 }
 
-fn in_module(context: &ModuleContext<'_>) {
-    for again in context.module.duplicates() {
-        let first = &context.module.declarations[again.first];
-        let symbol = &again.symbol;
+fn check(context: &ModuleContext<'_>) {
+    for duplicate in context.module.duplicates() {
+        let first = &context.module.declarations[duplicate.first];
+        let other_file = (first.file != duplicate.file).then(|| context.related(first.file));
+
+        let symbol = &duplicate.symbol;
         let message = format!("{} `{}` is already defined", symbol.kind.noun(), symbol.full_name());
-        let other_file = (first.file != again.file).then(|| context.related(first.file));
-        let diagnostic = Diagnostic::new(NAME, again.header, message)
+        let diagnostic = Diagnostic::new(NAME, duplicate.header, message)
             .related_at(Location { file: other_file, span: first.header }, "first defined here")
             .help("rename or remove one of them");
-        context.report(again.file, diagnostic);
+        context.report(duplicate.file, diagnostic);
     }
 }

@@ -25,14 +25,14 @@ declare_lint! {
 fn check(context: &UnitContext<'_>) {
     context.visit_values(may_compare, |file, tree| {
         find_comparisons(tree.expression(), |comparison| {
-            if let Some(diagnostic) = diagnostic(context, file, tree, &comparison) {
+            if let Some(diagnostic) = check_comparison(context, file, tree, &comparison) {
                 context.report(file, diagnostic);
             }
         });
     });
 }
 
-fn diagnostic(
+fn check_comparison(
     context: &UnitContext<'_>,
     file: usize,
     tree: &ValueTree<'_>,
@@ -40,11 +40,15 @@ fn diagnostic(
 ) -> Option<Diagnostic> {
     let operand = tree.span_of(comparison.operand);
     let literal = tree.span_of(comparison.literal);
+
+    // As in `[var.zones] == []`.
     if unwrapped(comparison.operand).is_array() && unwrapped(comparison.literal).is_array() {
         let message = "this comparison with `[]` always has the same result";
         let help = "the length of `[…]` is fixed; to test a collection, write `length(…) == 0`";
         return Some(Diagnostic::new(NAME, operand.to(literal), message).help(help));
     }
+
+    // `[]` is a tuple and `{}` an object, so neither equals a list, a set or a map.
     let value = context.type_at(file, operand);
     if !value.kind().is_some_and(Collection::is_exact) {
         return None;
@@ -56,16 +60,16 @@ fn diagnostic(
     let mut diagnostic = never_equal(operand, value.noun(), literal, empty, can_fix);
 
     // The configuration has always run with the wrong result. The right one can destroy what it has created.
-    if context
-        .attribute_at(file, operand)
-        .is_some_and(|owner| owner.is("count") || owner.is("for_each"))
+    if let Some(attribute) = context.attribute_at(file, operand)
+        && (attribute.is("count") || attribute.is("for_each"))
     {
         diagnostic.fix_in_words();
     }
     Some(diagnostic)
 }
 
-/// Reports a comparison of `operand`, which is `noun`, with the literal `empty`.
+/// Reports a comparison of `operand` with `literal`. `noun` describes the operand, such as "a list", and
+/// `empty` is `[]` or `{}`.
 pub(crate) fn never_equal(
     operand: Span,
     noun: &str,
@@ -78,6 +82,7 @@ pub(crate) fn never_equal(
     if !can_fix {
         return diagnostic.help("compare the length with 0, after a test for `null`");
     }
+
     let edits = [
         Edit::insert(operand.start as usize, "length("),
         Edit::insert(operand.end as usize, ")"),
@@ -86,9 +91,11 @@ pub(crate) fn never_equal(
     diagnostic.fix(Fix::risky("compare the length with 0", edits))
 }
 
-/// Checks quickly whether a text has `==` or `!=` next to a bracket of any kind or a comment.
+/// Returns whether a text has `==` or `!=` next to a bracket of any kind or a comment. Other values cannot
+/// compare with `[]` or `{}`, and need not be parsed.
 pub(crate) fn may_compare(source: &str) -> bool {
     static OPERATORS: LazyLock<[Finder<'_>; 2]> = LazyLock::new(|| ["==", "!="].map(Finder::new));
+
     let mut starts = OPERATORS.iter().flat_map(|operator| operator.find_iter(source.as_bytes()));
     starts.any(|start| {
         source[..start].trim_end().ends_with([']', '}', ')', '/'])
@@ -96,18 +103,21 @@ pub(crate) fn may_compare(source: &str) -> bool {
     })
 }
 
-/// A comparison of something with `[]` or `{}`.
+/// A comparison of an `operand` with the `literal` `[]` or `{}`.
 pub(crate) struct Comparison<'e> {
     pub(crate) operand: &'e Expression,
     pub(crate) literal: &'e Expression,
 }
 
-/// Calls `found` for each comparison in an expression.
+/// Calls `found` for each comparison with `[]` or `{}` in an expression.
 pub(crate) fn find_comparisons(expression: &Expression, found: impl FnMut(Comparison<'_>)) {
-    Comparisons(found).visit_expr(expression);
+    Comparisons { found }.visit_expr(expression);
 }
 
-struct Comparisons<F>(F);
+/// Visitor for [`find_comparisons`].
+struct Comparisons<F> {
+    found: F,
+}
 
 impl<F: FnMut(Comparison<'_>)> Visit for Comparisons<F> {
     fn visit_binary_op(&mut self, node: &BinaryOp) {
@@ -116,13 +126,15 @@ impl<F: FnMut(Comparison<'_>)> Visit for Comparisons<F> {
             Expression::Object(object) => object.is_empty(),
             _ => false,
         };
+
         if matches!(node.operator.value(), BinaryOperator::Eq | BinaryOperator::NotEq) {
             if is_empty(&node.rhs_expr) {
-                self.0(Comparison { operand: &node.lhs_expr, literal: &node.rhs_expr });
+                (self.found)(Comparison { operand: &node.lhs_expr, literal: &node.rhs_expr });
             } else if is_empty(&node.lhs_expr) {
-                self.0(Comparison { operand: &node.rhs_expr, literal: &node.lhs_expr });
+                (self.found)(Comparison { operand: &node.rhs_expr, literal: &node.lhs_expr });
             }
         }
+
         visit_binary_op(self, node);
     }
 }

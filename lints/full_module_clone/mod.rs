@@ -15,14 +15,14 @@ declare_lint! {
 }
 
 fn check(context: &ModuleContext<'_>) {
-    // A shallow clone needs the name of a tag or branch.
-    let is_commit =
-        |name: &str| name.len() >= 4 && name.bytes().all(|byte| byte.is_ascii_hexdigit());
     for block in context.module.call_blocks() {
         if let Some(source) = block.source()
             && source.kind == SourceKind::Repository
             && !source.is_mercurial()
-            && source.revision().is_some_and(|name| !is_commit(name) && !BRANCHES.contains(&name))
+            && let Some(revision) = source.revision()
+            // A shallow clone needs the name of a tag or branch.
+            && !looks_like_commit(revision)
+            && !BRANCHES.contains(&revision)
             && source.parameter("depth").is_none()
         {
             let diagnostic =
@@ -30,4 +30,9 @@ fn check(context: &ModuleContext<'_>) {
             context.report(block.file, diagnostic.help("add `&depth=1` to the source"));
         }
     }
+}
+
+/// Returns whether a revision can be the full or abbreviated hash of a commit.
+fn looks_like_commit(revision: &str) -> bool {
+    revision.len() >= 4 && revision.bytes().all(|byte| byte.is_ascii_hexdigit())
 }

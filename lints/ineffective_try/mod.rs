@@ -29,19 +29,21 @@ fn check(context: &ModuleContext<'_>) {
     if !context.module.is_complete {
         return;
     }
+
     for (file, _) in context.module.configuration() {
         let Some(document) = context.sources().valid_document(file) else { continue };
         document.visit_trees(
             |source| source.contains("try"),
-            |tree| Calls { context, file, tree }.visit_expr(tree.expression()),
+            |tree| TryCalls { context, file, tree }.visit_expr(tree.expression()),
         );
     }
 }
 
-/// A reference to a variable or a module call.
+/// A reference such as `var.backup.days`, with the root `var` and the name `backup`.
 struct Reference<'e> {
     root: &'e str,
     name: &'e str,
+    /// The attributes and indexes after the name.
     steps: &'e [Decorated<TraversalOperator>],
 }
 
@@ -53,7 +55,8 @@ impl<'e> Reference<'e> {
         Some(Self { root: traversal.expr.as_variable()?.as_str(), name: name.as_str(), steps })
     }
 
-    /// Checks whether both name the same value, and only one of them has indexes.
+    /// Returns whether both name the same attributes with a different number of indexes, as in
+    /// `try(module.dns[0].zone, module.dns.zone)`.
     fn is_other_spelling_of(&self, other: &Self) -> bool {
         self.root == other.root
             && self.name == other.name
@@ -69,21 +72,23 @@ impl<'e> Reference<'e> {
     }
 }
 
-struct Calls<'a> {
+/// Visitor that checks the calls of `try` in one value.
+struct TryCalls<'a> {
     context: &'a ModuleContext<'a>,
     file: usize,
     tree: &'a ValueTree<'a>,
 }
 
-impl Calls<'_> {
+impl TryCalls<'_> {
     fn check_try(&self, call: &FuncCall) {
         let references: Vec<_> = call.args.iter().filter_map(Reference::of).collect();
         for reference in &references {
             let diagnostic = match reference.root {
-                "var" => self.undeclared_attribute(reference),
-                "module" => self.index_of_single_instance(reference),
+                "var" => self.check_variable(reference),
+                "module" => self.check_module_call(reference),
                 _ => None,
             };
+
             if let Some(diagnostic) = diagnostic
                 && !references.iter().any(|other| reference.is_other_spelling_of(other))
             {
@@ -92,13 +97,18 @@ impl Calls<'_> {
         }
     }
 
-    fn undeclared_attribute(&self, reference: &Reference<'_>) -> Option<Diagnostic> {
-        let mut of = self.context.interface().variable_type(reference.name)?;
+    /// Follows a reference through the type of its variable, and reports the first attribute that it lacks.
+    fn check_variable(&self, reference: &Reference<'_>) -> Option<Diagnostic> {
+        let mut current = self.context.interface().variable_type(reference.name)?;
         for step in reference.steps {
-            of = match (of.shape(), step.value()) {
+            current = match (current.shape(), step.value()) {
                 (Shape::Object(_), TraversalOperator::GetAttr(name)) => {
-                    let Some(field) = of.field(name) else {
-                        return Some(self.unknown_attribute(reference.name, name, &of.names()));
+                    let Some(field) = current.field(name) else {
+                        return Some(self.unknown_attribute(
+                            reference.name,
+                            name,
+                            &current.names(),
+                        ));
                     };
                     field
                 }
@@ -122,6 +132,7 @@ impl Calls<'_> {
     ) -> Diagnostic {
         let span = self.tree.span_of(name);
         let name = name.as_str();
+
         let message = format!("the type of `var.{variable}` has no attribute `{name}` here");
         let diagnostic = Diagnostic::new(NAME, span, message);
         match similar_name(name, known) {
@@ -130,7 +141,8 @@ impl Calls<'_> {
         }
     }
 
-    fn index_of_single_instance(&self, reference: &Reference<'_>) -> Option<Diagnostic> {
+    /// Reports a numeric index on a module call that has neither `count` nor `for_each`.
+    fn check_module_call(&self, reference: &Reference<'_>) -> Option<Diagnostic> {
         let module = self.context.module;
         let call = module.named(SymbolKind::Module, &[reference.name])?;
         let index = reference.steps.first()?;
@@ -138,14 +150,16 @@ impl Calls<'_> {
             index.value(),
             TraversalOperator::Index(Expression::Number(_)) | TraversalOperator::LegacyIndex(_)
         );
-        (is_number && call.repetition.is_none() && module.is_reliable(call)).then(|| {
-            let message = format!("`{}` has no `count`", call.symbol.address);
-            Diagnostic::new(NAME, self.tree.span_of(index), message).help("remove the index")
-        })
+        if !is_number || call.repetition.is_some() || !module.is_reliable(call) {
+            return None;
+        }
+
+        let message = format!("`{}` has no `count`", call.symbol.address);
+        Some(Diagnostic::new(NAME, self.tree.span_of(index), message).help("remove the index"))
     }
 }
 
-impl Visit for Calls<'_> {
+impl Visit for TryCalls<'_> {
     fn visit_func_call(&mut self, node: &FuncCall) {
         if node.name.namespace.is_empty() && node.name.name.as_str() == "try" {
             self.check_try(node);

@@ -17,6 +17,7 @@ pub(crate) fn not_a_list(span: Span, name: &str, is_element: bool) -> Diagnostic
     if !is_element {
         return diagnostic.label("this list cannot be computed");
     }
+
     let edits = [Edit::insert(span.start as usize, "["), Edit::insert(span.end as usize, "]")];
     diagnostic.fix(Fix::risky("add brackets", edits))
 }
@@ -46,7 +47,7 @@ pub(crate) fn not_a_trigger(span: Span) -> Diagnostic {
         .help("to use another value, store it in a `terraform_data` resource")
 }
 
-/// Reports an object that is "moved" or "removed", and has a definition.
+/// Reports an address that is still defined, although it is "moved" or "removed", as `verb` says.
 pub(crate) fn still_defined(
     span: Span,
     address: &str,

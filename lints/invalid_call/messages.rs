@@ -18,6 +18,7 @@ pub(crate) fn argument_count(
         Some(most) if found > most => ("at most ", most),
         _ => ("at least ", least),
     };
+
     let expected = counted(count, "argument");
     Diagnostic::new(NAME, span, format!("expected {bound}{expected} for `{name}`, found {found}"))
         .help(format!("the signature is `{signature}`"))
@@ -34,7 +35,7 @@ pub(crate) fn no_success(span: Span) -> Diagnostic {
         .help("add a default as the last argument")
 }
 
-/// Reports arithmetic without a result. `action` follows "cannot".
+/// Reports arithmetic that has no result, with the message "cannot `action`".
 pub(crate) fn undefined_operation(span: Span, action: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("cannot {action}"))
 }

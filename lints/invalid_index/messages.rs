@@ -12,7 +12,7 @@ pub(crate) fn not_indexable(span: Span, noun: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("cannot index {noun}"))
 }
 
-/// Reports an index on the set at `set`, which is `None` inside of a splat.
+/// Reports an index on a set. `set` is its span for the fix, or `None` inside of a splat.
 pub(crate) fn of_set(span: Span, set: Option<Span>) -> Diagnostic {
     let diagnostic = not_indexable(span, "a set").label("the elements of a set have no order");
     match set {
@@ -21,7 +21,7 @@ pub(crate) fn of_set(span: Span, set: Option<Span>) -> Diagnostic {
     }
 }
 
-/// Reports an index that a list with `length` elements, or any list, does not have.
+/// Reports an index beyond the `length` of a list. Without a length, the index is invalid for any list.
 pub(crate) fn out_of_range(span: Span, length: Option<usize>) -> Diagnostic {
     Diagnostic::new(NAME, span, "index out of range").label(match length {
         Some(length) => format!("the list has {}", counted(length, "element")),
@@ -31,7 +31,7 @@ pub(crate) fn out_of_range(span: Span, length: Option<usize>) -> Diagnostic {
 
 /// Reports a key that is not one of `known`. It is `None` if it is sensitive.
 pub(crate) fn unknown_key(span: Span, key: Option<&str>, known: &[&str]) -> Diagnostic {
-    let diagnostic = Diagnostic::new(NAME, span, format!("unknown {}", named(key)));
+    let diagnostic = Diagnostic::new(NAME, span, format!("unknown {}", describe_key(key)));
     match key.and_then(|key| similar_name(key, known)) {
         Some(suggestion) => diagnostic.help(did_you_mean(suggestion)),
         None => diagnostic,
@@ -40,7 +40,7 @@ pub(crate) fn unknown_key(span: Span, key: Option<&str>, known: &[&str]) -> Diag
 
 /// Reports a key that a `for` expression produces twice. It is `None` if it is sensitive.
 pub(crate) fn duplicate_key(span: Span, key: Option<&str>) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("several elements have the same {}", named(key)))
+    Diagnostic::new(NAME, span, format!("several elements have the same {}", describe_key(key)))
         .help("write `...` after the value to group them")
 }
 
@@ -51,6 +51,10 @@ pub(crate) fn ambiguous_key(span: Span) -> Diagnostic {
         .fix(Fix::risky("add parentheses to use the value as the key", edits))
 }
 
-fn named(key: Option<&str>) -> String {
-    key.map_or("key".to_owned(), |key| format!("key `{}`", spelled(key)))
+/// Returns "key `name`", or only "key" for a sensitive one.
+fn describe_key(key: Option<&str>) -> String {
+    match key {
+        Some(key) => format!("key `{}`", spelled(key)),
+        None => "key".to_owned(),
+    }
 }

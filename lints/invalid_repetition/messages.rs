@@ -17,12 +17,13 @@ pub(crate) fn boolean_count(span: Span, has_fix: bool) -> Diagnostic {
     if has_fix { diagnostic.fix(fix) } else { diagnostic }
 }
 
-/// Reports an invalid value of any `for_each`.
+/// Reports an invalid value of `for_each`, in any type of block.
 pub(crate) fn iteration(span: Span, reason: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("invalid `for_each`: {reason}"))
 }
 
-/// Reports `found` as the `for_each` of a resource or a module.
+/// Reports the `for_each` of a resource or a module that is not a map or a set of strings. `found`
+/// describes its value, and `can_convert` says whether `toset` fixes it.
 pub(crate) fn for_each(span: Span, found: &str, can_convert: bool) -> Diagnostic {
     let diagnostic = iteration(span, &format!("expected a map or a set of strings, found {found}"));
     if can_convert { diagnostic.fix(Fix::call(span, "toset")) } else { diagnostic }

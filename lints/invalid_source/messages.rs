@@ -36,7 +36,7 @@ pub(crate) fn missing(span: Span, source: &str, suggestion: Option<&str>) -> Dia
     Diagnostic { help: suggestion.map(did_you_mean), ..Diagnostic::new(NAME, span, message) }
 }
 
-/// Reports a path to a configuration of Terragrunt or a module. `name` is its last part.
+/// Reports a path to a missing Terragrunt configuration or module. `name` is its last part.
 pub(crate) fn not_found(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{}` does not exist at this path", spelled(name)))
 }

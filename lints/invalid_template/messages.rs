@@ -16,7 +16,8 @@ pub(crate) fn missing_variable(span: Span, position: &str) -> Diagnostic {
         .help("set the variable, or write `$${` in the template for a literal `${`")
 }
 
-/// Reports an expression at `position` in a template that has a problem of the kind `lint`.
+/// Reports an expression at `position` in a template that fails. The name of the `lint` that found the
+/// problem starts the message: `wrong-type` becomes "wrong type".
 pub(crate) fn fails(span: Span, position: &str, lint: &str) -> Diagnostic {
     let kind = lint.replace('-', " ");
     Diagnostic::new(NAME, span, format!("{kind} in the template at `{position}`"))

@@ -10,23 +10,32 @@ const KEYWORDS: [&str; 4] = ["string", "number", "bool", "any"];
 const CONSTRUCTORS: [&str; 6] = ["list", "set", "map", "tuple", "object", "optional"];
 const HELP: &str = "write a type such as `string`, `list(number)` or `object({ name = string })`";
 
-/// Reports a word that is not a type, or that has the wrong arguments if `is_call` is set.
+/// Reports a name in a type constraint that is unknown or has the wrong arguments. `is_call` says whether
+/// parentheses follow it.
 pub(crate) fn word(span: Span, word: &str, is_call: bool) -> Diagnostic {
-    let error = |message: String| Diagnostic::new(NAME, span, message);
-    let arguments = |example: &str| {
-        error(format!("expected one type argument for `{word}`"))
+    let expected_argument = |example: &str| {
+        Diagnostic::new(NAME, span, format!("expected one type argument for `{word}`"))
             .help(format!("write `{word}({example})`"))
     };
-    let suggestion = match (word, is_call) {
-        ("list" | "set" | "map", _) => return arguments("string"),
-        ("tuple", _) => return arguments("[string, number]"),
-        ("object", _) => return arguments("{ name = string }"),
-        ("optional", _) => {
-            return error(
-                "`optional(…)` is only allowed for attributes of an `object` type".into(),
-            );
+
+    match word {
+        "list" | "set" | "map" => expected_argument("string"),
+        "tuple" => expected_argument("[string, number]"),
+        "object" => expected_argument("{ name = string }"),
+        "optional" => {
+            let message = "`optional(…)` is only allowed for attributes of an `object` type";
+            Diagnostic::new(NAME, span, message)
         }
-        _ if KEYWORDS.contains(&word) => return error(format!("`{word}` takes no arguments")),
+        _ if KEYWORDS.contains(&word) => {
+            Diagnostic::new(NAME, span, format!("`{word}` takes no arguments"))
+        }
+        _ => unknown_type(span, word, is_call),
+    }
+}
+
+/// Reports an unknown name. If it is misspelled or from another language, the fix renames it.
+fn unknown_type(span: Span, word: &str, is_call: bool) -> Diagnostic {
+    let suggestion = match (word, is_call) {
         ("boolean", false) => Some("bool"),
         ("str" | "text", false) => Some("string"),
         ("int" | "integer" | "float" | "num", false) => Some("number"),
@@ -35,7 +44,8 @@ pub(crate) fn word(span: Span, word: &str, is_call: bool) -> Diagnostic {
         (_, false) => similar_name(word, &KEYWORDS),
         (_, true) => similar_name(word, &CONSTRUCTORS),
     };
-    let diagnostic = error(format!("unknown type `{word}`"));
+
+    let diagnostic = Diagnostic::new(NAME, span, format!("unknown type `{word}`"));
     match suggestion {
         Some(suggestion) => diagnostic.fix(Fix::rename(span, suggestion)),
         None => diagnostic.help(HELP),
@@ -73,6 +83,7 @@ pub(crate) fn computed_default(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "the default of an attribute cannot use references or functions")
 }
 
+/// Reports `optional(…)` in a language that does not support it.
 pub(crate) fn no_optional(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "this language has no optional attributes")
         .help("remove `optional`, and set the attribute to `null` where it has no value")

@@ -41,21 +41,21 @@ pub(crate) fn not_exact(span: Span) -> Diagnostic {
         .help("remove this block, and run `terraform init`")
 }
 
-/// Reports two constraints that no version meets, for a provider or else for Terraform.
+/// Reports two constraints that no version meets, for a `provider` or, without one, for Terraform.
 pub(crate) fn conflict(
     span: Span,
     provider: Option<&str>,
     first: &str,
     second: &str,
 ) -> Diagnostic {
-    let subject =
-        provider.map_or("Terraform".to_owned(), |address| format!("provider `{address}`"));
-    Diagnostic::new(
-        NAME,
-        span,
-        format!("no version of {subject} satisfies both `{first}` and `{second}`"),
-    )
-    .help("change one of them; a module and all that it calls run with one version")
+    let subject = match provider {
+        Some(address) => format!("provider `{address}`"),
+        None => "Terraform".to_owned(),
+    };
+
+    let message = format!("no version of {subject} satisfies both `{first}` and `{second}`");
+    Diagnostic::new(NAME, span, message)
+        .help("change one of them; a module and all that it calls run with one version")
 }
 
 /// Reports a constraint that the version in the lock file does not meet.

@@ -41,7 +41,7 @@ struct Lookups<'a, 'u> {
     tree: &'a ValueTree<'a>,
     /// Whether this is in `try` or `can`, which turn errors into values.
     is_in_try: bool,
-    /// The offset of the last object key.
+    /// The offset of the object key that was visited last.
     key_start: Option<usize>,
 }
 
@@ -52,14 +52,15 @@ impl Visit for Lookups<'_, '_> {
             && let (Some(map), Some(key), None) =
                 (node.args.get(0), node.args.get(1), node.args.get(2))
             && !node.args.expand_final()
-            && let Some(diagnostic) = self.diagnostic(node, map, key)
+            && let Some(diagnostic) = self.check_lookup(node, map, key)
         {
             self.context.report(self.file, diagnostic);
         }
-        let outer = self.is_in_try;
+
+        let was_in_try = self.is_in_try;
         self.is_in_try |= matches!(node.name.name.as_str(), "try" | "can");
         visit_func_call(self, node);
-        self.is_in_try = outer;
+        self.is_in_try = was_in_try;
     }
 
     fn visit_object_key(&mut self, key: &ObjectKey) {
@@ -68,43 +69,74 @@ impl Visit for Lookups<'_, '_> {
     }
 }
 
+/// The ranges of a call `lookup(map, key)` and its arguments in the source of the value.
+struct LookupRanges {
+    call: Range<usize>,
+    map: Range<usize>,
+    key: Range<usize>,
+}
+
 impl Lookups<'_, '_> {
-    fn diagnostic(
+    fn check_lookup(
         &self,
         call: &FuncCall,
         map: &Expression,
         key: &Expression,
     ) -> Option<Diagnostic> {
+        let safety = self.fix_safety(map, key);
+        let ranges =
+            LookupRanges { call: self.range(call)?, map: self.range(map)?, key: self.range(key)? };
+
+        let span = self.tree.place(ranges.call.clone().into());
+        let diagnostic = Diagnostic::new(NAME, span, "`lookup` without a default value");
+        let Some(edits) = self.rewrite_as_index(ranges, map) else {
+            return Some(diagnostic.help("write the key in brackets after the map"));
+        };
+        Some(diagnostic.fix(Fix { message: "write the key in brackets".to_owned(), safety, edits }))
+    }
+
+    /// Returns `Safe` if `map[key]` certainly behaves like `lookup(map, key)`.
+    fn fix_safety(&self, map: &Expression, key: &Expression) -> Safety {
         // For a map, an index equals `lookup` with any key.
-        let of = self.context.type_at(self.file, self.tree.span_of(map));
-        let is_map = of.kind() == Some(Collection::Map) && !of.marks().has(Marks::DEFERRED);
+        let map_type = self.context.type_at(self.file, self.tree.span_of(map));
+        let is_map =
+            map_type.kind() == Some(Collection::Map) && !map_type.marks().has(Marks::DEFERRED);
+
         let is_safe =
             !self.is_in_try && (is_map || is_attribute_name(key)) && !may_have_instances(map);
-        let safety = if is_safe { Safety::Safe } else { Safety::Unsafe };
-        let [call, inner, key] = [self.range(call)?, self.range(map)?, self.range(key)?];
-        let message = "`lookup` without a default value";
-        let diagnostic = Diagnostic::new(NAME, self.tree.place(call.clone().into()), message);
-        let gaps = [call.start..inner.start, inner.end..key.start, key.end..call.end];
-        let has_comment = gaps.iter().any(|gap| {
-            let gap = &self.tree.source()[gap.clone()];
-            ["#", "//", "/*"].iter().any(|comment| gap.contains(comment))
-        });
-        let written = |range: &Range<usize>| &self.tree.source()[range.clone()];
-        // A heredoc must be followed by a line break.
-        let has_heredoc =
-            |range| lex(written(range)).iter().any(|token| token.kind == TokenKind::OpenHeredoc);
-        if has_comment || has_heredoc(&inner) || has_heredoc(&key) {
-            return Some(diagnostic.help("write the key in brackets after the map"));
+        if is_safe { Safety::Safe } else { Safety::Unsafe }
+    }
+
+    /// Returns the edits that turn `lookup(map, key)` into `map[key]`, or `None` if they would remove a
+    /// comment or break a heredoc.
+    fn rewrite_as_index(&self, ranges: LookupRanges, map_expr: &Expression) -> Option<Vec<Edit>> {
+        let LookupRanges { call, map, key } = ranges;
+        let source = |range: &Range<usize>| &self.tree.source()[range.clone()];
+
+        // The text around the arguments: `lookup(`, `, ` and `)`.
+        let delimiters = [call.start..map.start, map.end..key.start, key.end..call.end];
+        if delimiters.iter().any(|delimiter| has_comment(source(delimiter))) {
+            return None;
         }
-        let is_grouped = !can_be_indexed(map) || written(&inner).contains('\n');
-        let (open, close) = if is_grouped { ("(", ")[") } else { ("", "[") };
-        // A reference as an object key is an error without parentheses.
-        let is_key = !is_grouped && self.key_start == Some(call.start);
-        let texts = if is_key { ["(", "[", "])"] } else { [open, close, "]"] };
-        let edits = gaps.into_iter().zip(texts);
-        let edits: Vec<Edit> =
-            edits.map(|(gap, text)| Edit::replace(self.tree.place(gap.into()), text)).collect();
-        Some(diagnostic.fix(Fix { message: "write the key in brackets".to_owned(), safety, edits }))
+        // A heredoc must be followed by a line break.
+        if has_heredoc(source(&map)) || has_heredoc(source(&key)) {
+            return None;
+        }
+
+        let replacements = if !can_be_indexed(map_expr) || source(&map).contains('\n') {
+            ["(", ")[", "]"]
+        } else if self.key_start == Some(call.start) {
+            // A reference as an object key is an error without parentheses.
+            ["(", "[", "])"]
+        } else {
+            ["", "[", "]"]
+        };
+
+        let mut edits = Vec::new();
+        for (delimiter, replacement) in delimiters.into_iter().zip(replacements) {
+            edits.push(Edit::replace(self.tree.place(delimiter.into()), replacement));
+        }
+        Some(edits)
     }
 
     /// Returns the range of a node without surrounding whitespace.
@@ -116,7 +148,16 @@ impl Lookups<'_, '_> {
     }
 }
 
-/// Checks whether an index after the expression applies to its value. After a splat, it would apply
+/// Returns whether the text between arguments, which has no strings, contains a comment.
+fn has_comment(delimiter: &str) -> bool {
+    ["#", "//", "/*"].iter().any(|start| delimiter.contains(start))
+}
+
+fn has_heredoc(source: &str) -> bool {
+    lex(source).iter().any(|token| token.kind == TokenKind::OpenHeredoc)
+}
+
+/// Returns whether an index after the expression applies to its value. After a splat, it would apply
 /// to each element.
 fn can_be_indexed(expr: &Expression) -> bool {
     match expr {
@@ -128,21 +169,23 @@ fn can_be_indexed(expr: &Expression) -> bool {
     }
 }
 
-/// Checks whether a key is a literal string that is not a number. A number is a valid index of a
+/// Returns whether a key is a literal string that is not a number. A number is a valid index of a
 /// list, on which `lookup` fails. Other keys may be sensitive, which the index of an object ignores.
 fn is_attribute_name(key: &Expression) -> bool {
     let may_start_number = |c: char| c.is_ascii_digit() || matches!(c, '+' | '-' | '.');
     key.as_str().is_some_and(|key| !key.starts_with(may_start_number))
 }
 
-/// Checks whether the expression may be a whole resource or module call. Terraform reads an index
+/// Returns whether the expression may be a whole resource or module call. Terraform reads an index
 /// after these as the key of an instance.
 fn may_have_instances(expr: &Expression) -> bool {
     let Expression::Traversal(traversal) = expr else { return false };
-    let names = match traversal.expr.as_variable().map(hcl_edit::Ident::as_str) {
+
+    // The number of names after the root: two in `data.TYPE.NAME`, one in `TYPE.NAME` and `module.NAME`.
+    let name_count = match traversal.expr.as_variable().map(hcl_edit::Ident::as_str) {
         None | Some("var" | "local" | "each" | "self") => return false,
         Some("data" | "ephemeral" | "resource") => 2,
         Some(_) => 1,
     };
-    traversal.operators.len() == names
+    traversal.operators.len() == name_count
 }

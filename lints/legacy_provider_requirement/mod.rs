@@ -1,9 +1,10 @@
-//! `legacy-provider-requirement`: a provider that is required as before Terraform 0.13.
+//! `legacy-provider-requirement`: a provider requirement in the style from before Terraform 0.13.
 
 use super::unpinned_provider::uses;
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
-use crate::terraform::model::Role;
+use crate::span::Span;
+use crate::terraform::model::{ModuleFile, Role};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use foldhash::HashSet;
 use std::cell::LazyCell;
@@ -21,33 +22,44 @@ fn check(context: &ModuleContext<'_>) {
     let used = LazyCell::new(|| {
         uses(context).into_iter().map(|used| used.provider).collect::<HashSet<_>>()
     });
-    let overrides = module.files.iter().filter(|file| file.role == Role::Override);
-    let replaced: HashSet<_> = overrides
+    let overridden: HashSet<_> = module
+        .files
+        .iter()
+        .filter(|file| file.role == Role::Override)
         .flat_map(|file| &file.required_providers)
         .map(|provider| &provider.name.name)
         .collect();
+
     for (index, file) in module.configuration() {
         for provider in file.required_providers.iter().filter(|provider| provider.lacks_source()) {
             let name = &provider.name.name;
-            let applies = file.role == Role::Override || !replaced.contains(name);
-            if applies && &**name != "terraform" && used.contains(name) {
-                let message = format!("missing `source` for provider `{name}`");
-                let help = format!(
-                    "write `{{ source = …, version = … }}`; the default source is `hashicorp/{name}`"
-                );
-                context
-                    .report(index, Diagnostic::new(NAME, provider.name.span, message).help(help));
+            let is_overridden = file.role != Role::Override && overridden.contains(name);
+            let is_built_in = &**name == "terraform";
+
+            if !is_overridden && !is_built_in && used.contains(name) {
+                context.report(index, missing_source(provider.name.span, name));
             }
         }
-        for definition in &file.definitions {
-            if definition.provider().is_some_and(|provider| provider.version.is_some()) {
-                let message = "`version` in a `provider` block is deprecated";
-                context.report(
-                    index,
-                    Diagnostic::new(NAME, definition.header, message)
-                        .help("move it to `required_providers`"),
-                );
-            }
+
+        check_provider_blocks(context, index, file);
+    }
+}
+
+fn missing_source(span: Span, provider: &str) -> Diagnostic {
+    let help = format!(
+        "write `{{ source = …, version = … }}`; the default source is `hashicorp/{provider}`"
+    );
+    Diagnostic::new(NAME, span, format!("missing `source` for provider `{provider}`")).help(help)
+}
+
+/// Reports the `provider` blocks with a `version` in the file that has this `index`.
+fn check_provider_blocks(context: &ModuleContext<'_>, index: usize, file: &ModuleFile) {
+    for definition in &file.definitions {
+        if definition.provider().is_some_and(|provider| provider.version.is_some()) {
+            let message = "`version` in a `provider` block is deprecated";
+            let diagnostic = Diagnostic::new(NAME, definition.header, message)
+                .help("move it to `required_providers`");
+            context.report(index, diagnostic);
         }
     }
 }

@@ -26,7 +26,8 @@ pub(crate) fn incomplete(span: Span, root: &str, has_type: bool) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("incomplete reference: expected `{root}.{names}`"))
 }
 
-/// Reports `each` or `count.index` without `argument`. `other` is available instead.
+/// Reports `each` or `count.index` in a block that lacks the `argument` for it, `for_each` or `count`.
+/// `other` is a name that is available there instead.
 pub(crate) fn not_repeated(
     span: Span,
     name: &str,

@@ -1,5 +1,5 @@
-//! The analyzer of Terragrunt. Each configuration is a unit of its own. What it generates is checked as a
-//! part of its Terraform module.
+//! The analyzer of Terragrunt. Each configuration file is checked on its own, so a `unit` in this file is
+//! the path of a configuration. Generated files are checked as a part of their Terraform module.
 
 use super::checks::{Dependencies, unchecked_inputs};
 use super::components::copied_configurations;
@@ -28,13 +28,10 @@ impl Analyzer for Terragrunt {
         if file_type != FileType::HCL && !path.ends_with("root.hcl") {
             return is_named;
         }
-        let file = files.get::<ParsedFile>(path);
-        let grammar = TERRAGRUNT.top_level();
-        let is_known =
-            |name: &str| grammar.block(name).is_some() || grammar.attribute(name).is_some();
-        let has_known_item = file
-            .document()
-            .is_some_and(|document| document.top_level().iter().any(|item| is_known(&item.name())));
+
+        // For `root.hcl` and other HCL files, two of these must hold: the name is one of Terragrunt, an
+        // item is, and a unit uses the file. The last needs a search of the repository.
+        let has_known_item = has_terragrunt_item(&files.get::<ParsedFile>(path));
         (is_named && has_known_item)
             || ((is_named || has_known_item) && Readers::around(path, files).is_used(path))
     }
@@ -48,14 +45,14 @@ impl Analyzer for Terragrunt {
     }
 
     fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
-        let own = parent(unit);
+        let own_directory = parent(unit);
         let mut all: Vec<_> =
-            files.get::<Reads>(own).known.iter().map(|read| read.file.clone()).collect();
+            files.get::<Reads>(own_directory).known.iter().map(|read| read.file.clone()).collect();
         all.extend(copied_configurations(unit, files).into_iter().flatten());
-        let dependencies = files.get::<Dependencies>(own);
-        for directory in
-            dependencies.all.iter().map(|dependency| &*dependency.directory).chain([own])
-        {
+
+        let dependencies = files.get::<Dependencies>(own_directory);
+        let directories = dependencies.all.iter().map(|dependency| &*dependency.directory);
+        for directory in directories.chain([own_directory]) {
             let unit = files.get::<Unit>(directory);
             all.extend(unit.configs.iter().chain(&unit.modules).chain(&unit.templates).cloned());
         }
@@ -85,10 +82,12 @@ impl Analyzer for Terragrunt {
 
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
         let mut report = TableAnalyzer.check(unit, files);
+
         if copied_configurations(unit, files).contains(&None) {
             let reason = "a source of the stack is not in the repository";
             report.omissions.add(OmissionKind::ModuleCall, reason, None);
         }
+
         if files.get::<Unit>(parent(unit)).is_configured_by(unit) {
             attach_broken_lock_file(parent(unit), files, &mut report);
             if let Some(reason) = unchecked_inputs(unit, files) {
@@ -97,4 +96,15 @@ impl Analyzer for Terragrunt {
         }
         report
     }
+}
+
+/// Returns whether a file has a top-level block or attribute that Terragrunt knows.
+fn has_terragrunt_item(file: &ParsedFile) -> bool {
+    let Some(document) = file.document() else { return false };
+
+    let grammar = TERRAGRUNT.top_level();
+    document.top_level().iter().any(|item| {
+        let name = item.name();
+        grammar.block(&name).is_some() || grammar.attribute(&name).is_some()
+    })
 }

@@ -2,6 +2,7 @@
 
 use super::STACK_FILE;
 use super::evaluation::{CertainText, tree_of};
+use super::unit::has_only_literal_keys;
 use crate::db::{Files, ParsedFile, parent};
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::{keys, unwrapped};
@@ -25,6 +26,7 @@ pub(super) struct Component<'a> {
 }
 
 impl<'a> Component<'a> {
+    /// Returns the `unit` blocks of a stack, followed by its `stack` blocks.
     pub(super) fn all(stack: &'a Path, document: Document<'a>) -> impl Iterator<Item = Self> {
         let items = document.top_level();
         items
@@ -41,20 +43,22 @@ impl<'a> Component<'a> {
     /// Returns the text of an attribute, if it is certain.
     pub(super) fn text(self, name: &str, files: Files<'_>) -> Option<String> {
         let tree = tree_of(self.block.attribute(name)?)?;
-        Some(CertainText::of(&tree, tree.expression(), self.stack, parent(self.stack), files)?.text)
+        let value =
+            CertainText::of(&tree, tree.expression(), self.stack, parent(self.stack), files)?;
+        Some(value.text)
     }
 
+    /// Returns its `source`, if that is a local path without a query such as `?ref=v1`.
     pub(super) fn local_source(self, files: Files<'_>) -> Option<String> {
-        let is_local = |source: &String| source.starts_with('.') || Path::new(source).has_root();
-        self.text("source", files).filter(|source| is_local(source) && !source.contains('?'))
+        let source = self.text("source", files)?;
+        let is_local = source.starts_with('.') || Path::new(&source).has_root();
+        if is_local && !source.contains('?') { Some(source) } else { None }
     }
 
     /// Returns the configuration that it copies, if that is local.
     pub(super) fn configuration(self, files: Files<'_>) -> Option<PathBuf> {
-        files.file(
-            &files.directory(parent(self.stack), self.local_source(files)?)?,
-            self.file_name(),
-        )
+        let directory = files.directory(parent(self.stack), self.local_source(files)?)?;
+        files.file(&directory, self.file_name())
     }
 
     /// Returns the directory of its copy, or a sibling of it if the path is not known.
@@ -64,61 +68,88 @@ impl<'a> Component<'a> {
     }
 }
 
-/// Returns the local configuration that each block of a stack copies, if it has one. Empty unless `path` is a stack.
+/// Returns the local configuration that each block of a stack copies, or `None` for a block without one.
+/// The result is empty unless `path` is a stack.
 pub(super) fn copied_configurations(path: &Path, files: Files<'_>) -> Vec<Option<PathBuf>> {
     let file = files.get::<ParsedFile>(path);
-    let document = file.document().filter(|_| path.ends_with(STACK_FILE));
-    let all = document.into_iter().flat_map(|document| Component::all(path, document));
-    all.map(|component| component.configuration(files)).collect()
+    match file.document() {
+        Some(document) if path.ends_with(STACK_FILE) => {
+            Component::all(path, document).map(|component| component.configuration(files)).collect()
+        }
+        _ => Vec::new(),
+    }
 }
 
 /// The names after `values.` in a configuration or a stack.
 #[derive(Default)]
 pub(super) struct ReadValues {
     pub(super) all: BTreeSet<String>,
-    /// Those without which it certainly fails.
+    /// The names that are always evaluated, so that the file fails without them.
     pub(super) required: BTreeSet<String>,
     /// The number of conditions and calls of `try` around the expression that is visited.
     guards: usize,
 }
 
 impl ReadValues {
+    /// Returns the values that the file at `path` reads, also in the sources to which it passes all of them.
     pub(super) fn of(path: &Path, files: Files<'_>) -> Self {
         Self::through_stacks(path, &mut HashSet::default(), files)
     }
 
-    /// Each file is only read once, since stacks can name each other.
-    fn through_stacks(path: &Path, seen: &mut HashSet<PathBuf>, files: Files<'_>) -> Self {
+    /// Like [`Self::of`]. Skips the sources in `visited`, since stacks can name each other.
+    fn through_stacks(path: &Path, visited: &mut HashSet<PathBuf>, files: Files<'_>) -> Self {
         let mut read = Self::default();
         let file = files.get::<ParsedFile>(path);
         let Some(document) = file.document() else { return read };
-        let may_read = |item: &Node<'_>| item.text(item.extent()).contains(VALUES);
-        let mut left: Vec<_> = document.top_level().iter().filter(may_read).collect();
-        while let Some(item) = left.pop() {
-            // An `autoinclude` is evaluated in the copy, which has other values.
-            if item.is_block() && !item.is("autoinclude") {
-                left.extend(item.items().iter().filter(may_read));
-            } else if let Some(tree) = tree_of(item).filter(|_| !item.is_block()) {
-                read.visit_expr(tree.expression());
-            }
-        }
+
+        read.visit_document(document);
         for component in Component::all(path, document) {
-            if let Some(added) = component.block.attribute(VALUES).and_then(keys_besides_all_values)
-                && let Some(copied) = component.configuration(files)
-                && seen.insert(copied.clone())
-            {
-                let inner = Self::through_stacks(&copied, seen, files);
-                let is_certain = ["enabled", "autoinclude"]
-                    .iter()
-                    .all(|name| component.block.items().find(name).is_none());
-                read.required
-                    .extend(inner.required.difference(&added).filter(|_| is_certain).cloned());
-                read.all.extend(inner.all);
-            }
+            read.add_forwarded(component, visited, files);
         }
         read
     }
 
+    fn visit_document(&mut self, document: Document<'_>) {
+        let may_read = |item: &Node<'_>| item.text(item.extent()).contains(VALUES);
+
+        let mut pending: Vec<_> = document.top_level().iter().filter(may_read).collect();
+        while let Some(item) = pending.pop() {
+            if item.is_block() {
+                // An `autoinclude` is evaluated in the copy, which has other values.
+                if !item.is("autoinclude") {
+                    pending.extend(item.items().iter().filter(may_read));
+                }
+            } else if let Some(tree) = tree_of(item) {
+                self.visit_expr(tree.expression());
+            }
+        }
+    }
+
+    /// Adds the values that the source of a block reads, if the block passes on all of `values`.
+    fn add_forwarded(
+        &mut self,
+        component: Component<'_>,
+        visited: &mut HashSet<PathBuf>,
+        files: Files<'_>,
+    ) {
+        let Some(attribute) = component.block.attribute(VALUES) else { return };
+        let Some(added) = keys_besides_all_values(attribute) else { return };
+        let Some(copied) = component.configuration(files) else { return };
+        if !visited.insert(copied.clone()) {
+            return;
+        }
+
+        let inner = Self::through_stacks(&copied, visited, files);
+
+        // The block may be disabled, and an included part can replace what reads a value.
+        let items = component.block.items();
+        if items.find("enabled").is_none() && items.find("autoinclude").is_none() {
+            self.required.extend(inner.required.difference(&added).cloned());
+        }
+        self.all.extend(inner.all);
+    }
+
+    /// Visits expressions that may not be evaluated, or may fail without harm. Their names are not required.
     fn guarded(&mut self, visit: impl FnOnce(&mut Self)) {
         self.guards += 1;
         visit(self);
@@ -126,6 +157,7 @@ impl ReadValues {
     }
 }
 
+/// Returns whether an expression is `values` itself.
 fn is_all_values(expression: &Expression) -> bool {
     unwrapped(expression).as_variable().is_some_and(|name| name.as_str() == VALUES)
 }
@@ -139,12 +171,15 @@ fn keys_besides_all_values(attribute: Node<'_>) -> Option<BTreeSet<String>> {
         }
         other => vec![other],
     };
-    let is_written_out = |part: &Expression| {
-        part.as_object().is_some_and(|object| object.len() == keys(part).count())
-    };
-    let is_known = parts.iter().any(|part| is_all_values(part))
-        && parts.iter().all(|part| is_all_values(part) || is_written_out(part));
-    is_known.then(|| parts.into_iter().flat_map(keys).map(|key| key.name.to_owned()).collect())
+
+    let passes_all_values = parts.iter().any(|part| is_all_values(part));
+    let has_known_keys =
+        parts.iter().all(|part| is_all_values(part) || has_only_literal_keys(part));
+    if !passes_all_values || !has_known_keys {
+        return None;
+    }
+
+    Some(parts.into_iter().flat_map(keys).map(|key| key.name.to_owned()).collect())
 }
 
 impl Visit for ReadValues {
@@ -154,27 +189,32 @@ impl Visit for ReadValues {
             Some(TraversalOperator::Index(key)) => key.as_str(),
             _ => None,
         };
-        if let Some(name) = name.filter(|_| is_all_values(&traversal.expr)) {
+
+        if let Some(name) = name
+            && is_all_values(&traversal.expr)
+        {
             self.all.insert(name.to_owned());
             if self.guards == 0 {
                 self.required.insert(name.to_owned());
             }
         }
+
         visit::visit_traversal(self, traversal);
     }
 
     fn visit_func_call(&mut self, call: &FuncCall) {
-        match (
-            call.name.name.as_str(),
-            call.args.get(0),
-            call.args.get(1).and_then(Expression::as_str),
-        ) {
-            ("try" | "can", ..) => return self.guarded(|this| visit::visit_func_call(this, call)),
-            ("lookup", Some(map), Some(name)) if is_all_values(map) => {
-                self.all.insert(name.to_owned());
-            }
-            _ => {}
+        let function = call.name.name.as_str();
+        if matches!(function, "try" | "can") {
+            return self.guarded(|this| visit::visit_func_call(this, call));
         }
+
+        if function == "lookup"
+            && call.args.get(0).is_some_and(is_all_values)
+            && let Some(name) = call.args.get(1).and_then(Expression::as_str)
+        {
+            self.all.insert(name.to_owned());
+        }
+
         visit::visit_func_call(self, call);
     }
 

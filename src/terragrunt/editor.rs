@@ -1,4 +1,5 @@
-//! What editors know of configurations, besides what the tables say.
+//! Editor support for Terragrunt. [`TableAnalyzer`] answers most requests. This file adds the names that
+//! come from other files: the variables and outputs of modules, imported local values, and `values`.
 
 use super::checks::{imported_locals, outputs};
 use super::components::{Component, ReadValues};
@@ -25,6 +26,8 @@ impl Symbols for Terragrunt {
         files: Files<'_>,
     ) -> Vec<Occurrence> {
         let mut all = TableAnalyzer.occurrences(path, file, files);
+
+        // `module_names` reads the stored file, so its spans only fit if `file` is that one.
         let unit = files.get::<Unit>(parent(path));
         if unit.is_configured_by(path) && Arc::ptr_eq(file, &files.get(path)) {
             all.extend(module_names(&unit, path, files).found);
@@ -55,40 +58,74 @@ impl Symbols for Terragrunt {
 /// Returns the attribute `inputs` with the variables of the module of the unit as its type.
 fn typed_inputs(cursor: &Cursor<'_>) -> Option<Item> {
     let unit = cursor.files.get::<Unit>(parent(&cursor.path));
-    let module = unit
-        .module()
-        .filter(|_| cursor.blocks.is_empty() && unit.is_configured_by(&cursor.path))?;
-    let fields =
-        terraform::editor::inputs(module, cursor.files).into_iter().filter_map(|variable| {
-            Some(schema::types::Field {
-                name: variable.name.into_owned(),
-                of: variable.rules?.of,
-                optional: !variable.required,
-            })
-        });
+    let module = unit.module()?;
+    if !cursor.blocks.is_empty() || !unit.is_configured_by(&cursor.path) {
+        return None;
+    }
+
+    let variables = terraform::editor::inputs(module, cursor.files);
+    let fields = variables.into_iter().filter_map(|variable| {
+        Some(schema::types::Field {
+            name: variable.name.into_owned(),
+            of: variable.rules?.of,
+            optional: !variable.required,
+        })
+    });
+
     let mut inputs = TERRAGRUNT.top_level().attribute("inputs")?.clone();
     inputs.rules.as_mut()?.of = schema::types::Type::Object(fields.collect());
     Some(Item::Attribute(inputs))
 }
 
-/// Returns the attribute `values` of the block of a stack at the cursor, with the names that its copy reads.
+/// Returns the attribute `values` of the `unit` or `stack` block at the cursor. Its type has the names that
+/// the source of the block reads.
 fn typed_values(cursor: &Cursor<'_>) -> Option<Item> {
     let Cursor { path, files, .. } = cursor;
     let [header] = &cursor.blocks[..] else { return None };
+
+    // The cursor is in the last block that starts before it.
     let file = files.get::<ParsedFile>(path);
-    let begun = Component::all(path, file.document()?)
-        .filter(|own| (own.block.header().start as usize) < cursor.offset);
-    let read =
-        ReadValues::of(&begun.max_by_key(|own| own.block.header())?.configuration(*files)?, *files);
+    let component = Component::all(path, file.document()?)
+        .filter(|component| (component.block.header().start as usize) < cursor.offset)
+        .max_by_key(|component| component.block.header())?;
+
+    let read = ReadValues::of(&component.configuration(*files)?, *files);
     let field = |name: &String| schema::types::Field {
         name: name.clone(),
         of: schema::types::Type::default(),
         optional: !read.required.contains(name),
     };
-    let mut values =
-        STACK.body(STACK.top_level().block(&header.block_type)?.body).attribute("values")?.clone();
+
+    let block = STACK.top_level().block(&header.block_type)?;
+    let mut values = STACK.body(block.body).attribute("values")?.clone();
     values.rules.as_mut()?.of = schema::types::Type::Object(read.all.iter().map(field).collect());
     Some(Item::Attribute(values))
+}
+
+/// Returns the type of a reference that the tables do not describe, such as `dependency.vpc.outputs`.
+fn type_of_reference(cursor: &Cursor<'_>, source: &str) -> Option<Type> {
+    let Cursor { path, files, .. } = cursor;
+
+    let steps: Vec<&str> = source.split('.').collect();
+    match steps[..] {
+        ["values"] => {
+            let read = ReadValues::of(path, *files);
+            let names: Vec<&str> = read.all.iter().map(String::as_str).collect();
+            Some(object(&names, &Type::UNKNOWN))
+        }
+        ["dependency", _] => Some(object(&["outputs"], &Type::UNKNOWN)),
+        ["feature", _] => Some(object(&["value"], &Type::UNKNOWN)),
+        ["dependency", label, "outputs"] => outputs(path, label, *files),
+        [root @ ("include" | "local"), name]
+            if imported_locals(path, root, name, *files).is_some() =>
+        {
+            Some(object(&["inputs", "locals"], &Type::UNKNOWN))
+        }
+        [root @ ("include" | "local"), name, "locals"] => {
+            Some(imported_locals(path, root, name, *files)?.locals)
+        }
+        _ => None,
+    }
 }
 
 impl Editor for Terragrunt {
@@ -114,24 +151,7 @@ impl Editor for Terragrunt {
     }
 
     fn type_of(&self, cursor: &Cursor<'_>, source: &str) -> Option<Type> {
-        let with_attributes = |names| Some(object(names, &Type::UNKNOWN));
-        let locals =
-            |root, name| Some(imported_locals(&cursor.path, root, name, cursor.files)?.locals);
-        let special = match source.split('.').collect::<Vec<_>>()[..] {
-            ["values"] => {
-                let read = ReadValues::of(&cursor.path, cursor.files).all;
-                Some(object(&read.iter().map(String::as_str).collect::<Vec<_>>(), &Type::UNKNOWN))
-            }
-            ["dependency", _] => with_attributes(&["outputs"]),
-            ["feature", _] => with_attributes(&["value"]),
-            ["dependency", label, "outputs"] => outputs(&cursor.path, label, cursor.files),
-            [root @ ("include" | "local"), name] => {
-                locals(root, name).and(with_attributes(&["inputs", "locals"]))
-            }
-            [root @ ("include" | "local"), name, "locals"] => locals(root, name),
-            _ => None,
-        };
-        special.or_else(|| TableAnalyzer.type_of(cursor, source))
+        type_of_reference(cursor, source).or_else(|| TableAnalyzer.type_of(cursor, source))
     }
 
     fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {

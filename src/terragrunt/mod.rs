@@ -1,5 +1,8 @@
 //! Terragrunt: which Terraform module a unit runs, which files it reads and adds to the module, and the
 //! checks of its configurations.
+//!
+//! A configuration is a file that Terragrunt evaluates. A unit is a directory with a `terragrunt.hcl`,
+//! which is its own configuration. It can include others, such as a shared `root.hcl`.
 
 mod analyzer;
 mod checks;

@@ -1,4 +1,5 @@
-//! What Terraform is told about units, and their reasons to refuse the rename of a symbol of a module.
+//! Answers the questions of the Terraform code about the units that run a module. Most of this file
+//! refuses to rename a symbol of a module if a unit may use it in a place that the rename cannot change.
 
 use super::symbols::{ModuleNames, module_names};
 use super::{Terragrunt, Unit, Units, known_inputs};
@@ -33,11 +34,13 @@ impl Orchestrator for Terragrunt {
         let units = Units::around(module, files);
         let calls = units.generated_calls.iter().filter(|text| mentions(text, module));
         let mut texts: Vec<_> = calls.cloned().collect();
+
         for unit in units.running(module) {
             let is_computed = |path: &PathBuf| files.get::<InputKeys>(path).are_computed;
             if unit.has_unknown_include || unit.configs.iter().any(is_computed) {
                 return None;
             }
+
             texts.extend(unit.configs.iter().filter_map(|path| files.text(path)));
             texts.extend(unit.generated.iter().map(|file| Arc::clone(&file.text)));
         }
@@ -54,29 +57,38 @@ impl Orchestrator for Terragrunt {
 
     fn check_rename(&self, search: &UseSearch<'_>) -> Verdict {
         let units = Units::around(search.home, search.files);
-        let running = || units.running(search.home);
-        running().try_for_each(|unit| check_added_files(search, unit))?;
+        for unit in units.running(search.home) {
+            check_added_files(search, unit)?;
+        }
+
+        // Only variables and outputs can be used from outside of the module.
         if !search.is_in_interface() {
             return Ok(());
         }
-        units
-            .all
-            .iter()
-            .flat_map(|unit| &unit.generated)
-            .try_for_each(|generated| check_generated_call(search, generated))?;
-        for path in search
-            .candidates()
-            .filter(|path| FileType::of(path).semantics() != Semantics::Terraform)
-        {
-            running().try_for_each(|unit| check_reader(search, path, unit))?;
+
+        for generated in units.all.iter().flat_map(|unit| &unit.generated) {
+            check_generated_call(search, generated)?;
         }
+
+        for path in search.candidates() {
+            if FileType::of(path).semantics() != Semantics::Terraform {
+                for unit in units.running(search.home) {
+                    check_reader(search, path, unit)?;
+                }
+            }
+        }
+
         if search.is(SymbolKind::Variable) {
-            running().try_for_each(|unit| check_inputs(search, unit))
-        } else if running().next().is_some() {
-            units.all.iter().try_for_each(|unit| check_dependent(search, unit))
-        } else {
-            Ok(())
+            for unit in units.running(search.home) {
+                check_inputs(search, unit)?;
+            }
+        } else if units.running(search.home).next().is_some() {
+            // Any unit may read the output, through a dependency on one that runs the module.
+            for unit in &units.all {
+                check_dependent(search, unit)?;
+            }
         }
+        Ok(())
     }
 }
 
@@ -88,11 +100,11 @@ struct InputKeys {
 
 impl Derived for InputKeys {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        let is_computed =
-            |document| ModuleNames::of_inputs(document, &[]).computed_inputs.is_some();
-        Self {
-            are_computed: files.get::<ParsedFile>(path).valid_document().is_none_or(is_computed),
-        }
+        let are_computed = match files.get::<ParsedFile>(path).valid_document() {
+            Some(document) => ModuleNames::of_inputs(document, &[]).computed_inputs.is_some(),
+            None => true,
+        };
+        Self { are_computed }
     }
 }
 
@@ -101,25 +113,38 @@ fn mentions(text: &str, directory: &Path) -> bool {
     directory.file_name().is_some_and(|name| find_word(text, &name.to_string_lossy()).is_some())
 }
 
-/// Checks the files that a unit adds to the module.
+/// Returns whether a generated file may use or define `name`, which is the old or the new name of the
+/// symbol.
+fn may_use_name(search: &UseSearch<'_>, generated: &Generated, name: &str) -> bool {
+    let text = &generated.text;
+    if find_word(text, name).is_none() {
+        return false;
+    }
+
+    // In `locals` and `*.tfvars` it is written `name = …`; elsewhere `var.name` or `variable "name"`.
+    let can_be_bare =
+        search.is(SymbolKind::Local) || Role::of_file(&generated.name) == Role::Values;
+    can_be_bare || text.contains(&format!(".{name}")) || text.contains(&format!("\"{name}\""))
+}
+
+/// Refuses the rename if a file that a unit generates or copies into the module may use the symbol.
 fn check_added_files(search: &UseSearch<'_>, unit: &Unit) -> Verdict {
-    unit.configs.iter().try_for_each(|path| search.rename.check_syntax(path, search.files))?;
-    for Generated { origin, name: file_name, text } in &unit.generated {
-        let can_be_bare = search.is(SymbolKind::Local) || Role::of_file(file_name) == Role::Values;
-        let is_used = |name: &str| {
-            find_word(text, name).is_some()
-                && (can_be_bare
-                    || text.contains(&format!(".{name}"))
-                    || text.contains(&format!("\"{name}\"")))
-        };
-        if is_used(search.name()) || is_used(search.rename.name) {
+    for path in &unit.configs {
+        search.rename.check_syntax(path, search.files)?;
+    }
+
+    for generated in &unit.generated {
+        if may_use_name(search, generated, search.name())
+            || may_use_name(search, generated, search.rename.name)
+        {
             search.refuse_word(
                 "the name occurs in a file that Terragrunt generates",
-                origin,
+                &generated.origin,
                 "generate",
             )?;
         }
     }
+
     if unit.directory != search.home {
         let copied = module_paths(&unit.directory, search.files);
         for path in copied.iter().filter(|path| Role::of_file(path).is_configuration()) {
@@ -130,11 +155,12 @@ fn check_added_files(search: &UseSearch<'_>, unit: &Unit) -> Verdict {
             )?;
         }
     }
+
     let reason = "unknown files that may use it are generated by the Terragrunt unit";
     search.refuse(reason, &unit.configs[0], unit.is_partial.then(Span::default))
 }
 
-/// Checks a generated file that may call the module.
+/// Refuses the rename if a generated file may call the module and use the symbol.
 fn check_generated_call(
     search: &UseSearch<'_>,
     Generated { origin, text, .. }: &Generated,
@@ -147,11 +173,13 @@ fn check_generated_call(
     Ok(())
 }
 
-/// Checks a file that may read the inputs or the outputs of a unit that runs the module.
+/// Refuses the rename if the file at `path` may read the symbol as an input or an output of `unit`, which
+/// runs or may run the module.
 fn check_reader(search: &UseSearch<'_>, path: &Path, unit: &Unit) -> Verdict {
     if !mentions(&search.files.text(path).unwrap_or_default(), &unit.directory) {
         return Ok(());
     }
+
     if search.is(SymbolKind::Variable) {
         search.refuse_word(
             "another configuration reads its input",
@@ -169,18 +197,24 @@ fn check_reader(search: &UseSearch<'_>, path: &Path, unit: &Unit) -> Verdict {
     }
 }
 
-/// Checks that a unit sets the variable only in its own `inputs`, if at all.
+/// Refuses the rename if a unit may set the variable other than by a literal key of its own `inputs`.
 fn check_inputs(search: &UseSearch<'_>, unit: &Unit) -> Verdict {
     let name = search.name();
+
+    // The unit's own configuration comes first, so this is known for the included ones.
     let mut is_set_by_unit = false;
     for path in &unit.configs {
         search.refuse_word("an environment variable sets it", path, &format!("TF_VAR_{name}"))?;
+
+        // The argument is written `"-var", "name=…"` or `"-var=name=…"`.
         let text = search.files.text(path).unwrap_or_default();
         let flag = ["\"", "-var="].iter().find_map(|start| text.find(&format!("{start}{name}=")));
         search.refuse("an argument sets it", path, flag.map(Span::at))?;
+
         if !unit.certainly_runs(search.home) {
             search.refuse_word("a Terragrunt unit that may run this module sets it", path, name)?;
         }
+
         let names = module_names(unit, path, search.files);
         if unit.is_configured_by(path) {
             is_set_by_unit = names.input(name).is_some();
@@ -192,23 +226,23 @@ fn check_inputs(search: &UseSearch<'_>, unit: &Unit) -> Verdict {
                 path,
                 names.input(search.rename.name),
             )?;
-            search.refuse(
-                "its input may come from a shared parent",
-                path,
-                names.computed_inputs.filter(|_| !is_set_by_unit),
-            )?;
+            if !is_set_by_unit {
+                let reason = "its input may come from a shared parent";
+                search.refuse(reason, path, names.computed_inputs)?;
+            }
         }
     }
     Ok(())
 }
 
-/// Checks how a unit uses the outputs of its dependencies.
+/// Refuses the rename if a unit may read the output from a dependency in a way that cannot be changed.
 fn check_dependent(search: &UseSearch<'_>, unit: &Unit) -> Verdict {
     for path in &unit.configs {
         let text = search.files.text(path).unwrap_or_default();
         if text.contains(search.name()) {
             search.rename.check_syntax(path, search.files)?;
         }
+
         let names = module_names(unit, path, search.files);
         let whole = names.whole_outputs.iter().find(|used| used.module == search.home);
         search.refuse(
@@ -216,9 +250,11 @@ fn check_dependent(search: &UseSearch<'_>, unit: &Unit) -> Verdict {
             path,
             whole.map(|used| used.span),
         )?;
+
         let unresolved =
             names.unresolved_outputs.iter().find(|span| text[span.range()] == *search.name());
         search.refuse("a dependency with an unknown path may use it", path, unresolved.copied())?;
+
         if !unit.is_configured_by(path) {
             let is_renamed = |symbol: &Symbol| {
                 symbol.has_same_name(search.rename.symbol)

@@ -1,4 +1,7 @@
 //! Which configurations include or read which others.
+//!
+//! A reader of a file can see its values, through `read_terragrunt_config` or an exposed `include`.
+//! [`Reads`] has the files that one unit reads, and [`Readers`] is the reverse index for a repository.
 
 use super::components::Component;
 use super::evaluation::{Config, Evaluator, Texts, UNKNOWN, tree_of, unknown};
@@ -7,7 +10,6 @@ use super::{STACK_FILE, Stacks, Unit, Units};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::parse::unwrapped;
-use crate::syntax::token::Token;
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::{Expression, FuncCall};
 use hcl_edit::visit::{Visit, visit_func_call};
@@ -22,26 +24,28 @@ pub(super) const READ_CONFIG: &str = "read_terragrunt_config";
 #[derive(Default, PartialEq, Eq)]
 pub(super) struct Reads {
     pub(super) known: Vec<Read>,
-    vague: Vec<VagueRead>,
+    unresolved: Vec<UnresolvedRead>,
     /// The files that the generated units of the stack read. Not all of their readers are known.
     of_generated_units: Vec<PathBuf>,
 }
 
+/// A file, and a configuration that reads it.
 #[derive(PartialEq, Eq)]
 pub(super) struct Read {
     pub(super) file: PathBuf,
     reader: PathBuf,
 }
 
-/// The reading of a file that was not found.
+/// A read of a file that was not found.
 #[derive(PartialEq, Eq)]
-struct VagueRead {
+struct UnresolvedRead {
+    /// The known end of the file name. Any file whose path ends with it may be the one that is read.
     end_of_name: String,
     reader: PathBuf,
 }
 
-/// A configuration, with the directory of the unit as a part of which it is evaluated.
-struct Evaluated {
+/// A configuration, and the directory of the unit for which it is evaluated.
+struct UnitConfig {
     file: PathBuf,
     unit: PathBuf,
 }
@@ -56,11 +60,14 @@ struct ReadCalls<'a> {
 /// Returns the name in `find_in_parent_folders("NAME")`.
 fn searched_name(path: &Expression) -> Option<&str> {
     let call = unwrapped(path).as_func_call()?;
-    let name = unwrapped(call.args.get(0)?).as_str()?;
-    (call.name.name.as_str() == "find_in_parent_folders").then_some(name)
+    if call.name.name.as_str() != "find_in_parent_folders" {
+        return None;
+    }
+    unwrapped(call.args.get(0)?).as_str()
 }
 
 impl ReadCalls<'_> {
+    /// Adds the possible values of the first argument of a call.
     fn add(&mut self, path: &Expression) {
         let texts = self.config.texts(self.tree, path);
         if texts.iter().any(|text| text.contains(UNKNOWN)) {
@@ -91,10 +98,10 @@ fn read_paths(document: Document<'_>, config: Config<'_>) -> Texts {
     let may_call = |item: &Node<'_>| item.has_name_in_code(READ_CONFIG);
 
     let mut paths = Vec::new();
-    let mut left: Vec<_> = document.top_level().iter().filter(may_call).collect();
-    while let Some(item) = left.pop() {
+    let mut pending: Vec<_> = document.top_level().iter().filter(may_call).collect();
+    while let Some(item) = pending.pop() {
         if item.is_block() {
-            left.extend(item.items().iter().filter(may_call));
+            pending.extend(item.items().iter().filter(may_call));
         } else if let Some(tree) = tree_of(item) {
             ReadCalls { config, tree: &tree, paths: &mut paths }.visit_expr(tree.expression());
         } else {
@@ -106,30 +113,32 @@ fn read_paths(document: Document<'_>, config: Config<'_>) -> Texts {
 
 /// Returns the paths of the includes whose values a configuration may see.
 fn exposed_paths(document: Document<'_>, config: Config<'_>) -> Texts {
-    let exposed =
-        document.top_level().blocks("include", 0).filter(|block| block.has_name_in_code("expose"));
-    exposed
-        .flat_map(|block| {
-            block.attribute("path").map_or_else(unknown, |path| config.texts_of(path))
-        })
-        .collect()
+    let mut paths = Vec::new();
+    for block in document.top_level().blocks("include", 0) {
+        if !block.has_name_in_code("expose") {
+            continue;
+        }
+
+        match block.attribute("path") {
+            Some(path) => paths.extend(config.texts_of(path)),
+            None => paths.extend(unknown()),
+        }
+    }
+    paths
 }
 
 impl Derived for Reads {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let own = files
-            .get::<Unit>(directory)
-            .configs
-            .clone()
-            .into_iter()
-            .chain(files.file(directory, STACK_FILE));
-        let mut reads = Self::of(
-            own.map(|file| Evaluated { file, unit: directory.to_owned() }).collect(),
-            files,
-        );
-        if let Some(stack) = files.file(directory, STACK_FILE) {
+        let mut paths = files.get::<Unit>(directory).configs.clone();
+        let stack = files.file(directory, STACK_FILE);
+        paths.extend(stack.clone());
+
+        let configs = paths.into_iter().map(|file| UnitConfig { file, unit: directory.to_owned() });
+        let mut reads = Self::of(configs.collect(), files);
+
+        if let Some(stack) = stack {
             let known = Self::of(generated_configs(&stack, files), files).known;
             reads.of_generated_units = known.into_iter().map(|read| read.file).collect();
         }
@@ -138,39 +147,44 @@ impl Derived for Reads {
 }
 
 /// Returns the configurations of the units that a stack generates, as far as they are in the repository.
-fn generated_configs(stack: &Path, files: Files<'_>) -> Vec<Evaluated> {
+fn generated_configs(stack: &Path, files: Files<'_>) -> Vec<UnitConfig> {
     let parsed = files.get::<ParsedFile>(stack);
+
     // By convention, every unit includes it, even one with a remote source.
     let root =
         files.ancestors(parent(stack)).find_map(|directory| files.file(directory, "root.hcl"));
+
+    let Some(document) = parsed.document() else { return Vec::new() };
     let mut all = Vec::new();
-    for component in
-        parsed.document().into_iter().flat_map(|document| Component::all(stack, document))
-    {
+    for component in Component::all(stack, document) {
         let unit = component.destination(files);
         let configs = component.configuration(files).into_iter().chain(root.clone());
-        all.extend(configs.map(|file| Evaluated { file, unit: unit.clone() }));
+        all.extend(configs.map(|file| UnitConfig { file, unit: unit.clone() }));
     }
     all
 }
 
 impl Reads {
-    /// Returns what some configurations read, also through each other.
-    fn of(mut left: Vec<Evaluated>, files: Files<'_>) -> Self {
+    /// Returns the files that the `pending` configurations read, directly or through other files.
+    fn of(mut pending: Vec<UnitConfig>, files: Files<'_>) -> Self {
         let mut reads = Self::default();
-        let mut seen = HashSet::default();
+        let mut visited = HashSet::default();
         let evaluator = Evaluator::new(files);
-        while let Some(Evaluated { file, unit }) = left.pop() {
+
+        while let Some(UnitConfig { file, unit }) = pending.pop() {
             let parsed = files.get::<ParsedFile>(&file);
             let Some(document) = parsed.document() else { continue };
             let config = evaluator.config(&file, &unit);
+
             for path in read_paths(document, config) {
-                if let Some(found) =
-                    reads.add(&path, config).filter(|found| seen.insert(found.clone()))
+                if let Some(found) = reads.add(&path, config)
+                    && visited.insert(found.clone())
                 {
-                    left.push(Evaluated { unit: parent(&found).to_owned(), file: found });
+                    // A file that is read is evaluated in its own directory.
+                    pending.push(UnitConfig { unit: parent(&found).to_owned(), file: found });
                 }
             }
+
             for path in exposed_paths(document, config) {
                 reads.add(&path, config);
             }
@@ -185,20 +199,23 @@ impl Reads {
         if let Some(file) = &found {
             self.known.push(Read { file: file.clone(), reader });
         } else {
+            // `\0` is `UNKNOWN`.
             let end_of_name = path.rsplit(['/', '\0']).next().unwrap_or_default().to_owned();
-            self.vague.push(VagueRead { end_of_name, reader });
+            self.unresolved.push(UnresolvedRead { end_of_name, reader });
         }
         found
     }
 }
 
-/// Returns the configuration that a path names, which can be that of its directory.
+/// Returns the file at `path`, or the configuration of the unit if `path` is a directory.
 pub(super) fn config_at(from: &Path, path: &str, files: Files<'_>) -> Option<PathBuf> {
-    let path = Some(path).filter(|path| !path.contains(UNKNOWN))?;
+    if path.contains(UNKNOWN) {
+        return None;
+    }
     files.file(from, path).or_else(|| config_in(&files.directory(from, path)?, files))
 }
 
-/// The uses of the configurations of a repository.
+/// For each configuration of a repository, the units that include it and the files that read it.
 #[derive(Default, PartialEq, Eq)]
 pub(crate) struct Readers {
     /// The directories of the units that include a file.
@@ -206,7 +223,7 @@ pub(crate) struct Readers {
     /// The readers of a file.
     known: HashMap<PathBuf, BTreeSet<PathBuf>>,
     /// The readers of files that were not found, by the ends of their names.
-    vague: HashMap<String, BTreeSet<PathBuf>>,
+    unresolved: HashMap<String, BTreeSet<PathBuf>>,
     /// See [`Reads::of_generated_units`].
     of_generated_units: HashSet<PathBuf>,
 }
@@ -218,11 +235,13 @@ impl Derived for Readers {
         let units = files.get::<Units>(root);
         let tree = files.tree(root);
         let mut all = Self::default();
+
         for unit in &units.all {
             for file in &unit.configs[1..] {
                 all.includers.entry(file.clone()).or_default().push(unit.directory.clone());
             }
         }
+
         let stacks = tree
             .files()
             .filter(|entry| entry.path.ends_with(STACK_FILE))
@@ -232,17 +251,17 @@ impl Derived for Readers {
             for Read { file, reader } in &reads.known {
                 all.known.entry(file.clone()).or_default().insert(reader.clone());
             }
-            all.of_generated_units.extend(reads.of_generated_units.iter().cloned());
-            for VagueRead { end_of_name, reader } in &reads.vague {
-                all.vague.entry(end_of_name.clone()).or_default().insert(reader.clone());
+            for UnresolvedRead { end_of_name, reader } in &reads.unresolved {
+                all.unresolved.entry(end_of_name.clone()).or_default().insert(reader.clone());
             }
+            all.of_generated_units.extend(reads.of_generated_units.iter().cloned());
         }
         all
     }
 }
 
 impl Readers {
-    /// Searches the repository of the file at `path`.
+    /// Returns the index for the repository of the file at `path`.
     pub(crate) fn around(path: &Path, files: Files<'_>) -> Arc<Self> {
         files.get(&files.repository(parent(path)))
     }
@@ -251,6 +270,7 @@ impl Readers {
         self.includers.contains_key(path)
     }
 
+    /// Returns whether a unit or a stack includes or reads the file at `path`.
     pub(crate) fn is_used(&self, path: &Path) -> bool {
         self.is_included(path)
             || self.known.contains_key(path)
@@ -261,7 +281,7 @@ impl Readers {
         self.of_generated_units.contains(path)
     }
 
-    /// Returns the units as a part of which the file at `path` is evaluated.
+    /// Returns the units that include the file at `path`, or else the unit whose own configuration it is.
     pub(super) fn units(&self, path: &Path, files: Files<'_>) -> Vec<Arc<Unit>> {
         match self.includers.get(path) {
             Some(all) => all.iter().map(|directory| files.get(directory)).collect(),
@@ -272,14 +292,21 @@ impl Readers {
     /// Returns the files that may see the values of the file at `path`, also through others.
     pub(super) fn of<'a>(&'a self, path: &'a Path) -> BTreeSet<&'a Path> {
         let mut all = BTreeSet::new();
-        let mut left = vec![path];
-        while let Some(path) = left.pop() {
-            let ends_with =
-                |end: &str| path.as_os_str().as_encoded_bytes().ends_with(end.as_bytes());
-            let vague =
-                self.vague.iter().filter_map(|(end, readers)| ends_with(end).then_some(readers));
-            let direct = vague.chain(self.known.get(path)).flatten();
-            left.extend(direct.map(PathBuf::as_path).filter(|reader| all.insert(*reader)));
+        let mut pending = vec![path];
+
+        while let Some(path) = pending.pop() {
+            let bytes = path.as_os_str().as_encoded_bytes();
+            let possible = self
+                .unresolved
+                .iter()
+                .filter(|(end_of_name, _)| bytes.ends_with(end_of_name.as_bytes()))
+                .map(|(_, readers)| readers);
+
+            for reader in possible.chain(self.known.get(path)).flatten() {
+                if all.insert(reader.as_path()) {
+                    pending.push(reader);
+                }
+            }
         }
         all
     }
@@ -292,26 +319,33 @@ pub(super) fn own_unit(path: &Path, files: Files<'_>) -> Option<Arc<Unit>> {
 
 /// Checks whether a file refers to `values`, which a stack gives to a unit.
 fn uses_values(file: &ParsedFile) -> bool {
-    let is_use = |tokens: &[Token]| {
+    if !file.text.contains("values") {
+        return false;
+    }
+    let Some(native) = &file.native else { return false };
+
+    native.tokens.windows(3).any(|tokens| {
         let words = [0, 1, 2].map(|index| tokens[index].text(&file.text));
         matches!(words, [before, "values", "."] if before != ".")
-    };
-    file.text.contains("values")
-        && file.native.as_ref().is_some_and(|reader| reader.tokens.windows(3).any(is_use))
+    })
 }
 
 /// Checks whether the file at `path` is copied or linked to the directory in which it is run.
 pub(super) fn is_template(path: &Path, files: Files<'_>) -> bool {
     let directory = parent(path);
     let has_sibling = |name| files.file(directory, name).is_some();
-    (uses_values(&files.get(path)) && !has_sibling("terragrunt.values.hcl"))
+
+    let needs_values_from_stack =
+        uses_values(&files.get(path)) && !has_sibling("terragrunt.values.hcl");
+    needs_values_from_stack
         || has_sibling("terragrunt.autoinclude.hcl")
         || has_sibling("boilerplate.yml")
         || Stacks::may_copy(directory, files)
         || files.is_target_of_links(path)
 }
 
-/// Checks whether the configuration of a unit is run where it is. Searches the repository.
+/// Checks whether a configuration is run in its own directory: it is neither included nor a template.
+/// Searches the repository.
 pub(super) fn runs_in_place(path: &Path, files: Files<'_>) -> bool {
     !Readers::around(path, files).is_included(path) && !is_template(path, files)
 }

@@ -1,4 +1,4 @@
-//! The reasons to refuse the rename of a local value or a label of a configuration.
+//! Refuses to rename a local value or a block label of a configuration if a use of it may be missed.
 
 use super::Readers;
 use super::readers::READ_CONFIG;
@@ -12,105 +12,149 @@ use crate::table_checker::{LOCAL, check_unit, find_word};
 use std::borrow::Cow;
 use std::path::Path;
 
-/// The ends of the names of the functions that can take the label of an `include`.
-const TAKE_INCLUDE_LABEL: [&str; 2] = ["_include(", "parent_terragrunt_dir("];
+/// The ends of the calls, up to the `(`, of the functions that can take the label of an `include`, such as
+/// `path_relative_to_include("root")`.
+const CALLS_WITH_INCLUDE_LABEL: [&str; 2] = ["_include(", "parent_terragrunt_dir("];
 
 /// Refuses to rename a symbol of the configuration at `home` if a use may be missed.
 pub(super) fn check(rename: &Rename<'_>, home: &Path, files: Files<'_>) -> Result<(), String> {
     check_unit(rename, home, files)?;
-    let Symbol { kind, name, .. } = rename.symbol;
-    let refuse = |reason, path: &Path, span| Err(rename.refusal(reason, path, span, files));
+
     let readers = Readers::around(home, files);
     for reader in readers.of(home) {
         rename.check_syntax(reader, files)?;
         if let Some(span) = unresolved_use(rename, reader, files) {
-            return refuse("a file that reads this one may use it", reader, span);
+            let reason = "a file that reads this one may use it";
+            return Err(rename.refusal(reason, reader, span, files));
         }
     }
+
+    let Symbol { kind, name, .. } = rename.symbol;
     if name.contains("atlantis") || rename.name.contains("atlantis") {
-        return refuse("Atlantis may read it", home, Span::default());
-    } else if *kind == LOCAL.noun {
-        return Ok(());
+        return Err(rename.refusal("Atlantis may read it", home, Span::default(), files));
     }
+
+    // Unlike blocks with labels, local values are not merged across an include.
+    if *kind == LOCAL.noun { Ok(()) } else { check_label(rename, home, &readers, files) }
+}
+
+/// Refuses to rename the label of a block if it may be merged with a block of another file, or be given to
+/// a function.
+fn check_label(
+    rename: &Rename<'_>,
+    home: &Path,
+    readers: &Readers,
+    files: Files<'_>,
+) -> Result<(), String> {
     let units = readers.units(home, files);
     let unit = match &units[..] {
         [unit] if unit.is_configured_by(home) && !unit.has_unknown_include => unit,
         _ => {
-            return refuse(
-                "its blocks are merged with those of other files",
-                home,
-                Span::default(),
-            );
+            let reason = "its blocks are merged with those of other files";
+            return Err(rename.refusal(reason, home, Span::default(), files));
         }
     };
+
+    let Symbol { kind, name, .. } = rename.symbol;
     for path in &unit.configs {
         let file = files.get::<ParsedFile>(path);
-        let in_included = [name, rename.name, kind]
-            .iter()
-            .find_map(|word| find_word(&file, word))
-            .filter(|_| path != home);
-        let in_call = call_with_label(&file.text).filter(|_| *kind == "include");
-        if let Some(span) = in_included.or(in_call) {
-            return refuse("the label may be used", path, span);
+
+        let mut possible_use = None;
+        if path != home {
+            possible_use = [name, rename.name, kind].iter().find_map(|word| find_word(&file, word));
+        }
+        if possible_use.is_none() && *kind == "include" {
+            possible_use = call_with_label(&file.text);
+        }
+
+        if let Some(span) = possible_use {
+            return Err(rename.refusal("the label may be used", path, span, files));
         }
     }
     Ok(())
 }
 
-/// Returns a call that is given the label of an `include`.
+/// Returns the position of a call that is given the label of an `include`.
 fn call_with_label(text: &str) -> Option<Span> {
-    let mut calls = TAKE_INCLUDE_LABEL.iter().flat_map(|function| text.match_indices(function));
-    let (start, _) =
-        calls.find(|(start, function)| !text[start + function.len()..].starts_with(')'))?;
-    Some(Span::at(start))
+    for call in CALLS_WITH_INCLUDE_LABEL {
+        for (start, _) in text.match_indices(call) {
+            let has_argument = !text[start + call.len()..].starts_with(')');
+            if has_argument {
+                return Some(Span::at(start));
+            }
+        }
+    }
+    None
 }
 
-/// A local value that holds a whole configuration.
-struct HeldConfig<'t> {
+/// A local value that is a whole configuration, as in `env = read_terragrunt_config("env.hcl")`.
+struct ConfigLocal<'t> {
     name: Cow<'t, str>,
     /// The start of the call that reads it.
     start: u32,
 }
 
-fn held_configs(document: Document<'_>) -> Vec<HeldConfig<'_>> {
-    let locals = document.top_level().blocks("locals", 0).flat_map(|block| block.items().iter());
-    let held = locals.filter_map(|local| {
-        let is_read = local.tree()?.expression().as_func_call()?.name.name.as_str() == READ_CONFIG;
-        is_read.then(|| HeldConfig { name: local.name(), start: local.value_span().start })
-    });
-    held.collect()
+fn config_locals(document: Document<'_>) -> Vec<ConfigLocal<'_>> {
+    let mut found = Vec::new();
+    for local in document.top_level().blocks("locals", 0).flat_map(|block| block.items().iter()) {
+        if let Some(tree) = local.tree()
+            && let Some(call) = tree.expression().as_func_call()
+            && call.name.name.as_str() == READ_CONFIG
+        {
+            found.push(ConfigLocal { name: local.name(), start: local.value_span().start });
+        }
+    }
+    found
 }
 
 /// Returns a place in the file at `path` that may depend on the old or the new name of a symbol of another
 /// file, and that the rename does not change.
 fn unresolved_use(rename: &Rename<'_>, path: &Path, files: Files<'_>) -> Option<Span> {
+    /// The position of `name` among the tokens of `local.env.locals.name`.
+    const NAME_OFFSET: usize = 6;
+
     let file = files.get::<ParsedFile>(path);
     let Some(document @ Document::Native { text, tokens, .. }) = file.document() else {
         return Some(Span::default());
     };
-    let part = if rename.symbol.kind == LOCAL.noun { "locals" } else { rename.symbol.kind };
-    let resolved = rename.uses.found.get(path).map_or(&[][..], Vec::as_slice);
-    let held = held_configs(document);
+
+    // The attribute of a read configuration that has the symbol, as in `local.env.locals`.
+    let section = if rename.symbol.kind == LOCAL.noun { "locals" } else { rename.symbol.kind };
+    let resolved = rename.uses.found.get(path).map(Vec::as_slice).unwrap_or_default();
+    let configs = config_locals(document);
+
     // In a shared file, a call can read another file for each unit.
     let readers = Readers::around(path, files);
     let is_passed_on =
         (readers.is_included(path) && !resolved.is_empty()) || !readers.of(path).is_empty();
+
     let words: Vec<&str> = tokens.iter().map(|token| token.text(text)).collect();
-    let may_use = |index: &usize| match words[*index..] {
-        [READ_CONFIG, ..] => {
-            is_passed_on || held.iter().all(|config| config.start != tokens[*index].span.start)
+    for (index, token) in tokens.iter().enumerate() {
+        if token.kind != TokenKind::Identifier {
+            continue;
         }
-        ["include", "\"", ..] => false,
-        ["local", ".", name, ..] if held.iter().all(|config| config.name != name) => false,
-        ["local" | "include", ".", _, ".", other, ..] if other != part => false,
-        ["local" | "include", ".", _, ".", _, ".", name, ..] if name != "*" => {
-            let span = tokens[index + 6].span;
-            [&*rename.symbol.name, rename.name].contains(&name)
-                && resolved.iter().all(|occurrence| occurrence.name != span)
+
+        let may_use = match words[index..] {
+            // The result can only be followed if it is the whole value of a local.
+            [READ_CONFIG, ..] => {
+                is_passed_on || configs.iter().all(|config| config.start != token.span.start)
+            }
+            // The header of an `include` block.
+            ["include", "\"", ..] => false,
+            ["local", ".", name, ..] if configs.iter().all(|config| config.name != name) => false,
+            ["local" | "include", ".", _, ".", other, ..] if other != section => false,
+            ["local" | "include", ".", _, ".", _, ".", name, ..] if name != "*" => {
+                let span = tokens[index + NAME_OFFSET].span;
+                [&*rename.symbol.name, rename.name].contains(&name)
+                    && resolved.iter().all(|occurrence| occurrence.name != span)
+            }
+            // The configuration, or its section, is used as a whole.
+            ["local" | "include", ..] => true,
+            _ => false,
+        };
+        if may_use {
+            return Some(token.span);
         }
-        ["local" | "include", ..] => true,
-        _ => false,
-    };
-    let mut names = (0..tokens.len()).filter(|index| tokens[*index].kind == TokenKind::Identifier);
-    Some(tokens[names.find(may_use)?].span)
+    }
+    None
 }

@@ -1,4 +1,4 @@
-//! The inputs of a configuration that are for secret variables.
+//! Finds the values that a configuration passes to secret variables of its modules.
 
 use super::Readers;
 use crate::db::{Files, ParsedFile};
@@ -10,7 +10,8 @@ use crate::terraform::analyzer::SecretNames;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
-/// Returns the values of these inputs, and of the local values that are passed to them unchanged.
+/// Returns the spans of the values of secret inputs, and of the local values that are passed to them
+/// unchanged.
 pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     let file = files.get::<ParsedFile>(path);
     let text = &*file.text;
@@ -30,21 +31,23 @@ pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     };
 
     let mut spans = Vec::new();
-    let mut locals = HashSet::default();
+    let mut passed_locals = HashSet::default();
     for part in &parts {
         let source = &text[part.range()];
         for value in named_values(source, |name| name != "inputs" && names.contains(name)) {
-            spans.extend(value.has_literal.then(|| value.span.shifted(part.start)));
+            if value.has_literal {
+                spans.push(value.span.shifted(part.start));
+            }
 
             let Some(tree) = expression(&source[value.span.range()]) else { continue };
             let passed = passed_names(&tree).into_iter().filter(|(root, _)| *root == "local");
-            locals.extend(passed.map(|(_, name)| name.to_owned()));
+            passed_locals.extend(passed.map(|(_, name)| name.to_owned()));
         }
     }
 
-    let blocks = file.document().into_iter().flat_map(|all| all.top_level().blocks("locals", 0));
-    for local in blocks.flat_map(|block| block.items().iter()) {
-        if locals.contains(&*local.name()) && local.literal().is_some() {
+    let Some(document) = file.document() else { return spans };
+    for local in document.top_level().blocks("locals", 0).flat_map(|block| block.items().iter()) {
+        if passed_locals.contains(&*local.name()) && local.literal().is_some() {
             spans.push(local.value_span());
         }
     }

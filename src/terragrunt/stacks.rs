@@ -1,4 +1,7 @@
 //! The directories that the stacks of a repository copy and create.
+//!
+//! A relative path in a copied directory may only be right for the copy, and a created directory need not
+//! exist yet. Neither is reported as missing.
 
 use super::components::Component;
 use super::evaluation::{Evaluator, UNKNOWN};
@@ -13,19 +16,21 @@ pub(super) const STACK_FILE: &str = "terragrunt.stack.hcl";
 #[derive(PartialEq, Eq)]
 enum Location {
     Exact(PathBuf),
-    /// The last components.
+    /// The last components of a path whose start is unknown.
     End(PathBuf),
 }
 
 impl Location {
+    /// Returns the location of a path relative to `start`, or `None` if none of its last components is known.
     fn new(start: &Path, path: &str) -> Option<Self> {
         let Some((_, after)) = path.rsplit_once(UNKNOWN) else {
             return Some(Self::Exact(absolute(start, path.as_ref())));
         };
+
         // The first component is only known in part.
         let names = after.split('/').skip(1).filter(|name| !matches!(*name, "" | "." | ".."));
         let end: PathBuf = names.collect();
-        (!end.as_os_str().is_empty()).then_some(Self::End(end))
+        if end.as_os_str().is_empty() { None } else { Some(Self::End(end)) }
     }
 
     /// Checks whether `path` is at this location or below it.
@@ -40,6 +45,7 @@ impl Location {
 /// The `unit` and `stack` blocks of all stacks in a repository.
 #[derive(Default, PartialEq, Eq)]
 pub(super) struct Stacks {
+    /// The directories that are copied.
     sources: Vec<Location>,
     /// The paths that are generated next to a stack, and not in `.terragrunt-stack`.
     targets: Vec<Location>,
@@ -58,29 +64,33 @@ impl Derived for Stacks {
 }
 
 impl Stacks {
+    /// Adds the blocks of the stack in `file`. `root` is that of the repository.
     fn add(&mut self, root: &Path, file: &Path, files: Files<'_>) {
         let parsed = files.get::<ParsedFile>(file);
         let Some(document) = parsed.document() else { return };
         let directory = parent(file);
+
         for Component { block, .. } in Component::all(file, document) {
             let evaluator = Evaluator::new(files);
             let config = evaluator.config(file, directory);
-            let texts = |name| {
-                block
-                    .attribute(name)
-                    .map(|attribute| config.texts_of(attribute))
-                    .unwrap_or_default()
+            let texts = |name| match block.attribute(name) {
+                Some(attribute) => config.texts_of(attribute),
+                None => Vec::new(),
             };
+
             for source in texts("source") {
                 let Some(SourcePath { is_remote, path }) = SourcePath::of(&source) else {
                     continue;
                 };
                 // A remote source is often this repository.
-                self.sources.extend(Location::new(if is_remote { root } else { directory }, path));
+                let start = if is_remote { root } else { directory };
+                self.sources.extend(Location::new(start, path));
             }
+
             if block.attribute("no_dot_terragrunt_stack").is_some() {
-                self.targets
-                    .extend(texts("path").iter().filter_map(|path| Location::new(directory, path)));
+                for path in texts("path") {
+                    self.targets.extend(Location::new(directory, &path));
+                }
             }
         }
     }

@@ -1,7 +1,9 @@
-//! Names of Terraform variables and outputs in a configuration of Terragrunt.
+//! Finds the references to Terraform variables and outputs in a configuration: the keys of `inputs` and
+//! `mock_outputs`, and `dependency.NAME.outputs.X`.
 
 use super::Unit;
 use super::evaluation::{Evaluator, tree_of};
+use super::unit::has_only_literal_keys;
 use crate::db::{Files, ParsedFile};
 use crate::span::Span;
 use crate::symbol::{Occurrence, Role, Symbol};
@@ -12,9 +14,10 @@ use crate::terraform::model::SymbolKind;
 use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};
 
-/// The names in one configuration of a unit. The owner of a symbol is the directory of its module.
+/// The references to variables and outputs in one configuration of a unit.
 #[derive(Default)]
 pub(super) struct ModuleNames {
+    /// The owner of each symbol is the directory of its module.
     pub(super) found: Vec<Occurrence>,
     /// The part of `inputs` whose keys are not written out, if there is one.
     pub(super) computed_inputs: Option<Span>,
@@ -42,13 +45,14 @@ impl ModuleNames {
         names
     }
 
-    /// Returns the first key of `inputs` with a name.
+    /// Returns the span of the first key of `inputs` with this name.
     pub(super) fn input(&self, name: &str) -> Option<Span> {
         let is_input =
             |symbol: &Symbol| symbol.kind == SymbolKind::Variable.noun() && symbol.name == name;
         Some(self.found.iter().find(|found| is_input(&found.symbol))?.name)
     }
 
+    /// Adds a reference to the symbol with this name in each of `modules`.
     fn add(&mut self, kind: SymbolKind, name: &str, span: Span, modules: &[PathBuf]) {
         self.found.extend(modules.iter().map(|module| {
             let owner = Some(module.to_string_lossy().into_owned());
@@ -70,10 +74,13 @@ impl ModuleNames {
         }
     }
 
+    /// Adds the keys of an object, also in the arguments of `merge` and the branches of a conditional.
     fn add_inputs(&mut self, tree: &ValueTree<'_>, inputs: &Expression, modules: &[PathBuf]) {
         match unwrapped(inputs) {
             Expression::FuncCall(call) if call.name.name.as_str() == "merge" => {
-                call.args.iter().for_each(|part| self.add_inputs(tree, part, modules));
+                for part in &call.args {
+                    self.add_inputs(tree, part, modules);
+                }
             }
             Expression::Conditional(choice) => {
                 self.add_inputs(tree, &choice.true_expr, modules);
@@ -81,9 +88,45 @@ impl ModuleNames {
             }
             other => {
                 self.add_keys(SymbolKind::Variable, tree, other, modules);
-                if other.as_object().is_none_or(|object| object.len() != keys(other).count()) {
+                if !has_only_literal_keys(other) {
                     self.computed_inputs.get_or_insert(tree.span_of(other));
                 }
+            }
+        }
+    }
+
+    /// Adds the keys of each `mock_outputs`, as outputs of the modules of its dependency.
+    fn add_mock_outputs(&mut self, unit: &Unit, document: Document<'_>, files: Files<'_>) {
+        for block in document.top_level().blocks("dependency", 1) {
+            if let Some(mocks) = block.attribute("mock_outputs").and_then(tree_of)
+                && let Some(label) = block.label()
+                && let Some(modules) = dependency_modules(unit, &label.text, files)
+            {
+                self.add_keys(SymbolKind::Output, &mocks, mocks.expression(), &modules);
+            }
+        }
+    }
+
+    /// Adds the references that start with `dependency.LABEL`.
+    fn add_used_outputs(&mut self, unit: &Unit, text: &str, tokens: &[Token], files: Files<'_>) {
+        for index in (0..tokens.len()).filter(|index| tokens[*index].text(text) == "dependency") {
+            let [root, dot, label, rest @ ..] = &tokens[index..] else { continue };
+            if dot.kind != TokenKind::Dot {
+                continue;
+            }
+
+            let modules = dependency_modules(unit, label.text(text), files);
+            match (modules, selected_output(text, rest)) {
+                (Some(modules), Some(output)) => {
+                    self.add(SymbolKind::Output, output.text(text), output.span, &modules);
+                }
+                (Some(modules), None) => {
+                    for module in modules {
+                        self.whole_outputs.push(WholeOutputs { module, span: root.span });
+                    }
+                }
+                (None, Some(output)) => self.unresolved_outputs.push(output.span),
+                (None, None) => {}
             }
         }
     }
@@ -91,62 +134,54 @@ impl ModuleNames {
 
 /// Returns the modules of the dependency of `unit` with this label, if its directory is known.
 fn dependency_modules(unit: &Unit, label: &str, files: Files<'_>) -> Option<Vec<PathBuf>> {
+    unit.configs.iter().find_map(|file| dependency_modules_in(file, unit, label, files))
+}
+
+/// Like [`dependency_modules`], for the block in one configuration of the unit.
+fn dependency_modules_in(
+    file: &Path,
+    unit: &Unit,
+    label: &str,
+    files: Files<'_>,
+) -> Option<Vec<PathBuf>> {
+    let parsed = files.get::<ParsedFile>(file);
     let has_label = |block: &Node<'_>| block.label().is_some_and(|own| own.text == label);
-    let modules_at = |path: String| {
-        Some(files.get::<Unit>(&files.directory(&unit.directory, path)?).modules.clone())
-    };
-    unit.configs.iter().find_map(|file| {
-        let parsed = files.get::<ParsedFile>(file);
-        let block = parsed.document()?.top_level().blocks("dependency", 1).find(has_label)?;
-        let paths = Evaluator::new(files)
-            .config(file, &unit.directory)
-            .texts_of(block.attribute("config_path")?);
-        Some(paths.into_iter().map(modules_at).collect::<Option<Vec<_>>>()?.concat())
-    })
+    let block = parsed.document()?.top_level().blocks("dependency", 1).find(has_label)?;
+
+    let evaluator = Evaluator::new(files);
+    let paths = evaluator.config(file, &unit.directory).texts_of(block.attribute("config_path")?);
+
+    let mut modules = Vec::new();
+    for path in paths {
+        let directory = files.directory(&unit.directory, path)?;
+        modules.extend_from_slice(&files.get::<Unit>(&directory).modules);
+    }
+    Some(modules)
 }
 
 /// Returns the name of the output in `.outputs.NAME` or `.outputs["NAME"]` at the start of `tokens`.
 fn selected_output(text: &str, tokens: &[Token]) -> Option<Token> {
-    let words: Vec<&str> = tokens.iter().take(7).map(|token| token.text(text)).collect();
+    /// The number of tokens in `.outputs["NAME"]`.
+    const MAX_TOKENS: usize = 7;
+
+    let words: Vec<&str> = tokens.iter().take(MAX_TOKENS).map(|token| token.text(text)).collect();
     match words[..] {
-        [".", "outputs", ".", _, ..] => {
-            Some(tokens[3]).filter(|name| name.kind == TokenKind::Identifier)
-        }
+        [".", "outputs", ".", _, ..] if tokens[3].kind == TokenKind::Identifier => Some(tokens[3]),
         [".", "outputs", "[", "\"", _, "\"", "]"] => Some(tokens[4]),
         _ => None,
     }
 }
 
-/// Returns the names in `file`, which is one of the configurations of `unit`.
+/// Returns the references to variables and outputs in `file`, which is one of the configurations of `unit`.
 pub(super) fn module_names(unit: &Unit, file: &Path, files: Files<'_>) -> ModuleNames {
     let parsed = files.get::<ParsedFile>(file);
     let Some(document @ Document::Native { text, tokens, .. }) = parsed.document() else {
         return ModuleNames::default();
     };
+
     let mut names = ModuleNames::of_inputs(document, &unit.modules);
-    for block in document.top_level().blocks("dependency", 1) {
-        if let Some(mocks) = block.attribute("mock_outputs").and_then(tree_of)
-            && let Some(modules) =
-                block.label().and_then(|label| dependency_modules(unit, &label.text, files))
-        {
-            names.add_keys(SymbolKind::Output, &mocks, mocks.expression(), &modules);
-        }
-    }
-    for index in (0..tokens.len()).filter(|index| tokens[*index].text(text) == "dependency") {
-        let [root, dot, label, rest @ ..] = &tokens[index..] else { continue };
-        if dot.kind != TokenKind::Dot {
-            continue;
-        }
-        match (dependency_modules(unit, label.text(text), files), selected_output(text, rest)) {
-            (Some(modules), Some(output)) => {
-                names.add(SymbolKind::Output, output.text(text), output.span, &modules);
-            }
-            (Some(modules), None) => names
-                .whole_outputs
-                .extend(modules.into_iter().map(|module| WholeOutputs { module, span: root.span })),
-            (None, output) => names.unresolved_outputs.extend(output.map(|output| output.span)),
-        }
-    }
+    names.add_mock_outputs(unit, document, files);
+    names.add_used_outputs(unit, text, tokens, files);
     names.found.sort_by_key(|found| found.name);
     names
 }

@@ -1,19 +1,21 @@
-//! Units: directories with a `terragrunt.hcl`.
+//! Units, which are directories with a `terragrunt.hcl`: the files that each one includes and generates,
+//! and the Terraform module that it runs.
 
 use super::evaluation::{Config, Evaluator, Texts, UNKNOWN, texts_of_values, tree_of, unknown};
 use super::settings::may_copy_files;
 use crate::db::{Derived, Files, Listing, ParsedFile};
 use crate::source::absolute;
-use crate::syntax::document::{Document, Items, ValueTree};
+use crate::syntax::document::{Document, Items, Node, ValueTree};
 use crate::syntax::parse::{keys, unwrapped};
 use crate::terraform::deployment::{Deployment, Generated, UNKNOWN_NAME};
 use crate::types::Type;
 use foldhash::{HashMap, HashSet};
+use hcl_edit::expr::Expression;
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// A unit, with what it includes.
+/// A directory with a `terragrunt.hcl`. For any other directory, it has no configurations and no modules.
 #[derive(PartialEq, Eq)]
 pub(super) struct Unit {
     pub(super) deployment: Arc<Deployment>,
@@ -25,11 +27,35 @@ pub(super) struct Unit {
     has_several_sources: bool,
 }
 
-/// The paths that start and end with these.
+/// A pattern for the paths that have both a prefix and a suffix. Either can be empty.
 #[derive(PartialEq, Eq)]
 struct PathPattern {
     start: PathBuf,
     end: PathBuf,
+}
+
+impl PathPattern {
+    /// Returns the pattern for a path with unknown parts, such as `../modules/${unknown}/vpc`, or `None` if
+    /// the whole path is known.
+    fn of_partly_unknown(base: &Path, path: &str) -> Option<Self> {
+        let (before, _) = path.split_once(UNKNOWN)?;
+        let (_, after) = path.rsplit_once(UNKNOWN)?;
+
+        let start = match before.rsplit_once('/') {
+            Some((known, _)) => absolute(base, known.as_ref()),
+            None => PathBuf::new(),
+        };
+
+        // A `..` can remove the names before it, and the first name is only known in part.
+        let suffix = after.rsplit("..").next().unwrap_or_default();
+        let end = suffix.split('/').skip(1).filter(|name| !matches!(*name, "" | ".")).collect();
+
+        Some(Self { start, end })
+    }
+
+    fn matches(&self, path: &Path) -> bool {
+        path.starts_with(&self.start) && path.ends_with(&self.end)
+    }
 }
 
 impl Deref for Unit {
@@ -43,7 +69,10 @@ impl Deref for Unit {
 impl Unit {
     /// Returns the directory of the local module that it certainly runs.
     pub(super) fn module(&self) -> Option<&Path> {
-        self.modules.first().map(PathBuf::as_path).filter(|_| !self.has_several_sources)
+        if self.has_several_sources {
+            return None;
+        }
+        self.modules.first().map(PathBuf::as_path)
     }
 
     /// Checks whether a module is one of its sources.
@@ -77,24 +106,26 @@ impl Derived for Unit {
             has_unknown_include: false,
             files,
         };
-        let mut sources = None;
+
+        let mut has_several_sources = false;
         if let Some(own) = config_in(directory, files) {
             reader.deployment.configs.push(own.clone());
             reader.add_includes(evaluator.config(&own, directory));
-            let configs = reader.deployment.configs.clone();
-            let mut written: Vec<_> =
-                configs.iter().map(|file| reader.read(evaluator.config(file, directory))).collect();
-            // The unit overrides what it includes, and a later include an earlier one.
-            sources = written.remove(0).or_else(|| written.into_iter().flatten().last());
-            match &sources {
-                Some(texts) => texts.iter().for_each(|source| reader.add_source(source)),
-                None => reader.deployment.modules.push(directory.to_owned()),
+
+            if let Some(sources) = reader.read_configs(directory, &evaluator) {
+                has_several_sources = sources.len() > 1;
+                for source in &sources {
+                    reader.add_source(source);
+                }
+            } else {
+                // Without a `source`, the unit runs the Terraform files in its own directory.
+                reader.deployment.modules.push(directory.to_owned());
             }
         }
+
         let UnitReader { mut deployment, possible_modules, has_unknown_include, .. } = reader;
         deployment.is_partial |= has_unknown_include;
         deployment.templates = evaluator.text_files();
-        let has_several_sources = sources.is_some_and(|texts| texts.len() > 1);
         Self {
             deployment: Arc::new(deployment),
             possible_modules,
@@ -104,7 +135,7 @@ impl Derived for Unit {
     }
 }
 
-/// A `source` as a path.
+/// The path in a `source`, such as `modules/vpc` in `git::https://example.com/infra.git//modules/vpc?ref=v1`.
 pub(super) struct SourcePath<'a> {
     pub(super) is_remote: bool,
     /// The local path, or that in the remote repository.
@@ -112,20 +143,20 @@ pub(super) struct SourcePath<'a> {
 }
 
 impl<'a> SourcePath<'a> {
-    /// Returns `None` for the root of a remote repository.
+    /// Parses a `source`. Returns `None` for the root of a remote repository.
     pub(super) fn of(source: &'a str) -> Option<Self> {
-        let source = source
-            .split('?')
-            .next()
-            .unwrap_or(source)
-            .trim_start_matches("git::")
-            .trim_start_matches("file://");
+        let without_query = source.split('?').next().unwrap_or(source);
+        let source = without_query.trim_start_matches("git::").trim_start_matches("file://");
+
+        // A remote address starts with a scheme or a host, such as `https:` or `github.com`.
         let first = source.split('/').next().unwrap_or_default();
         let is_remote =
             !Path::new(source).has_root() && !first.starts_with('.') && first.contains([':', '.']);
         if !is_remote {
             return Some(Self { is_remote, path: source });
         }
+
+        // The path follows a `//` other than that of the scheme.
         let address = source.split_once("://").map_or(source, |(_, address)| address);
         let (_, path) = address.split_once("//")?;
         Some(Self { is_remote, path })
@@ -144,9 +175,9 @@ impl UnitReader<'_> {
     /// Adds the files that the unit's own configuration includes. Terragrunt allows only one level.
     fn add_includes(&mut self, config: Config<'_>) {
         let parsed = self.files.get::<ParsedFile>(config.file);
-        for block in
-            parsed.document().iter().flat_map(|document| document.top_level().blocks("include", 0))
-        {
+        let Some(document) = parsed.document() else { return };
+
+        for block in document.top_level().blocks("include", 0) {
             match block.attribute("path").and_then(|path| config.file_of(path)) {
                 Some(included) => self.deployment.configs.push(included),
                 None => self.has_unknown_include = true,
@@ -154,35 +185,51 @@ impl UnitReader<'_> {
         }
     }
 
-    /// Adds what a configuration generates, and returns its sources if it has any.
-    fn read(&mut self, config: Config<'_>) -> Option<Texts> {
+    /// Reads the unit's own configuration and the included ones. Returns the possible values of the
+    /// `source` that applies, if there is one.
+    fn read_configs(&mut self, directory: &Path, evaluator: &Evaluator<'_>) -> Option<Texts> {
+        let configs = self.deployment.configs.clone();
+        let (own, included) = configs.split_first()?;
+
+        let own_sources = self.read_config(evaluator.config(own, directory));
+        let mut included_sources = None;
+        for file in included {
+            if let Some(sources) = self.read_config(evaluator.config(file, directory)) {
+                included_sources = Some(sources);
+            }
+        }
+
+        // The unit overrides what it includes, and a later include an earlier one.
+        own_sources.or(included_sources)
+    }
+
+    /// Adds the files that a configuration generates. Returns the possible values of its `source`, if it
+    /// has one.
+    fn read_config(&mut self, config: Config<'_>) -> Option<Texts> {
         let parsed = self.files.get::<ParsedFile>(config.file);
         self.deployment.is_partial |= parsed.valid_document().is_none_or(Document::is_json);
         let items = parsed.document()?.top_level();
+
         let source = items.blocks("terraform", 0).find_map(|block| block.attribute("source"));
-        let sources = source.map(|source| {
-            // A JSON string without escapes is also a template in native syntax.
-            let tree =
-                tree_of(source).or_else(|| ValueTree::of_text(source.text(source.value_span())));
-            tree.map_or_else(unknown, |tree| config.texts(&tree, tree.expression()))
-        });
-        self.add_generated(items, config);
+        let sources = source.map(|source| evaluate_source(source, config));
+
+        self.add_generate_blocks(items, config);
+        self.add_generate_attribute(items, config);
         self.deployment.is_partial |=
             items.blocks("terraform", 0).any(|block| may_copy_files(block, config));
+
         sources
     }
 
+    /// Adds the module that one value of `source` names or may name.
     fn add_source(&mut self, source: &str) {
         let Some(SourcePath { is_remote, path }) = SourcePath::of(source) else { return };
         let directory = &self.deployment.directory;
+        // A remote source may be a copy of this repository.
         let base = if is_remote { self.files.repository(directory) } else { directory.clone() };
-        if let Some((before, _)) = path.split_once(UNKNOWN)
-            && let Some((_, after)) = path.rsplit_once(UNKNOWN)
-        {
-            let start = before.rsplit_once('/').map(|(known, _)| absolute(&base, known.as_ref()));
-            let names = after.rsplit("..").next().unwrap_or_default().split('/').skip(1);
-            let end = names.filter(|name| !matches!(*name, "" | ".")).collect();
-            self.possible_modules.push(PathPattern { start: start.unwrap_or_default(), end });
+
+        if let Some(pattern) = PathPattern::of_partly_unknown(&base, path) {
+            self.possible_modules.push(pattern);
         } else if let Some(module) = self.files.directory(&base, path) {
             if is_remote {
                 self.possible_modules.push(PathPattern { start: module.clone(), end: module });
@@ -192,7 +239,7 @@ impl UnitReader<'_> {
         }
     }
 
-    fn add_generated(&mut self, items: Items<'_>, config: Config<'_>) {
+    fn add_generate_blocks(&mut self, items: Items<'_>, config: Config<'_>) {
         for block in items.blocks("generate", 1) {
             let disable = block.attribute("disable").map(|disable| config.value_of(disable));
             if disable.and_then(|disable| disable.as_bool()) == Some(true) {
@@ -205,29 +252,31 @@ impl UnitReader<'_> {
             };
             self.add_file(config.file, &texts("path"), &texts("contents"));
         }
+    }
 
-        // The same can be written as an attribute, with an object for each file.
+    /// Adds the files of `generate = { … }`, which has an object in place of each block.
+    fn add_generate_attribute(&mut self, items: Items<'_>, config: Config<'_>) {
         let Some(tree) = items.attribute("generate").and_then(tree_of) else { return };
-        let all = unwrapped(tree.expression());
-        self.deployment.is_partial |=
-            all.as_object().is_none_or(|object| object.len() != keys(all).count());
-        for key in keys(all) {
-            let files = config.alternatives(&tree, key.value);
+        let object = unwrapped(tree.expression());
+        self.deployment.is_partial |= !has_only_literal_keys(object);
+
+        for key in keys(object) {
+            let alternatives = config.alternatives(&tree, key.value);
             let texts = |name| {
-                texts_of_values(
-                    files.iter().map(|file| file.field(name).cloned().unwrap_or(Type::UNKNOWN)),
-                )
+                let values = alternatives.iter().map(|file| file.field(name).cloned());
+                texts_of_values(values.map(|value| value.unwrap_or(Type::UNKNOWN)))
             };
             self.add_file(config.file, &texts("path"), &texts("contents"));
         }
     }
 
+    /// Adds a generated file with each of its possible `names` and `texts`, if it is a Terraform file.
     fn add_file(&mut self, origin: &Path, names: &[String], texts: &[String]) {
         for name in names {
+            // With an unknown extension, it may be a Terraform file.
             self.deployment.is_partial |= name.ends_with(UNKNOWN);
-            let native_name = name.trim_end_matches(".json");
-            if [".tf", ".tofu", ".tfvars"].iter().any(|extension| native_name.ends_with(extension))
-            {
+
+            if is_terraform_file(name) {
                 self.deployment.generated.extend(texts.iter().map(|text| Generated {
                     origin: origin.to_owned(),
                     name: name.into(),
@@ -238,10 +287,31 @@ impl UnitReader<'_> {
     }
 }
 
+/// Returns the possible values of a `source` attribute.
+fn evaluate_source(source: Node<'_>, config: Config<'_>) -> Texts {
+    // A JSON string without escapes is also a template in native syntax.
+    let tree = tree_of(source).or_else(|| ValueTree::of_text(source.text(source.value_span())));
+    match tree {
+        Some(tree) => config.texts(&tree, tree.expression()),
+        None => unknown(),
+    }
+}
+
+fn is_terraform_file(name: &str) -> bool {
+    let native_name = name.trim_end_matches(".json");
+    [".tf", ".tofu", ".tfvars"].iter().any(|extension| native_name.ends_with(extension))
+}
+
+/// Returns whether an expression is an object literal without computed keys.
+pub(super) fn has_only_literal_keys(expression: &Expression) -> bool {
+    expression.as_object().is_some_and(|object| object.len() == keys(expression).count())
+}
+
 /// The units of a repository.
 #[derive(Default)]
 pub(super) struct Units {
     pub(super) all: Vec<Arc<Unit>>,
+    /// The units that have a local module as a source, by the directory of the module.
     by_module: HashMap<PathBuf, Vec<Arc<Unit>>>,
     /// The units with [`Unit::possible_modules`].
     uncertain: Vec<Arc<Unit>>,
@@ -259,10 +329,12 @@ impl Derived for Units {
             .filter(|directory| config_in(directory, files).is_some())
             .map(|directory| files.get(directory));
         let mut units = Self { all: all.collect(), ..Self::default() };
+
         // A `terragrunt.hcl` that others include is not run itself.
         let included: HashSet<PathBuf> =
             units.all.iter().flat_map(|unit| unit.configs.iter().skip(1).cloned()).collect();
         units.all.retain(|unit| unit.configs.first().is_some_and(|own| !included.contains(own)));
+
         for unit in &units.all {
             for module in &unit.modules {
                 units.by_module.entry(module.clone()).or_default().push(Arc::clone(unit));
@@ -271,6 +343,7 @@ impl Derived for Units {
                 units.uncertain.push(Arc::clone(unit));
             }
             units.templates.extend(unit.templates.iter().cloned());
+
             let texts = unit.generated.iter().map(|file| &file.text);
             units.generated_calls.extend(texts.filter(|text| text.contains("module ")).cloned());
         }
@@ -279,7 +352,7 @@ impl Derived for Units {
 }
 
 impl Units {
-    /// Searches the repository that contains `directory`.
+    /// Returns the units of the repository that contains `directory`.
     pub(super) fn around(directory: &Path, files: Files<'_>) -> Arc<Self> {
         files.get(&files.repository(directory))
     }
@@ -289,11 +362,9 @@ impl Units {
         &'a self,
         directory: &'a Path,
     ) -> impl Iterator<Item = &'a Arc<Unit>> {
-        let matches = |PathPattern { start, end }: &PathPattern| {
-            directory.starts_with(start) && directory.ends_with(end)
-        };
         let possible = self.uncertain.iter().filter(move |unit| {
-            unit.possible_modules.iter().any(matches) && !unit.certainly_runs(directory)
+            unit.possible_modules.iter().any(|pattern| pattern.matches(directory))
+                && !unit.certainly_runs(directory)
         });
         self.by_module.get(directory).into_iter().flatten().chain(possible)
     }

@@ -1,9 +1,10 @@
-//! Cycles of dependencies between units.
+//! Reports cycles of dependencies between units.
 
 use super::Dependencies;
 use super::dependencies::Dependency;
 use crate::analysis::cycles::{Cycle, TooManyVertices, components, shortest_cycle};
 use crate::db::{Derived, Files};
+use crate::diagnostic::Diagnostic;
 use crate::messages::reference_cycle;
 use crate::table_checker::Checker;
 use crate::terragrunt::evaluation::{relative, shown};
@@ -18,11 +19,19 @@ const MAX_VISITED: usize = 32;
 /// Reports a cycle that starts at a block of the unit's own configuration.
 pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
     let files = checker.files;
+    if let Some(cycle) = find_cycle(unit, files)
+        && runs_in_place(&checker.unit.paths[0], files)
+    {
+        checker.report_in(0, [cycle]);
+    }
+}
+
+/// Returns the diagnostic for the shortest cycle that starts at `unit`, or for any if that search is too long.
+fn find_cycle(unit: &Unit, files: Files<'_>) -> Option<Diagnostic> {
     let root = files.repository(&unit.directory);
-    let name = |directory: &Path| shown(&relative(&root, directory));
     let edges_from = |directory: &PathBuf| {
         let dependencies = files.get::<Dependencies>(directory);
-        // A cycle is reported where its first block is written.
+        // A cycle is reported where its first block is written, so that must not be an included one.
         let can_follow = |next: &&Dependency| *directory != unit.directory || next.header.is_some();
         dependencies
             .all
@@ -31,28 +40,38 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
             .map(|next| (next.directory.clone(), next.header))
             .collect()
     };
-    let found = match shortest_cycle(&unit.directory, edges_from, MAX_VISITED) {
+
+    match shortest_cycle(&unit.directory, edges_from, MAX_VISITED) {
         Ok(Some(Cycle { vertices, edge: header })) => {
-            let names: Vec<String> = vertices.iter().map(|directory| name(directory)).collect();
-            header.map(|header| reference_cycle::cycle(header, &names))
+            let names: Vec<String> =
+                vertices.iter().map(|directory| unit_name(&root, directory)).collect();
+            Some(reference_cycle::cycle(header?, &names))
         }
         Ok(None) => None,
-        Err(TooManyVertices) => {
-            let components = files.get::<Components>(&root);
-            files.get::<Dependencies>(&unit.directory).all.iter().find_map(|next| {
-                let header = next
-                    .header
-                    .filter(|_| components.are_connected(&unit.directory, &next.directory))?;
-                Some(reference_cycle::long_cycle(
-                    header,
-                    &name(&unit.directory),
-                    &name(&next.directory),
-                ))
-            })
+        Err(TooManyVertices) => find_long_cycle(unit, &root, files),
+    }
+}
+
+/// Returns the diagnostic for the first dependency of `unit` that leads back to it. The components are
+/// computed once for the repository at `root`, but do not show the other units of the cycle.
+fn find_long_cycle(unit: &Unit, root: &Path, files: Files<'_>) -> Option<Diagnostic> {
+    let components = files.get::<Components>(root);
+
+    for next in &files.get::<Dependencies>(&unit.directory).all {
+        if let Some(header) = next.header
+            && components.are_connected(&unit.directory, &next.directory)
+        {
+            let from = unit_name(root, &unit.directory);
+            let to = unit_name(root, &next.directory);
+            return Some(reference_cycle::long_cycle(header, &from, &to));
         }
-    };
-    let path = &checker.unit.paths[0];
-    checker.report_in(0, found.filter(|_| runs_in_place(path, files)));
+    }
+    None
+}
+
+/// Returns the name of a unit for messages, which is its path from the root of the repository.
+fn unit_name(root: &Path, directory: &Path) -> String {
+    shown(&relative(root, directory))
 }
 
 /// The strongly connected components of the units of a repository: a number for each directory.

@@ -1,8 +1,8 @@
-//! Dependencies between units: which they are, and their outputs.
+//! Finds the dependencies of a unit, and checks references such as `dependency.vpc.outputs.id`.
 
 use super::DEPENDENCY;
 use super::inputs::UnitModule;
-use super::judge::requires_1_0;
+use super::leniency::requires_1_0;
 use super::paths::listed_paths;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::{Diagnostic, Severity};
@@ -26,9 +26,11 @@ pub(crate) struct Dependencies {
     pub(crate) all: Vec<Dependency>,
 }
 
+/// A unit that a `dependency` or `dependencies` block names.
 #[derive(PartialEq, Eq)]
 pub(crate) struct Dependency {
     pub(crate) directory: PathBuf,
+    /// The label of the block. A `dependencies` block has none.
     label: Option<String>,
     /// The header of the block, if it is in the unit's own configuration.
     pub(super) header: Option<Span>,
@@ -41,9 +43,11 @@ impl Derived for Dependencies {
         let unit = files.get::<Unit>(directory);
         let Some((own, included)) = unit.configs.split_first() else { return Self::default() };
         let merged = included.iter().rev().filter(|_| !may_skip_merge(own, files));
-        let mut all = Vec::new();
-        // Of the blocks with the same label, the first in this order applies.
+
+        // Of the blocks with the same label, the first in this order applies: the unit overrides what it
+        // includes, and a later file or block an earlier one.
         let mut labels = HashSet::default();
+        let mut all = Vec::new();
         for file in [own].into_iter().chain(merged) {
             let parsed = files.get::<ParsedFile>(file);
             let Some(items) = parsed.document().map(Document::top_level) else {
@@ -51,6 +55,7 @@ impl Derived for Dependencies {
             };
             let blocks: Vec<_> =
                 items.blocks("dependencies", 0).chain(items.blocks("dependency", 1)).collect();
+
             for block in blocks.into_iter().rev() {
                 let label = block.label().map(|label| label.text.into_owned());
                 let is_enabled =
@@ -58,6 +63,7 @@ impl Derived for Dependencies {
                 if !labels.insert(label.clone()) || !is_enabled {
                     continue;
                 }
+
                 let header = (file == own).then(|| block.header());
                 let dependency = |directory| Dependency { directory, label: label.clone(), header };
                 all.extend(named_units(block, file, directory, files).into_iter().map(dependency));
@@ -67,7 +73,8 @@ impl Derived for Dependencies {
     }
 }
 
-/// Returns the directories of the units that a block in `file` certainly names for the one in `unit`.
+/// Returns the directories of the units that a block in `file` certainly names, when it is evaluated for the
+/// unit in the directory `unit`.
 fn named_units(block: Node<'_>, file: &Path, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
     let mut directories = Vec::new();
     for name in ["paths", "config_path"] {
@@ -104,7 +111,9 @@ pub(super) fn check_reference<'a>(
     problems: &mut Vec<Problem>,
 ) -> Option<(Type, usize)> {
     checker.resolve(&DEPENDENCY, attribute, reference, problems);
-    let (label, part) = named_step(reference, 0).zip(named_step(reference, 1))?;
+
+    let label = named_step(reference, 0)?;
+    let part = named_step(reference, 1)?;
     let block = checker.defining(checker.definition(&DEPENDENCY, label.name, attribute.file)?);
 
     let mistake = match (part.name, named_step(reference, 2)) {
@@ -127,6 +136,33 @@ pub(super) fn check_reference<'a>(
     None
 }
 
+/// The `mock_outputs` of a `dependency` block, and the settings that decide when they apply.
+struct Mocks {
+    outputs: Option<Type>,
+    /// Whether they may still apply once the dependency has a state. By default, they do not.
+    may_apply_with_state: bool,
+    /// Whether `skip_outputs` is true, so that the real outputs are never read.
+    replace_outputs: bool,
+}
+
+impl Mocks {
+    fn of<'a>(checker: &mut Checker<'a>, block: Item<'a>) -> Self {
+        let outputs = block.attribute("mock_outputs").map(|mocks| checker.type_of(mocks));
+        let may_apply_with_state = block
+            .children()
+            .any(|item| item.name() == "skip_outputs" || item.name().ends_with("with_state"));
+        let replace_outputs = block
+            .attribute("skip_outputs")
+            .is_some_and(|skip| checker.type_of(skip).as_bool() == Some(true));
+        Self { outputs, may_apply_with_state, replace_outputs }
+    }
+
+    fn may_have(&self, name: &str) -> bool {
+        let Some(outputs) = &self.outputs else { return false };
+        outputs.fields().is_none() || outputs.field(name).is_some()
+    }
+}
+
 /// Checks the name of an output of the dependency that `block` defines, and returns its type. Returns
 /// `None` if the outputs are not known.
 fn check_output<'a>(
@@ -137,24 +173,22 @@ fn check_output<'a>(
     output: NamedStep<'_>,
 ) -> Option<Result<Type, Diagnostic>> {
     let path = attribute.path();
-    let mocks = block.attribute("mock_outputs").map(|mocks| checker.type_of(mocks));
-    let may_be_mocked = mocks
-        .as_ref()
-        .is_some_and(|mocks| mocks.fields().is_none() || mocks.field(output.name).is_some());
-    // Otherwise mocks are only used until the unit has a state.
-    let keeps_mocks = block
-        .children()
-        .any(|item| item.name() == "skip_outputs" || item.name().ends_with("with_state"));
-    let has_only_mocks = block
-        .attribute("skip_outputs")
-        .is_some_and(|skip| checker.type_of(skip).as_bool() == Some(true));
+    let mocks = Mocks::of(checker, block);
+    let may_be_mocked = mocks.may_have(output.name);
+
     let may_be_merged = may_merge_deeply(path, checker.files);
-    if (may_be_mocked && keeps_mocks) || may_be_merged || own_unit(path, checker.files).is_none() {
+    if (may_be_mocked && mocks.may_apply_with_state)
+        || may_be_merged
+        || own_unit(path, checker.files).is_none()
+    {
         return None;
     }
-    let known = mocks
-        .filter(|_| has_only_mocks)
-        .or_else(|| outputs(path, block.label()?, checker.files))?;
+
+    let has_only_mocks = mocks.replace_outputs;
+    let known = match mocks.outputs {
+        Some(mocked) if has_only_mocks => mocked,
+        _ => outputs(path, block.label()?, checker.files)?,
+    };
 
     match known.field(output.name) {
         Some(of) if of.is_unknown() => return None,
@@ -167,6 +201,7 @@ fn check_output<'a>(
     let fields = known.fields().unwrap_or_default().iter();
     let fitting = fields.filter(|field| fits_step(&field.of, reference, OUTPUT_STEPS));
     let suggestion = checker.searches.similar_name(output.name, fitting.map(|field| &*field.name));
+
     // The state can still have an output that the module no longer has.
     let severity = Severity::error_if(has_only_mocks || (suggestion.is_some() && !may_be_mocked));
     let noun = if has_only_mocks { "mock output" } else { "output" };

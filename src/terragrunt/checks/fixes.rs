@@ -1,4 +1,4 @@
-//! Fixes for what newer versions of Terragrunt have replaced.
+//! Fixes for deprecated forms: `mock_outputs_merge_with_state`, and an `include` without a label.
 
 use crate::db::Files;
 use crate::edit::{Edit, Fix};
@@ -14,7 +14,7 @@ use hcl_edit::visit::{Visit, visit_expr, visit_for_intro, visit_func_call};
 
 /// The deprecated switch, which `MERGE_STRATEGY` replaces.
 pub(super) const MERGE_SWITCH: &str = "mock_outputs_merge_with_state";
-const MERGE_STRATEGY: &str = "mock_outputs_merge_strategy_with_state";
+pub(super) const MERGE_STRATEGY: &str = "mock_outputs_merge_strategy_with_state";
 
 /// The labels that are tried for an `include`.
 const LABELS: [&str; 4] = ["root", "parent", "base", "common"];
@@ -26,6 +26,7 @@ pub(super) fn merge_strategy(switch: Item<'_>, files: Files<'_>) -> Option<Fix> 
         "false" => "\"no_merge\"",
         _ => return None,
     };
+
     // Any strategy takes precedence over the switch, also one on the other side of a deep merge.
     let units = Readers::around(switch.path(), files).units(switch.path(), files);
     let may_be_overruled = units.iter().any(|unit| {
@@ -36,6 +37,7 @@ pub(super) fn merge_strategy(switch: Item<'_>, files: Files<'_>) -> Option<Fix> 
     if may_be_overruled || switch.parent()?.attribute(MERGE_STRATEGY).is_some() {
         return None;
     }
+
     let edits =
         [Edit::replace(switch.key().span, MERGE_STRATEGY), Edit::replace(switch.span(), strategy)];
     Some(Fix::risky(format!("write `{MERGE_STRATEGY} = {strategy}`"), edits))
@@ -45,35 +47,43 @@ pub(super) fn merge_strategy(switch: Item<'_>, files: Files<'_>) -> Option<Fix> 
 pub(super) fn include_label(include: Item<'_>) -> Option<Fix> {
     let document = include.node.document();
     let labels: Vec<_> = document.top_level().blocks("include", 1).map(Node::label).collect();
-    let is_free = |label: &&str| labels.iter().flatten().all(|taken| taken.text != *label);
-    let label = LABELS.into_iter().find(is_free)?;
+
     let is_ambiguous = labels.iter().filter(|label| label.is_none()).count() > 1;
     if is_ambiguous {
         return None;
     }
+
+    let is_free = |label: &&str| labels.iter().flatten().all(|taken| taken.text != *label);
+    let label = LABELS.into_iter().find(is_free)?;
+
     let mut edits = vec![Edit::insert(include.key().span.end as usize, format!(" \"{label}\""))];
     let mut is_unfixable = false;
     document.visit_trees(
         |source| source.contains("include") || source.contains("get_parent"),
         |tree| {
-            let mut uses = IncludeUses { is_alone: labels.len() == 1, ..IncludeUses::default() };
+            let mut uses =
+                IncludeUses { is_only_include: labels.len() == 1, ..IncludeUses::default() };
             uses.visit_expr(tree.expression());
             is_unfixable |= uses.is_unfixable;
-            edits.extend(
-                uses.keys.iter().map(|key| Edit::replace(tree.place(*key), format!(".{label}"))),
-            );
+            for span in uses.label_spans {
+                edits.push(Edit::replace(tree.place(span), format!(".{label}")));
+            }
         },
     );
-    (!is_unfixable).then(|| Fix::risky(format!("add the label `{label}`"), edits))
+
+    if is_unfixable {
+        return None;
+    }
+    Some(Fix::risky(format!("add the label `{label}`"), edits))
 }
 
 /// The references to the `include` without a label in an expression.
 #[derive(Default)]
 struct IncludeUses {
-    /// Whether the file has no other such block. Otherwise it is written `include[""]`.
-    is_alone: bool,
-    /// The spans that the label replaces, which are empty if there is no key.
-    keys: Vec<Span>,
+    /// Whether the file has no other `include` block. Otherwise the references are written `include[""]`.
+    is_only_include: bool,
+    /// The spans that `.label` replaces: each `[""]`, or the empty span after `include`.
+    label_spans: Vec<Span>,
     /// Whether a loop gives the name another meaning, or a function such as `path_relative_to_include` selects
     /// the block by its empty label.
     is_unfixable: bool,
@@ -83,14 +93,17 @@ impl Visit for IncludeUses {
     fn visit_expr(&mut self, expression: &Expression) {
         let is_include =
             |root: &Expression| root.as_variable().is_some_and(|name| name.as_str() == "include");
-        if self.is_alone && is_include(expression) {
-            self.keys.extend(expression.span().map(|range| Span::at(range.end)));
+
+        if self.is_only_include && is_include(expression) {
+            self.label_spans.extend(expression.span().map(|range| Span::at(range.end)));
         } else if let Expression::Traversal(traversal) = expression
-            && let Some(step) = traversal.operators.first().filter(|_| is_include(&traversal.expr))
+            && let Some(step) = traversal.operators.first()
+            && is_include(&traversal.expr)
             && matches!(step.value(), TraversalOperator::Index(key) if key.as_str() == Some(""))
         {
-            self.keys.extend(step.span().map(Span::from));
+            self.label_spans.extend(step.span().map(Span::from));
         }
+
         visit_expr(self, expression);
     }
 

@@ -1,4 +1,5 @@
-//! Local values of other files, as in `include.root.locals.x` and `local.env.locals.x`.
+//! Checks references to the local values of other files, as in `include.root.locals.x` and
+//! `local.env.locals.x`, and finds the local values of a file that others may use.
 
 use super::INCLUDE;
 use crate::db::{Derived, Files, ParsedFile, parent};
@@ -34,47 +35,53 @@ struct Locals {
 
 impl Derived for Locals {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        let field = |local: Node<'_>| {
-            Field::new(local.name(), infer_constant(local).of.outline().marked(Marks::DEFERRED))
-        };
         let file = files.get::<ParsedFile>(path);
-        Self {
-            object: file.valid_document().map(|document| Type::object(locals(document).map(field))),
-        }
+        let Some(document) = file.valid_document() else { return Self { object: None } };
+
+        let fields = locals(document).map(|local| {
+            Field::new(local.name(), infer_constant(local).of.outline().marked(Marks::DEFERRED))
+        });
+        Self { object: Some(Type::object(fields)) }
     }
 }
 
-/// The files that names such as `include.root` are known to stand for in the configuration of a unit.
+/// The files that the own configuration of a unit certainly includes or reads.
 #[derive(Default)]
 struct Imports {
+    /// The keys are references such as `include.root` and `local.env`.
     by_address: HashMap<String, PathBuf>,
 }
 
 impl Derived for Imports {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let file = files.get::<ParsedFile>(path);
-        let Some(document) = own_unit(path, files).and(file.document()) else {
+        if own_unit(path, files).is_none() {
             return Self::default();
-        };
+        }
+        let Some(document) = file.document() else { return Self::default() };
+
         let unit = parent(path);
-        let config = |tree: &ValueTree<'_>, expression: &Expression| {
-            config_at(unit, &CertainText::of(tree, expression, path, unit, files)?.text, files)
+        let named_config = |tree: &ValueTree<'_>, expression: &Expression| {
+            let value = CertainText::of(tree, expression, path, unit, files)?;
+            config_at(unit, &value.text, files)
         };
 
         let mut by_address = HashMap::default();
         for block in document.top_level().blocks("include", 1) {
             if let Some(label) = block.label()
                 && let Some(tree) = block.attribute("path").and_then(tree_of)
-                && let Some(included) = config(&tree, tree.expression())
+                && let Some(included) = named_config(&tree, tree.expression())
             {
                 by_address.insert(format!("include.{}", label.text), included);
             }
         }
+
         for local in locals(document).filter(|local| local.has_name_in_code(READ_CONFIG)) {
             if let Some(tree) = tree_of(local)
                 && let Expression::FuncCall(call) = unwrapped(tree.expression())
                 && call.name.name.as_str() == READ_CONFIG
-                && let Some(read) = call.args.get(0).and_then(|argument| config(&tree, argument))
+                && let Some(argument) = call.args.get(0)
+                && let Some(read) = named_config(&tree, argument)
             {
                 by_address.insert(format!("local.{}", local.name()), read);
             }
@@ -90,7 +97,7 @@ pub(crate) struct Imported {
     pub(crate) locals: Type,
 }
 
-/// Returns what `root.name` stands for in the unit's configuration at `path`.
+/// Returns the file that `root.name`, such as `include.root`, refers to in the unit's configuration at `path`.
 pub(crate) fn imported_locals(
     path: &Path,
     root: &str,
@@ -105,7 +112,11 @@ pub(crate) fn imported_locals(
 pub(super) fn values(path: &Path, files: Files<'_>) -> Option<Type> {
     let directory = &own_unit(path, files)?.directory;
     let file = files.get::<ParsedFile>(&files.file(directory, "terragrunt.values.hcl")?);
-    let document = file.valid_document().filter(|_| runs_in_place(path, files))?;
+    let document = file.valid_document()?;
+    if !runs_in_place(path, files) {
+        return None;
+    }
+
     Some(object_of(document.top_level().iter().filter(|item| !item.is_block())))
 }
 
@@ -117,9 +128,13 @@ pub(super) fn check_imported_local<'a>(
     reference: &Reference<'_>,
     problems: &mut Vec<Problem>,
 ) -> Option<(Type, usize)> {
+    /// The number of steps in `include.root.locals.x`.
     const STEPS: usize = 3;
+
     let import = named_step(reference, 0)?;
-    named_step(reference, 1).filter(|part| part.name == "locals")?;
+    if named_step(reference, 1)?.name != "locals" {
+        return None;
+    }
     let local = named_step(reference, 2)?;
 
     let other = imported_locals(attribute.path(), reference.root, import.name, checker.files)?;
@@ -152,6 +167,7 @@ pub(super) fn check_include<'a>(
     problems: &mut Vec<Problem>,
 ) -> Option<(Type, usize)> {
     checker.resolve(&INCLUDE, attribute, reference, problems);
+
     let label = named_step(reference, 0)?;
     let id = checker.definition(&INCLUDE, label.name, attribute.file)?;
     let expose = checker.defining(id).attribute("expose");
@@ -174,6 +190,9 @@ pub(super) enum Exported {
 impl Derived for Exported {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let readers = Readers::around(path, files);
+
+        // All count as used if some readers may be unknown: none was found for a file that is neither a unit
+        // nor a stack, generated units read it, or it has several paths.
         let is_shared = own_unit(path, files).is_none() && !path.ends_with(STACK_FILE);
         if (is_shared && !readers.is_used(path))
             || readers.is_read_by_generated_units(path)
@@ -181,11 +200,12 @@ impl Derived for Exported {
         {
             return Self::All;
         }
+
         let mut names = HashSet::default();
         for reader in readers.of(path) {
-            match &*files.get::<Selected>(reader) {
-                Selected::Any => return Self::All,
-                Selected::Named(selected) => names.extend(selected.iter().cloned()),
+            match &*files.get::<UsedImports>(reader) {
+                UsedImports::Any => return Self::All,
+                UsedImports::Named(selected) => names.extend(selected.iter().cloned()),
             }
         }
         Self::Named(names)
@@ -202,25 +222,28 @@ impl Exported {
 }
 
 /// The local values of other files that a file may use.
-enum Selected {
+enum UsedImports {
     Any,
     /// The names after `.locals.`.
     Named(Vec<String>),
 }
 
-impl Derived for Selected {
+impl Derived for UsedImports {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let file = files.get::<ParsedFile>(path);
         let Some(Document::Native { text, tokens, .. }) = file.document() else { return Self::Any };
+
         let mut names = Vec::new();
         for index in (0..tokens.len()).filter(|index| tokens[*index].text(text) == "locals") {
             match &tokens[index + 1..] {
+                // The header of a `locals` block.
                 [brace, ..] if brace.kind == TokenKind::OpenBrace => {}
                 [dot, name, ..]
                     if dot.kind == TokenKind::Dot && name.kind == TokenKind::Identifier =>
                 {
                     names.push(name.text(text).to_owned());
                 }
+                // The object is used as a whole, or with a key in brackets.
                 _ => return Self::Any,
             }
         }

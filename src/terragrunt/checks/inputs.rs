@@ -1,4 +1,5 @@
-//! The inputs of a unit, compared with the variables of its local module.
+//! Compares the inputs of a unit with the variables of its local module, and reports unknown inputs,
+//! missing inputs and wrong types.
 
 use super::read_inputs::misspellings;
 use crate::db::{Derived, Files, ParsedFile, parent};
@@ -32,9 +33,10 @@ pub(super) struct UnitModule {
     /// The variables without a default.
     required: BTreeSet<String>,
     /// The variables that `*.tfvars` files set.
-    values: HashSet<String>,
+    set_by_tfvars: HashSet<String>,
 }
 
+/// Checks whether a file may define or set a variable, or define an output.
 fn affects_interface(file: &FileDefinitions) -> bool {
     let is_in_interface = |kind| matches!(kind, SymbolKind::Variable | SymbolKind::Output);
     file.is_broken()
@@ -53,55 +55,93 @@ fn may_affect_interface(file: &Generated) -> bool {
 impl Derived for UnitModule {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let unit = files.get::<Unit>(directory);
-        let Some(source) = unit.module().filter(|_| !unit.is_partial) else {
-            return Self::default();
+        let source = match unit.module() {
+            Some(source) if !unit.is_partial => files.get::<Module>(source),
+            _ => return Self::default(),
         };
-        let source = files.get::<Module>(source);
-        let generated = unit.generated.iter().filter(|file| may_affect_interface(file));
-        let mut added: Vec<_> = generated.map(|file| ModuleFile::generated(file, files)).collect();
-        added.retain(|file| affects_interface(file));
-        if source.directory != directory {
-            added.extend(files.get::<Module>(directory).files.iter().map(ModuleFile::copied));
-        }
-        let extended = (!added.is_empty())
-            .then(|| source.with_files(source.files.iter().cloned().chain(added).collect()));
+
+        let extended = with_added_files(&source, &unit, files);
         let module = extended.as_ref().unwrap_or(&source);
-        let names = |kind| module.symbols(kind).map(|declaration| declaration.symbol.name());
-        let is_known = source.is_complete
-            && !module.files.iter().any(|file| file.is_broken())
-            && !names(SymbolKind::Variable)
-                .chain(names(SymbolKind::Output))
-                .any(|name| name.contains(UNKNOWN_NAME));
-        let required = module
-            .symbols(SymbolKind::Variable)
-            .filter(|found| found.variable().is_some_and(|variable| !variable.has_default));
 
-        let names_in = |file: &FileDefinitions| -> Vec<String> {
-            file.values.iter().map(|value| value.name.name.to_string()).collect()
+        // A file of the unit can replace an output, so the types only hold without such files.
+        let outputs = if !source.is_complete || !has_known_interface(module) {
+            None
+        } else if extended.is_some() {
+            Some(outputs_as_object(module, None))
+        } else {
+            Some(outputs_as_object(module, Some(&Interface::of(&source.directory, files))))
         };
-        let mut values: HashSet<String> =
-            module.files.iter().flat_map(|file| names_in(file)).collect();
-        for path in
-            [directory, &source.directory].iter().flat_map(|at| hidden_value_files(at, files))
-        {
-            values.extend(names_in(&files.get(&path)));
+
+        let mut variables = BTreeSet::new();
+        let mut required = BTreeSet::new();
+        for declaration in module.symbols(SymbolKind::Variable) {
+            let name = declaration.symbol.name();
+            variables.insert(name.to_owned());
+            if declaration.variable().is_some_and(|variable| !variable.has_default) {
+                required.insert(name.to_owned());
+            }
         }
 
-        // A file of the unit can replace an output.
-        let interface =
-            (is_known && extended.is_none()).then(|| Interface::of(&source.directory, files));
-        let output = |name| {
-            let of = interface.as_ref().and_then(|interface| interface.output_type(name));
-            Field::new(name, of.map_or(Type::UNKNOWN, Type::outline))
-        };
+        let set_by_tfvars = variables_in_tfvars(module, directory, files);
+        Self { outputs, variables, required, set_by_tfvars }
+    }
+}
 
-        Self {
-            outputs: is_known.then(|| Type::object(names(SymbolKind::Output).map(output))),
-            variables: names(SymbolKind::Variable).map(str::to_owned).collect(),
-            required: required.map(|variable| variable.symbol.name().to_owned()).collect(),
-            values,
+/// Returns the module with the files that a unit generates or copies into it, or `None` if there are none.
+/// Generated files only count if they affect its variables or outputs.
+fn with_added_files(source: &Module, unit: &Unit, files: Files<'_>) -> Option<Module> {
+    let generated = unit.generated.iter().filter(|file| may_affect_interface(file));
+    let mut added: Vec<_> = generated.map(|file| ModuleFile::generated(file, files)).collect();
+    added.retain(|file| affects_interface(file));
+
+    if source.directory != unit.directory {
+        added.extend(files.get::<Module>(&unit.directory).files.iter().map(ModuleFile::copied));
+    }
+
+    if added.is_empty() {
+        return None;
+    }
+    Some(source.with_files(source.files.iter().cloned().chain(added).collect()))
+}
+
+/// Checks whether the names of all variables and outputs in the files of a module are known.
+fn has_known_interface(module: &Module) -> bool {
+    if module.files.iter().any(|file| file.is_broken()) {
+        return false;
+    }
+
+    let mut declarations =
+        module.symbols(SymbolKind::Variable).chain(module.symbols(SymbolKind::Output));
+    !declarations.any(|declaration| declaration.symbol.name().contains(UNKNOWN_NAME))
+}
+
+/// Returns an object with a field for each output. Without an `interface`, their types are unknown.
+fn outputs_as_object(module: &Module, interface: Option<&Interface>) -> Type {
+    Type::object(module.symbols(SymbolKind::Output).map(|output| {
+        let name = output.symbol.name();
+        match interface.and_then(|interface| interface.output_type(name)) {
+            Some(of) => Field::new(name, of.outline()),
+            None => Field::new(name, Type::UNKNOWN),
+        }
+    }))
+}
+
+/// Returns the variables that the `*.tfvars` files of a module, and of the unit in `directory`, set.
+fn variables_in_tfvars(module: &Module, directory: &Path, files: Files<'_>) -> HashSet<String> {
+    let mut names = HashSet::default();
+    let mut add = |file: &FileDefinitions| {
+        names.extend(file.values.iter().map(|value| value.name.name.to_string()));
+    };
+
+    for file in &module.files {
+        add(file);
+    }
+    for directory in [directory, &module.directory] {
+        for path in hidden_value_files(directory, files) {
+            add(&files.get(&path));
         }
     }
+    names
 }
 
 /// Returns why the inputs of the unit with the configuration at `path` are not checked, if they are not.
@@ -118,8 +158,9 @@ pub(crate) fn unchecked_inputs(path: &Path, files: Files<'_>) -> Option<&'static
     } else {
         return None;
     };
+
     // A file that others include is not a unit.
-    (!Readers::around(path, files).is_included(path)).then_some(reason)
+    if Readers::around(path, files).is_included(path) { None } else { Some(reason) }
 }
 
 /// Returns the required variables of the module that nothing sets. It is empty unless all inputs are known.
@@ -131,6 +172,7 @@ pub(super) fn missing_variables<'m>(
     if module.outputs.is_none() || module.required.is_empty() {
         return Vec::new();
     }
+
     let all_inputs = files.get::<UnitInputs>(&unit.directory);
     if !all_inputs.0.iter().all(|inputs| inputs.is_complete) {
         return Vec::new();
@@ -139,7 +181,7 @@ pub(super) fn missing_variables<'m>(
     let inputs = all_inputs.0.iter().flat_map(|inputs| &inputs.values);
     let names: HashSet<&str> = inputs.map(|input| &*input.name).collect();
     let mut missing: Vec<&str> = module.required.iter().map(String::as_str).collect();
-    missing.retain(|name| !names.contains(name) && !module.values.contains(*name));
+    missing.retain(|name| !names.contains(name) && !module.set_by_tfvars.contains(*name));
 
     // These searches take longer, and are rarely needed.
     if !missing.is_empty() {
@@ -155,13 +197,51 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
     let files = checker.files;
     let path = &checker.unit.paths[0];
     let module = files.get::<UnitModule>(&unit.directory);
-    let Some(source) = unit.module().filter(|_| module.outputs.is_some()) else { return };
+    let Some(source) = unit.module() else { return };
+    if module.outputs.is_none() {
+        return;
+    }
+
     let Some(document) = checker.unit.parsed[0].document() else { return };
     let inputs = checker.unit.select("inputs").pop();
 
-    // A misspelled input is reported in place of the variable that it leaves without a value.
+    let mut found = check_names(checker, unit, &module, document, inputs);
+
+    // A deep merge can complete an object.
+    if let Some(inputs) = inputs
+        && !may_merge_deeply(path, files)
+    {
+        let severity = |name: &str| {
+            // A file of the unit can replace one of the module.
+            let has_own_files =
+                source != unit.directory && !module_paths(&unit.directory, files).is_empty();
+            let may_be_overridden = module.set_by_tfvars.contains(name)
+                || ExtraArguments::of(unit, files).may_set(name);
+            Severity::warning_if(has_own_files || may_be_overridden)
+        };
+        let inputs_type = checker.type_of(inputs);
+        found.extend(check_types(inputs, &inputs_type, &Interface::of(source, files), severity));
+    }
+
+    if !found.is_empty() && runs_in_place(path, files) {
+        checker.report_in(0, found);
+    }
+}
+
+/// Returns the diagnostics for inputs without a variable, and for required variables without an input.
+fn check_names<'a>(
+    checker: &mut Checker<'a>,
+    unit: &Unit,
+    module: &UnitModule,
+    document: Document<'_>,
+    inputs: Option<Item<'a>>,
+) -> Vec<Diagnostic> {
+    let files = checker.files;
+    let path = &checker.unit.paths[0];
     let mut found = Vec::new();
-    let mut missing = missing_variables(unit, &module, files);
+
+    // A misspelled input is reported in place of the variable that it leaves without a value.
+    let mut missing = missing_variables(unit, module, files);
     for input in ModuleNames::of_inputs(document, &unit.modules).found {
         let name = &input.symbol.name;
         if !module.variables.contains(name) && !may_be_read(path, name, files) {
@@ -171,37 +251,20 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
             missing.retain(|variable| Some(*variable) != suggestion);
         }
     }
+
+    // One that the unit reads from another file is reported in that file.
     if !missing.is_empty() {
         let elsewhere = misspellings(unit, &missing, files);
         missing.retain(|variable| elsewhere.iter().all(|found| found.variable != *variable));
     }
+
+    // It is only a warning, since the environment or `-var-file` can set a variable.
     if !missing.is_empty()
         && let Some(item) = inputs.or(checker.unit.top_level().next())
     {
         found.push(missing_argument::missing(item.key().span, "input", &missing).warning());
     }
-
-    // A deep merge can complete an object.
-    if let Some(inputs) = inputs.filter(|_| !may_merge_deeply(path, files)) {
-        let severity = |name: &str| {
-            // A file of the unit can replace one of the module.
-            let has_own_files =
-                source != unit.directory && !module_paths(&unit.directory, files).is_empty();
-            let may_be_unused =
-                module.values.contains(name) || ExtraArguments::of(unit, files).may_set(name);
-            Severity::warning_if(has_own_files || may_be_unused)
-        };
-        found.extend(check_types(
-            inputs,
-            &checker.type_of(inputs),
-            &Interface::of(source, files),
-            severity,
-        ));
-    }
-
-    if !found.is_empty() && runs_in_place(path, files) {
-        checker.report_in(0, found);
-    }
+    found
 }
 
 /// Checks whether another configuration may read an input of the one at `path`.
@@ -224,7 +287,7 @@ fn may_be_read(path: &Path, name: &str, files: Files<'_>) -> bool {
 /// Checks the types of inputs. They reach the module as text: strings as they are, and the rest as JSON.
 fn check_types(
     inputs: Item<'_>,
-    of: &Type,
+    inputs_type: &Type,
     module: &Interface,
     severity: impl Fn(&str) -> Severity,
 ) -> Vec<Diagnostic> {
@@ -232,20 +295,31 @@ fn check_types(
     let entries = inputs.node.entries().unwrap_or_default();
     let written: HashMap<_, _> =
         entries.into_iter().map(|(key, value)| (key.text, value)).collect();
-    let may_be_code =
-        |text: &Type| text.as_str().is_none_or(|text| text.contains(['[', '{']) || text == "null");
+
     let mut found = Vec::new();
-    for field in of.fields().unwrap_or_default() {
+    for field in inputs_type.fields().unwrap_or_default() {
         let Some(target) = module.variable_type(&field.name) else { continue };
+
+        // Any text fits a string variable, and text that looks like code may fit any other.
         let text = convert(&field.of, &Type::STRING).ok();
         if matches!(target.shape(), Shape::String(_)) || text.as_ref().is_some_and(may_be_code) {
             continue;
         }
-        let given = text.as_ref().filter(|_| target.is_primitive()).unwrap_or(&field.of);
+
+        let given = match &text {
+            Some(text) if target.is_primitive() => text,
+            _ => &field.of,
+        };
         let given = if module.is_secret_variable(&field.name) { &given.hidden() } else { given };
+
         let value = written.get(&*field.name).copied().unwrap_or(whole);
         let wrong = mismatches(inputs.node.document(), &field.name, value, given, target);
         found.extend(wrong.into_iter().map(|diagnostic| diagnostic.at_most(severity(&field.name))));
     }
     found
+}
+
+/// Checks whether a string may be the source of a list, an object or `null`, such as `"[1, 2]"`.
+fn may_be_code(string: &Type) -> bool {
+    string.as_str().is_none_or(|text| text.contains(['[', '{']) || text == "null")
 }

@@ -1,4 +1,4 @@
-//! The blocks of a unit that clash with those of the files that it includes.
+//! Reports `generate` blocks that have the same name in a unit and in the files that it includes.
 
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::{Location, RelatedFile};
@@ -19,20 +19,21 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
     if own.is_empty() && includes.len() < 2 {
         return;
     }
+
     // The place of each name in the unit's own file: its label, or the `include` that adds it.
     let labels = own.iter().flat_map(|block| block.labels());
     let mut places: HashMap<String, Span> =
         labels.map(|label| (label.text.to_string(), label.span)).collect();
+
     for include in includes {
         let Some(path) = shallowly_merged(checker, include, unit) else { continue };
         for (name, span) in generated_names(&path, files) {
             let Some(place) = places.insert(name.clone(), include.span()) else { continue };
+
             let other = Location { file: Some(files.get::<RelatedFile>(&path)), span };
             let help = "rename one, or add `merge_strategy = \"deep\"` to the `include`";
-            checker.report(
-                include,
-                duplicate_definition::duplicate(place, "generated file", &name, other).help(help),
-            );
+            let duplicate = duplicate_definition::duplicate(place, "generated file", &name, other);
+            checker.report(include, duplicate.help(help));
         }
     }
 }
@@ -43,18 +44,21 @@ fn shallowly_merged<'a>(
     include: Item<'a>,
     unit: &Unit,
 ) -> Option<PathBuf> {
-    let strategy = include.attribute("merge_strategy").map(|strategy| checker.type_of(strategy));
-    let path = include
-        .attribute("path")
-        .filter(|_| strategy.is_none_or(|name| name.as_str() == Some("shallow")))?;
+    if let Some(strategy) = include.attribute("merge_strategy")
+        && checker.type_of(strategy).as_str() != Some("shallow")
+    {
+        return None;
+    }
+
+    let path = include.attribute("path")?;
     Evaluator::new(checker.files).config(include.path(), &unit.directory).file_of(path.node)
 }
 
+/// Returns the labels of the `generate` blocks in the file at `path`, with their spans.
 fn generated_names(path: &Path, files: Files<'_>) -> Vec<(String, Span)> {
     let file = files.get::<ParsedFile>(path);
-    let blocks = file
-        .valid_document()
-        .into_iter()
-        .flat_map(|document| document.top_level().blocks("generate", 1));
-    blocks.filter_map(Node::label).map(|label| (label.text.into_owned(), label.span)).collect()
+    let Some(document) = file.valid_document() else { return Vec::new() };
+
+    let labels = document.top_level().blocks("generate", 1).filter_map(Node::label);
+    labels.map(|label| (label.text.into_owned(), label.span)).collect()
 }

@@ -1,11 +1,14 @@
-//! The tables and the rules for configurations and stacks.
+//! The checks of Terragrunt configurations and stacks.
+//!
+//! [`crate::table_checker`] checks them against the schemas and the table of functions in this directory.
+//! [`TerragruntRules`] resolves their references, and runs the checks that tables cannot express.
 
 mod cycles;
 mod dependencies;
 mod fixes;
 mod imports;
 mod inputs;
-mod judge;
+mod leniency;
 mod merging;
 mod paths;
 mod read_inputs;
@@ -52,6 +55,12 @@ const FEATURE: Kind = Kind {
 /// The names that a reference in a stack can start with in some version, besides `local`.
 const STACK_ROOTS: [&str; 5] = ["count", "each", "stack", "unit", "values"];
 
+/// The result for a reference of which nothing is known: its type, and the number of resolved steps.
+const UNKNOWN_REFERENCE: (Type, usize) = (Type::UNKNOWN, 0);
+
+/// The functions that are called for their effect, so that a local value with such a call needs no use.
+const FUNCTIONS_WITH_EFFECTS: [&str; 3] = ["run_cmd", "mark_as_read", "mark_glob_as_read"];
+
 const fn tool(
     language: &'static str,
     schema: &'static str,
@@ -69,7 +78,7 @@ const fn tool(
     }
 }
 
-/// Returns the description of the configuration at `path`.
+/// Returns the tables and rules for the file at `path`: those of a stack, or of any other configuration.
 pub(crate) fn tool_of(path: &Path) -> &'static Tool {
     if path.ends_with(STACK_FILE) { &STACK } else { &TERRAGRUNT }
 }
@@ -92,59 +101,50 @@ impl Rules for TerragruntRules {
         let path = attribute.path();
         match reference.root {
             "local" if attribute.is_in("include") && !path.ends_with(STACK_FILE) => {
-                checker.resolve(&LOCAL, attribute, reference, &mut Vec::new());
-                let reason = "includes are evaluated before local values";
-                problems.push(failure(unknown_symbol::unavailable(
-                    reference.span,
-                    "local",
-                    reason,
-                )));
+                reject_local_in_include(checker, attribute, reference, problems);
+                Some(UNKNOWN_REFERENCE)
             }
             "local" => {
                 let imported =
                     imports::check_imported_local(checker, attribute, reference, problems)?;
                 checker.resolve(&LOCAL, attribute, reference, problems);
-                return Some(imported);
+                Some(imported)
             }
             root if path.ends_with(STACK_FILE) => {
                 // The files that a stack generates have the names of a unit.
                 let is_generated = attribute.ancestors().any(|block| block.name() == "autoinclude");
-                if !is_generated && !STACK_ROOTS.contains(&root) {
-                    return None;
+                if is_generated || STACK_ROOTS.contains(&root) {
+                    Some(UNKNOWN_REFERENCE)
+                } else {
+                    None
                 }
             }
-            "values" => {
-                return Some((imports::values(path, checker.files).unwrap_or(Type::UNKNOWN), 0));
+            "values" => Some((imports::values(path, checker.files).unwrap_or(Type::UNKNOWN), 0)),
+            "each" | "count" if !attribute.top().select("expansion").is_empty() => {
+                Some(UNKNOWN_REFERENCE)
             }
-            "each" | "count" if !attribute.top().select("expansion").is_empty() => {}
             "dependency" if attribute.top().name() == "locals" => {
-                checker.resolve(&DEPENDENCY, attribute, reference, &mut Vec::new());
-                // The file that reads or includes this one may have evaluated its own already.
-                let severity =
-                    Severity::warning_if(Readers::around(path, checker.files).is_used(path));
-                let reason = "local values are evaluated before dependencies";
-                problems.push(failure(
-                    unknown_symbol::unavailable(reference.span, "dependency", reason)
-                        .at_most(severity),
-                ));
+                reject_dependency_in_locals(checker, attribute, reference, problems);
+                Some(UNKNOWN_REFERENCE)
             }
             "dependency" => {
                 let output = dependencies::check_reference(checker, attribute, reference, problems);
-                return output.or(Some((Type::UNKNOWN, 0)));
+                Some(output.unwrap_or(UNKNOWN_REFERENCE))
             }
             "include" => {
                 let local = imports::check_include(checker, attribute, reference, problems);
-                return local.or(Some((Type::UNKNOWN, 0)));
+                Some(local.unwrap_or(UNKNOWN_REFERENCE))
             }
             "feature" => {
                 let (_, steps) = checker.resolve(&FEATURE, attribute, reference, problems);
                 if steps == 1 {
-                    return Some((object(&["name", "value"], &Type::UNKNOWN), steps));
+                    Some((object(&["name", "value"], &Type::UNKNOWN), steps))
+                } else {
+                    Some(UNKNOWN_REFERENCE)
                 }
             }
-            _ => return None,
+            _ => None,
         }
-        Some((Type::UNKNOWN, 0))
     }
 
     fn call<'a>(
@@ -168,15 +168,14 @@ impl Rules for TerragruntRules {
         if kind.is_value {
             return false;
         }
+
         let units = Readers::around(item.path(), files).units(item.path(), files);
         units.is_empty() || units.iter().any(|unit| may_define(unit, kind.noun, name, files))
     }
 
     fn is_used_elsewhere(&self, item: Item<'_>, name: &str, files: Files<'_>) -> bool {
         // It may only be there to run a program, or for Atlantis, which reads some local values.
-        ["run_cmd", "mark_as_read", "mark_glob_as_read"]
-            .iter()
-            .any(|function| item.node.has_name_in_code(function))
+        FUNCTIONS_WITH_EFFECTS.iter().any(|function| item.node.has_name_in_code(function))
             || name.contains("atlantis")
             || files.get::<imports::Exported>(item.path()).contains(name)
     }
@@ -185,6 +184,7 @@ impl Rules for TerragruntRules {
         let files = checker.files;
         let path = &checker.unit.paths[0];
         let own = own_unit(path, files);
+
         for item in checker.unit.top_level() {
             match item.name() {
                 "inputs" | "generate" | "remote_state" => {
@@ -194,17 +194,22 @@ impl Rules for TerragruntRules {
                     checker.expect_versions(item);
                 }
                 "include" if own.is_none() && Readers::around(path, files).is_included(path) => {
-                    checker
-                        .report(item, unknown_block::not_allowed(item.key(), "an included file"));
+                    // Terragrunt allows only one level of includes.
+                    let nested = unknown_block::not_allowed(item.key(), "an included file");
+                    checker.report(item, nested);
                 }
                 _ => {}
             }
         }
+
         if path.ends_with(STACK_FILE) {
             stack::check(checker);
         }
         paths::check(checker);
-        if let Some(unit) = own.filter(|_| checker.unit.is_complete) {
+
+        if let Some(unit) = own
+            && checker.unit.is_complete
+        {
             cycles::check(checker, &unit);
             inputs::check(checker, &unit);
             merging::check(checker, &unit);
@@ -216,32 +221,68 @@ impl Rules for TerragruntRules {
     fn judge<'a>(&self, checker: &Checker<'a>) -> Judge<'a> {
         let files = checker.files;
         let is_json = checker.unit.parsed[0].file_type.is_json;
-        Box::new(move |item, found| match item {
+
+        Box::new(move |item, found| {
             // In JSON, the attributes of an `include` without a label look like labels.
-            _ if is_json
+            if is_json
                 && (found.lint == invalid_label::NAME
-                    || item.is_some_and(|item| item.top().name() == "include")) =>
+                    || item.is_some_and(|item| item.top().name() == "include"))
             {
-                None
+                return None;
             }
-            Some(item) => judge::judge(item, found, files),
-            None => Some(found),
+
+            match item {
+                Some(item) => leniency::adjust_diagnostic(item, found, files),
+                None => Some(found),
+            }
         })
     }
+}
+
+/// Reports `local.NAME` in an `include` block. It still counts as a use of the local value.
+fn reject_local_in_include<'a>(
+    checker: &mut Checker<'a>,
+    attribute: Item<'a>,
+    reference: &Reference<'_>,
+    problems: &mut Vec<Problem>,
+) {
+    checker.resolve(&LOCAL, attribute, reference, &mut Vec::new());
+
+    let reason = "includes are evaluated before local values";
+    problems.push(failure(unknown_symbol::unavailable(reference.span, "local", reason)));
+}
+
+/// Reports `dependency.NAME` in a `locals` block. It still counts as a use of the dependency.
+fn reject_dependency_in_locals<'a>(
+    checker: &mut Checker<'a>,
+    attribute: Item<'a>,
+    reference: &Reference<'_>,
+    problems: &mut Vec<Problem>,
+) {
+    checker.resolve(&DEPENDENCY, attribute, reference, &mut Vec::new());
+
+    // A file that reads or includes this one may have evaluated its own dependencies already.
+    let path = attribute.path();
+    let severity = Severity::warning_if(Readers::around(path, checker.files).is_used(path));
+
+    let reason = "local values are evaluated before dependencies";
+    let unavailable = unknown_symbol::unavailable(reference.span, "dependency", reason);
+    problems.push(failure(unavailable.at_most(severity)));
 }
 
 /// Checks whether a unit may have a block with this type and label.
 fn may_define(unit: &Unit, block_type: &str, label: &str, files: Files<'_>) -> bool {
     let may_have_block = |path: &PathBuf| {
         let file = files.get::<ParsedFile>(path);
-        let Some(document) = file.valid_document().filter(|document| !document.is_json()) else {
-            return true;
-        };
-        document
-            .top_level()
-            .blocks(block_type, 1)
-            .any(|block| block.label().is_none_or(|own| own.text == label))
+        match file.valid_document() {
+            Some(document) if !document.is_json() => {
+                let mut blocks = document.top_level().blocks(block_type, 1);
+                blocks.any(|block| block.label().is_none_or(|own| own.text == label))
+            }
+            _ => true,
+        }
     };
+
     unit.has_unknown_include
         || unit.configs.iter().any(may_have_block)
         || unit.configs.first().is_some_and(|own| is_template(own, files))

@@ -1,4 +1,4 @@
-//! Paths to other configurations and to modules.
+//! Reports paths to configurations, modules and other files that do not exist.
 
 use crate::db::{Files, Listing, parent};
 use crate::diagnostic::{Diagnostic, Severity};
@@ -20,17 +20,18 @@ const PATH_ATTRIBUTES: [&str; 4] =
 /// Checks whether nothing is at a path, and nothing suggests that it is created later.
 pub(super) fn is_missing(unit: &Path, path: &str, files: Files<'_>) -> bool {
     let whole = absolute(unit, path.as_ref());
-    // A submodule that is not checked out is an empty directory.
-    let is_in_submodule = || {
-        let existing = whole.ancestors().find_map(|above| files.directory(unit, above));
-        files.file(&files.repository(unit), ".gitmodules").is_some()
-            && existing.is_some_and(|existing| files.get::<Listing>(&existing).entries.is_empty())
-    };
     files.locate(unit, &whole).is_none()
         && !path.contains(".terragrunt-stack")
         && !files.is_skipped(&whole)
         && !Stacks::may_create(unit, &whole, files)
-        && !is_in_submodule()
+        && !may_be_in_submodule(unit, &whole, files)
+}
+
+/// Checks whether a path may be in a Git submodule that is not checked out, which is an empty directory.
+fn may_be_in_submodule(unit: &Path, path: &Path, files: Files<'_>) -> bool {
+    let existing = path.ancestors().find_map(|above| files.directory(unit, above));
+    files.file(&files.repository(unit), ".gitmodules").is_some()
+        && existing.is_some_and(|existing| files.get::<Listing>(&existing).entries.is_empty())
 }
 
 /// Checks whether the file at `path` is in a Git repository. The root of any other is a guess.
@@ -38,39 +39,77 @@ pub(super) fn has_certain_root(path: &Path, files: Files<'_>) -> bool {
     files.is_git_root(&files.repository(parent(path)))
 }
 
+/// A function that fails if a file does not exist.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum FileFunction {
+    /// `find_in_parent_folders`.
+    Search,
+    /// A function that reads the contents of a file, such as `file`.
+    ReadText,
+    /// `read_terragrunt_config`.
+    ReadConfig,
+}
+
+impl FileFunction {
+    fn named(name: &str) -> Option<Self> {
+        match name {
+            "find_in_parent_folders" => Some(Self::Search),
+            "file" | "filebase64" | "sops_decrypt_file" | "templatefile" => Some(Self::ReadText),
+            READ_CONFIG => Some(Self::ReadConfig),
+            _ => None,
+        }
+    }
+}
+
 /// Checks a call that fails without a file, in the own configuration of a unit.
 pub(super) fn check_call(call: Call<'_, '_>, files: Files<'_>) -> Option<Diagnostic> {
-    let is_search = call.function() == "find_in_parent_folders";
-    let is_text =
-        matches!(call.function(), "file" | "filebase64" | "sops_decrypt_file" | "templatefile");
-    if !is_search && !is_text && call.function() != READ_CONFIG {
-        return None;
-    }
+    let function = FileFunction::named(call.function())?;
     let path = call.attribute.path();
     let unit = &own_unit(path, files)?.directory;
-    let arguments = &call.expression.args;
-    // The second argument is the fallback for a missing file.
-    let name = match arguments.len() {
-        0 if is_search => CertainText { text: "terragrunt.hcl".to_owned(), is_secret: false },
-        count if count == 1 || is_text => {
-            CertainText::of(&tree_of(call.attribute.node)?, arguments.get(0)?, path, unit, files)?
+    let name = required_file(call, function, unit, files)?;
+
+    let diagnostic = match function {
+        FileFunction::Search => check_search(call, unit, &name, files)?,
+        FileFunction::ReadText => {
+            // Secrets and keys are often kept outside of the repository, or written by a script.
+            let is_in_repository = !name.text.starts_with('~')
+                && absolute(unit, name.text.as_ref()).starts_with(files.repository(unit));
+            if !is_in_repository || !is_missing(unit, &name.text, files) {
+                return None;
+            }
+            missing_file::missing(call.span, name.last_name()).warning()
         }
-        _ => return None,
+        FileFunction::ReadConfig => {
+            if !is_missing(unit, &name.text, files) {
+                return None;
+            }
+            let severity = Severity::error_if(has_certain_root(path, files));
+            invalid_source::not_found(call.span, name.last_name()).at_most(severity)
+        }
     };
-    let found = if is_search {
-        check_search(call, unit, &name, files)
-    } else if is_text {
-        // Secrets and keys are often kept outside of the repository, or written by a script.
-        let is_in_repository = !name.text.starts_with('~')
-            && absolute(unit, name.text.as_ref()).starts_with(files.repository(unit));
-        (is_in_repository && is_missing(unit, &name.text, files))
-            .then(|| missing_file::missing(call.span, name.last_name()).warning())
-    } else {
-        let severity = || Severity::error_if(has_certain_root(path, files));
-        is_missing(unit, &name.text, files)
-            .then(|| invalid_source::not_found(call.span, name.last_name()).at_most(severity()))
-    };
-    found.filter(|_| runs_in_place(path, files))
+
+    if runs_in_place(path, files) { Some(diagnostic) } else { None }
+}
+
+/// Returns the path of the file that a call needs, or `None` if it is not certain or there is a fallback.
+fn required_file(
+    call: Call<'_, '_>,
+    function: FileFunction,
+    unit: &Path,
+    files: Files<'_>,
+) -> Option<CertainText> {
+    let arguments = &call.expression.args;
+    if arguments.is_empty() && function == FileFunction::Search {
+        return Some(CertainText { text: "terragrunt.hcl".to_owned(), is_secret: false });
+    }
+
+    // For the other functions, the second argument is the fallback for a missing file.
+    if arguments.len() != 1 && function != FileFunction::ReadText {
+        return None;
+    }
+
+    let tree = tree_of(call.attribute.node)?;
+    CertainText::of(&tree, arguments.get(0)?, call.attribute.path(), unit, files)
 }
 
 /// Checks that a file with this name is in a directory above `unit`.
@@ -89,6 +128,7 @@ fn check_search(
     if !is_absent {
         return None;
     }
+
     // The unit may be an example that is copied next to such a file.
     let is_elsewhere = files
         .tree(unit)
@@ -96,10 +136,8 @@ fn check_search(
         .any(|entry| entry.path.ends_with(name) && parent(&entry.path) != unit);
     let is_configuration = call.attribute.top().name() == "include"
         || Path::new(name).extension().is_some_and(|extension| extension == "hcl");
-    Some(
-        invalid_source::not_above(call.span, wanted.shown())
-            .at_most(Severity::error_if(is_configuration && !is_elsewhere)),
-    )
+    let severity = Severity::error_if(is_configuration && !is_elsewhere);
+    Some(invalid_source::not_above(call.span, wanted.shown()).at_most(severity))
 }
 
 /// Returns the elements of a list that is written out, or else the value itself.
@@ -112,13 +150,18 @@ pub(super) fn listed_paths(value: &Expression) -> Vec<&Expression> {
 
 /// Checks the attributes that are paths.
 pub(super) fn check(checker: &mut Checker<'_>) {
-    let attributes = PATH_ATTRIBUTES.iter().flat_map(|path| checker.unit.select(path));
-    for attribute in attributes.filter(|attribute| attribute.top().attribute("enabled").is_none()) {
+    for attribute in PATH_ATTRIBUTES.iter().flat_map(|path| checker.unit.select(path)) {
+        // The path of a block that may be disabled need not exist.
+        if attribute.top().attribute("enabled").is_some() {
+            continue;
+        }
+
         let Some(tree) = tree_of(attribute.node) else { continue };
         for expression in listed_paths(tree.expression()) {
             let Some(path) = missing_path(attribute, &tree, expression, checker.files) else {
                 continue;
             };
+
             let file = attribute.path();
             let is_certain = own_unit(file, checker.files).is_some()
                 && !matches!(attribute.name(), "config_path" | "source")
@@ -129,7 +172,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     }
 }
 
-/// Returns the text of a path at which nothing is. In an included file, it has to be wrong for all units.
+/// Returns the text of a path if it does not exist. In an included file, it has to be missing for all units.
 fn missing_path(
     attribute: Item<'_>,
     tree: &ValueTree<'_>,
@@ -141,17 +184,29 @@ fn missing_path(
         attribute.name() != "source" || (path.starts_with(['.', '/']) && !path.contains('?'))
     };
     let missing_for = |unit: &Unit| {
-        CertainText::of(tree, expression, file, &unit.directory, files)
-            .filter(|path| is_local(&path.text) && is_missing(&unit.directory, &path.text, files))
+        let path = CertainText::of(tree, expression, file, &unit.directory, files)?;
+        if is_local(&path.text) && is_missing(&unit.directory, &path.text, files) {
+            Some(path)
+        } else {
+            None
+        }
     };
+
     // Most paths are right, which the unit shows without a search of the repository.
-    if let Some(own) = own_unit(file, files) {
-        missing_for(&own)?;
+    if let Some(own) = own_unit(file, files)
+        && missing_for(&own).is_none()
+    {
+        return None;
     }
+
     let mut missing = None;
     for unit in Readers::around(file, files).units(file, files) {
-        let runs_here = || !unit.configs.iter().any(|config| is_template(config, files));
-        missing = Some(missing_for(&unit).filter(|_| runs_here())?);
+        missing = Some(missing_for(&unit)?);
+
+        // The path may exist where the template is copied to.
+        if unit.configs.iter().any(|config| is_template(config, files)) {
+            return None;
+        }
     }
     missing
 }

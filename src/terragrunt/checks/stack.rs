@@ -1,4 +1,4 @@
-//! The `unit` and `stack` blocks of a stack: their sources, paths and values.
+//! Checks the `source`, `path` and `values` of the `unit` and `stack` blocks of a stack.
 
 use super::paths::{has_certain_root, is_missing};
 use crate::db::parent;
@@ -24,13 +24,16 @@ pub(super) fn check(checker: &mut Checker<'_>) {
         if !block.is_block || !matches!(block.name(), "unit" | "stack") {
             continue;
         }
+
         if let Some(values) = block.attribute("values") {
             checker.expect_kind(values, Type::is_keyed, "an object");
         }
-        // It may not be generated, or several times.
+
+        // Such a block may be generated several times, or not at all.
         if block.children().any(|item| matches!(item.name(), "enabled" | "expansion")) {
             continue;
         }
+
         let component = Component { block: block.node, stack: block.path() };
         check_path(checker, block, component, &mut paths);
         check_source(checker, block, component);
@@ -40,6 +43,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     }
 }
 
+/// Checks that the `path` of a block stays below the stack, and differs from the `earlier` ones.
 fn check_path<'a>(
     checker: &mut Checker<'a>,
     block: Item<'a>,
@@ -49,6 +53,7 @@ fn check_path<'a>(
     let Some(attribute) = block.attribute("path") else { return };
     let inferred = checker.type_of(attribute).as_str().map(str::to_owned);
     let Some(path) = inferred.or_else(|| component.text("path", checker.files)) else { return };
+
     let stack = parent(block.path());
     if path.is_empty()
         || !absolute(stack, path.as_ref()).starts_with(stack)
@@ -56,57 +61,60 @@ fn check_path<'a>(
     {
         checker.report_invalid(attribute, "a relative path below the stack");
     } else if let Some(first) = earlier.insert((block.name(), path.clone()), attribute.span()) {
-        checker.report(
-            attribute,
-            duplicate_definition::duplicate(attribute.span(), "path", &path, first),
-        );
+        let duplicate = duplicate_definition::duplicate(attribute.span(), "path", &path, first);
+        checker.report(attribute, duplicate);
     }
 }
 
+/// Checks that the `source` of a block is not empty, and that a local one has a configuration.
 fn check_source<'a>(checker: &mut Checker<'a>, block: Item<'a>, component: Component<'_>) {
     let files = checker.files;
     let Some(attribute) = block.attribute("source") else { return };
     if checker.type_of(attribute).as_str() == Some("") {
         return checker.report_invalid(attribute, "a directory or an address");
     }
+
     let Some(source) = component.local_source(files) else { return };
     let stack = parent(block.path());
     let lacks = |name: &str| is_missing(stack, &format!("{source}/{name}"), files);
     let name = component.file_name();
+
     let diagnostic = if is_missing(stack, &source, files) {
-        invalid_source::not_found(
-            attribute.span(),
-            source.trim_end_matches('/').rsplit('/').next().unwrap_or_default(),
-        )
+        let last_name = source.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
+        invalid_source::not_found(attribute.span(), last_name)
     } else if lacks(name)
         && lacks(&format!("{name}.json"))
-        && ["no_validation", "no_dot_terragrunt_stack"]
-            .iter()
-            .all(|name| block.attribute(name).is_none())
+        && block.attribute("no_validation").is_none()
+        && block.attribute("no_dot_terragrunt_stack").is_none()
     {
         invalid_value::expected(attribute.span(), "source", &format!("a directory with `{name}`"))
     } else {
         return;
     };
+
     if !is_template(block.path(), files) {
         // A computed path can depend on where the repository starts.
-        let severity = Severity::error_if(
-            attribute.node.literal().is_some() && has_certain_root(block.path(), files),
-        );
-        checker.report(attribute, diagnostic.at_most(severity));
+        let is_certain =
+            attribute.node.literal().is_some() && has_certain_root(block.path(), files);
+        checker.report(attribute, diagnostic.at_most(Severity::error_if(is_certain)));
     }
 }
 
 /// Compares the values of a block with those that the `copied` configuration reads.
 fn check_values<'a>(checker: &mut Checker<'a>, block: Item<'a>, copied: &Path) {
     let attribute = block.attribute("values");
-    let given = attribute.map_or(Type::object([]), |attribute| checker.type_of(attribute));
+    let given = match attribute {
+        Some(attribute) => checker.type_of(attribute),
+        None => Type::object([]),
+    };
+
     let has_own_values = attribute.is_none()
         && checker.files.file(parent(copied), "terragrunt.values.hcl").is_some();
     // An included part can replace what reads a value.
     if given.fields().is_none() || has_own_values || !block.select("autoinclude").is_empty() {
         return;
     }
+
     let read = ReadValues::of(copied, checker.files);
     let mut missing: Vec<&str> = read
         .required
@@ -114,8 +122,9 @@ fn check_values<'a>(checker: &mut Checker<'a>, block: Item<'a>, copied: &Path) {
         .map(String::as_str)
         .filter(|name| given.field(name).is_none())
         .collect();
+
+    // Other files can read values too, so an unknown one is only reported if it looks like a typo.
     let mut found: Vec<Diagnostic> = Vec::new();
-    // Other files can read values too, so only a typo is reported.
     for (key, _) in attribute.and_then(|attribute| attribute.node.entries()).unwrap_or_default() {
         let unset = read.all.iter().map(String::as_str).filter(|name| given.field(name).is_none());
         if !read.all.contains(&*key.text)
@@ -126,6 +135,7 @@ fn check_values<'a>(checker: &mut Checker<'a>, block: Item<'a>, copied: &Path) {
             missing.retain(|name| *name != similar);
         }
     }
+
     if !missing.is_empty() {
         let span = attribute.map_or(block.span(), |attribute| attribute.key().span);
         found.push(missing_argument::missing(span, "value", &missing));

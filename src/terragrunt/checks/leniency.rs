@@ -1,0 +1,97 @@
+//! Drops or downgrades schema errors that Terragrunt itself accepts.
+//!
+//! Some deprecated forms are only accepted before version 1.0. They are errors if the configuration requires
+//! that version. Their fixes are attached here too.
+
+use super::fixes;
+use crate::db::{Files, ParsedFile};
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::messages::{
+    deprecated_attribute, invalid_label, missing_attribute, unknown_attribute, unknown_block,
+    value_not_permitted,
+};
+use crate::table_checker::Item;
+use crate::terragrunt::Readers;
+use crate::terragrunt::readers::own_unit;
+use crate::terragrunt::settings::may_merge_deeply;
+use crate::version::Constraint;
+use std::path::Path;
+
+/// Returns a diagnostic in `item` with the severity and the fix that apply in Terragrunt, or `None` to drop
+/// it.
+pub(super) fn adjust_diagnostic(
+    item: Item<'_>,
+    found: Diagnostic,
+    files: Files<'_>,
+) -> Option<Diagnostic> {
+    let is_top_level = item.parent().is_none();
+    let is_about_name = item.key().span == found.span;
+
+    match found.lint {
+        // It is only read once the dependency has a state.
+        value_not_permitted::NAME if item.name() == fixes::MERGE_STRATEGY => Some(found.warning()),
+        unknown_attribute::NAME | unknown_block::NAME
+            if is_about_name && is_directly_in_component(item) =>
+        {
+            Some(found.warning())
+        }
+        invalid_label::NAME
+            if is_top_level && item.name() == "include" && item.labels().is_empty() =>
+        {
+            let severity = Severity::error_if(requires_1_0(item.path(), files));
+            Some(found.at_most(severity).fix_if_any(fixes::include_label(item)))
+        }
+        deprecated_attribute::NAME if item.name() == fixes::MERGE_SWITCH => {
+            Some(found.fix_if_any(fixes::merge_strategy(item, files)))
+        }
+        deprecated_attribute::NAME
+            if is_top_level && is_about_name && requires_1_0(item.path(), files) =>
+        {
+            let removed = unknown_attribute::not_allowed(item.key(), "the required version");
+            Some(removed.help(found.message))
+        }
+        missing_attribute::NAME if is_top_level && may_get_path_from_merge(item, &found, files) => {
+            None
+        }
+        _ => Some(found),
+    }
+}
+
+/// Checks whether an item is directly in a `unit` or `stack` block at the top level.
+fn is_directly_in_component(item: Item<'_>) -> bool {
+    let Some(block) = item.parent() else { return false };
+    block.parent().is_none() && matches!(block.name(), "unit" | "stack")
+}
+
+/// Checks whether a `dependency` without a path may have one on the other side of a deep merge.
+fn may_get_path_from_merge(block: Item<'_>, missing: &Diagnostic, files: Files<'_>) -> bool {
+    let path = block.path();
+    let lacks_path = block.name() == "dependency"
+        && block.span() == missing.span
+        && block.attribute("config_path").is_none();
+    if !lacks_path {
+        return false;
+    }
+
+    let units = Readers::around(path, files).units(path, files);
+    units.iter().filter_map(|unit| unit.configs.first()).any(|own| may_merge_deeply(own, files))
+}
+
+/// Checks whether the configuration at `path` excludes the versions of Terragrunt before 1.0.
+pub(super) fn requires_1_0(path: &Path, files: Files<'_>) -> bool {
+    let configs = match own_unit(path, files) {
+        Some(unit) => unit.configs.clone(),
+        None => vec![path.to_owned()],
+    };
+
+    // The unit's own constraint comes first, and overrides those that it includes.
+    let old_versions = configs.iter().find_map(|config| allowed_versions_before_1_0(config, files));
+    old_versions.is_some_and(|constraint| constraint.is_contradictory())
+}
+
+/// Returns the `terragrunt_version_constraint` of a file, narrowed to the versions before 1.0.
+fn allowed_versions_before_1_0(path: &Path, files: Files<'_>) -> Option<Constraint> {
+    let file = files.get::<ParsedFile>(path);
+    let attribute = file.document()?.top_level().attribute("terragrunt_version_constraint")?;
+    Constraint::parse(&format!("{}, < 0.999", attribute.literal()?.text)).ok()
+}

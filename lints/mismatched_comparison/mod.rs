@@ -30,6 +30,7 @@ fn may_compare(source: &str) -> bool {
     OPERATORS.iter().any(|operator| operator.find(source.as_bytes()).is_some())
 }
 
+/// A visitor that checks the comparisons in the value of one attribute.
 struct Comparisons<'a> {
     context: &'a UnitContext<'a>,
     file: usize,
@@ -38,9 +39,11 @@ struct Comparisons<'a> {
 
 impl Comparisons<'_> {
     /// Returns the type of an operand, if it is certainly a bool, a number or a string.
-    fn primitive(&self, operand: &Expression) -> Option<Type> {
+    fn primitive_type(&self, operand: &Expression) -> Option<Type> {
         let of = self.context.type_at(self.file, self.tree.span_of(operand));
-        (of.is_primitive() && !of.is_null() && !of.marks().has(Marks::DEFERRED)).then_some(of)
+        // A deferred type, such as that of `each.value`, is only settled in a plan.
+        let is_certain = of.is_primitive() && !of.is_null() && !of.marks().has(Marks::DEFERRED);
+        is_certain.then_some(of)
     }
 
     fn check(&self, comparison: &BinaryOp) -> Option<Diagnostic> {
@@ -49,18 +52,25 @@ impl Comparisons<'_> {
             BinaryOperator::NotEq => "true",
             _ => return None,
         };
+
         let BinaryOp { lhs_expr, rhs_expr, .. } = comparison;
         if lhs_expr.is_null() || rhs_expr.is_null() {
             return None;
         }
-        let left = self.primitive(lhs_expr)?.noun();
-        let right = self.primitive(rhs_expr)?.noun();
-        (left != right).then(|| {
-            let span = self.tree.span_of(lhs_expr).to(self.tree.span_of(rhs_expr));
-            Diagnostic::new(NAME, span, format!("{left} is never equal to {right}"))
-                .label(format!("this is always {result}"))
-                .help("give both sides the same type; to test whether a value is set, compare it with `null`")
-        })
+
+        let left = self.primitive_type(lhs_expr)?.noun();
+        let right = self.primitive_type(rhs_expr)?.noun();
+        if left == right {
+            return None;
+        }
+
+        let span = self.tree.span_of(lhs_expr).to(self.tree.span_of(rhs_expr));
+        let help =
+            "give both sides the same type; to test whether a value is set, compare it with `null`";
+        let diagnostic = Diagnostic::new(NAME, span, format!("{left} is never equal to {right}"))
+            .label(format!("this is always {result}"))
+            .help(help);
+        Some(diagnostic)
     }
 }
 

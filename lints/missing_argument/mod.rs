@@ -4,7 +4,7 @@ pub(crate) mod messages;
 
 use crate::lint::declare_lint;
 use crate::messages::missing_argument;
-use crate::terraform::model::{Role, SymbolKind};
+use crate::terraform::model::{Declaration, Module, Role, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use foldhash::HashSet;
 
@@ -23,24 +23,35 @@ fn check(context: &ModuleContext<'_>) {
     if module.files.iter().any(|file| file.is_broken() && file.role == Role::Override) {
         return;
     }
+
     for call in module.symbols(SymbolKind::Module) {
         let Some(called) = context.called(call) else { continue };
         // A file that is not there yet can add variables, but only a broken one can hide a default.
         if called.configuration().any(|(_, file)| file.is_broken()) {
             continue;
         }
-        let arguments = call.call().into_iter().flat_map(|call| &call.arguments);
-        let set: HashSet<&str> = arguments.map(|argument| &*argument.name.name).collect();
-        let required = called
-            .symbols(SymbolKind::Variable)
-            .filter(|found| found.variable().is_some_and(|variable| !variable.has_default));
-        let mut missing: Vec<&str> = required
-            .map(|variable| variable.symbol.name())
-            .filter(|name| !set.contains(name))
-            .collect();
+
+        let missing = unset_variables(call, &called);
         if !missing.is_empty() {
-            missing.sort_unstable();
             context.report(call.file, missing_argument::missing(call.header, "argument", &missing));
         }
     }
+}
+
+/// Returns the sorted names of the variables of `called` that have no default and that `call` does not set.
+fn unset_variables<'m>(call: &Declaration, called: &'m Module) -> Vec<&'m str> {
+    let arguments = call.call().into_iter().flat_map(|call| &call.arguments);
+    let set: HashSet<&str> = arguments.map(|argument| &*argument.name.name).collect();
+
+    let mut unset = Vec::new();
+    for declaration in called.symbols(SymbolKind::Variable) {
+        let name = declaration.symbol.name();
+        let is_required = declaration.variable().is_some_and(|variable| !variable.has_default);
+        if is_required && !set.contains(name) {
+            unset.push(name);
+        }
+    }
+
+    unset.sort_unstable();
+    unset
 }

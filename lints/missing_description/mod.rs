@@ -21,41 +21,52 @@ declare_lint! {
         "the Terraform definitions to check",
     )],
     is_self_contained: true,
-    passes: [SourcePass(check), ModulePass(in_module)],
+    passes: [SourcePass(check_rootform), ModulePass(check_terraform)],
 }
 
-fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
+const HELP: &str = "add a `description` that explains it in one sentence";
+
+/// Checks the concepts, contexts and relations of a Rootform file.
+fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let schema = &STRUCTURE.schema;
     let file = schema.body(STRUCTURE.file);
+
     // Checks the document, as the model does not contain invalid descriptions.
     for item in source.document.items(source.document.root(), schema, file) {
         let Item::Block(block) = item else { continue };
         let Some(kind) = SymbolKind::from_word(&block.block_type.text) else { continue };
         let Some(declared) = file.block(&block.block_type.text) else { continue };
-        let broken = source.file.broken.iter().any(|broken| broken.span == block.span);
-        if kind == SymbolKind::Rule || broken {
+        let is_broken = source.file.broken.iter().any(|broken| broken.span == block.span);
+        if kind == SymbolKind::Rule || is_broken {
             continue;
         }
+
         let body = schema.body(declared.body);
-        let described = source.document.items(block.body, schema, body).iter().any(|item| {
+        let has_description = source.document.items(block.body, schema, body).iter().any(|item| {
             matches!(item, Item::Attribute(attribute) if attribute.name.text == "description")
         });
-        if described {
+        if has_description {
             continue;
         }
-        let name = block.labels.first().map_or(String::new(), |name| format!(" `{}`", name.text));
-        let message = format!("missing description for {}{name}", kind.word());
-        out.push(
-            Diagnostic::new(NAME, block.header, message)
-                .help("add a `description` that explains it in one sentence"),
-        );
+
+        let message = match block.labels.first() {
+            Some(name) => format!("missing description for {} `{}`", kind.word(), name.text),
+            None => format!("missing description for {}", kind.word()),
+        };
+        out.push(Diagnostic::new(NAME, block.header, message).help(HELP));
     }
 }
 
 /// Checks the variables and outputs of a Terraform module.
-fn in_module(context: &ModuleContext<'_>) {
+fn check_terraform(context: &ModuleContext<'_>) {
     let wanted = context.options.text("terraform");
-    for declaration in context.module.declarations.iter().filter(|found| found.first == found.id) {
+
+    for declaration in &context.module.declarations {
+        // An address that is defined several times is reported once.
+        if declaration.first != declaration.id {
+            continue;
+        }
+
         let lacks_description = match declaration.details {
             Details::Variable(variable) => wanted != "outputs" && !variable.has_description,
             Details::Output { has_description } => wanted != "variables" && !has_description,
@@ -65,8 +76,7 @@ fn in_module(context: &ModuleContext<'_>) {
             let symbol = &declaration.symbol;
             let message =
                 format!("missing description for {} `{}`", symbol.kind.noun(), symbol.name());
-            let diagnostic = Diagnostic::new(NAME, declaration.header, message)
-                .help("add a `description` that explains it in one sentence");
+            let diagnostic = Diagnostic::new(NAME, declaration.header, message).help(HELP);
             context.report(declaration.file, diagnostic);
         }
     }

@@ -10,7 +10,6 @@ use crate::eval::Number;
 use crate::lint::declare_lint;
 use crate::terraform::model::{Declaration, Repetition};
 use crate::terraform::pass::{ModuleContext, ModulePass};
-
 use crate::types::Marks;
 use guard::Guard;
 use uses::{Use, uses_in};
@@ -26,44 +25,56 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     let module = context.module;
-    let has_count = |declaration: &Declaration| declaration.repetition == Some(Repetition::Count);
     // An override file that is not there yet can change any `count`.
     if !module.is_complete {
         return;
     }
-    let may_use_instance = |user: &&Declaration| {
-        module.is_reliable(user) && context.interface().referenced_by(user).any(has_count)
-    };
-    for user in module.declarations.iter().filter(may_use_instance) {
+
+    let has_count = |declaration: &Declaration| declaration.repetition == Some(Repetition::Count);
+    for user in &module.declarations {
+        if !module.is_reliable(user) || !context.interface().referenced_by(user).any(has_count) {
+            continue;
+        }
+
         for found in uses_in(user, context) {
-            if let Some(diagnostic) = judge(&found, user, context) {
+            if let Some(diagnostic) = check_use(&found, user, context) {
                 context.report(found.file, diagnostic);
             }
         }
     }
 }
 
-fn judge(found: &Use<'_>, user: &Declaration, context: &ModuleContext<'_>) -> Option<Diagnostic> {
+/// Returns a diagnostic if the declaration `user` can evaluate a use while its instance does not exist.
+fn check_use(
+    found: &Use<'_>,
+    user: &Declaration,
+    context: &ModuleContext<'_>,
+) -> Option<Diagnostic> {
     let Use { used, index, file, span, .. } = *found;
     let address = &used.symbol.address;
     let count = context.sources().items(used).into_iter().find(|item| item.is("count"))?;
+
+    // A constant `count`: only an unconditional use beyond it certainly fails.
     let value = context.value_of(count);
     if let Some(count) = value.as_number().and_then(Number::as_index) {
         let is_certain = found.guard.is_empty() && !value.marks().has(Marks::DEFERRED);
-        return (index >= count as u64 && is_certain)
-            .then(|| messages::beyond_count(span, address, index, count));
+        if index >= count as u64 && is_certain {
+            return Some(messages::beyond_count(span, address, index, count));
+        }
+        return None;
     }
+
+    // A `count` such as `condition ? 1 : 0`: the use needs the same condition.
     let missing = Guard::of_count(count, context)?.without(&found.guard)?;
     let scenarios = context.scenarios();
+    // The condition only tells whether the first instance exists. A failure in a scenario is already reported.
     if index > 0 || scenarios.fail_at(file, span) || scenarios.always_provide(used, user) {
         return None;
     }
-    let help = format!("only use it if `{missing}`, or write `one({address}[*].…)`");
+
+    let count_location = context.location(count.file, count.value_span(), file);
     let diagnostic = Diagnostic::new(NAME, span, format!("`{address}` may have no instance here"))
-        .related_at(
-            context.location(count.file, count.value_span(), file),
-            "its number of instances",
-        )
-        .help(help);
+        .related_at(count_location, "its number of instances")
+        .help(format!("only use it if `{missing}`, or write `one({address}[*].…)`"));
     Some(diagnostic.warning())
 }

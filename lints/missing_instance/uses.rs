@@ -16,6 +16,7 @@ const MAX_DEPTH: usize = 32;
 /// The items that name instances without needing them.
 const ADDRESS_LISTS: [&str; 3] = ["depends_on", "replace_triggered_by", "ignore_changes"];
 
+/// A reference to one instance by a constant index, such as `aws_vpc.main[0]`.
 pub(super) struct Use<'a> {
     /// A resource or a call with `count`.
     pub(super) used: &'a Declaration,
@@ -23,6 +24,7 @@ pub(super) struct Use<'a> {
     pub(super) file: usize,
     /// The span of the address with the index.
     pub(super) span: Span,
+    /// The conditions under which the reference is evaluated.
     pub(super) guard: Guard,
 }
 
@@ -42,51 +44,58 @@ pub(super) fn uses_in<'a>(user: &Declaration, context: &'a ModuleContext<'a>) ->
     if !context.sources().nodes(user).any(|node| !node.is_json() && may_have_index(node)) {
         return search.found;
     }
+
+    let unconditional = Guard::default();
     if user.symbol.kind == SymbolKind::Local {
-        context
-            .sources()
-            .nodes(user)
-            .last()
-            .into_iter()
-            .for_each(|local| search.item(local, &Guard::default(), 0));
+        // The last definition overrides the others.
+        if let Some(local) = context.sources().nodes(user).last() {
+            search.visit_item(local, &unconditional, 0);
+        }
     } else if user.variable().is_none() {
-        search.repeated(&context.sources().items(user), &Guard::default(), 0);
+        search.visit_optional_block(&context.sources().items(user), &unconditional, 0);
     }
     search.found
 }
 
+/// The search for uses in the blocks and attributes of one declaration.
 struct Search<'a> {
     context: &'a ModuleContext<'a>,
     found: Vec<Use<'a>>,
 }
 
 impl Search<'_> {
-    /// Searches the items of a block that `count`, `for_each` or `enabled` may leave out.
-    fn repeated(&mut self, items: &[Node<'_>], outer: &Guard, depth: usize) -> Option<()> {
+    /// Searches the items of a block that `count`, `for_each` or `enabled` may leave out. Gives up, and
+    /// returns `None`, if the condition under which the block exists is not known.
+    fn visit_optional_block(
+        &mut self,
+        items: &[Node<'_>],
+        outer: &Guard,
+        depth: usize,
+    ) -> Option<()> {
         let is_repetition = |item: &&Node<'_>| item.is("count") || item.is("for_each");
         let mut guard = outer.clone();
         for &repetition in items.iter().filter(is_repetition) {
-            self.item(repetition, outer, depth);
+            // `count` and `for_each` themselves are evaluated even if they give no instances.
+            self.visit_item(repetition, outer, depth);
             guard.extend(Guard::of_count(repetition, self.context)?);
         }
-        let lifecycle = items.iter().find(|item| item.is("lifecycle"));
-        if let Some(enabled) = lifecycle.and_then(|lifecycle| lifecycle.attribute("enabled")) {
+
+        if let Some(lifecycle) = items.iter().find(|item| item.is("lifecycle"))
+            && let Some(enabled) = lifecycle.attribute("enabled")
+        {
             let tree = enabled.tree()?;
-            guard = guard.and(
-                Source { file: enabled.file, tree: &tree },
-                tree.expression(),
-                true,
-                self.context,
-            );
+            let source = Source { file: enabled.file, tree: &tree };
+            guard = guard.and(source, tree.expression(), true, self.context);
         }
-        items
-            .iter()
-            .filter(|item| !is_repetition(item))
-            .for_each(|item| self.item(*item, &guard, depth));
+
+        for &item in items.iter().filter(|item| !is_repetition(item)) {
+            self.visit_item(item, &guard, depth);
+        }
         Some(())
     }
 
-    fn item(&mut self, item: Node<'_>, guard: &Guard, depth: usize) {
+    /// Searches an attribute or a nested block that is evaluated under the conditions of `guard`.
+    fn visit_item(&mut self, item: Node<'_>, guard: &Guard, depth: usize) {
         if depth > MAX_DEPTH
             || item.is_json()
             || !may_have_index(item)
@@ -94,31 +103,32 @@ impl Search<'_> {
         {
             return;
         }
+
         if !item.is_block() {
-            if let Some(tree) = item.tree() {
-                Value {
-                    search: self,
-                    source: Source { file: item.file, tree: &tree },
-                    guard: guard.clone(),
-                }
-                .visit_expr(tree.expression());
-            }
+            let Some(tree) = item.tree() else { return };
+            let source = Source { file: item.file, tree: &tree };
+            let mut visitor = ValueSearch { search: self, source, guard: guard.clone() };
+            visitor.visit_expr(tree.expression());
         } else if item.is("dynamic") {
-            self.repeated(&item.items().iter().collect::<Vec<_>>(), guard, depth + 1);
+            let items: Vec<_> = item.items().iter().collect();
+            self.visit_optional_block(&items, guard, depth + 1);
         } else {
-            item.items().iter().for_each(|inner| self.item(inner, guard, depth + 1));
+            for inner in item.items().iter() {
+                self.visit_item(inner, guard, depth + 1);
+            }
         }
     }
 }
 
 /// The search in the value of one attribute.
-struct Value<'s, 'a> {
+struct ValueSearch<'s, 'a> {
     search: &'s mut Search<'a>,
     source: Source<'s>,
+    /// The conditions under which the current expression is evaluated.
     guard: Guard,
 }
 
-impl Value<'_, '_> {
+impl ValueSearch<'_, '_> {
     /// Visits an expression that is only evaluated if `condition` has the value `holds`.
     fn visit_if(&mut self, expression: &Expression, condition: &Expression, holds: bool) {
         let inner = self.guard.and(self.source, condition, holds, self.search.context);
@@ -127,6 +137,7 @@ impl Value<'_, '_> {
         self.guard = outer;
     }
 
+    /// Records a traversal if it selects an instance of a resource or a call with `count` by a constant index.
     fn add_use(&mut self, traversal: &Traversal) -> Option<()> {
         let module = self.search.context.module;
         let name = |step: usize| match traversal.operators.get(step)?.value() {
@@ -138,15 +149,19 @@ impl Value<'_, '_> {
             "data" => (module.named(SymbolKind::Data, &[name(0)?, name(1)?]), 2),
             type_name => (module.named(SymbolKind::Resource, &[type_name, name(0)?]), 1),
         };
+
         let step = traversal.operators.get(address_steps)?;
         let index = match step.value() {
             TraversalOperator::Index(index) => unwrapped(index).as_number()?.as_u64()?,
             TraversalOperator::LegacyIndex(index) => *index.value(),
             _ => return None,
         };
-        let used = used.filter(|used| {
-            used.repetition == Some(Repetition::Count) && used.alternatives.is_empty()
-        })?;
+
+        let used = used?;
+        if used.repetition != Some(Repetition::Count) || !used.alternatives.is_empty() {
+            return None;
+        }
+
         let span = self.source.span_of(&traversal.expr).to(self.source.span_of(step));
         self.search.found.push(Use {
             used,
@@ -159,7 +174,7 @@ impl Value<'_, '_> {
     }
 }
 
-impl Visit for Value<'_, '_> {
+impl Visit for ValueSearch<'_, '_> {
     fn visit_expr(&mut self, node: &Expression) {
         match node {
             Expression::Conditional(choice) => {
@@ -178,7 +193,9 @@ impl Visit for Value<'_, '_> {
                 self.visit_if(&operation.lhs_expr, &operation.rhs_expr, holds);
                 self.visit_if(&operation.rhs_expr, &operation.lhs_expr, holds);
             }
+            // The rest is only evaluated if the collection has elements, which a guard cannot express.
             Expression::ForExpr(each) => self.visit_expr(&each.intro.collection_expr),
+            // These functions catch the failure.
             Expression::FuncCall(call) if matches!(call.name.name.as_str(), "try" | "can") => {}
             Expression::Traversal(traversal) => {
                 self.add_use(traversal);
@@ -188,5 +205,6 @@ impl Visit for Value<'_, '_> {
         }
     }
 
+    /// Skips `%{ if }` and `%{ for }` in templates, whose conditions are not tracked.
     fn visit_directive(&mut self, _: &Directive) {}
 }

@@ -4,7 +4,7 @@ use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
 use crate::lint::{TflintComments, declare_lint};
 use crate::span::Span;
-use crate::terraform::model::{Module, ModuleFile};
+use crate::terraform::model::Module;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
@@ -22,17 +22,11 @@ fn check(context: &ModuleContext<'_>) {
         return;
     }
 
-    let places = places_of_tflint(module);
+    let tflint_places = places_of_tflint(module);
     let checks_all = context.options.text("modules") == "all";
-    let (first, noun) = if checks_all {
-        (places.first().copied(), "module")
-    } else {
-        (
-            module.configuration().find_map(|(index, file)| Some((index, root_block(file)?))),
-            "root module",
-        )
-    };
-    let Some((file, span)) = first else { return };
+    let place = if checks_all { tflint_places.first().copied() } else { first_root_block(module) };
+    let Some((file, span)) = place else { return };
+
     // A called module can have a `provider` block too.
     if !checks_all && context.all_roots(&has_constraint) {
         return;
@@ -40,11 +34,14 @@ fn check(context: &ModuleContext<'_>) {
 
     let texts = |file| context.related(file);
     let mut comments = TflintComments::new(&texts);
-    if !places.iter().any(|(file, span)| comments.suppress(NAME, *file, *span)) {
-        let diagnostic = Diagnostic::new(NAME, span, format!("{noun} without `required_version`"))
-            .help("add `required_version = \">= …\"` to the `terraform` block");
-        context.report(file, diagnostic);
+    if tflint_places.iter().any(|(file, span)| comments.suppress(NAME, *file, *span)) {
+        return;
     }
+
+    let noun = if checks_all { "module" } else { "root module" };
+    let diagnostic = Diagnostic::new(NAME, span, format!("{noun} without `required_version`"))
+        .help("add `required_version = \">= …\"` to the `terraform` block");
+    context.report(file, diagnostic);
 }
 
 fn has_constraint(module: &Module) -> bool {
@@ -53,24 +50,36 @@ fn has_constraint(module: &Module) -> bool {
 
 /// Returns where `tflint` reports the module: at a `terraform` block, or else at the start of the main file.
 fn places_of_tflint(module: &Module) -> Vec<(usize, Span)> {
-    let files = module.files.iter().enumerate();
-    let mut places: Vec<_> = files
-        .flat_map(|(index, file)| file.settings.iter().map(move |span| (index, *span)))
-        .collect();
-    if places.is_empty() {
-        let named = |stem| module.configuration().find(|(_, file)| &*file.stem == stem);
-        let main =
-            named("terraform").or_else(|| named("main")).or_else(|| module.configuration().next());
-        places.extend(main.map(|(index, _)| (index, Span::at(0))));
+    let mut places = Vec::new();
+    for (index, file) in module.files.iter().enumerate() {
+        places.extend(file.settings.iter().map(|span| (index, *span)));
+    }
+    if !places.is_empty() {
+        return places;
+    }
+
+    let named = |stem| module.configuration().find(|(_, file)| &*file.stem == stem);
+    let main =
+        named("terraform").or_else(|| named("main")).or_else(|| module.configuration().next());
+    if let Some((index, _)) = main {
+        places.push((index, Span::at(0)));
     }
     places
 }
 
-/// Returns the header of the first block that only a root module should have.
-fn root_block(file: &ModuleFile) -> Option<Span> {
-    let mut providers = file
-        .definitions
-        .iter()
-        .filter(|found| found.provider().is_some_and(|provider| !provider.is_passed));
-    file.backend.or(providers.next().map(|provider| provider.header))
+/// Returns the file and the header of the first block that only a root module should have: a backend, or
+/// the configuration of a provider.
+fn first_root_block(module: &Module) -> Option<(usize, Span)> {
+    for (index, file) in module.configuration() {
+        if let Some(backend) = file.backend {
+            return Some((index, backend));
+        }
+
+        for definition in &file.definitions {
+            if definition.provider().is_some_and(|provider| !provider.is_passed) {
+                return Some((index, definition.header));
+            }
+        }
+    }
+    None
 }

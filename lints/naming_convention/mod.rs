@@ -3,8 +3,10 @@
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
+use crate::span::Span;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
+use regex::Regex;
 
 declare_lint! {
     name: "naming-convention",
@@ -31,46 +33,95 @@ declare_lint! {
 }
 
 fn check(context: &ModuleContext<'_>) {
-    let format = context.options.text("format");
-    let patterns: Vec<_> = DECLARATION
-        .options
-        .iter()
-        .filter_map(|option| {
-            Some((option.name.strip_suffix("-pattern")?, context.options.pattern(option.name)?))
-        })
-        .collect();
-    let general = context.options.pattern("pattern");
-    let check = |file, block: &str, noun: &str, name: &str, span| {
-        let own = patterns.iter().find(|(of, _)| *of == block).map(|(_, pattern)| pattern);
-        let problem = match own.or(general.as_ref()) {
-            Some(pattern) if !pattern.is_match(name) => format!("does not match `{pattern}`"),
-            None if !follows(name, format) => format!("is not in {format}"),
-            _ => return,
+    let convention = Convention::from_options(context);
+
+    for (index, file) in context.module.files.iter().enumerate() {
+        for definition in &file.definitions {
+            let symbol = &definition.symbol;
+            let noun = symbol.kind.noun();
+            let block_type = match symbol.kind {
+                SymbolKind::Provider => continue,
+                SymbolKind::Data => "data",
+                SymbolKind::Local => "locals",
+                _ => noun,
+            };
+
+            let name = DefinedName { block_type, noun, text: symbol.name(), span: definition.name };
+            if let Some(diagnostic) = convention.check(&name) {
+                context.report(index, diagnostic);
+            }
+        }
+
+        for label in &file.checks {
+            let name = DefinedName {
+                block_type: "check",
+                noun: "check",
+                text: &label.name,
+                span: label.span,
+            };
+            if let Some(diagnostic) = convention.check(&name) {
+                context.report(index, diagnostic);
+            }
+        }
+    }
+}
+
+/// A name in its definition.
+struct DefinedName<'a> {
+    /// The type of the block that defines it, such as `locals`.
+    block_type: &'a str,
+    /// The kind of definition in messages, such as "local value".
+    noun: &'a str,
+    text: &'a str,
+    span: Span,
+}
+
+/// The options of the lint. For each name, the first of these that is set applies.
+struct Convention<'a> {
+    /// The options such as `data-pattern`, each with its block type.
+    block_patterns: Vec<(&'static str, Regex)>,
+    pattern: Option<Regex>,
+    format: &'a str,
+}
+
+impl<'a> Convention<'a> {
+    fn from_options(context: &'a ModuleContext<'_>) -> Self {
+        let options = &context.options;
+
+        let mut block_patterns = Vec::new();
+        for option in DECLARATION.options {
+            if let Some(block_type) = option.name.strip_suffix("-pattern")
+                && let Some(pattern) = options.pattern(option.name)
+            {
+                block_patterns.push((block_type, pattern));
+            }
+        }
+
+        Self { block_patterns, pattern: options.pattern("pattern"), format: options.text("format") }
+    }
+
+    fn pattern_for(&self, block_type: &str) -> Option<&Regex> {
+        match self.block_patterns.iter().find(|(other, _)| *other == block_type) {
+            Some((_, pattern)) => Some(pattern),
+            None => self.pattern.as_ref(),
+        }
+    }
+
+    fn check(&self, name: &DefinedName<'_>) -> Option<Diagnostic> {
+        let problem = match self.pattern_for(name.block_type) {
+            Some(pattern) if !pattern.is_match(name.text) => format!("does not match `{pattern}`"),
+            None if !follows(name.text, self.format) => format!("is not in {}", self.format),
+            _ => return None,
         };
-        let help = match block {
+
+        let message = format!("the name of {} `{}` {problem}", name.noun, name.text);
+        let help = match name.block_type {
             "resource" | "module" => {
                 "rename it, and add a `moved` block so that nothing is replaced"
             }
             _ => "rename it",
         };
-        let message = format!("the name of {noun} `{name}` {problem}");
-        let diagnostic = Diagnostic::new(NAME, span, message).help(help);
-        context.report(file, diagnostic);
-    };
-    for (file, source) in context.module.files.iter().enumerate() {
-        for definition in &source.definitions {
-            let symbol = &definition.symbol;
-            let block = match symbol.kind {
-                SymbolKind::Provider => continue,
-                SymbolKind::Data => "data",
-                SymbolKind::Local => "locals",
-                kind => kind.noun(),
-            };
-            check(file, block, symbol.kind.noun(), symbol.name(), definition.name);
-        }
-        for label in &source.checks {
-            check(file, "check", "check", &label.name, label.span);
-        }
+        Some(Diagnostic::new(NAME, name.span, message).help(help))
     }
 }
 
@@ -80,6 +131,7 @@ fn follows(name: &str, format: &str) -> bool {
     let separator = if format == "kebab-case" { '-' } else { '_' };
     let is_letter =
         |c: char| c.is_alphanumeric() && (format == "mixed_snake_case" || !c.is_uppercase());
+
     let name = name.strip_prefix('_').unwrap_or(name);
     name.split(separator).all(|word| !word.is_empty() && word.chars().all(is_letter))
 }

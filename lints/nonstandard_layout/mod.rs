@@ -14,38 +14,62 @@ declare_lint! {
     passes: [ModulePass(check)],
 }
 
+/// The kinds of definitions that belong in a file of their own, each with the stem of that file.
+const DEDICATED_FILES: [(SymbolKind, &str); 2] =
+    [(SymbolKind::Variable, "variables"), (SymbolKind::Output, "outputs")];
+
 fn check(context: &ModuleContext<'_>) {
+    check_missing_files(context);
+    check_misplaced_definitions(context);
+}
+
+/// Reports each missing file at the start of the first file of the module that is not JSON.
+fn check_missing_files(context: &ModuleContext<'_>) {
     let module = context.module;
-    let kinds = [(SymbolKind::Variable, "variables"), (SymbolKind::Output, "outputs")];
-    let is_json =
-        |file| context.related(file).path.extension().is_some_and(|extension| extension == "json");
-    if module.is_complete
-        && let Some((first, _)) = module.configuration().find(|(index, _)| !is_json(*index))
-    {
+    if !module.is_complete {
+        return;
+    }
+    let Some((first, _)) = module.configuration().find(|(index, _)| !is_json(context, *index))
+    else {
+        return;
+    };
+
+    let require_file = |stem: &str| {
+        if module.configuration().all(|(_, file)| &*file.stem != stem) {
+            let message = format!("this module has no `{stem}.tf`");
+            let diagnostic = Diagnostic::new(NAME, Span::at(0), message)
+                .help("create the file; it can be empty");
+            context.report(first, diagnostic);
+        }
+    };
+
+    require_file("main");
+    for (kind, stem) in DEDICATED_FILES {
         // If there are definitions for a missing file, they are reported instead.
-        let empty = kinds.iter().filter(|(kind, _)| module.symbols(*kind).next().is_none());
-        for stem in ["main"].into_iter().chain(empty.map(|(_, stem)| *stem)) {
-            if module.configuration().all(|(_, file)| &*file.stem != stem) {
-                let message = format!("this module has no `{stem}.tf`");
-                context.report(
-                    first,
-                    Diagnostic::new(NAME, Span::at(0), message)
-                        .help("create the file; it can be empty"),
-                );
-            }
+        if module.symbols(kind).next().is_none() {
+            require_file(stem);
         }
     }
-    for (kind, stem) in kinds {
-        for found in module.symbols(kind) {
-            if &*module.files[found.file].stem != stem && !is_json(found.file) {
-                let message =
-                    format!("{} `{}` is not in `{stem}.tf`", kind.noun(), found.symbol.name());
-                context.report(
-                    found.file,
-                    Diagnostic::new(NAME, found.header, message)
-                        .help(format!("move it to `{stem}.tf`")),
-                );
+}
+
+fn check_misplaced_definitions(context: &ModuleContext<'_>) {
+    let module = context.module;
+    for (kind, stem) in DEDICATED_FILES {
+        for declaration in module.symbols(kind) {
+            let file = declaration.file;
+            if &*module.files[file].stem == stem || is_json(context, file) {
+                continue;
             }
+
+            let name = declaration.symbol.name();
+            let message = format!("{} `{name}` is not in `{stem}.tf`", kind.noun());
+            let diagnostic = Diagnostic::new(NAME, declaration.header, message)
+                .help(format!("move it to `{stem}.tf`"));
+            context.report(file, diagnostic);
         }
     }
+}
+
+fn is_json(context: &ModuleContext<'_>, file: usize) -> bool {
+    context.related(file).path.extension().is_some_and(|extension| extension == "json")
 }

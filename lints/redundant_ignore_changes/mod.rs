@@ -2,7 +2,8 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
-use crate::providers::flag;
+use crate::providers::{Member, flag};
+use crate::syntax::document::Node;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 
@@ -18,18 +19,29 @@ fn check(context: &ModuleContext<'_>) {
     for resource in context.module.symbols(SymbolKind::Resource) {
         let blocks = context.sources().nodes(resource);
         let lifecycles = blocks.flat_map(|block| block.items().blocks("lifecycle", 0));
-        for list in lifecycles.filter_map(|lifecycle| lifecycle.attribute("ignore_changes")) {
-            let Some(schema) = context.schema(resource) else { continue };
-            for path in list.elements().unwrap_or_default() {
-                let name = list.text(path.span()).trim_matches('"');
-                if schema.get(name).is_some_and(|member| member.is(flag::READ_ONLY)) {
-                    let message = format!("ignoring changes of `{name}` has no effect");
-                    let diagnostic = Diagnostic::new(NAME, path.span(), message)
-                        .label("only the provider sets this attribute")
-                        .help("remove it from the list");
-                    context.report(list.file, diagnostic);
-                }
+
+        for lifecycle in lifecycles {
+            if let Some(list) = lifecycle.attribute("ignore_changes")
+                && let Some(schema) = context.schema(resource)
+            {
+                check_list(context, list, schema);
             }
         }
+    }
+}
+
+/// Reports the entries of an `ignore_changes` list that are read-only in the `schema` of the resource.
+fn check_list(context: &ModuleContext<'_>, list: Node<'_>, schema: &Member) {
+    for entry in list.elements().unwrap_or_default() {
+        let name = list.text(entry.span()).trim_matches('"');
+        if !schema.get(name).is_some_and(|member| member.is(flag::READ_ONLY)) {
+            continue;
+        }
+
+        let message = format!("ignoring changes of `{name}` has no effect");
+        let diagnostic = Diagnostic::new(NAME, entry.span(), message)
+            .label("only the provider sets this attribute")
+            .help("remove it from the list");
+        context.report(list.file, diagnostic);
     }
 }

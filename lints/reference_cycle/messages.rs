@@ -14,11 +14,13 @@ pub(crate) fn cycle(span: Span, addresses: &[String]) -> Diagnostic {
     if addresses.len() > MAX_SHOWN {
         path.push(format!("{} more", addresses.len() - MAX_SHOWN));
     }
+
+    // The path ends where it starts.
     path.extend(path.first().cloned());
     Diagnostic::new(NAME, span, format!("reference cycle: {}", path.join(" -> ")))
 }
 
-/// Reports a dependency of `from` on `to` that leads back through too many others to list them.
+/// Reports a cycle that is too long to list. It contains the reference of `from` to `to`.
 pub(crate) fn long_cycle(span: Span, from: &str, to: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("reference cycle: `{from}` -> `{to}` -> … -> `{from}`"))
 }

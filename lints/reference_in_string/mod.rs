@@ -1,4 +1,4 @@
-//! `reference-in-string`: a string that spells a reference.
+//! `reference-in-string`: a reference that is in quotes by mistake, such as `"var.zone"`.
 
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
@@ -24,16 +24,19 @@ const ADDRESSES: [&str; 4] = ["depends_on", "lifecycle", "provider", "providers"
 const PROSE: [&str; 3] = ["comment", "description", "message"];
 
 fn check(context: &ModuleContext<'_>) {
-    let files = 0..context.module.files.len();
-    if !files
-        .filter_map(|file| context.sources().valid_document(file))
-        .any(|document| spells_symbol(context.module, document))
-    {
+    let module = context.module;
+    let mut documents =
+        (0..module.files.len()).filter_map(|file| context.sources().valid_document(file));
+    if !documents.any(|document| spells_symbol(module, document)) {
         return;
     }
-    let declarations = context.module.declarations.iter();
-    // The default of a variable cannot refer to anything.
-    for owner in declarations.filter(|declaration| declaration.variable().is_none()) {
+
+    for owner in &module.declarations {
+        // The default of a variable cannot refer to anything.
+        if owner.variable().is_some() {
+            continue;
+        }
+
         for node in context.sources().nodes(owner).filter(|node| !node.is_json()) {
             check_item(context, owner, node);
         }
@@ -47,48 +50,63 @@ fn spells_symbol(module: &Module, document: Document<'_>) -> bool {
     strings.any(|string| spelled_symbol(module, string.text(text)).is_some())
 }
 
+/// Checks a block or an attribute of the declaration `owner`, and all items inside of it.
 fn check_item(context: &ModuleContext<'_>, owner: &Declaration, outermost: Node<'_>) {
-    let mut left = vec![outermost];
-    while let Some(item) = left.pop() {
-        let Some(ValueRef::Native(tokens)) = item.value() else {
-            left.extend(
-                item.items().iter().filter(|item| !ADDRESSES.iter().any(|name| item.is(name))),
-            );
-            continue;
-        };
+    let has_addresses = |item: &Node<'_>| ADDRESSES.iter().any(|name| item.is(name));
 
-        let tokens: Vec<Token> =
-            tokens.iter().filter(|token| !token.kind.is_comment()).copied().collect();
-        for (at, string) in tokens.windows(3).enumerate() {
-            if let [open, content, close] = string
-                && open.kind == TokenKind::OpenQuote
-                && close.kind == TokenKind::CloseQuote
-                && let text = item.text(content.span)
-                && let Some(target) = spelled_symbol(context.module, text)
-                && target.id != owner.id
-                && !is_key(&tokens[..at], &tokens[at + 3..])
-                && !is_prose(item, without_parentheses(&tokens[..at], &tokens[at + 3..]).0)
-            {
-                let span = open.span.to(close.span);
-                let diagnostic = Diagnostic::new(NAME, span, format!("`{text}` is in quotes"))
-                    .label(format!(
-                        "this is text, and not the value of the {}",
-                        target.symbol.kind.noun()
-                    ))
-                    .fix(Fix::unquote(span, text));
-                context.report(item.file, diagnostic);
-            }
+    let mut pending = vec![outermost];
+    while let Some(item) = pending.pop() {
+        match item.value() {
+            Some(ValueRef::Native(tokens)) => check_value(context, owner, item, tokens),
+            _ => pending.extend(item.items().iter().filter(|inner| !has_addresses(inner))),
         }
     }
 }
 
-/// Returns the declaration that a text would refer to. The address of a resource or a module call
-/// without an attribute is often meant as its name.
+/// Checks the strings among the `tokens` of the value of an attribute.
+fn check_value(
+    context: &ModuleContext<'_>,
+    owner: &Declaration,
+    attribute: Node<'_>,
+    tokens: &[Token],
+) {
+    let tokens: Vec<Token> =
+        tokens.iter().filter(|token| !token.kind.is_comment()).copied().collect();
+
+    for (at, string) in tokens.windows(3).enumerate() {
+        let [open, quoted, close] = string else { continue };
+        if open.kind != TokenKind::OpenQuote || close.kind != TokenKind::CloseQuote {
+            continue;
+        }
+
+        let text = attribute.text(quoted.span);
+        let Some(target) = spelled_symbol(context.module, text) else { continue };
+        // Without the quotes, the declaration would refer to itself.
+        if target.id == owner.id {
+            continue;
+        }
+
+        let (before, after) = without_parentheses(&tokens[..at], &tokens[at + string.len()..]);
+        if is_key(before, after) || is_prose(attribute, before) {
+            continue;
+        }
+
+        let span = open.span.to(close.span);
+        let noun = target.symbol.kind.noun();
+        let diagnostic = Diagnostic::new(NAME, span, format!("`{text}` is in quotes"))
+            .label(format!("this is text, and not the value of the {noun}"))
+            .fix(Fix::unquote(span, text));
+        context.report(attribute.file, diagnostic);
+    }
+}
+
+/// Returns the declaration that a text would refer to if it were not in quotes.
 fn spelled_symbol<'m>(module: &'m Module, text: &str) -> Option<&'m Declaration> {
     let root_length =
         text.bytes().position(|byte| !matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'))?;
     let (root, rest) = text.split_at(root_length);
     let rest = rest.strip_prefix('.')?;
+
     let (kind, path) = match root {
         "var" => (SymbolKind::Variable, rest),
         "local" => (SymbolKind::Local, rest),
@@ -97,13 +115,19 @@ fn spelled_symbol<'m>(module: &'m Module, text: &str) -> Option<&'m Declaration>
         _ if root.contains('_') => (SymbolKind::Resource, text),
         _ => return None,
     };
+
     let names = path.split('.').map(name_of_step).collect::<Option<Vec<&str>>>()?;
-    let (address, needs_attribute) = match kind {
-        SymbolKind::Variable | SymbolKind::Local => (names.get(..1)?, false),
-        SymbolKind::Module => (names.get(..1)?, true),
-        _ => (names.get(..2)?, true),
+    let address = match kind {
+        SymbolKind::Variable | SymbolKind::Local | SymbolKind::Module => names.get(..1)?,
+        _ => names.get(..2)?,
     };
-    module.named(kind, address).filter(|_| !needs_attribute || names.len() > address.len())
+
+    // The address of a resource or a module call without an attribute is often meant as its name.
+    let needs_attribute = !matches!(kind, SymbolKind::Variable | SymbolKind::Local);
+    if needs_attribute && names.len() == address.len() {
+        return None;
+    }
+    module.named(kind, address)
 }
 
 /// Returns the name in `name`, `name[0]` or `name[*]`.
@@ -118,10 +142,13 @@ fn name_of_step(step: &str) -> Option<&str> {
 /// Checks whether the string between these tokens is the key of an object, or an index.
 fn is_key(before: &[Token], after: &[Token]) -> bool {
     use TokenKind::{CloseBracket, CloseParen, Colon, Equal, Identifier, OpenBracket, Question};
-    let (before, after) = without_parentheses(before, after);
+
     match (before, after.first().map(|next| next.kind)) {
+        // `"key" = value`
         (_, Some(Equal)) => true,
+        // `"key" : value`, but not `condition ? "text" : other`
         ([.., last], Some(Colon)) => last.kind != Question,
+        // `map["key"]`, but not the list `["text"]`
         ([.., indexed, last], Some(CloseBracket)) => {
             last.kind == OpenBracket
                 && matches!(indexed.kind, Identifier | CloseBracket | CloseParen)

@@ -16,7 +16,7 @@ pub(crate) fn ignored(span: Span, name: &str, suggestion: Option<&str>) -> Diagn
     }
 }
 
-/// Reports a value that a stack passes, and that the copy reads under a `similar` name.
+/// Reports a value that a Terragrunt stack passes to a source which only reads one with a `similar` name.
 pub(crate) fn of_stack(span: Span, name: &str, similar: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("the source does not read the value `{}`", spelled(name)))
         .fix(Fix::rename(span, similar))

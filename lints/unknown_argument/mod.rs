@@ -21,27 +21,38 @@ declare_lint! {
 }
 
 fn check(context: &ModuleContext<'_>) {
-    let module = context.module;
     let mut budget = Budget::default();
-    for block in module.call_blocks() {
-        let Some((source, called)) = block.merged.source().zip(context.called(block.merged)) else {
-            continue;
-        };
+    check_calls(context, &mut budget);
+    check_value_files(context, &mut budget);
+}
+
+/// Checks the arguments of `module` blocks against the variables of the called modules.
+fn check_calls(context: &ModuleContext<'_>, budget: &mut Budget) {
+    for block in context.module.call_blocks() {
+        let Some(called) = context.called(block.merged) else { continue };
+        let Some(source) = block.merged.source() else { continue };
+
         for argument in &block.call.arguments {
             let message =
                 || format!("module `{}` has no variable `{}`", source.text, argument.name.name);
-            if let Some(diagnostic) = unknown(&called, &argument.name, message, &mut budget) {
+            if let Some(diagnostic) = check_argument(&called, &argument.name, message, budget) {
                 context.report(block.file, diagnostic);
             }
         }
     }
+}
+
+/// Checks the values in `*.tfvars` files against the variables of the module itself.
+fn check_value_files(context: &ModuleContext<'_>, budget: &mut Budget) {
+    let module = context.module;
     for (index, file) in module.files.iter().enumerate() {
         if file.values.is_empty() || module.purpose_of(file) == Purpose::BackendSettings {
             continue;
         }
+
         for value in &file.values {
             let message = || format!("unknown variable `{}`", value.name.name);
-            if let Some(diagnostic) = unknown(module, &value.name, message, &mut budget) {
+            if let Some(diagnostic) = check_argument(module, &value.name, message, budget) {
                 // Terraform only warns about these.
                 context.report(index, diagnostic.warning());
             }
@@ -50,7 +61,7 @@ fn check(context: &ModuleContext<'_>) {
 }
 
 /// Returns a diagnostic with this message if `module` has no variable for `argument`.
-fn unknown(
+fn check_argument(
     module: &Module,
     argument: &Place,
     message: impl Fn() -> String,
@@ -60,17 +71,18 @@ fn unknown(
     if module.named(SymbolKind::Variable, &[name]).is_some() {
         return None;
     }
+
     let diagnostic = Diagnostic::new(NAME, argument.span, message());
     match module.absence(name) {
         Absence::Certain | Absence::Probable => {}
+        // A part that cannot be read may define the variable, so only a typo is reported.
         Absence::Possible if budget.spend() => {
-            return Some(probable_typo(
-                diagnostic,
-                module.misspelled_name(SymbolKind::Variable, name)?,
-            ));
+            let intended = module.misspelled_name(SymbolKind::Variable, name)?;
+            return Some(probable_typo(diagnostic, intended));
         }
         _ => return None,
     }
+
     let known = module.symbols(SymbolKind::Variable).map(|known| known.symbol.name());
     Some(match budget.similar_name(name, known) {
         Some(suggestion) => diagnostic.fix(Fix::rename(argument.span, suggestion)),

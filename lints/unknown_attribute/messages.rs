@@ -47,27 +47,31 @@ impl Hint<'_> {
                 diagnostic.help(format!("did you mean `{suggestion}`? it can only be used once"))
             }
             Self::Other(Alternatives { parents, at_top, names }) => {
-                let body =
-                    body.map_or("the top level".to_owned(), |body| format!("`{body}` blocks"));
-                let allowed = match (kind, names.len()) {
-                    (_, 0) => format!("{body} cannot contain {kind}s"),
-                    ("block", _) => {
-                        format!("{body} can only contain {} blocks", listed(&names, "and"))
-                    }
-                    (_, 1) => format!("{body} can only contain the attribute `{}`", names[0]),
-                    _ => {
-                        format!("{body} can only contain the attributes {}", listed(&names, "and"))
-                    }
-                };
-                let to = match (parents.is_empty(), at_top) {
+                let allowed = describe_allowed(&names, kind, body);
+                let destination = match (parents.is_empty(), at_top) {
                     (true, false) => return diagnostic.help(allowed),
                     (true, true) => "the top level".to_owned(),
                     (false, false) => listed(&parents, "or"),
                     (false, true) => format!("{} or the top level", quoted(&parents)),
                 };
-                diagnostic.help(format!("move `{}` to {to}; {allowed}", name.text))
+                diagnostic.help(format!("move `{}` to {destination}; {allowed}", name.text))
             }
         }
+    }
+}
+
+/// Returns a sentence that lists the `names` of all attributes or blocks that a `body` block can contain.
+fn describe_allowed(names: &[&str], kind: &str, body: Option<&str>) -> String {
+    let body = match body {
+        Some(block_type) => format!("`{block_type}` blocks"),
+        None => "the top level".to_owned(),
+    };
+
+    match (kind, names) {
+        (_, []) => format!("{body} cannot contain {kind}s"),
+        ("block", _) => format!("{body} can only contain {} blocks", listed(names, "and")),
+        (_, [name]) => format!("{body} can only contain the attribute `{name}`"),
+        _ => format!("{body} can only contain the attributes {}", listed(names, "and")),
     }
 }
 
@@ -81,8 +85,8 @@ pub(crate) fn unknown(name: &Name<'_>, body: Option<&str>, hint: Hint<'_>) -> Di
 /// Reports an access to an attribute of an object that only has the attributes `known`.
 pub(crate) fn of_object(span: Span, name: &str, known: &[&str]) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, format!("this object has no attribute `{name}`"));
-    let is_plain = |name: &&str| hcl_edit::Ident::try_new(*name).is_ok();
-    match similar_name(name, known).filter(is_plain) {
+    let is_identifier = |name: &&str| hcl_edit::Ident::try_new(*name).is_ok();
+    match similar_name(name, known).filter(is_identifier) {
         Some(suggestion) => diagnostic.fix(Fix::rename(span, suggestion)),
         None if known.is_empty() => diagnostic,
         None => diagnostic.help(format!("use {}", listed(known, "or"))),

@@ -7,65 +7,98 @@ use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::{Budget, did_you_mean, similar_name};
 use crate::syntax::comments::without_comments;
 use crate::terraform::model::{
-    Absence, Declaration, Module, Place, Reference, Role, Symbol, SymbolKind as Kind, Usage,
+    Absence, Module, Place, Reference, Role, Symbol, SymbolKind as Kind, Usage,
 };
 use crate::terraform::pass::ModuleContext;
 use crate::text::find_word;
 use foldhash::HashMap;
 
 pub(super) fn check(context: &ModuleContext<'_>) {
-    let module = context.module;
-    let references = context.references();
-    let report = |file, diagnostic: Diagnostic| {
-        let severity = context.severity_at(file, diagnostic.span);
-        context.report(file, diagnostic.at_most(severity));
-    };
     let mut budget = Budget::default();
+    check_undefined_references(context, &mut budget);
+    check_scoped_data_sources(context);
+    check_test_targets(context, &mut budget);
+    check_outputs_of_calls(context, &mut budget);
+}
+
+/// Reports a diagnostic, as a warning if Terraform may never evaluate its place.
+fn report(context: &ModuleContext<'_>, file: usize, diagnostic: Diagnostic) {
+    let severity = context.severity_at(file, diagnostic.span);
+    context.report(file, diagnostic.at_most(severity));
+}
+
+/// Reports the references without a definition. If parts of the module cannot be read, the diagnostic
+/// depends on how likely it is that they have the definition.
+fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut Budget) {
+    let module = context.module;
     // A module with gaps can use the same undefined name many times.
-    let mut verdicts = HashMap::default();
-    for (file, reference) in references.undefined(module) {
+    let mut evidence_by_symbol = HashMap::default();
+
+    for (file, reference) in context.references().undefined(module) {
         let symbol = &reference.symbol;
-        let verdict = verdicts.entry(symbol).or_insert_with(|| {
-            let absence = module.absence(symbol.name());
-            let is_searched =
-                matches!(absence, Absence::Probable | Absence::Possible) && budget.spend();
-            (absence, is_searched.then(|| module.misspelled(symbol)).flatten())
-        });
-        match *verdict {
+        let evidence = evidence_by_symbol
+            .entry(symbol)
+            .or_insert_with(|| evidence_of_mistake(module, symbol, budget));
+
+        let diagnostic = match *evidence {
             (Absence::Certain, _) | (Absence::Probable, Some(_)) => {
-                report(file, unknown(module, reference, &mut budget));
+                unknown_with_suggestion(module, reference, budget)
             }
-            (Absence::Probable, None) => {
-                let label = "not defined, unless an ignored file is generated here";
-                report(file, undefined(reference).label(label).help(definition(symbol)).warning());
-            }
-            (_, Some(suggestion)) => {
-                report(file, probable_typo(undefined(reference), &suggestion.address));
-            }
-            _ => {}
-        }
+            (Absence::Probable, None) => unknown(reference)
+                .label("not defined, unless an ignored file is generated here")
+                .help(how_to_define(symbol))
+                .warning(),
+            (_, Some(suggestion)) => probable_typo(unknown(reference), &suggestion.address),
+            _ => continue,
+        };
+        report(context, file, diagnostic);
     }
-    for (file, reference) in references.all() {
+}
+
+/// Returns how certain it is that the module lacks a symbol. If that is in doubt, also looks for a defined
+/// symbol from which it differs by a typo.
+fn evidence_of_mistake<'m>(
+    module: &'m Module,
+    symbol: &Symbol,
+    budget: &mut Budget,
+) -> (Absence, Option<&'m Symbol>) {
+    let absence = module.absence(symbol.name());
+    if matches!(absence, Absence::Probable | Absence::Possible) && budget.spend() {
+        (absence, module.misspelled(symbol))
+    } else {
+        (absence, None)
+    }
+}
+
+/// Reports the references to a data source of a `check` block that are outside of that block.
+fn check_scoped_data_sources(context: &ModuleContext<'_>) {
+    for (file, reference) in context.references().all() {
         if reference.symbol.kind == Kind::Data
             && reference.usage != Usage::Address
-            && let Some(known) = module.symbol(&reference.symbol.address)
+            && let Some(known) = context.module.symbol(&reference.symbol.address)
             && let Some(block) = known.resource().and_then(|data| data.check_block)
             && (known.file != file || !block.covers(reference.span))
         {
-            report(file, out_of_scope(reference));
+            report(context, file, out_of_scope(reference));
         }
     }
-    check_test_targets(context, &mut budget);
-    for required in references.required_outputs(module) {
+}
+
+/// Reports the references to outputs that a called local module does not have.
+fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut Budget) {
+    let module = context.module;
+    for required in context.references().required_outputs(module) {
+        let Some(call) = module.named(Kind::Module, &[required.call]) else { continue };
         // Inference reports the outputs that an installed module does not have.
-        let is_local =
-            |call: &&Declaration| call.source().is_some_and(|source| source.local_path().is_some());
-        if let Some(call) = module.named(Kind::Module, &[required.call]).filter(is_local)
+        let is_local = call.source().is_some_and(|source| source.local_path().is_some());
+
+        if is_local
             && let Some(called) = context.called(call)
-            && let Some(found) =
-                unknown_output(&called, required.call, required.output, &mut budget)
+            && let Some(diagnostic) =
+                unknown_output(&called, required.call, required.output, budget)
         {
-            report(required.file, found.at_most(Severity::warning_if(required.is_dependency)));
+            let severity = Severity::warning_if(required.is_dependency);
+            report(context, required.file, diagnostic.at_most(severity));
         }
     }
 }
@@ -79,60 +112,72 @@ fn check_test_targets(context: &ModuleContext<'_>, budget: &mut Budget) {
         if module.files[file].role != Role::Test || !found.runs.is_empty() || !has_run() {
             continue;
         }
+
         for reference in found.references.iter().filter(|found| found.usage == Usage::Address) {
             let symbol = &reference.symbol;
             if module.symbol(&symbol.address).is_none()
                 && module.absence(symbol.name()) == Absence::Certain
             {
-                context.report(file, unknown(module, reference, budget).warning());
+                context.report(file, unknown_with_suggestion(module, reference, budget).warning());
             }
         }
     }
 }
 
-fn undefined(Reference { symbol, span, .. }: &Reference) -> Diagnostic {
+fn unknown(Reference { symbol, span, .. }: &Reference) -> Diagnostic {
     Diagnostic::new(NAME, *span, format!("unknown {} `{}`", symbol.kind.noun(), symbol.full_name()))
 }
 
-fn unknown(module: &Module, reference: &Reference, budget: &mut Budget) -> Diagnostic {
+/// Like [`unknown`], with a fix or a help that names the symbol that was probably meant.
+fn unknown_with_suggestion(
+    module: &Module,
+    reference: &Reference,
+    budget: &mut Budget,
+) -> Diagnostic {
     let symbol = &reference.symbol;
-    let diagnostic = undefined(reference);
+    let diagnostic = unknown(reference);
     if !budget.spend() {
-        return diagnostic.help(definition(symbol));
+        return diagnostic.help(how_to_define(symbol));
     }
-    match module.intended(symbol) {
-        Some(suggestion)
-            if (suggestion.kind, suggestion.type_name()) == (symbol.kind, symbol.type_name()) =>
-        {
-            diagnostic.fix(Fix::rename(reference.name, suggestion.name()))
+
+    if let Some(intended) = module.intended(symbol) {
+        // The fix only replaces the last name of the address.
+        if intended.kind == symbol.kind && intended.type_name() == symbol.type_name() {
+            return diagnostic.fix(Fix::rename(reference.name, intended.name()));
         }
-        Some(suggestion) => diagnostic.help(did_you_mean(&suggestion.address)),
-        None => diagnostic.help(match similar_address(module, symbol) {
-            Some(suggestion) => did_you_mean(&suggestion),
-            None => definition(symbol),
-        }),
+        return diagnostic.help(did_you_mean(&intended.address));
+    }
+
+    match similar_address(module, symbol) {
+        Some(suggestion) => diagnostic.help(did_you_mean(&suggestion)),
+        None => diagnostic.help(how_to_define(symbol)),
     }
 }
 
 /// Returns a similar address whose first part differs, such as `var.region` for `vars.region`.
 fn similar_address(module: &Module, symbol: &Symbol) -> Option<String> {
-    let known = module.symbols(symbol.kind).map(|known| known.symbol.full_name());
-    if let Some(suggestion) = similar_name(symbol.full_name(), &known.collect::<Vec<_>>()) {
+    let known: Vec<_> = module.symbols(symbol.kind).map(|known| known.symbol.full_name()).collect();
+    if let Some(suggestion) = similar_name(symbol.full_name(), &known) {
         return Some(suggestion.to_owned());
     }
-    let type_name = symbol.type_name().filter(|_| symbol.kind == Kind::Resource)?;
-    let root =
-        similar_name(type_name, &["var", "local", "module", "data", "each", "self", "path"])?;
-    Some(format!("{root}.{}", symbol.name()))
+
+    // A misspelled prefix such as `vars` is read as the type of a resource.
+    if symbol.kind != Kind::Resource {
+        return None;
+    }
+    let prefixes = ["var", "local", "module", "data", "each", "self", "path"];
+    let prefix = similar_name(symbol.type_name()?, &prefixes)?;
+    Some(format!("{prefix}.{}", symbol.name()))
 }
 
 /// Returns the help for a symbol that is not defined.
-fn definition(symbol: &Symbol) -> String {
+fn how_to_define(symbol: &Symbol) -> String {
     let name = symbol.name();
     match (symbol.kind, symbol.type_name()) {
         (Kind::Local, _) => format!("define `{name}` in a `locals` block"),
         (Kind::Variable, _) => format!("define it with `variable \"{name}\" {{ … }}`"),
         (Kind::Module, _) => format!("define it with `module \"{name}\" {{ … }}`"),
+        // `rule.value` is probably meant as the iterator of a `dynamic` block.
         (Kind::Resource, _) if matches!(name, "key" | "value") => {
             "use `each`, or the label or `iterator` of a `dynamic` block around it".to_owned()
         }
@@ -165,16 +210,19 @@ fn unknown_output(
     if called.named(Kind::Output, &[&output.name]).is_some() {
         return None;
     }
+
     let name = &output.name;
     let message = format!("module `{module}` has no output `{name}`");
     let diagnostic = Diagnostic::new(NAME, output.span, message);
     match called.absence(name) {
         Absence::Certain | Absence::Probable => {}
+        // A part that cannot be read may define the output, so only a typo is reported.
         Absence::Possible if budget.spend() => {
             return Some(probable_typo(diagnostic, called.misspelled_name(Kind::Output, name)?));
         }
         _ => return None,
     }
+
     let known = called.symbols(Kind::Output).map(|known| known.symbol.name());
     Some(match budget.similar_name(name, known) {
         Some(suggestion) => diagnostic.fix(Fix::rename(output.span, suggestion)),

@@ -3,7 +3,7 @@
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
 use crate::lint::{TflintComments, declare_lint};
-use crate::terraform::model::{ModuleSource, SourceKind, VersionText};
+use crate::terraform::model::{Declaration, ModuleSource, SourceKind, VersionText};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::version::{Operator, Version};
 use regex::Regex;
@@ -31,33 +31,25 @@ pub(super) const BRANCHES: [&str; 3] = ["develop", "main", "master"];
 
 fn check(context: &ModuleContext<'_>) {
     let versions = context.options.text("versions");
+    let revisions = context.options.text("revisions");
     let branches = context.options.pattern("branches");
     let texts = |file| context.related(file);
     let mut comments = TflintComments::new(&texts);
+
     for block in context.module.call_blocks() {
         if versions == "exact"
             && let Some(inexact) = block.version().and_then(inexact_version)
         {
             context.report(block.file, inexact);
         }
+
         let Some(source) = block.source() else { continue };
-        let has_version = || {
-            block.call.version.is_some()
-                || block.merged.call().is_some_and(|merged| merged.version.is_some())
-        };
         let found = match source.kind {
-            SourceKind::Repository => {
-                unfixed_revision(source, context.options.text("revisions"), branches.as_ref())
+            SourceKind::Repository if revisions != "any" => {
+                unfixed_revision(source, revisions, branches.as_ref())
             }
-            SourceKind::Registry
-                if versions != "any"
-                    && !has_version()
-                    && !comments.suppress(NAME, block.merged.file, block.merged.header) =>
-            {
-                Some(
-                    Diagnostic::new(NAME, source.span, "this module has no version constraint")
-                        .help("add a `version`"),
-                )
+            SourceKind::Registry if versions != "any" && block.call.version.is_none() => {
+                missing_version(block.merged, source, &mut comments)
             }
             _ => None,
         };
@@ -67,23 +59,40 @@ fn check(context: &ModuleContext<'_>) {
     }
 }
 
-/// Reports a repository whose revision is not what the option `revisions` has as `wanted`.
+/// Reports a module from a registry that has no `version`. `merged` is the call with all overrides.
+fn missing_version(
+    merged: &Declaration,
+    source: &ModuleSource,
+    comments: &mut TflintComments<'_>,
+) -> Option<Diagnostic> {
+    let has_version = merged.call().is_some_and(|call| call.version.is_some());
+    // `tflint` reports the header of the block, so that is where its comments are.
+    if has_version || comments.suppress(NAME, merged.file, merged.header) {
+        return None;
+    }
+
+    let message = "this module has no version constraint";
+    Some(Diagnostic::new(NAME, source.span, message).help("add a `version`"))
+}
+
+/// Reports a module from a repository whose revision can change. `revisions` and `branches` are the
+/// options with these names.
 fn unfixed_revision(
     source: &ModuleSource,
-    wanted: &str,
+    revisions: &str,
     branches: Option<&Regex>,
 ) -> Option<Diagnostic> {
     let is_branch = |name| match branches {
         Some(branches) => branches.is_match(name),
         None => BRANCHES.contains(&name) || (name == "default" && source.is_mercurial()),
     };
+
     let (message, help) = match source.revision() {
-        _ if wanted == "any" => return None,
         None => ("this module has no fixed revision".to_owned(), "add `?ref=` with a tag"),
         Some(name) if is_branch(name) => {
             (format!("this module follows the branch `{name}`"), "use a tag or a commit as `ref`")
         }
-        Some(name) if wanted == "semver" && !is_version(name) => {
+        Some(name) if revisions == "semver" && !is_version(name) => {
             (format!("revision `{name}` is not a version"), "use a tag such as `v1.2.0`")
         }
         Some(_) => return None,
@@ -97,6 +106,7 @@ fn inexact_version(version: &VersionText) -> Option<Diagnostic> {
     if matches!(&clauses[..], [only] if only.operator == Operator::Equal && only.precision == 3) {
         return None;
     }
+
     let message = format!("expected an exact version, found `{}`", version.text.as_ref()?);
     Some(
         Diagnostic::new(NAME, version.span, message)

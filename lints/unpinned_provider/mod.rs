@@ -4,7 +4,7 @@ use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
 use crate::lint::{TflintComments, declare_lint};
 use crate::span::Span;
-use crate::terraform::model::{Module, Reference, SymbolKind};
+use crate::terraform::model::{Definition, Module, Reference, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::file_contains;
 use foldhash::HashSet;
@@ -24,65 +24,80 @@ fn check(context: &ModuleContext<'_>) {
     if !module.is_complete {
         return;
     }
-    let definitions =
-        || module.definitions().filter(|(file, _)| module.files[*file].role.is_configuration());
-    let required = || {
-        module.configuration().flat_map(|(index, file)| {
-            file.required_providers.iter().map(move |provider| (index, provider))
-        })
-    };
-    // These need no further diagnostic. The provider `terraform` is built in.
-    let mut done: HashSet<&str> = HashSet::from_iter(["terraform"]);
-    let with_version = definitions()
-        .filter(|(_, found)| found.provider().is_some_and(|provider| provider.version.is_some()));
-    done.extend(with_version.filter_map(|(_, found)| found.provider_name()));
-    done.extend(
-        required()
-            .filter(|(_, provider)| provider.is_pinned())
-            .map(|(_, provider)| &*provider.name.name),
-    );
 
-    let is_pinned_by_roots = |name: &str| {
-        let address = module.requirements.address(name);
-        let pins = |root: &Module| {
-            root.requirements.demands.iter().any(|demand| demand.address == address)
-        };
-        context.options.text("modules") != "all" && context.all_roots(&pins)
-    };
-    let report = |file: usize, name: &str, span: Span, help: String| {
-        if is_pinned_by_roots(name) {
-            return;
-        }
-        let message = format!("no version constraint for provider `{name}`");
-        context.report(file, Diagnostic::new(NAME, span, message).help(help));
-    };
-    for (file, provider) in required() {
-        if done.insert(&provider.name.name) {
-            report(file, &provider.name.name, provider.name.span, "add a `version`".to_owned());
+    // Each provider is reported once: at its entry in `required_providers`, or else at its first use.
+    let mut handled = pinned_providers(module);
+    for (index, file) in module.configuration() {
+        for provider in &file.required_providers {
+            let name = &*provider.name.name;
+            if handled.insert(name) && !is_pinned_by_roots(context, name) {
+                context.report(index, unpinned(name, provider.name.span).help("add a `version`"));
+            }
         }
     }
+
     let ignored = LazyCell::new(|| ignored_for_tflint(context));
-    for (file, definition) in definitions() {
-        if let Some(name) = definition.provider_name()
-            && done.insert(name)
-            && !ignored.contains(name)
-        {
-            report(
-                file,
-                name,
-                definition.header,
-                format!("add `{name}` with a `version` to `required_providers`"),
-            );
+    for (file, definition) in configuration_definitions(module) {
+        let Some(name) = definition.provider_name() else { continue };
+        if handled.insert(name) && !ignored.contains(name) && !is_pinned_by_roots(context, name) {
+            let help = format!("add `{name}` with a `version` to `required_providers`");
+            context.report(file, unpinned(name, definition.header).help(help));
         }
     }
 }
 
-/// Returns the providers with a comment for `tflint` at any use. It reports another one than the first.
+fn unpinned(name: &str, span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("no version constraint for provider `{name}`"))
+}
+
+/// Returns the definitions outside of tests and files of values, each with the index of its file.
+fn configuration_definitions(module: &Module) -> impl Iterator<Item = (usize, &Definition)> {
+    module.definitions().filter(|(file, _)| module.files[*file].role.is_configuration())
+}
+
+/// Returns the names of the providers that have a version constraint, or need none.
+fn pinned_providers(module: &Module) -> HashSet<&str> {
+    // The provider `terraform` is built in.
+    let mut pinned = HashSet::from_iter(["terraform"]);
+
+    // A `version` in a `provider` block counts, as `legacy-provider-requirement` reports it.
+    for (_, definition) in configuration_definitions(module) {
+        if definition.provider().is_some_and(|provider| provider.version.is_some()) {
+            pinned.extend(definition.provider_name());
+        }
+    }
+
+    for (_, file) in module.configuration() {
+        for provider in &file.required_providers {
+            if provider.is_pinned() {
+                pinned.insert(&*provider.name.name);
+            }
+        }
+    }
+    pinned
+}
+
+/// Checks whether all root modules that reach this module constrain a provider, and the options let that
+/// be enough.
+fn is_pinned_by_roots(context: &ModuleContext<'_>, name: &str) -> bool {
+    if context.options.text("modules") == "all" {
+        return false;
+    }
+
+    let address = context.module.requirements.address(name);
+    let pins =
+        |root: &Module| root.requirements.demands.iter().any(|demand| demand.address == address);
+    context.all_roots(&pins)
+}
+
+/// Returns the providers that have a `tflint-ignore` comment at any of their uses. `tflint` does not report
+/// the same use as this lint does.
 fn ignored_for_tflint(context: &ModuleContext<'_>) -> HashSet<Box<str>> {
     let has_comments = |file| file_contains(&context.text(file), "tflint-ignore");
     if !(0..context.module.files.len()).any(has_comments) {
         return HashSet::default();
     }
+
     let texts = |file| context.related(file);
     let mut comments = TflintComments::new(&texts);
     let ignored =
@@ -97,21 +112,28 @@ pub(super) struct ProviderUse {
     span: Span,
 }
 
+/// Returns all places in the module that use or configure a provider.
 pub(super) fn uses(context: &ModuleContext<'_>) -> Vec<ProviderUse> {
     let mut found = Vec::new();
     let mut add = |provider: &str, file, span| {
         found.push(ProviderUse { provider: provider.into(), file, span });
     };
+
+    // Resources, data sources and `provider` blocks.
     for (file, definition) in context.module.definitions() {
         if let Some(name) = definition.provider_name() {
             add(name, file, definition.header);
         }
     }
+
+    // References such as `aws.west`.
     for (file, Reference { symbol, span, .. }) in context.references().all() {
         if symbol.kind == SymbolKind::Provider {
             add(symbol.type_name().unwrap_or(symbol.name()), file, *span);
         }
     }
+
+    // Calls such as `provider::aws::arn_parse(…)`.
     for file in 0..context.module.files.len() {
         let text = context.text(file);
         for (start, prefix) in text.match_indices("provider::") {

@@ -40,6 +40,7 @@ fn check(context: &ModuleContext<'_>) {
     if !context.module.configuration().any(|(file, _)| may_call(context.sources().text(file))) {
         return;
     }
+
     for resource in context.module.symbols(SymbolKind::Resource) {
         let is_exempt_type =
             resource.symbol.type_name().is_some_and(|name| EXEMPT_TYPES.contains(&name));
@@ -52,32 +53,41 @@ fn check(context: &ModuleContext<'_>) {
 fn check_resource(context: &ModuleContext<'_>, resource: &Declaration) {
     let items = context.sources().items(resource);
     let mut lifecycles = items.iter().filter(|item| item.is("lifecycle"));
-    let ignored = lifecycles.find_map(|lifecycle| lifecycle.attribute("ignore_changes"));
-    let mut left: Vec<Node<'_>> =
-        items.into_iter().filter(|item| !is_exempt(*item, ignored)).collect();
-    while let Some(item) = left.pop() {
+    let ignore_changes = lifecycles.find_map(|lifecycle| lifecycle.attribute("ignore_changes"));
+
+    let mut pending: Vec<Node<'_>> =
+        items.into_iter().filter(|item| !is_exempt(*item, ignore_changes)).collect();
+    while let Some(item) = pending.pop() {
         match item.value() {
             // By convention, this is the name of a write-only argument.
             Some(_) if item.name().ends_with("_wo") => {}
             Some(_) => check_argument(context, item),
-            None => left.extend(item.items().iter()),
+            None => pending.extend(item.items().iter()),
         }
     }
 }
 
-/// Checks whether an item of a resource may change. `ignored` is its `ignore_changes`.
-fn is_exempt(item: Node<'_>, ignored: Option<Node<'_>>) -> bool {
-    let name =
-        item.dynamic_blocks().next().map_or_else(|| item.name(), |dynamic| dynamic.label.text);
-    let is_ignored = |list: Node<'_>| {
-        let starts_here = |path: &ValueRef<'_>| {
-            list.text(path.span()).trim_matches('"').split(['.', '[']).next() == Some(&*name)
-        };
-        list.elements().is_none_or(|paths| paths.iter().any(starts_here))
+/// Checks whether an argument or a nested block of a resource is allowed to change in every plan.
+fn is_exempt(item: Node<'_>, ignore_changes: Option<Node<'_>>) -> bool {
+    let name = match item.dynamic_blocks().next() {
+        Some(dynamic) => dynamic.label.text,
+        None => item.name(),
     };
-    EXEMPT_ITEMS.contains(&&*name) || ignored.is_some_and(is_ignored)
+    EXEMPT_ITEMS.contains(&&*name) || ignore_changes.is_some_and(|list| ignores(list, &name))
 }
 
+/// Checks whether `ignore_changes` covers the item `name` or a part of it, as `tags["Date"]` does for `tags`.
+fn ignores(ignore_changes: Node<'_>, name: &str) -> bool {
+    // A value that is not a list, such as `all`, may cover anything.
+    let Some(paths) = ignore_changes.elements() else { return true };
+
+    paths.iter().any(|path| {
+        let path = ignore_changes.text(path.span()).trim_matches('"');
+        path.split(['.', '[']).next() == Some(name)
+    })
+}
+
+/// Reports the calls of [`FUNCTIONS`] in the value of an argument.
 fn check_argument(context: &ModuleContext<'_>, argument: Node<'_>) {
     let Some(ValueRef::Native(tokens)) = argument.value() else { return };
     if !FUNCTIONS.iter().any(|(name, _)| argument.has_name_in_code(name)) {
@@ -93,22 +103,25 @@ fn check_argument(context: &ModuleContext<'_>, argument: Node<'_>) {
         }
 
         let called = argument.text(name.span);
-        if let Some((function, replacement)) =
+        let Some((function, replacement)) =
             FUNCTIONS.iter().find(|(function, _)| *function == called)
-            && !is_intended(argument, &tokens[..at])
-            && !may_be_skipped(argument, &tokens[..at])
-        {
-            let message = format!("`{function}()` changes `{}` in every plan", argument.name());
-            let help = format!("use a `{replacement}` resource, or `ignore_changes`");
-            context.report(
-                argument.file,
-                Diagnostic::new(NAME, name.span.to(close.span), message).help(help),
-            );
+        else {
+            continue;
+        };
+        let before = &tokens[..at];
+        if is_intended(argument, before) || may_be_fallback(argument, before) {
+            continue;
         }
+
+        let message = format!("`{function}()` changes `{}` in every plan", argument.name());
+        let diagnostic = Diagnostic::new(NAME, name.span.to(close.span), message)
+            .help(format!("use a `{replacement}` resource, or `ignore_changes`"));
+        context.report(argument.file, diagnostic);
     }
 }
 
-/// Checks the name of an argument, and the last key in the tokens `before` a call, for [`INTENT`].
+/// Checks whether the name of an argument, or the last key in the tokens `before` a call, has a word of
+/// [`INTENT`], as in `{ redeploy_at = timestamp() }`.
 fn is_intended(argument: Node<'_>, before: &[Token]) -> bool {
     let assignment =
         before.iter().rposition(|token| matches!(token.kind, TokenKind::Equal | TokenKind::Colon));
@@ -117,14 +130,16 @@ fn is_intended(argument: Node<'_>, before: &[Token]) -> bool {
         .iter()
         .rfind(|token| matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText));
 
-    key.map(|key| key.span).into_iter().chain([argument.name_span()]).any(|name| {
+    let shows_intent = |name| {
         let name = argument.text(name).to_lowercase();
         INTENT.iter().any(|intent| name.contains(intent))
-    })
+    };
+    key.is_some_and(|key| shows_intent(key.span)) || shows_intent(argument.name_span())
 }
 
-/// Checks whether only some inputs may use what follows the tokens `before` in an argument.
-fn may_be_skipped(argument: Node<'_>, before: &[Token]) -> bool {
+/// Checks whether the call after the tokens `before` may only be used for some inputs, as in
+/// `coalesce(var.id, uuid())`.
+fn may_be_fallback(argument: Node<'_>, before: &[Token]) -> bool {
     before.iter().any(|token| match token.kind {
         TokenKind::Question => true,
         TokenKind::Identifier => matches!(argument.text(token.span), "coalesce" | "lookup" | "try"),

@@ -16,18 +16,18 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     for declaration in context.module.symbols(SymbolKind::Variable) {
-        let Some(variable) = declaration.variable().filter(|variable| !variable.has_type) else {
+        let Some(variable) = declaration.variable() else { continue };
+        if variable.has_type {
             continue;
-        };
+        }
+
         let message = format!("missing type for variable `{}`", declaration.symbol.name());
         let help = if variable.has_default {
             "add a `type` that fits the default value"
         } else {
             "add a `type`, such as `type = string`"
         };
-        context.report(
-            declaration.file,
-            Diagnostic::new(NAME, declaration.header, message).help(help),
-        );
+        let diagnostic = Diagnostic::new(NAME, declaration.header, message).help(help);
+        context.report(declaration.file, diagnostic);
     }
 }

@@ -1,4 +1,4 @@
-//! The comments that are removed with a definition. One that may be about anything else stays.
+//! Decides which comments are removed with a definition. A comment stays if it may be about anything else.
 
 use crate::span::Span;
 use crate::syntax::comments::with_comments;
@@ -29,6 +29,7 @@ pub(super) fn with_own_comments(
         return first..all.end;
     }
 
+    // The comments above stay if they are the heading of a group of items, or of the file.
     let is_about_name = name.to_lowercase().split(['_', '-']).all(|word| above.contains(word));
     let is_heading = match next_item(tokens, all.end) {
         Some(NextItem::Adjacent) => true,
@@ -40,6 +41,7 @@ pub(super) fn with_own_comments(
         }
         None => false,
     };
+
     let stays = |token: &Token| {
         let comment = token.text(text);
         let is_directive = DIRECTIVES.iter().any(|part| comment.contains(part));
@@ -57,8 +59,9 @@ pub(super) fn with_own_comments(
 
 /// An item that follows another one, and has no comment of its own.
 enum NextItem {
+    /// An item on the next line.
     Adjacent,
-    /// With its first token.
+    /// An item after a blank line, with its first token.
     AfterBlankLine(Token),
 }
 
@@ -66,7 +69,10 @@ enum NextItem {
 fn next_item(tokens: &[Token], end: usize) -> Option<NextItem> {
     let line_breaks =
         tokens[end..].iter().take_while(|token| token.kind == TokenKind::Newline).count();
-    let next = tokens.get(end + line_breaks).filter(|token| token.kind == TokenKind::Identifier)?;
+    let next = tokens.get(end + line_breaks)?;
+    if next.kind != TokenKind::Identifier {
+        return None;
+    }
 
     // A line comment contains its line break.
     let ends_with_line_break = usize::from(tokens[end - 1].kind.ends_line());
@@ -76,7 +82,7 @@ fn next_item(tokens: &[Token], end: usize) -> Option<NextItem> {
     })
 }
 
-/// Checks whether a comment is a line that sets off the heading of a section.
+/// Checks whether a comment is a line that sets off the heading of a section, such as `# -----`.
 fn is_ruler(comment: &str) -> bool {
     let comment = comment.trim_end();
     let is_only_signs = comment.len() > 2 && comment.chars().all(|c| " #*-/=".contains(c));
@@ -90,6 +96,7 @@ fn is_code(comment: &str) -> bool {
         let is_name = |name: &str| {
             !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || "_-\"".contains(c))
         };
+
         let is_attribute = line.split_once('=').is_some_and(|(name, _)| is_name(name.trim_end()));
         is_attribute || line.ends_with(['{', '[', '}']) || line.starts_with(['}', ']', ')'])
     })

@@ -1,4 +1,4 @@
-//! Whether a definition does something although nothing refers to it.
+//! Decides whether a definition has an effect although nothing refers to it.
 //!
 //! Terraform evaluates every local value and reads every data source. People use that to check inputs, as
 //! in `valid ? null : file("ERROR")`, and to wait. So only what is known to be harmless has no effect.
@@ -28,17 +28,19 @@ const TOTAL_FUNCTIONS: [&str; 50] = [
     "trimspace", "trimsuffix", "upper", "values", "yamlencode",
 ];
 
-/// The starts of the types of data sources that only look something up or compute it. Those of other
+/// The prefixes of the types of data sources that only look something up or compute it. Those of other
 /// providers can run programs, write files, send requests or create credentials.
 const READING_TYPES: [&str; 6] =
     ["aws_", "azuread_", "azurerm_", "cloudinit_", "google_", "terraform_"];
 
-/// The exceptions among them.
+/// The data sources that have a prefix in [`READING_TYPES`], but change something.
 const ACTING_TYPES: [&str; 1] = ["aws_lambda_invocation"];
 
 /// The items with which a data source waits for something, or only checks it under a condition.
 const WAITING_ITEMS: [&str; 5] = ["count", "depends_on", "for_each", "lifecycle", "timeouts"];
 
+/// Checks whether reading a data source may change something, wait for something, or fail because of an
+/// argument.
 pub(super) fn data_source_has_effect(
     data: &Declaration,
     block: Node<'_>,
@@ -53,11 +55,11 @@ pub(super) fn data_source_has_effect(
     }
 
     // `provider` is an address, and not a value.
-    let mut left: Vec<Node<'_>> =
+    let mut pending: Vec<Node<'_>> =
         block.items().iter().filter(|item| !item.is("provider")).collect();
-    while let Some(item) = left.pop() {
+    while let Some(item) = pending.pop() {
         if item.is_block() {
-            left.extend(item.items().iter());
+            pending.extend(item.items().iter());
         } else if may_fail(item, context) {
             return true;
         }
@@ -65,21 +67,25 @@ pub(super) fn data_source_has_effect(
     false
 }
 
-/// Checks whether the value of an attribute can be written so that it fails for some inputs.
+/// Checks whether evaluating an attribute may fail for some inputs.
 pub(super) fn may_fail(attribute: Node<'_>, context: &ModuleContext<'_>) -> bool {
     // Beyond the budget, a value that is certainly `null` has an unknown type too.
-    let has_types = context.typing().is_complete();
-    let Some(tree) = attribute.tree().filter(|_| has_types) else { return true };
-    Search { tree: &tree, file: attribute.file, context }.may_fail(tree.expression())
+    if !context.typing().is_complete() {
+        return true;
+    }
+
+    let Some(tree) = attribute.tree() else { return true };
+    FailureSearch { tree: &tree, file: attribute.file, context }.may_fail(tree.expression())
 }
 
-struct Search<'a> {
+/// The search for an expression that may fail in the value of one attribute.
+struct FailureSearch<'a> {
     tree: &'a ValueTree<'a>,
     file: usize,
     context: &'a ModuleContext<'a>,
 }
 
-impl Search<'_> {
+impl FailureSearch<'_> {
     fn type_at(&self, span: Span) -> Type {
         self.context.typing().types.get(self.file, span).unwrap_or(Type::UNKNOWN)
     }
@@ -97,8 +103,8 @@ impl Search<'_> {
                 self.may_fail(value.expr())
                     || matches!(key, ObjectKey::Expression(key) if self.may_fail_as(key, &Type::STRING))
             }),
-            Expression::StringTemplate(template) => self.template(template),
-            Expression::HeredocTemplate(heredoc) => self.template(&heredoc.template),
+            Expression::StringTemplate(template) => self.template_may_fail(template),
+            Expression::HeredocTemplate(heredoc) => self.template_may_fail(&heredoc.template),
             Expression::Conditional(choice) => {
                 self.may_fail_as(&choice.cond_expr, &Type::BOOL)
                     || self.may_fail(&choice.true_expr)
@@ -106,12 +112,13 @@ impl Search<'_> {
             }
             Expression::UnaryOp(operation) => {
                 let is_not = *operation.operator.value() == UnaryOperator::Not;
-                self.may_fail_as(&operation.expr, &if is_not { Type::BOOL } else { Type::NUMBER })
+                let target = if is_not { Type::BOOL } else { Type::NUMBER };
+                self.may_fail_as(&operation.expr, &target)
             }
-            Expression::BinaryOp(operation) => self.operation(operation),
-            Expression::Traversal(traversal) => self.traversal(traversal),
-            Expression::FuncCall(call) => self.call(call),
-            Expression::ForExpr(expression) => self.for_expression(expression),
+            Expression::BinaryOp(operation) => self.operation_may_fail(operation),
+            Expression::Traversal(traversal) => self.traversal_may_fail(traversal),
+            Expression::FuncCall(call) => self.call_may_fail(call),
+            Expression::ForExpr(expression) => self.for_expression_may_fail(expression),
         }
     }
 
@@ -120,6 +127,7 @@ impl Search<'_> {
         self.may_fail(expression) || self.may_not_convert(expression, target)
     }
 
+    /// Checks whether a value, or a branch of a conditional, is `null` or may fail to convert to `target`.
     fn may_not_convert(&self, expression: &Expression, target: &Type) -> bool {
         let expression = unwrapped(expression);
         if let Expression::Conditional(choice) = expression {
@@ -128,33 +136,36 @@ impl Search<'_> {
         }
 
         let of = self.type_at(self.tree.span_of(expression));
+        // Whether a string converts to a bool or a number depends on its text.
         let is_parsed = matches!(of.shape(), Shape::String(_))
             && matches!(target.shape(), Shape::Bool(_) | Shape::Number(_));
         of.is_null() || is_parsed || convert(&of, target).is_err()
     }
 
-    fn template(&self, template: &Template) -> bool {
+    fn template_may_fail(&self, template: &Template) -> bool {
         template.iter().any(|element| match element {
             Element::Literal(_) => false,
             Element::Interpolation(part) => self.may_fail_as(&part.expr, &Type::STRING),
-            Element::Directive(directive) => match &**directive {
-                Directive::If(choice) => {
-                    self.may_fail_as(&choice.if_expr.cond_expr, &Type::BOOL)
-                        || self.template(&choice.if_expr.template)
-                        || choice
-                            .else_expr
-                            .as_ref()
-                            .is_some_and(|other| self.template(&other.template))
-                }
-                Directive::For(repeated) => {
-                    self.may_fail_as(&repeated.for_expr.collection_expr, &Type::UNKNOWN)
-                        || self.template(&repeated.for_expr.template)
-                }
-            },
+            Element::Directive(directive) => self.directive_may_fail(directive),
         })
     }
 
-    fn operation(&self, operation: &BinaryOp) -> bool {
+    fn directive_may_fail(&self, directive: &Directive) -> bool {
+        match directive {
+            Directive::If(choice) => {
+                let otherwise = choice.else_expr.as_ref();
+                self.may_fail_as(&choice.if_expr.cond_expr, &Type::BOOL)
+                    || self.template_may_fail(&choice.if_expr.template)
+                    || otherwise.is_some_and(|branch| self.template_may_fail(&branch.template))
+            }
+            Directive::For(repeated) => {
+                self.may_fail_as(&repeated.for_expr.collection_expr, &Type::UNKNOWN)
+                    || self.template_may_fail(&repeated.for_expr.template)
+            }
+        }
+    }
+
+    fn operation_may_fail(&self, operation: &BinaryOp) -> bool {
         let operands = [&operation.lhs_expr, &operation.rhs_expr];
         let target = match operation.operator.value() {
             BinaryOperator::Eq | BinaryOperator::NotEq => {
@@ -170,11 +181,13 @@ impl Search<'_> {
             }
             _ => Type::NUMBER,
         };
+
         operands.iter().any(|operand| self.may_fail_as(operand, &target))
     }
 
-    /// Checks for an index, and for a name that is looked up like a key.
-    fn traversal(&self, traversal: &Traversal) -> bool {
+    /// Checks whether a traversal may select something that does not exist: it has an index, or an attribute
+    /// that only some inputs have.
+    fn traversal_may_fail(&self, traversal: &Traversal) -> bool {
         // The names of a symbol, of an attribute of a resource and of an output are checked without inputs.
         let mut declared_names = match traversal.expr.as_variable().map(hcl_edit::Ident::as_str) {
             Some("var" | "local" | "path" | "terraform") => 1,
@@ -196,6 +209,7 @@ impl Search<'_> {
         self.may_fail(&traversal.expr)
     }
 
+    /// Checks whether `root` and the first step of a traversal are the address of a resource of the module.
     fn is_resource_type(&self, root: &str, traversal: &Traversal) -> bool {
         let Some(TraversalOperator::GetAttr(name)) =
             traversal.operators.first().map(Decorated::value)
@@ -214,45 +228,61 @@ impl Search<'_> {
             && !of.marks().has(Marks::DEFERRED)
     }
 
-    fn call(&self, call: &FuncCall) -> bool {
+    fn call_may_fail(&self, call: &FuncCall) -> bool {
         let name = call.name.name.as_str();
         let is_plain = call.name.namespace.is_empty() && !call.args.expand_final();
-        let Some(signature) = FUNCTIONS.get(name).filter(|_| is_plain) else { return true };
+        if !is_plain {
+            return true;
+        }
+        let Some(signature) = FUNCTIONS.get(name) else { return true };
 
         let is_total = match name {
             "can" => return false,
+            // It only fails if its last argument does.
             "try" => return call.args.iter().last().is_none_or(|last| self.may_fail(last)),
             // The third argument is the result for a missing key.
             "lookup" => call.args.len() == 3,
-            "format" => {
-                let text = call.args.get(0).and_then(Expression::as_str).unwrap_or("%");
-                1 + text.matches("%s").count() == call.args.len()
-                    && !text.replace("%s", "").contains('%')
-            }
+            "format" => only_formats_strings(call),
             _ => TOTAL_FUNCTIONS.contains(&name),
         };
-        let may_be_rejected = |(position, argument)| {
-            let parameter = signature.parameter(position);
-            parameter.is_none_or(|parameter| self.may_fail_as(argument, &parameter.of))
-        };
-        !is_total || call.args.iter().enumerate().any(may_be_rejected)
+        if !is_total {
+            return true;
+        }
+
+        call.args.iter().enumerate().any(|(position, argument)| {
+            let Some(parameter) = signature.parameter(position) else { return true };
+            self.may_fail_as(argument, &parameter.of)
+        })
     }
 
-    fn for_expression(&self, expression: &ForExpr) -> bool {
-        let intro = &expression.intro;
-        let may_repeat_key = expression.key_expr.as_ref().is_some_and(|key| {
-            let is_own_key = key.as_variable().is_some_and(|name| {
-                intro.key_var.as_ref().is_some_and(|own| own.as_str() == name.as_str())
-            });
-            self.may_fail_as(key, &Type::STRING) || !(is_own_key || expression.grouping)
-        });
+    fn for_expression_may_fail(&self, expression: &ForExpr) -> bool {
+        if let Some(key) = &expression.key_expr {
+            // Two elements with the same key are an error, unless `...` groups them.
+            let may_repeat = !expression.grouping && !is_key_variable(key, expression);
+            if may_repeat || self.may_fail_as(key, &Type::STRING) {
+                return true;
+            }
+        }
 
-        may_repeat_key
-            || self.may_fail_as(&intro.collection_expr, &Type::UNKNOWN)
+        let filter = expression.cond.as_ref();
+        self.may_fail_as(&expression.intro.collection_expr, &Type::UNKNOWN)
             || self.may_fail(&expression.value_expr)
-            || expression
-                .cond
-                .as_ref()
-                .is_some_and(|filter| self.may_fail_as(&filter.expr, &Type::BOOL))
+            || filter.is_some_and(|filter| self.may_fail_as(&filter.expr, &Type::BOOL))
+    }
+}
+
+/// Checks whether a call of `format` has a literal format whose only verb is `%s`, and one value for each.
+fn only_formats_strings(call: &FuncCall) -> bool {
+    let Some(format) = call.args.get(0).and_then(Expression::as_str) else { return false };
+
+    let value_count = call.args.len() - 1;
+    format.matches("%s").count() == value_count && !format.replace("%s", "").contains('%')
+}
+
+/// Checks whether `key` is the `k` of `for k, v in …`, which differs for each element.
+fn is_key_variable(key: &Expression, expression: &ForExpr) -> bool {
+    match (key.as_variable(), &expression.intro.key_var) {
+        (Some(name), Some(key_variable)) => name.as_str() == key_variable.as_str(),
+        _ => false,
     }
 }

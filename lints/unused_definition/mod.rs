@@ -22,22 +22,26 @@ declare_lint! {
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
     reported_for: Unit,
-    passes: [RootPass(check), ModulePass(terraform::check)],
+    passes: [RootPass(check_rootform), ModulePass(terraform::check)],
 }
 
-fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
+/// Checks the definitions of a Rootform source root.
+fn check_rootform(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
     // Source that could not be parsed may refer to the definition.
     if !root.names_are_known() {
         return;
     }
+
     let own = root.references().filter(|key| root.names.may_be_own(key.owner()));
     let used: HashSet<_> =
         own.map(|key| (key.kind, &*key.name.name)).chain(root.introduced()).collect();
     let unknown: Vec<_> =
         used.iter().copied().filter(|(kind, name)| !root.names.may_define(*kind, name)).collect();
+
     for definition in root.definitions() {
         let kind = definition.kind;
         let name = &*definition.name.name;
+
         // An unknown name that is similar to this one is probably a misspelling, which is reported
         // instead.
         let is_misspelling = |(other, unknown): &(SymbolKind, &str)| {
@@ -46,6 +50,7 @@ fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>)
         if used.contains(&(kind, name)) || unknown.iter().any(is_misspelling) {
             continue;
         }
+
         let word = kind.word();
         let message = format!("unused {word} `{name}`");
         let help = match kind {

@@ -15,6 +15,7 @@ use crate::terraform::variable_setters::VariableSetters;
 use foldhash::HashMap;
 use std::cell::LazyCell;
 
+/// Adds a fix to each diagnostic whose definition has no effect, and is not used from outside of the module.
 pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut FileDiagnostic]) {
     let module = context.module;
     let sources = context.sources();
@@ -70,14 +71,17 @@ fn removal(definition: Node<'_>, name: &str) -> Option<Edit> {
     let is_code = |token: &&Token| token.kind != TokenKind::Newline;
     let before = tokens[..own.start].iter().rfind(is_code);
     let after = tokens[own.end..].iter().find(is_code);
-    let is_alone = before.is_some_and(|token| token.kind == TokenKind::OpenBrace)
+    let is_only_item = before.is_some_and(|token| token.kind == TokenKind::OpenBrace)
         && after.is_some_and(|token| token.kind == TokenKind::CloseBrace);
-    if !is_alone {
+    if !is_only_item {
         return Some(removal_with_comments(text, tokens, own));
     }
 
-    // A `locals` block does not stay behind empty.
+    // A `locals` block does not stay behind empty. Its keyword is the token before the `{`.
     let keyword = tokens[..own.start].iter().filter(|token| !is_trivia(token.kind)).nth_back(1)?;
+    if keyword.text(text) != "locals" {
+        return None;
+    }
     let block = with_own_comments(text, tokens, keyword.span.to(after?.span), name);
-    (keyword.text(text) == "locals").then(|| removal_with_comments(text, tokens, block))
+    Some(removal_with_comments(text, tokens, block))
 }

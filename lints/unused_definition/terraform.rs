@@ -3,7 +3,9 @@
 use super::{NAME, removal};
 use crate::diagnostic::Diagnostic;
 use crate::suggest::Budget;
-use crate::terraform::model::{Absence, Definition, Details, Role, SymbolKind};
+use crate::terraform::model::{
+    Absence, Definition, Details, Module, References, Role, Symbol, SymbolKind,
+};
 use crate::terraform::pass::ModuleContext;
 use foldhash::{HashSet, HashSetExt};
 
@@ -15,35 +17,46 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         return;
     }
     let Some(unread) = unread_words(context) else { return };
-    let references = context.references();
-    let mut used = HashSet::with_capacity(module.declarations.len());
-    used.extend(references.all().map(|(_, reference)| &reference.symbol));
-    // A misspelled reference is reported instead of the definition.
-    let mut budget = Budget::default();
-    for (_, reference) in references.undefined(module) {
-        if !budget.spend() {
-            return;
-        }
-        used.extend(module.intended(&reference.symbol));
-    }
+    let Some(used) = used_symbols(module, context.references()) else { return };
+
     for (file, definition) in module.definitions() {
         let symbol = &definition.symbol;
         if !can_be_unused(definition) || used.contains(symbol) || unread.contains(symbol.name()) {
             continue;
         }
+
         // A test passes its variables and providers to the module.
-        let is_passed =
-            module.files[file].role == Role::Test && module.symbol(&symbol.address).is_some();
-        if !is_passed
-            && matches!(module.absence(symbol.name()), Absence::Certain | Absence::Probable)
-        {
-            let message = format!("unused {} `{}`", symbol.kind.noun(), symbol.full_name());
-            context.report(
-                file,
-                Diagnostic::new(NAME, definition.header, message).help("use it or remove it"),
-            );
+        if module.files[file].role == Role::Test && module.symbol(&symbol.address).is_some() {
+            continue;
         }
+
+        // A part of the module that cannot be read may use it.
+        if !matches!(module.absence(symbol.name()), Absence::Certain | Absence::Probable) {
+            continue;
+        }
+
+        let message = format!("unused {} `{}`", symbol.kind.noun(), symbol.full_name());
+        let diagnostic =
+            Diagnostic::new(NAME, definition.header, message).help("use it or remove it");
+        context.report(file, diagnostic);
     }
+}
+
+/// Returns the symbols that the module refers to, or probably means to. Returns `None` if there are too
+/// many undefined references to search for the intended symbols.
+fn used_symbols<'m>(module: &'m Module, references: &'m References) -> Option<HashSet<&'m Symbol>> {
+    let mut used = HashSet::with_capacity(module.declarations.len());
+    used.extend(references.all().map(|(_, reference)| &reference.symbol));
+
+    // A misspelled reference is reported instead of the definition.
+    let mut budget = Budget::default();
+    for (_, reference) in references.undefined(module) {
+        if !budget.spend() {
+            return None;
+        }
+        used.extend(module.intended(&reference.symbol));
+    }
+    Some(used)
 }
 
 /// Checks whether a definition has no effect if nothing refers to it.
@@ -67,12 +80,16 @@ fn can_be_unused(definition: &Definition) -> bool {
 /// they are not known.
 fn unread_words(context: &ModuleContext<'_>) -> Option<HashSet<String>> {
     let is_separator = |c: char| c != '-' && !unicode_ident::is_xid_continue(c);
+
     let mut words = HashSet::default();
     for (file, references) in context.references().files.iter().enumerate() {
         for span in &references.unread {
             let text = context.text(file);
+            let value = text.get(span.range())?;
             // JSON can escape any character of a name.
-            let value = text.get(span.range()).filter(|value| !value.contains("\\u"))?;
+            if value.contains("\\u") {
+                return None;
+            }
             words.extend(value.split(is_separator).map(str::to_owned));
         }
     }

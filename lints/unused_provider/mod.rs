@@ -20,16 +20,15 @@ fn check(context: &ModuleContext<'_>) {
     if !module.is_complete || module.call_blocks().next().is_some() {
         return;
     }
+
     let used: HashSet<_> = uses(context).into_iter().map(|used| used.provider).collect();
     for (index, file) in module.files.iter().enumerate() {
         let required = file.required_providers.iter().map(|provider| &provider.name);
         for unused in required.filter(|provider| !used.contains(&provider.name)) {
             let message = format!("unused provider `{}`", unused.name);
-            context.report(
-                index,
-                Diagnostic::new(NAME, unused.span, message)
-                    .help("remove it from `required_providers`"),
-            );
+            let diagnostic = Diagnostic::new(NAME, unused.span, message)
+                .help("remove it from `required_providers`");
+            context.report(index, diagnostic);
         }
     }
 }

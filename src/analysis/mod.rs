@@ -1,7 +1,7 @@
-//! What the engine and the languages know of each other.
+//! The interface between the engine and the languages.
 //!
-//! A language implements [`Analyzer`]. It gets the [`Passes`] of the enabled lints, and everything else
-//! from above, through [`Engine`]. So it imports neither the lints nor the other languages.
+//! A language implements [`Analyzer`]. Through [`Engine`], it gets the [`Passes`] of the enabled lints and
+//! the other services of the higher layers. So it imports neither the lints nor the other languages.
 
 pub(crate) mod custom;
 pub(crate) mod cycles;
@@ -36,10 +36,11 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
     /// Checks whether it analyzes the file at `path`, which has this type.
     fn handles(&self, path: &Path, file_type: FileType, files: Files<'_>) -> bool;
 
-    /// Checks a file as far as that does not depend on other files.
+    /// Runs the checks of a file that do not depend on other files.
     fn check_file(&self, _file: &SingleFile<'_>, _report: &mut FileReport) {}
 
-    /// Does the work for a unit that only needs one of its files. For a large unit, it runs in parallel.
+    /// Computes and caches the data of one file that the check of its unit will need. The files of a large
+    /// unit are indexed in parallel.
     fn index(&self, _path: &Path, _files: Files<'_>) {}
 
     /// Checks whether units read the syntax of their files, and not only [`FileReport::summary`].
@@ -52,8 +53,8 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
         true
     }
 
-    /// Returns the units that are evaluated with values of a unit, so that a change of it can cause
-    /// diagnostics in them.
+    /// Returns the units that get their inputs from a unit, such as the modules that it calls. A change of
+    /// the unit can cause diagnostics in them.
     fn recipients(&self, _unit: &Path, _files: Files<'_>) -> Vec<PathBuf> {
         Vec::new()
     }
@@ -93,7 +94,7 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
         Vec::new()
     }
 
-    /// Returns what else editors can ask about a position.
+    /// Returns the handler of the editor requests that are specific to the language.
     fn editor(&self) -> &'static dyn editor::Editor {
         &editor::Basic
     }

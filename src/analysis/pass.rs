@@ -1,4 +1,4 @@
-//! Passes: the functions with which lints find something, and which only run if the lint is enabled.
+//! Passes: the check functions of lints. A pass only runs if its lint is enabled.
 
 use super::custom::CustomLint;
 use super::{LintOptions, Options};
@@ -13,7 +13,7 @@ use std::panic::RefUnwindSafe;
 use std::path::Path;
 use std::sync::Arc;
 
-/// A function of a lint. Its type says what it gets, and so which part of the engine runs it.
+/// A check function of a lint. Its type determines its arguments, and which part of the engine runs it.
 pub(crate) trait Pass: Any + Sync + RefUnwindSafe {
     /// Checks whether it gets all files of a unit, and not one at a time.
     fn reads_unit(&self) -> bool {
@@ -40,7 +40,7 @@ pub(crate) struct EnabledPass {
     pub(crate) pass: &'static dyn Pass,
 }
 
-/// What has to run for a file or a unit.
+/// The enabled passes and custom lints for a file or a unit, with their options.
 pub(crate) struct Passes {
     pub(crate) enabled: Vec<EnabledPass>,
     pub(crate) options: Options,
@@ -54,8 +54,8 @@ pub(crate) struct Passes {
     pub(crate) is_for_all_languages: fn(&str) -> bool,
 }
 
-/// Whether errors are needed even if their lints are off. As an option of a workspace, it is set before
-/// fixes are applied, since these must not cause any.
+/// The option of a workspace that makes analyzers look for errors even if their lints are off. It is set
+/// before fixes are applied, since a fix must not cause an error.
 #[derive(Clone, Copy)]
 pub(crate) struct CountsErrors {
     pub(crate) is_set: bool,
@@ -86,7 +86,7 @@ impl Passes {
         self.built_in.iter().any(|languages| languages.contains(&language)) || counts_errors(files)
     }
 
-    /// Returns the names of the lints whose diagnostics nothing outside of a unit can refute.
+    /// Returns the names of the lints whose diagnostics do not depend on any file outside of the unit.
     pub(crate) fn self_contained(&self) -> Vec<&'static str> {
         self.enabled
             .iter()

@@ -23,14 +23,16 @@ pub(crate) struct FileReport {
     pub(crate) diagnostics: Vec<Diagnostic>,
     /// The spans of sensitive values, in order.
     pub(crate) sensitive: Vec<Span>,
-    /// It is taken out before the report is stored; see [`Engine::summary`](super::Engine::summary).
+    /// The data for the check of its unit. It is taken out before the report is stored; see
+    /// [`Engine::summary`](super::Engine::summary).
     pub(crate) summary: Option<Summary>,
 }
 
-/// What an analyzer keeps of a file for the check of its unit.
+/// The data that an analyzer keeps of a file for the check of its unit. Each analyzer has its own type.
 pub(crate) type Summary = Arc<dyn Any + Send + Sync>;
 
 impl FileReport {
+    /// Creates a report that has no diagnostics yet.
     pub(crate) fn without_checks(file: &ParsedFile) -> Self {
         Self {
             file_type: file.file_type,
@@ -84,7 +86,7 @@ pub(crate) struct UnitReport {
     pub(crate) omissions: Omissions,
 }
 
-/// What the check of a unit finds in one of its files.
+/// The part of a [`UnitReport`] for one file.
 #[derive(Clone, Default)]
 pub(crate) struct MemberReport {
     pub(crate) diagnostics: Vec<Diagnostic>,
@@ -117,6 +119,7 @@ impl UnitReport {
         self.members.entry(path.into()).or_default()
     }
 
+    /// Stores the report of a file, unless it is empty.
     pub(crate) fn set_member(&mut self, path: &Path, member: MemberReport) {
         let is_empty = member.diagnostics.is_empty() && member.refuted == Assumptions::NONE;
         if !is_empty {

@@ -20,14 +20,14 @@ impl Pass for UnitPass {
     }
 }
 
-/// What a language knows about a unit. Without an answer, everything is unknown.
+/// The inferred types of a unit, which each language provides. By default, everything is unknown.
 pub(crate) trait TypedUnit {
     /// Returns the type of the expression at a span, if it was inferred.
     fn type_at(&self, _file: usize, _span: Span) -> Option<Type> {
         None
     }
 
-    /// Checks whether the expression at a span is `null` for none of the known inputs of the unit.
+    /// Checks whether the expression at a span is not `null` for any known input of the unit.
     fn is_never_null(&self, _file: usize, _span: Span, _expression: &Expression) -> bool {
         false
     }
@@ -42,37 +42,38 @@ pub(crate) struct UnitFile<'a> {
     pub(crate) document: Document<'a>,
 }
 
-/// What a [`UnitPass`] can ask, and where it reports.
+/// The unit that a [`UnitPass`] checks, and the diagnostics that it has reported.
 pub(crate) struct UnitContext<'a> {
     files: &'a [UnitFile<'a>],
     unit: &'a dyn TypedUnit,
-
     found: RefCell<Vec<FileDiagnostic>>,
 }
 
 impl UnitContext<'_> {
-    /// Returns what is known about the expression at a span: nothing, its type, or the value itself.
+    /// Returns the type of the expression at a span. It can be unknown, or include the exact value.
     pub(crate) fn type_at(&self, file: usize, span: Span) -> Type {
         self.unit.type_at(file, span).unwrap_or(Type::UNKNOWN)
     }
 
-    /// Checks whether the expression at a span is `null` for none of the known inputs of the unit.
+    /// Checks whether the expression at a span is not `null` for any known input of the unit.
     pub(crate) fn is_never_null(&self, file: usize, span: Span, expression: &Expression) -> bool {
         self.type_at(file, span).is_never_null() || self.unit.is_never_null(file, span, expression)
     }
 
     /// Returns the attribute that contains a span.
     pub(crate) fn attribute_at(&self, file: usize, span: Span) -> Option<Node<'_>> {
-        self.files.iter().find(|found| found.index == file)?.document.attribute_at(span)
+        let file = self.files.iter().find(|found| found.index == file)?;
+        file.document.attribute_at(span)
     }
 
-    /// Visits the values whose source `is_wanted` accepts, each after the index of its file.
+    /// Calls `visit` with the index of the file and the tree of each value whose source `is_wanted` accepts.
     pub(crate) fn visit_values(
         &self,
         is_wanted: impl Fn(&str) -> bool,
         mut visit: impl FnMut(usize, &ValueTree<'_>),
     ) {
         for file in self.files {
+            // Some strings in JSON are plain text, even if they look like templates.
             let plain_texts = literal_values(file.document, file.path);
             file.document.visit_trees(&is_wanted, |tree| {
                 if plain_texts.around(tree.span_of(tree.expression())).is_none() {

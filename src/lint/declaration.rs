@@ -50,7 +50,7 @@ macro_rules! declare_lint {
 
 pub(crate) use declare_lint;
 
-/// Everything that the engine knows of a lint.
+/// The description of a lint, with its passes.
 pub(crate) struct Declaration {
     /// The name in kebab-case, as in `allow(NAME)`.
     pub(crate) name: &'static str,
@@ -67,14 +67,16 @@ pub(crate) struct Declaration {
     pub(crate) fixed_level: bool,
     /// The options that can be set in addition to the level.
     pub(crate) options: &'static [OptionEntry],
-    /// What the engine has read when it reports the lint's `messages.rs`, if there is such a file.
+    /// For a lint that the engine reports with the functions in its `messages.rs`: whether that takes a
+    /// single file or a whole unit.
     pub(crate) reported_for: Option<ReportedFor>,
-    /// Whether nothing outside of a unit can refute what its passes report. That saves a search.
+    /// Whether the diagnostics of its passes do not depend on any file outside of the unit. The repository
+    /// is then not searched for files that could refute them.
     pub(crate) is_self_contained: bool,
     pub(crate) passes: &'static [&'static dyn Pass],
 }
 
-/// What a check reads.
+/// The scope of the engine's check that reports a lint.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ReportedFor {
     File,
@@ -140,13 +142,13 @@ impl Declaration {
         CATALOGUE.iter().copied().filter(move |lint| lint.codes.contains(&code))
     }
 
-    /// Checks whether it finds nothing, or not everything, in a file without its unit.
+    /// Checks whether some of its diagnostics are only found in the check of a whole unit.
     pub(crate) fn needs_unit(&self) -> bool {
         self.reported_for == Some(ReportedFor::Unit)
             || self.passes.iter().any(|pass| pass.reads_unit())
     }
 
-    /// Checks whether what it reports makes a file invalid.
+    /// Checks whether its diagnostics mean that a file is invalid.
     pub(crate) fn finds_errors(&self) -> bool {
         matches!(self.group, Group::Correctness | Group::Schema)
     }

@@ -29,8 +29,9 @@ pub(crate) fn check_file(
 ) -> (FileReport, Directives) {
     let mut report = FileReport::without_checks(file);
     report.diagnostics.clone_from(&file.diagnostics);
-    let mut directives = Directives::default();
+
     let custom_names = &passes.custom_names;
+    let mut directives = Directives::default();
     let mut heredocs = Vec::new();
     if let Some(reader @ Reader { tokens, outline }) = &file.native {
         directives = Directives::native_with(&file.text, tokens, outline, custom_names);
@@ -41,15 +42,19 @@ pub(crate) fn check_file(
         directives = Directives::json_with(&file.text, tree, custom_names);
         check_json(file, tree, &mut report.diagnostics);
     }
+
     let checker = FileChecker { subject, analyzer, passes };
     checker.check_document(file, &mut report);
     for (_, TextPass(check)) in passes.of_type() {
         check(&file.text, &heredocs, &mut report.diagnostics);
     }
     report.diagnostics.extend(directives.take_faults());
+
+    // A file with a merge conflict contains two versions at once, so only its syntax errors are kept.
     if file.has_conflict() {
         report.diagnostics = file.errors().cloned().collect();
     }
+
     hide(&mut report.diagnostics, &report.sensitive);
     if report.diagnostics.iter().any(is_syntax_error) {
         report.diagnostics.iter_mut().for_each(Diagnostic::fix_in_words);
@@ -61,13 +66,16 @@ pub(crate) fn check_file(
 fn check_json(file: &ParsedFile, tree: &json::Document, out: &mut Vec<Diagnostic>) {
     let dialect = file.file_type.json_dialect();
     out.extend(json::duplicates(&file.text, tree, dialect));
+
     if dialect == json::Dialect::Hcl && !is_bodies(&tree.value) {
+        // In an array, point at the first element that is not an object.
         let mut elements = tree.value.as_array().unwrap_or_default().iter();
         let value = elements.find(|element| element.as_object().is_none()).unwrap_or(&tree.value);
         out.push(syntax_error::not_a_body(value.span, value.noun()));
     }
 }
 
+/// The checks that read the document of a file, and not only its text.
 struct FileChecker<'a> {
     /// The file, if a schema may apply to it.
     subject: Option<&'a Subject<'a>>,
@@ -79,24 +87,24 @@ impl FileChecker<'_> {
     fn check_document(&self, file: &ParsedFile, report: &mut FileReport) {
         let syntax_errors: Vec<Diagnostic> =
             report.diagnostics.iter().filter(|found| is_syntax_error(found)).cloned().collect();
+
         let mut grammar_path = None;
         // After a syntax error, attributes could be reported as missing that are not.
-        if let Some(document) = file.document().filter(|_| syntax_errors.is_empty()) {
+        if syntax_errors.is_empty()
+            && let Some(document) = file.document()
+        {
             self.run_passes(document, report);
             if let Some(subject) = self.subject {
                 drop_in_literals(document, subject.path, &mut report.diagnostics);
-                let checked = subject.check(document);
-                report.sensitive = checked.sensitive;
-                add_from_schema(&mut report.diagnostics, checked.diagnostics);
-                grammar_path = Some(subject.path).filter(|_| !checked.has_schema);
-                if grammar_path.and_then(custom::grammar_of).is_some() {
-                    report.diagnostics.extend(CustomLints::default().add(document, true));
-                }
+                grammar_path = check_schema(subject, document, report);
             }
         } else if let Some(subject) = self.subject {
             report.sensitive = subject.secrets_of_unread(&file.text);
         }
-        if let Some((analyzer, document)) = self.analyzer.zip(file.document()) {
+
+        if let Some(analyzer) = self.analyzer
+            && let Some(document) = file.document()
+        {
             let single = SingleFile {
                 document,
                 file_type: file.file_type,
@@ -116,9 +124,31 @@ impl FileChecker<'_> {
     }
 }
 
+/// Checks a document against the user's schema, or as a file of custom lints. Returns the
+/// [`SingleFile::grammar_path`]: the path of the file, unless a schema replaces its grammar.
+fn check_schema<'a>(
+    subject: &Subject<'a>,
+    document: Document<'_>,
+    report: &mut FileReport,
+) -> Option<&'a Path> {
+    let checked = subject.check(document);
+    report.sensitive = checked.sensitive;
+    add_from_schema(&mut report.diagnostics, checked.diagnostics);
+    if checked.has_schema {
+        return None;
+    }
+
+    if custom::grammar_of(subject.path).is_some() {
+        let shows_source = true;
+        report.diagnostics.extend(CustomLints::default().add(document, shows_source));
+    }
+    Some(subject.path)
+}
+
 /// Removes the diagnostics about expressions in strings of JSON that are plain text.
 fn drop_in_literals(document: Document<'_>, path: &Path, diagnostics: &mut Vec<Diagnostic>) {
     const ABOUT_EXPRESSIONS: [&str; 2] = [constant_conditional::NAME, legacy_index::NAME];
+
     if document.is_json() {
         let literals = literal_values(document, path);
         diagnostics.retain(|found| {
@@ -133,14 +163,17 @@ fn add_from_schema(all: &mut Vec<Diagnostic>, from_schema: Vec<Diagnostic>) {
     let is_duplicate = |diagnostic: &Diagnostic| diagnostic.lint == duplicate_attribute::NAME;
     let (mut duplicates, others): (Vec<_>, Vec<_>) =
         from_schema.into_iter().partition(is_duplicate);
+
     if !duplicates.is_empty() {
         let mut spans = HashSet::default();
         duplicates.retain(|diagnostic| spans.insert(diagnostic.span));
         all.retain(|diagnostic| {
-            let is_key = diagnostic.lint == duplicate_object_key::NAME;
-            !((is_duplicate(diagnostic) || is_key) && spans.contains(&diagnostic.span))
+            let is_replaceable =
+                is_duplicate(diagnostic) || diagnostic.lint == duplicate_object_key::NAME;
+            !(is_replaceable && spans.contains(&diagnostic.span))
         });
     }
+
     all.extend(duplicates);
     all.extend(others);
 }

@@ -1,4 +1,4 @@
-//! A block as the value of `self`.
+//! Converts a block to the object that the condition of a custom lint reads as `self`.
 
 use super::Values;
 use crate::providers::{Member, flag};
@@ -9,9 +9,10 @@ use crate::types::{Collection, Field, Type, convert};
 /// Maximum depth of nested blocks whose values are known.
 const MAX_DEPTH: usize = 16;
 
-/// What says which names in a block are those of nested blocks.
+/// The schemas of a block. They tell which of its names are those of nested blocks.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct BlockSchema<'a> {
+    /// Its body in the grammar of its language.
     pub(crate) grammar: Option<(&'a Schema, BodyId)>,
     /// Its definition by a provider.
     pub(crate) member: Option<&'a Member>,
@@ -31,25 +32,35 @@ impl<'a> BlockSchema<'a> {
 
     /// Returns the value of an argument as its provider gets it, such as a number for `"22"`.
     fn converted(self, name: &str, value: Type) -> Type {
-        let member =
-            self.member.and_then(|member| member.get(name)).filter(|_| value.is_primitive());
-        member.and_then(|member| convert(&value, &member.constraint()).ok()).unwrap_or(value)
+        if value.is_primitive()
+            && let Some(block) = self.member
+            && let Some(argument) = block.get(name)
+            && let Ok(converted) = convert(&value, &argument.constraint())
+        {
+            return converted;
+        }
+        value
     }
 
+    /// Returns the type of nested blocks with this name, from the grammar or else from the provider.
     fn block_type(self, name: &str) -> Option<BlockType<'a>> {
-        let of_language = self.grammar.and_then(|(schema, body)| {
-            let declared = schema.body(body).block(name)?;
+        if let Some((schema, body)) = self.grammar
+            && let Some(declared) = schema.body(body).block(name)
+        {
             let label_count = if let Labels::Exactly(count) = declared.labels { count } else { 0 };
-            Some(BlockType { label_count, schema: Self::of(Some((schema, declared.body))) })
-        });
-        of_language.or_else(|| {
-            let member = self.member?.get(name).filter(|member| member.is(flag::BLOCK))?;
-            Some(BlockType { label_count: 0, schema: Self { grammar: None, member: Some(member) } })
-        })
+            let schema = Self::of(Some((schema, declared.body)));
+            return Some(BlockType { label_count, schema });
+        }
+
+        let member = self.member?.get(name)?;
+        if !member.is(flag::BLOCK) {
+            return None;
+        }
+        Some(BlockType { label_count: 0, schema: Self { grammar: None, member: Some(member) } })
     }
 }
 
-/// A block with what its language knows about it.
+/// A block with its items and its schemas.
 pub(crate) struct KnownBlock<'a> {
     pub(crate) node: Node<'a>,
     /// Its arguments and nested blocks, which can be in several files.
@@ -63,7 +74,8 @@ impl<'a> KnownBlock<'a> {
     }
 }
 
-/// Returns the blocks among the items of a body that have a wanted type, also the generated ones.
+/// Returns the blocks among the items of a body that have a wanted type. The `content` of a
+/// `dynamic` block counts as a block of the generated type.
 pub(super) fn nested<'a>(
     items: impl Iterator<Item = Node<'a>>,
     schema: BlockSchema<'a>,
@@ -78,9 +90,12 @@ pub(super) fn nested<'a>(
             found.extend(blocks.map(|block| KnownBlock::new(block, schema)));
         }
     };
+
     for item in items {
         if item.is("dynamic") {
-            item.dynamic_blocks().for_each(|dynamic| dynamic.generated().for_each(&mut add));
+            for dynamic in item.dynamic_blocks() {
+                dynamic.generated().for_each(&mut add);
+            }
         } else {
             add(item);
         }
@@ -96,25 +111,30 @@ pub(super) struct Objects<'o, 'a> {
 }
 
 impl<'a> Objects<'_, 'a> {
+    /// Returns a block as an object, with a field for each argument and each type of nested blocks.
     pub(super) fn object(&mut self, block: &KnownBlock<'a>, depth: usize) -> Type {
         let dynamic = block.items.iter().flat_map(|item| item.dynamic_blocks());
         let written = block.items.iter().filter(|item| !item.is("dynamic")).map(|item| item.name());
         let always = self.names.iter().map(Into::into);
+
         let mut names: Vec<_> =
             written.chain(dynamic.map(|dynamic| dynamic.label.text)).chain(always).collect();
         names.sort_unstable();
         names.dedup();
+
         Type::object(names.iter().map(|name| Field::new(&**name, self.item(block, name, depth))))
     }
 
     /// Returns the value of an argument, or the list of the nested blocks of a type.
     pub(super) fn item(&mut self, block: &KnownBlock<'a>, name: &str, depth: usize) -> Type {
-        let is_block_type = block.schema.block_type(name).is_some();
+        // A `dynamic` block can generate any number of blocks.
         let mut dynamic = block.items.iter().flat_map(|item| item.dynamic_blocks());
+        if dynamic.any(|dynamic| dynamic.label.text == name) {
+            return Type::collection(Collection::Sequence, Type::UNKNOWN);
+        }
+
+        let is_block_type = block.schema.block_type(name).is_some();
         match block.items.iter().find(|item| item.is(name)) {
-            _ if dynamic.any(|dynamic| dynamic.label.text == name) => {
-                Type::collection(Collection::Sequence, Type::UNKNOWN)
-            }
             None if is_block_type => Type::tuple([]),
             None => Type::NULL,
             // In JSON, only a schema tells a block from an object.

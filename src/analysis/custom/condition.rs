@@ -17,19 +17,20 @@ use std::rc::Rc;
 const SELF: &str = "self";
 const LABELS: &str = "labels";
 
+/// The `condition` of a custom lint: an expression with `self` and `labels` that a block has to satisfy.
 pub(crate) struct Condition {
     expression: Expression,
     /// The text that the spans in the expression refer to.
     source: String,
     functions: &'static Functions,
-    /// The names of all attributes that it selects from anything.
+    /// The names of all attributes that it selects, such as `a` and `b` for `self.a[0].b`.
     attributes: Vec<String>,
     /// The names of the items of `self` that it reads; `None` if it uses `self` as a whole.
     items: Option<Vec<String>>,
 }
 
 impl Condition {
-    /// Reads a condition, and reports the mistakes that it has for every block.
+    /// Reads a condition, and reports its mistakes that do not depend on the block.
     pub(crate) fn new(
         tree: &ValueTree<'_>,
         functions: &'static Functions,
@@ -38,12 +39,15 @@ impl Condition {
         let mut scope = AnyBlock { functions, items: Some(Vec::new()) };
         let Inferred { of, problems } = infer_tree(&mut scope, tree);
         errors.extend(problems.into_iter().map(|problem| problem.diagnostic));
+
         if let Err(mismatches) = convert(&of, &Type::BOOL) {
             let span = tree.span_of(tree.expression());
             errors.push(wrong_type::mismatch(span, "condition", &mismatches[0].reason, None));
         }
+
         let mut attributes = AttributeNames(Vec::new());
         attributes.visit_expr(tree.expression());
+
         Self {
             expression: tree.expression().clone(),
             source: tree.source().to_owned(),
@@ -55,10 +59,11 @@ impl Condition {
 
     /// Checks whether its result can depend on an item of the block.
     pub(super) fn reads(&self, item: Node<'_>) -> bool {
-        self.items.as_ref().is_none_or(|names| names.iter().any(|name| item.is(name)))
+        let Some(names) = &self.items else { return true };
+        names.iter().any(|name| item.is(name))
     }
 
-    /// Returns how a block violates it, if it does so whatever the unknown values are.
+    /// Evaluates the condition for a block. Returns `None` if it holds, or if that depends on unknown values.
     pub(super) fn violation<'a>(
         &self,
         block: &KnownBlock<'a>,
@@ -70,23 +75,26 @@ impl Condition {
         let mut scope = OneBlock { functions: self.functions, block, labels, objects, budget };
         let Inferred { of, problems } =
             infer(&mut scope, &self.expression, &self.source, &|span| span);
-        if let Some(problem) =
-            problems.into_iter().find(|problem| problem.certainty > Certainty::Possible)
-        {
-            return Some(Violation::Fails(problem.diagnostic.message));
+
+        let failure = problems.into_iter().find(|problem| problem.certainty > Certainty::Possible);
+        if let Some(failure) = failure {
+            return Some(Violation::Fails(failure.diagnostic.message));
         }
+
         match convert(&of, &Type::BOOL) {
-            Ok(result) if !result.is_null() => {
-                (result.as_bool() == Some(false)).then_some(Violation::IsFalse)
-            }
+            Ok(result) if !result.is_null() => match result.as_bool() {
+                Some(false) => Some(Violation::IsFalse),
+                Some(true) | None => None,
+            },
             _ => Some(Violation::Fails("its result is neither `true` nor `false`".to_owned())),
         }
     }
 }
 
+/// The way in which a block does not satisfy a condition.
 pub(super) enum Violation {
     IsFalse,
-    /// With the reason.
+    /// The condition cannot be evaluated, for this reason.
     Fails(String),
 }
 
@@ -113,6 +121,7 @@ impl Scope for OneBlock<'_, '_> {
         match (reference.root, item_name(reference)) {
             (SELF, Some(name)) => (self.objects.item(self.block, name, 0), 1),
             (SELF, None) => (self.objects.object(self.block, 0), 0),
+            // `labels` is the only other name that `Condition::new` accepts.
             _ => (Type::tuple(self.labels.iter().map(|label| Type::string(&*label.text))), 0),
         }
     }
@@ -134,7 +143,7 @@ impl Scope for OneBlock<'_, '_> {
     }
 }
 
-/// The scope of a condition if nothing is known of the block.
+/// The scope in which a condition is checked before there is a block. It records the items that are read.
 struct AnyBlock {
     functions: &'static Functions,
     /// See [`Condition::items`].
@@ -174,6 +183,7 @@ impl Scope for AnyBlock {
     }
 }
 
+/// A visitor that collects the names in all steps such as `.name`.
 struct AttributeNames(Vec<String>);
 
 impl Visit for AttributeNames {

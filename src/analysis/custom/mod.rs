@@ -18,6 +18,7 @@ use condition::Violation;
 use std::rc::Rc;
 use std::sync::Arc;
 
+/// A lint that a `lint` block defines.
 pub(crate) struct CustomLint {
     pub(crate) name: &'static str,
     /// The level unless a configuration or the command line sets another.
@@ -34,12 +35,12 @@ pub(crate) struct CustomLint {
 
 /// A path of block types and labels, such as `job.*.group`.
 pub(crate) struct BlockPattern {
-    /// Each is a text with a [gap](may_equal) for each `*`.
+    /// The texts between the dots, with `\0` for each `*`. In [`may_equal`], that matches any text.
     parts: Vec<String>,
 }
 
 impl BlockPattern {
-    /// Returns `None` if a part is empty.
+    /// Parses a pattern. Returns `None` if a part is empty.
     pub(crate) fn parse(text: &str) -> Option<Self> {
         let parts: Vec<String> = text.split('.').map(|part| part.replace('*', "\0")).collect();
         parts.iter().all(|part| !part.is_empty()).then_some(Self { parts })
@@ -66,8 +67,10 @@ fn declares_match(parts: &[String], schema: &Schema, body: BodyId) -> bool {
             Labels::Exactly(count) => count..=count,
             Labels::Optional => 0..=1,
         };
-        label_counts
-            .any(|count| declares_match(rest.get(count..).unwrap_or_default(), schema, block.body))
+        label_counts.any(|count| {
+            let after_labels = rest.get(count..).unwrap_or_default();
+            declares_match(after_labels, schema, block.body)
+        })
     })
 }
 
@@ -76,11 +79,12 @@ fn part_matches(part: &str, name: &str) -> bool {
 }
 
 impl CustomLint {
-    /// The name of their group.
+    /// The name of the group of all custom lints.
     pub(crate) const GROUP: &str = "custom";
 
     pub(crate) fn applies_to(&self, language: &str) -> bool {
-        self.languages.as_ref().is_none_or(|names| names.iter().any(|name| name == language))
+        let Some(names) = &self.languages else { return true };
+        names.iter().any(|name| name == language)
     }
 
     /// Checks whether a file of a language with this grammar can have a block that the lint is for.
@@ -101,11 +105,12 @@ impl CustomLint {
     }
 }
 
-/// What a language knows about the values in blocks.
+/// The source of the values of attributes, which each language provides.
 pub(crate) trait Values<'a> {
     fn value_of(&mut self, attribute: Node<'a>) -> Type;
 
-    /// Checks whether a condition that reads these items has to be evaluated.
+    /// Checks whether these items can have values that have not been checked yet. If not, a condition that
+    /// only reads them is skipped.
     fn are_new(&mut self, _items: &mut dyn Iterator<Item = Node<'a>>) -> bool {
         true
     }
@@ -116,12 +121,18 @@ pub(crate) struct Recorded<F>(pub(crate) F);
 
 impl<'a, F: Fn(Node<'a>) -> Option<Type>> Values<'a> for Recorded<F> {
     fn value_of(&mut self, attribute: Node<'a>) -> Type {
-        let written = || Some(infer_attribute(&mut NoScope, attribute)?.of);
-        self.0(attribute).or_else(written).unwrap_or(Type::UNKNOWN)
+        if let Some(recorded) = self.0(attribute) {
+            return recorded;
+        }
+
+        match infer_attribute(&mut NoScope, attribute) {
+            Some(inferred) => inferred.of,
+            None => Type::UNKNOWN,
+        }
     }
 }
 
-/// A lint with what is left of one of its patterns at some depth.
+/// A lint with the rest of one of its patterns: the parts that the enclosing blocks have not matched.
 #[derive(Clone, Copy)]
 struct Candidate<'l> {
     lint: &'l CustomLint,
@@ -133,13 +144,18 @@ impl Candidate<'_> {
         part_matches(&self.parts[0], block_type)
     }
 
-    /// Returns it for the inside of a block that matches. No part is left if it is for that block.
-    fn inside(self, block_type: &str, labels: &[Name<'_>]) -> Option<Self> {
+    /// Matches the type and the labels of a block, and returns the candidate without these parts. If no part
+    /// is left, the lint applies to that block.
+    fn enter(self, block_type: &str, labels: &[Name<'_>]) -> Option<Self> {
         let mut pairs = self.parts[1..].iter().zip(labels);
         let is_match =
             self.has_type(block_type) && pairs.all(|(part, label)| part_matches(part, &label.text));
+        if !is_match {
+            return None;
+        }
+
         let parts = self.parts.get(1 + labels.len()..).unwrap_or_default();
-        is_match.then_some(Self { parts, ..self })
+        Some(Self { parts, ..self })
     }
 }
 
@@ -150,8 +166,8 @@ pub(crate) struct CustomCheck<'l> {
 }
 
 impl<'l> CustomCheck<'l> {
-    /// Returns `None` if no lint applies to the language with this name. The conditions are evaluated at the
-    /// cost of the `budget`.
+    /// Selects the lints for the language with this name. Returns `None` if there are none. Evaluating their
+    /// conditions spends the `budget`.
     pub(crate) fn new(
         lints: &'l [Arc<CustomLint>],
         language: &str,
@@ -162,7 +178,11 @@ impl<'l> CustomCheck<'l> {
             let patterns = lint.blocks.iter();
             candidates.extend(patterns.map(|pattern| Candidate { lint, parts: &pattern.parts }));
         }
-        (!candidates.is_empty()).then(|| Self { candidates, budget: budget() })
+
+        if candidates.is_empty() {
+            return None;
+        }
+        Some(Self { candidates, budget: budget() })
     }
 
     /// Adds an omission if conditions were left out because they cost too much.
@@ -190,7 +210,7 @@ impl<'l> CustomCheck<'l> {
         values: &mut dyn Values<'a>,
         report: &mut dyn FnMut(FileDiagnostic),
     ) {
-        check(block, &self.candidates, values, &self.budget, report);
+        check_block(block, &self.candidates, values, &self.budget, report);
     }
 
     /// Checks all blocks of a file.
@@ -208,7 +228,8 @@ impl<'l> CustomCheck<'l> {
     }
 }
 
-fn check<'a>(
+/// Runs the lints whose patterns end at a block, and searches its nested blocks for the other `candidates`.
+fn check_block<'a>(
     block: &KnownBlock<'a>,
     candidates: &[Candidate<'_>],
     values: &mut dyn Values<'a>,
@@ -221,26 +242,38 @@ fn check<'a>(
 
     let block_type = block.node.name();
     let labels = block.node.labels();
-    let inside = candidates.iter().filter_map(|candidate| candidate.inside(&block_type, &labels));
-    let (mut here, deeper): (Vec<_>, Vec<_>) = inside.partition(|known| known.parts.is_empty());
+    let matching = candidates.iter().filter_map(|candidate| candidate.enter(&block_type, &labels));
+    let (mut here, deeper): (Vec<_>, Vec<_>) =
+        matching.partition(|candidate| candidate.parts.is_empty());
+    // Several patterns of one lint can match the same block.
     here.dedup_by_key(|candidate| candidate.lint.name);
+
     for Candidate { lint, .. } in here {
         let mut read = block.items.iter().copied().filter(|item| lint.condition.reads(*item));
         if values.are_new(&mut read)
             && let Some(violation) = lint.condition.violation(block, &labels, values, budget)
         {
-            let mut diagnostic = Diagnostic::new(lint.name, block.node.header(), &lint.message);
-            diagnostic.help.clone_from(&lint.help);
-            if let Violation::Fails(reason) = violation {
-                diagnostic.label = format!("the condition fails: {reason}");
-            }
-            report(FileDiagnostic { file: block.node.file, diagnostic });
+            report(violation_diagnostic(lint, block.node, violation));
         }
     }
+
     if !deeper.is_empty() {
         let is_wanted = |name: &str| deeper.iter().any(|candidate| candidate.has_type(name));
         for nested in block::nested(block.items.iter().copied(), block.schema, &is_wanted) {
-            check(&nested, &deeper, values, budget, report);
+            check_block(&nested, &deeper, values, budget, report);
         }
     }
+}
+
+fn violation_diagnostic(
+    lint: &CustomLint,
+    block: Node<'_>,
+    violation: Violation,
+) -> FileDiagnostic {
+    let mut diagnostic = Diagnostic::new(lint.name, block.header(), &lint.message);
+    diagnostic.help.clone_from(&lint.help);
+    if let Violation::Fails(reason) = violation {
+        diagnostic.label = format!("the condition fails: {reason}");
+    }
+    FileDiagnostic { file: block.file, diagnostic }
 }

@@ -1,10 +1,11 @@
 //! A module with the files that Terragrunt adds to it.
 
 use crate::db::Files;
-use crate::terraform::deployment::{UNKNOWN_NAME, orchestrator};
+use crate::terraform::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
 use crate::terraform::model::{Gap, Module, ModuleFile};
 use foldhash::HashSet;
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// Returns a module with the files of all units that run it, or `None` if Terragrunt does not affect
 /// it. Searches the repository.
@@ -17,40 +18,65 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
     if !is_copied && deployments.is_empty() {
         return None;
     }
-    let mut added = Vec::new();
-    let mut gaps: Vec<Gap> = Vec::new();
-    let mut reasons =
-        BTreeSet::from_iter(is_copied.then_some("Terragrunt copies its files into another module"));
-    let mut seen_texts = HashSet::default();
-    let mut seen_gaps = HashSet::default();
-    for deployment in &deployments {
-        if deployment.is_partial {
-            reasons.insert("a Terragrunt unit may add files that are not known");
-        }
-        let generated =
-            deployment.generated.iter().filter(|generated| seen_texts.insert(&generated.text));
-        added.extend(generated.map(|generated| ModuleFile::generated(generated, files)));
-        if deployment.directory != *directory {
-            let copied = files.get::<Module>(&deployment.directory);
-            added.extend(copied.files.iter().map(ModuleFile::copied));
-            gaps.extend(
-                copied
-                    .missing_files()
-                    .iter()
-                    .filter(|gap| seen_gaps.insert(gap.reason.clone()))
-                    .cloned(),
-            );
-        }
+
+    let Additions { added, gaps } = Additions::of(module, &deployments, files);
+
+    // The reasons why the module can have definitions that are not known.
+    let mut reasons = BTreeSet::new();
+    if is_copied {
+        reasons.insert("Terragrunt copies its files into another module");
     }
-    added.retain(|file| file.role.is_configuration());
+    if deployments.iter().any(|deployment| deployment.is_partial) {
+        reasons.insert("a Terragrunt unit may add files that are not known");
+    }
     let mut definitions = added.iter().flat_map(|file| &file.definitions);
     if definitions.any(|definition| definition.symbol.address.contains(UNKNOWN_NAME)) {
         reasons.insert("a Terragrunt unit generates names that are not known");
     }
+
     let mut whole = module.with_files(module.files.iter().cloned().chain(added).collect());
     whole.is_deployed = deployments.iter().any(|deployment| deployment.modules.contains(directory));
     for gap in gaps.into_iter().chain(reasons.into_iter().map(Gap::unknown)) {
         whole.add_gap(gap);
     }
     Some(whole)
+}
+
+/// The parts that Terragrunt units add to a module.
+struct Additions {
+    /// The configuration files that the units generate, or copy from their own directories.
+    added: Vec<ModuleFile>,
+    /// The files that would be copied too, but are not there yet.
+    gaps: Vec<Gap>,
+}
+
+impl Additions {
+    fn of(module: &Module, deployments: &[Arc<Deployment>], files: Files<'_>) -> Self {
+        let mut added = Vec::new();
+        let mut gaps = Vec::new();
+        // Several units can generate the same file, or lack the same one.
+        let mut seen_texts = HashSet::default();
+        let mut seen_gaps = HashSet::default();
+
+        for deployment in deployments {
+            for generated in &deployment.generated {
+                if seen_texts.insert(&generated.text) {
+                    added.push(ModuleFile::generated(generated, files));
+                }
+            }
+
+            if deployment.directory != module.directory {
+                let copied = files.get::<Module>(&deployment.directory);
+                added.extend(copied.files.iter().map(ModuleFile::copied));
+                for gap in copied.missing_files() {
+                    if seen_gaps.insert(gap.reason.clone()) {
+                        gaps.push(gap.clone());
+                    }
+                }
+            }
+        }
+
+        added.retain(|file| file.role.is_configuration());
+        Self { added, gaps }
+    }
 }

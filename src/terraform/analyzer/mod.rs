@@ -65,7 +65,8 @@ impl Analyzer for Terraform {
 
     fn recipients(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
         let owner = module_paths(unit, files).first().and_then(|path| owning_module(path, files));
-        owner.map(|owner| modules_with_inputs(&owner, files)).unwrap_or_default()
+        let Some(owner) = owner else { return Vec::new() };
+        modules_with_inputs(&owner, files)
     }
 
     fn unit_of(&self, path: &Path, _: Files<'_>) -> Option<PathBuf> {
@@ -91,7 +92,8 @@ impl Analyzer for Terraform {
 
     fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<Use> {
         let module = files.get::<Module>(unit);
-        providers::usage(with_added_files(&module, files).as_ref().unwrap_or(&module), files)
+        let deployed = with_added_files(&module, files);
+        providers::usage(deployed.as_ref().unwrap_or(&module), files)
     }
 
     fn grammar(&self, path: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {
@@ -111,26 +113,28 @@ impl Analyzer for Terraform {
         let CheckedModule { module, members, omissions, .. } = &*checked;
         let mut report = UnitReport::default();
         report.omissions.extend(omissions);
+
         attach_broken_lock_file(unit, files, &mut report);
         for error in &files.get::<Locks>(unit).errors {
             report.add(&unit.join(LOCK_FILE), error.clone());
         }
+
         let is_for_opentofu = opentofu::is_for_opentofu(module, files);
         for (file, member) in module.files.iter().zip(members).filter(|(file, _)| file.is_own()) {
-            if file.role.is_configuration() && file.is_broken() && files.text(&file.path).is_none()
-            {
+            let is_unreadable = file.role.is_configuration()
+                && file.is_broken()
+                && files.text(&file.path).is_none();
+            if is_unreadable {
                 report.unread.push(file.path.clone());
             }
+
+            // Finding the other modules with this file searches the repository, so it is only done if needed.
             let mut member = member.clone();
-            if member.diagnostics.iter().any(|found| checked.may_depend_on_others(found)) {
-                shared::reconcile(
-                    &checked,
-                    file,
-                    &mut member.diagnostics,
-                    &mut report.omissions,
-                    files,
-                );
+            let diagnostics = &mut member.diagnostics;
+            if diagnostics.iter().any(|found| checked.may_depend_on_others(found)) {
+                shared::reconcile(&checked, file, diagnostics, &mut report.omissions, files);
             }
+
             if is_for_opentofu {
                 member.refuted = Assumptions::TERRAFORM;
             }
@@ -140,7 +144,8 @@ impl Analyzer for Terraform {
     }
 }
 
-/// Makes the lock file in `directory` a part of the run if it is broken. A search skips hidden files.
+/// Adds the lock file in `directory` to the checked files if it is broken. It would not be found otherwise,
+/// as the search for files skips hidden ones.
 pub(crate) fn attach_broken_lock_file(directory: &Path, files: Files<'_>, report: &mut UnitReport) {
     if files.get::<Locks>(directory).is_broken {
         report.attachments.push(directory.join(LOCK_FILE));

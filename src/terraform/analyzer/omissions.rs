@@ -10,6 +10,7 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::path::Path;
 
+/// Adds everything in a module that goes unchecked to `omissions`.
 pub(super) fn add_all(
     module: &Module,
     queries: &dyn ModuleQueries,
@@ -21,20 +22,24 @@ pub(super) fn add_all(
     add_calls(module, queries, omissions);
 }
 
-/// Adds the references that a gap of the module may define.
+/// Adds the undefined references whose definition may be in a part of the module that cannot be read.
 fn add_names(module: &Module, references: &References, omissions: &mut Omissions) {
     if module.is_complete && module.gaps.is_empty() {
         return;
     }
+
     let own = references.undefined(module).filter(|(file, _)| module.files[*file].is_own());
     let undefined: BTreeSet<_> =
         own.map(|(_, reference)| (&*reference.symbol.address, reference.symbol.name())).collect();
-    let open = undefined
-        .into_iter()
-        .filter(|(_, name)| matches!(module.absence(name), Absence::Possible | Absence::Unlikely));
-    let addresses: Vec<_> = open.map(|(address, _)| address.to_owned()).collect();
+
+    let mut addresses = Vec::new();
+    for (address, name) in undefined {
+        if matches!(module.absence(name), Absence::Possible | Absence::Unlikely) {
+            addresses.push(address.to_owned());
+        }
+    }
     if !addresses.is_empty() {
-        omissions.add(OmissionKind::Names, &reasons(module), addresses);
+        omissions.add(OmissionKind::Names, &gap_reasons(module), addresses);
     }
 }
 
@@ -54,9 +59,11 @@ fn add_values(
     };
 
     for (file, references) in module.files.iter().zip(&references.files) {
-        let reason = if !file.is_own() || file.is_broken() {
+        if !file.is_own() || file.is_broken() {
             continue;
-        } else if !references.unread.is_empty() {
+        }
+
+        let reason = if !references.unread.is_empty() {
             "the parser rejects a value, such as one that is nested very deeply"
         } else if !is_module && !file.values.is_empty() && !is_in_scenario(&file.path) {
             "there is no module in this directory whose variables they could be compared with"
@@ -67,19 +74,23 @@ fn add_values(
     }
 }
 
-/// Adds the calls of modules with gaps.
+/// Adds the calls of modules that cannot be read completely.
 fn add_calls(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omissions) {
     let mut calls: Vec<_> = module.symbols(SymbolKind::Module).collect();
     calls.sort_by_key(|call| &call.symbol.address);
+
     for call in calls {
-        if let Some(called) = queries.called(call).filter(|called| !called.is_complete) {
-            let reason = format!("a part of the module is not known: {}", reasons(&called));
+        if let Some(called) = queries.called(call)
+            && !called.is_complete
+        {
+            let reason = format!("a part of the module is not known: {}", gap_reasons(&called));
             omissions.add(OmissionKind::ModuleCall, &reason, [call.symbol.address.to_string()]);
         }
     }
 }
 
-fn reasons(module: &Module) -> String {
+/// Returns the reasons why parts of a module are not known, as one text.
+fn gap_reasons(module: &Module) -> String {
     let reasons: BTreeSet<&str> = module.gaps.iter().map(|gap| &*gap.reason).collect();
     if reasons.is_empty() {
         return "the directory has no `*.tf` files".to_owned();

@@ -5,7 +5,7 @@ use crate::diagnostic::Assumptions;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{Module, ModuleFile, Role, callers, module_paths, reachable};
 use crate::terraform::providers::LOCK_FILE;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 /// Files that show the use of OpenTofu, each with the text that it then contains.
 const EVIDENCE: [(&str, &str); 7] = [
@@ -18,36 +18,46 @@ const EVIDENCE: [(&str, &str); 7] = [
     ("mise.toml", "opentofu"),
 ];
 
-/// Checks whether a module that has something which only OpenTofu accepts is written for OpenTofu.
+/// Checks whether a module uses a feature that only OpenTofu accepts, and is run with OpenTofu.
 pub(super) fn is_for_opentofu(module: &Module, files: Files<'_>) -> bool {
-    let assumes_terraform = |file: &ModuleFile| {
-        // Only settings of a backend and `prevent_destroy` can be such a thing.
-        let is_candidate =
-            file.backend.is_some() || files.may_contain(&file.path, "prevent_destroy");
-        if !file.is_own() || !is_candidate {
-            return false;
-        }
-        let report = files.engine().file_report(&file.path, files);
-        report.diagnostics.iter().any(|found| found.assumptions.meet(Assumptions::TERRAFORM))
-    };
-    if !module.files.iter().any(assumes_terraform) {
+    // This comes first because the rest searches the repository.
+    if !module.files.iter().any(|file| uses_opentofu_feature(file, files)) {
         return false;
     }
 
+    // The evidence can be in or above the module, a module that calls it, or a Terragrunt unit that runs it.
     let mut users = reachable(&module.directory, |directory| callers(directory, files));
     let units = orchestrator(files).deployments_of(&module.directory, files);
     users.extend(units.iter().map(|unit| unit.directory.clone()));
     users.iter().flat_map(|user| files.ancestors(user)).any(|above| has_evidence(above, files))
 }
 
+/// Checks whether a file has a diagnostic that only holds for Terraform.
+fn uses_opentofu_feature(file: &ModuleFile, files: Files<'_>) -> bool {
+    // Only the settings of a backend and `prevent_destroy` can have such a diagnostic.
+    let is_candidate = file.backend.is_some() || files.may_contain(&file.path, "prevent_destroy");
+    if !file.is_own() || !is_candidate {
+        return false;
+    }
+
+    let report = files.engine().file_report(&file.path, files);
+    report.diagnostics.iter().any(|found| found.assumptions.meet(Assumptions::TERRAFORM))
+}
+
+/// Checks whether a file in `directory` shows the use of OpenTofu.
 fn has_evidence(directory: &Path, files: Files<'_>) -> bool {
-    let contains = |(name, sign): &(&str, &str)| {
-        let text = files.file(directory, name).and_then(|path| files.text_up_to(&path, SMALL_FILE));
-        text.is_some_and(|text| text.contains(sign))
-    };
-    let is_for_opentofu =
-        |path: &PathBuf| Role::of_file(path) == Role::OpenTofu || has_language_block(path, files);
-    EVIDENCE.iter().any(contains) || module_paths(directory, files).iter().any(is_for_opentofu)
+    for (name, marker) in EVIDENCE {
+        if let Some(path) = files.file(directory, name)
+            && let Some(text) = files.text_up_to(&path, SMALL_FILE)
+            && text.contains(marker)
+        {
+            return true;
+        }
+    }
+
+    module_paths(directory, files)
+        .iter()
+        .any(|path| Role::of_file(path) == Role::OpenTofu || has_language_block(path, files))
 }
 
 /// Checks for the `language` block, in which OpenTofu declares the versions that a module is compatible with.
@@ -55,6 +65,7 @@ fn has_language_block(path: &Path, files: Files<'_>) -> bool {
     if !files.may_contain(path, "compatible_with") {
         return false;
     }
+
     let file = files.get::<ParsedFile>(path);
     file.document().is_some_and(|document| document.top_level().find("language").is_some())
 }

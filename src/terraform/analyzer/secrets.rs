@@ -1,4 +1,4 @@
-//! The secret values in the files of a module.
+//! Finds the secret values in the files of a module, which diagnostics must not show.
 
 use super::CheckedModule;
 use crate::db::{Derived, Files, ParsedFile, parent};
@@ -18,10 +18,14 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// The ends of the names of arguments that providers mark as sensitive. They stand in for the schemas
-/// after a syntax error.
+/// The ends of the names of arguments that providers mark as sensitive. After a syntax error, they are used
+/// instead of the schemas.
 const SENSITIVE_ENDS: [&str; 5] = ["password", "private_key", "secret", "secret_key", "token"];
 
+/// The arguments that make the value of a variable secret.
+const SECRET_FLAGS: [&str; 2] = ["sensitive", "ephemeral"];
+
+/// Returns the spans of the secret values in the file at `path`.
 pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     let is_broken = files.get::<FileDefinitions>(path).is_broken();
     match Role::of_file(path) {
@@ -47,32 +51,36 @@ fn in_inputs(path: &Path, is_broken: bool, files: Files<'_>) -> Vec<Span> {
     values.filter(|value| value.has_literal || !is_test).map(|value| value.span).collect()
 }
 
+/// Guesses the secret values in a configuration file with syntax errors from their names.
 fn in_broken_configuration(text: &str) -> Vec<Span> {
     let has_sensitive_variable = find_word(text, "sensitive").is_some();
     let is_secret = |name: &str| {
         SENSITIVE_ENDS.iter().any(|end| name.ends_with(end))
             || (name == "default" && has_sensitive_variable)
     };
+
     let values = named_values(text, is_secret).into_iter();
     values.filter(|value| value.has_literal).map(|value| value.span).collect()
 }
 
+/// Returns the values that inference has found to be secret in a valid configuration file.
 fn in_configuration(path: &Path, files: Files<'_>) -> Vec<Span> {
     let directory = module_directory(path);
     let checked = files.get::<CheckedModule>(directory);
     let Some(index) = checked.module.files.iter().position(|file| file.path == path) else {
         return Vec::new();
     };
+
     match &checked.secrets {
         Some(secrets) => secrets[index].clone(),
-        None => files.get::<LateSecrets>(directory).0[index].clone(),
+        None => files.get::<InferredSecrets>(directory).0[index].clone(),
     }
 }
 
-/// The secrets in each file of a module whose check has not needed its types.
-struct LateSecrets(Vec<Vec<Span>>);
+/// The secrets in each file of a module that was checked without inference. They are inferred on demand.
+struct InferredSecrets(Vec<Vec<Span>>);
 
-impl Derived for LateSecrets {
+impl Derived for InferredSecrets {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let module = &files.get::<CheckedModule>(directory).module;
         let secrets = Typing::of(module, files).secrets.clone();
@@ -86,8 +94,10 @@ pub(crate) struct SecretNames<'a> {
     /// The modules that the file is known to be for.
     modules: Vec<(Arc<Module>, Arc<Interface>)>,
     repository: PathBuf,
-    anywhere: OnceCell<Arc<SensitiveVariables>>,
-    searches: RefCell<Budget>,
+    /// The sensitive variables of all modules in the repository, which are searched on demand.
+    in_repository: OnceCell<Arc<SensitiveVariables>>,
+    /// The limit on the searches for misspelled names.
+    typo_budget: RefCell<Budget>,
     files: Files<'a>,
 }
 
@@ -98,8 +108,8 @@ impl<'a> SecretNames<'a> {
         Self {
             modules: modules.into_iter().map(read).collect(),
             repository: files.repository(parent(path)),
-            anywhere: OnceCell::new(),
-            searches: RefCell::default(),
+            in_repository: OnceCell::new(),
+            typo_budget: RefCell::default(),
             files,
         }
     }
@@ -118,13 +128,14 @@ impl<'a> SecretNames<'a> {
             return false;
         }
 
-        let anywhere = &self.anywhere.get_or_init(|| self.files.get(&self.repository)).0;
+        let sensitive = &self.in_repository.get_or_init(|| self.files.get(&self.repository)).0;
+        if sensitive.contains(name) {
+            return true;
+        }
+
         // A misspelled name is reported, which shows its line.
-        let is_typo = || {
-            self.searches.borrow_mut().spend()
-                && anywhere.iter().take(MOST).any(|known| is_misspelled(name, known))
-        };
-        anywhere.contains(name) || is_typo()
+        self.typo_budget.borrow_mut().spend()
+            && sensitive.iter().take(MOST).any(|known| is_misspelled(name, known))
     }
 }
 
@@ -136,26 +147,26 @@ impl Derived for SensitiveVariables {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        const FLAGS: [&str; 2] = ["sensitive", "ephemeral"];
-        let is_sensitive = |variable: &Node<'_>| {
-            FLAGS
-                .iter()
-                .any(|flag| variable.attribute(flag).is_some_and(|set| set.word() != "false"))
-        };
-
         let mut names = BTreeSet::new();
         for entry in files.tree(root).files() {
             let Some(file_type) = entry.file_type else { continue };
             let may_have_any = file_type.semantics() == Semantics::Terraform
-                && FLAGS.iter().any(|flag| files.may_contain(&entry.path, flag));
+                && SECRET_FLAGS.iter().any(|flag| files.may_contain(&entry.path, flag));
             let Some(text) = files.text(&entry.path).filter(|_| may_have_any) else { continue };
 
             ParsedFile::read_once(text, file_type, |file| {
                 let Some(document) = file.document() else { return };
-                let variables = document.top_level().blocks("variable", 1).filter(is_sensitive);
-                names.extend(variables.filter_map(Node::label).map(|name| name.text.into()));
+                let variables = document.top_level().blocks("variable", 1);
+                let secret = variables.filter(|variable| has_secret_flag(*variable));
+                names.extend(secret.filter_map(Node::label).map(|name| name.text.into()));
             });
         }
         Self(names)
     }
+}
+
+/// Checks whether a `variable` block sets one of the [`SECRET_FLAGS`] to anything but `false`.
+fn has_secret_flag(variable: Node<'_>) -> bool {
+    let mut flags = SECRET_FLAGS.iter().filter_map(|name| variable.attribute(name));
+    flags.any(|flag| flag.word() != "false")
 }

@@ -8,12 +8,13 @@ use crate::messages::{unknown_argument, unknown_symbol, unused_definition};
 use crate::omission::{OmissionKind, Omissions};
 use crate::span::Span;
 use crate::terraform::deployment::orchestrator;
-use crate::terraform::model::{ModuleFile, Role, module_directory};
+use crate::terraform::model::{Module, ModuleFile, Role, module_directory};
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-/// Removes the diagnostics of a file of `module` that other modules with this file refute.
+/// Removes the diagnostics and fixes of a file that do not hold in the other modules that contain it. For
+/// example, a variable is only unused if none of them uses it.
 pub(super) fn reconcile(
     checked: &CheckedModule,
     file: &ModuleFile,
@@ -21,31 +22,31 @@ pub(super) fn reconcile(
     omissions: &mut Omissions,
     files: Files<'_>,
 ) {
-    let module = &checked.module;
     let aliases = files.aliases(&file.path);
-    let is_template = |file: &ModuleFile| orchestrator(files).is_template(&file.path, files);
-    let is_copied = is_template(file);
+    let is_copied = is_template(file, files);
     if aliases.len() == 1 && !is_copied {
         return;
     }
+
     // A directory that only holds files for others is not run itself.
-    let makes_root = |other: &ModuleFile| {
-        other.backend.is_some() && files.aliases(&other.path).len() == 1 && !is_template(other)
-    };
-    let is_storage =
-        aliases[0] == file.path && !module.is_deployed && !module.files.iter().any(makes_root);
-    if is_copied && is_storage {
-        add_open_names(found, &file.text(files), omissions);
+    let real_path = &aliases[0];
+    let is_only_stored_here = *real_path == file.path && !is_run_itself(&checked.module, files);
+    if is_copied && is_only_stored_here {
+        add_unchecked_names(found, &file.text(files), omissions);
     }
-    let sharing = files.get::<Sharing>(&aliases[0]);
+
+    let sharing = files.get::<Sharing>(real_path);
     found.retain_mut(|diagnostic| {
         let common = sharing.common.get(&Identity::of(diagnostic));
         // A fix has to be right in all modules.
         if common.is_none_or(|common| common.fix != diagnostic.fix) {
             diagnostic.fix_in_words();
         }
+
+        if is_only_stored_here && common.is_none() && checked.is_refutable(diagnostic) {
+            return false;
+        }
         match diagnostic.lint {
-            _ if is_storage && common.is_none() && checked.is_refutable(diagnostic) => false,
             unused_definition::NAME => !is_copied && sharing.unused.contains(&diagnostic.span),
             // A shared value only has to be for one of the modules.
             unknown_argument::NAME if file.role == Role::Values => common.is_some(),
@@ -54,8 +55,21 @@ pub(super) fn reconcile(
     });
 }
 
+/// Checks whether a Terragrunt unit reads the text of a file.
+fn is_template(file: &ModuleFile, files: Files<'_>) -> bool {
+    orchestrator(files).is_template(&file.path, files)
+}
+
+/// Checks whether Terragrunt runs a module, or it has a backend in a file that is not shared.
+fn is_run_itself(module: &Module, files: Files<'_>) -> bool {
+    let has_own_backend = |file: &ModuleFile| {
+        file.backend.is_some() && files.aliases(&file.path).len() == 1 && !is_template(file, files)
+    };
+    module.is_deployed || module.files.iter().any(has_own_backend)
+}
+
 /// Lists the unknown names in a file that Terragrunt copies as not checked.
-fn add_open_names(found: &[Diagnostic], text: &str, omissions: &mut Omissions) {
+fn add_unchecked_names(found: &[Diagnostic], text: &str, omissions: &mut Omissions) {
     let unknown = found.iter().filter(|diagnostic| diagnostic.lint == unknown_symbol::NAME);
     let names: BTreeSet<_> =
         unknown.map(|diagnostic| text[diagnostic.span.range()].to_owned()).collect();
@@ -64,7 +78,7 @@ fn add_open_names(found: &[Diagnostic], text: &str, omissions: &mut Omissions) {
     }
 }
 
-/// What makes diagnostics of a file in different modules the same.
+/// The key by which the diagnostics of a file in different modules are compared.
 #[derive(PartialEq, Eq, Hash)]
 struct Identity {
     lint: &'static str,
@@ -77,7 +91,7 @@ impl Identity {
     }
 }
 
-/// What the modules that contain a file have in common.
+/// The diagnostics on which all modules that contain a file agree.
 #[derive(Default)]
 struct Sharing {
     /// The diagnostics that the file has in every module that links it.
@@ -88,22 +102,19 @@ struct Sharing {
 
 impl Derived for Sharing {
     fn derive(target: &Path, files: Files<'_>) -> Self {
+        // Both are `None` until the first module is seen.
         let mut common: Option<HashMap<Identity, Diagnostic>> = None;
         let mut unused: Option<HashSet<Span>> = None;
+
         let is_terraform = |path: &PathBuf| FileType::of(path).semantics() == Semantics::Terraform;
         for path in files.aliases(target).into_iter().filter(is_terraform) {
             let checked = files.get::<CheckedModule>(module_directory(&path));
-            let index = checked.module.files.iter().position(|file| file.path == path);
-            let found = index.map_or(&[][..], |index| &checked.members[index].diagnostics);
-            let unused_here = found
-                .iter()
-                .filter(|found| found.lint == unused_definition::NAME)
-                .map(|found| found.span);
-            unused = Some(
-                unused_here
-                    .filter(|span| unused.as_ref().is_none_or(|before| before.contains(span)))
-                    .collect(),
-            );
+            let found = match checked.module.files.iter().position(|file| file.path == path) {
+                Some(index) => checked.members[index].diagnostics.as_slice(),
+                None => &[],
+            };
+
+            unused = Some(still_unused(unused.as_ref(), found));
             if path != target {
                 common = Some(intersection(common, found));
             }
@@ -112,19 +123,36 @@ impl Derived for Sharing {
     }
 }
 
+/// Returns the spans of the definitions that are unused in `found`, and in `before` if there was a module
+/// before.
+fn still_unused(before: Option<&HashSet<Span>>, found: &[Diagnostic]) -> HashSet<Span> {
+    let unused = found.iter().filter(|diagnostic| diagnostic.lint == unused_definition::NAME);
+    let spans = unused.map(|diagnostic| diagnostic.span);
+    match before {
+        Some(before) => spans.filter(|span| before.contains(span)).collect(),
+        None => spans.collect(),
+    }
+}
+
 /// Returns the diagnostics that are in `found`, and in `before` if there was a module before. They only
 /// keep a fix that is the same in both.
 fn intersection(
-    mut before: Option<HashMap<Identity, Diagnostic>>,
+    before: Option<HashMap<Identity, Diagnostic>>,
     found: &[Diagnostic],
 ) -> HashMap<Identity, Diagnostic> {
-    let shared = found.iter().filter_map(|found| {
-        let mut common = match &mut before {
-            Some(before) => before.remove(&Identity::of(found))?,
-            None => found.clone(),
-        };
-        common.fix.take_if(|fix| Some(&*fix) != found.fix.as_ref());
-        Some((Identity::of(found), common))
-    });
-    shared.collect()
+    let Some(mut before) = before else {
+        return found.iter().map(|found| (Identity::of(found), found.clone())).collect();
+    };
+
+    let mut common = HashMap::default();
+    for diagnostic in found {
+        let identity = Identity::of(diagnostic);
+        let Some(mut earlier) = before.remove(&identity) else { continue };
+
+        if earlier.fix != diagnostic.fix {
+            earlier.fix = None;
+        }
+        common.insert(identity, earlier);
+    }
+    common
 }

@@ -3,27 +3,35 @@
 use crate::analysis::editor::Cursor;
 use crate::terraform::policies::Service;
 
-/// Returns the services, or the actions of the one that is written, if the cursor is in the string of
-/// an action. Each is in quotes.
+/// Returns the completions, in quotes, if the cursor is in the string of an action. These are the prefixes
+/// of the services, such as `"s3:"`, or after a prefix the actions of that service.
 pub(super) fn actions(cursor: &Cursor<'_>, attribute: &str) -> Option<Vec<String>> {
     let text = cursor.files.text(&cursor.path)?;
-    let (before, written) = text.get(..cursor.offset)?.rsplit_once('"')?;
-    let is_in_document = matches!(attribute, "actions" | "not_actions")
-        && cursor.blocks.first()?.labels.first()? == "aws_iam_policy_document";
-    // In `jsonencode`, the last key before the cursor is that of the list around it.
-    let key = before.rsplit_once('=').map(|(key, _)| key.trim_end_matches([' ', '"']));
-    let is_word = written.bytes().all(|byte| byte.is_ascii_alphanumeric() || b":-".contains(&byte));
-    if !is_word || !(is_in_document || key?.ends_with("Action")) {
+    let (before_quote, typed) = text.get(..cursor.offset)?.rsplit_once('"')?;
+    if !typed.bytes().all(|byte| byte.is_ascii_alphanumeric() || b":-".contains(&byte)) {
         return None;
     }
-    let mut all: Vec<String> = match written.split_once(':') {
-        Some((prefix, _)) => Service::get(prefix)?
-            .actions()
-            .iter()
-            .map(|action| format!("\"{}\"", action.name))
-            .collect(),
+
+    let is_in_document = matches!(attribute, "actions" | "not_actions")
+        && cursor.blocks.first()?.labels.first()? == "aws_iam_policy_document";
+    if !is_in_document && !follows_action_key(before_quote) {
+        return None;
+    }
+
+    let mut completions: Vec<String> = match typed.split_once(':') {
+        Some((prefix, _)) => {
+            let actions = Service::get(prefix)?.actions();
+            actions.iter().map(|action| format!("\"{}\"", action.name)).collect()
+        }
         None => Service::prefixes().map(|prefix| format!("\"{prefix}:\"")).collect(),
     };
-    all.sort();
-    Some(all)
+    completions.sort();
+    Some(completions)
+}
+
+/// Checks whether the last key in the text `before` a string is `Action` or `NotAction`. In `jsonencode`,
+/// that is the key of the list around the string.
+fn follows_action_key(before: &str) -> bool {
+    let Some((up_to_key, _)) = before.rsplit_once('=') else { return false };
+    up_to_key.trim_end_matches([' ', '"']).ends_with("Action")
 }

@@ -1,22 +1,32 @@
-//! The actions of IAM.
+//! The services and actions of AWS IAM.
 //!
-//! `actions.txt` has a line for each service: its prefix, the starts of the last field of its ARNs after
-//! `=`, and its actions in the order of their lower case. A sign after an action is its [`Scope`].
+//! `actions.txt` has a line for each service, such as `s3 =accesspoint/ AbortMultipartUpload/ …`. Its words are:
+//!
+//! 1. The prefix of the service.
+//! 2. The texts that the last field of its ARNs can start with, each after a `=`.
+//! 3. Its actions, sorted without regard to case. A sign after an action is its [`Scope`].
 
 use foldhash::HashMap;
 use std::sync::{LazyLock, OnceLock};
 
 static SERVICES: LazyLock<HashMap<&str, Service>> = LazyLock::new(|| {
-    let lines = include_str!("actions.txt").lines().filter(|line| !line.starts_with('#'));
-    let service = |(prefix, words)| (prefix, Service { words, actions: OnceLock::new() });
-    lines.filter_map(|line| line.split_once(' ')).map(service).collect()
+    let mut services = HashMap::default();
+    for line in include_str!("actions.txt").lines().filter(|line| !line.starts_with('#')) {
+        if let Some((prefix, words)) = line.split_once(' ') {
+            services.insert(prefix, Service { words, actions: OnceLock::new() });
+        }
+    }
+    services
 });
 
+/// A service of AWS. Its actions are parsed on first use.
 pub(crate) struct Service {
+    /// Its line in `actions.txt`, without the prefix.
     words: &'static str,
     actions: OnceLock<Vec<Action>>,
 }
 
+/// An action of a service, such as `GetObject`.
 #[derive(Clone, Copy)]
 pub(crate) struct Action {
     pub(crate) name: &'static str,
@@ -28,6 +38,7 @@ pub(crate) struct Action {
 pub(crate) enum Scope {
     /// They are not known, or some are of other services.
     Any,
+    /// Resources of the service that the action belongs to.
     OwnService,
     /// Objects of S3, and no buckets.
     Objects,
@@ -38,8 +49,12 @@ pub(crate) enum Scope {
 impl Action {
     fn parse(word: &'static str) -> Self {
         let signs = [('+', Scope::OwnService), ('/', Scope::Objects), ('.', Scope::Buckets)];
-        let with_sign = |(sign, scope)| Some(Self { name: word.strip_suffix(sign)?, scope });
-        signs.into_iter().find_map(with_sign).unwrap_or(Self { name: word, scope: Scope::Any })
+        for (sign, scope) in signs {
+            if let Some(name) = word.strip_suffix(sign) {
+                return Self { name, scope };
+            }
+        }
+        Self { name: word, scope: Scope::Any }
     }
 }
 
@@ -64,14 +79,13 @@ impl Service {
     pub(crate) fn action(&self, name: &str) -> Option<Action> {
         let lower = |text: &'static str| text.bytes().map(|byte| byte.to_ascii_lowercase());
         let wanted = name.to_ascii_lowercase();
-        let at = self
-            .actions()
-            .binary_search_by(|action| lower(action.name).cmp(wanted.bytes()))
-            .ok()?;
-        Some(self.actions()[at])
+
+        let actions = self.actions();
+        let at = actions.binary_search_by(|action| lower(action.name).cmp(wanted.bytes())).ok()?;
+        Some(actions[at])
     }
 
-    /// Returns the words that the last field of its ARNs starts with, each with its separator.
+    /// Returns the texts that the last field of its ARNs can start with, such as `accesspoint/`.
     pub(crate) fn resource_starts(&self) -> impl Iterator<Item = &'static str> {
         self.words.split(' ').map_while(|word| word.strip_prefix('='))
     }

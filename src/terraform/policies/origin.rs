@@ -1,4 +1,4 @@
-//! The position of a part of a policy in the file that it is read from.
+//! Finds the position of a mistake in a policy that is read from a file, such as a template.
 
 use super::{ANY, FIELD, Place, Policy};
 use crate::db::{Derived, Files, SMALL_FILE};
@@ -12,7 +12,7 @@ use std::sync::Arc;
 /// Maximum number of declarations whose files are searched.
 const MAX_DECLARATIONS: usize = 16;
 
-/// A file of which a diagnostic only shows positions.
+/// A file whose whole text is hidden, so that a diagnostic only shows positions in it.
 struct HiddenFile(Arc<RelatedFile>);
 
 impl Derived for HiddenFile {
@@ -42,37 +42,54 @@ impl ModuleContext<'_> {
         self.report_in(policy.instance, place.file, diagnostic);
     }
 
-    /// Searches the files that the declaration around a place reads for a text.
+    /// Returns the file and the span of a `text` of the policy at `place`. It is searched in the files that
+    /// the declaration around that place reads.
     fn origin(&self, place: Place, text: &str) -> Option<(Arc<RelatedFile>, Span)> {
+        // The unknown parts of the text cannot be searched for.
         let longest_part = text.split([ANY, FIELD]).max_by_key(|part| part.len())?;
         let readers = self.readers(place);
-        let read = self.typing().read_files.iter().filter(|(id, _)| readers.contains(id));
 
-        read.map(|(_, path)| self.files().get::<HiddenFile>(path)).find_map(|file| {
-            let content = &file.0.text;
-            // In quotes, it is not the start of a longer text.
-            let quoted = content.find(&format!("\"{longest_part}\"")).map(|quote| quote + 1);
-            let start = quoted.or_else(|| content.find(longest_part))?;
-            Some((Arc::clone(&file.0), Span::new(start, start + longest_part.len())))
-        })
+        for (reader, path) in &self.typing().read_files {
+            if !readers.contains(reader) {
+                continue;
+            }
+
+            let HiddenFile(file) = &*self.files().get::<HiddenFile>(path);
+            if let Some(span) = find_string(&file.text, longest_part) {
+                return Some((Arc::clone(file), span));
+            }
+        }
+        None
     }
 
     /// Returns the ids of the declaration around a place, and of the local values that it uses.
     fn readers(&self, place: Place) -> Vec<usize> {
         let is_around =
             |found: &&Declaration| found.file == place.file && found.span.covers(place.span);
-        let mut ids =
-            Vec::from_iter(self.module.declarations.iter().find(is_around).map(|own| own.id));
+        let Some(owner) = self.module.declarations.iter().find(is_around) else {
+            return Vec::new();
+        };
 
-        let mut visited = 0;
-        while let Some(&id) = ids.get(visited).filter(|_| visited < MAX_DECLARATIONS) {
+        // `ids` is also the queue of a breadth-first search.
+        let mut ids = vec![owner.id];
+        for position in 0..MAX_DECLARATIONS {
+            let Some(&id) = ids.get(position) else { break };
             for used in self.interface().referenced_by(&self.module.declarations[id]) {
                 if used.symbol.kind == SymbolKind::Local && !ids.contains(&used.id) {
                     ids.push(used.id);
                 }
             }
-            visited += 1;
         }
         ids
     }
+}
+
+/// Returns the span of `wanted` in `content`. An occurrence in quotes is preferred, since it is not a part
+/// of a longer text.
+fn find_string(content: &str, wanted: &str) -> Option<Span> {
+    let start = match content.find(&format!("\"{wanted}\"")) {
+        Some(quote) => quote + 1,
+        None => content.find(wanted)?,
+    };
+    Some(Span::new(start, start + wanted.len()))
 }

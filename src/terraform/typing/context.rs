@@ -6,10 +6,12 @@ use crate::terraform::model::Declaration;
 use crate::types::Type;
 use std::borrow::Cow;
 
+/// The surroundings of the value that is being checked.
 #[derive(Clone, Default)]
 pub(super) struct Context<'m> {
-    /// The declaration that contains it.
+    /// The declaration that contains the value.
     pub(super) owner: Option<&'m Declaration>,
+    /// The part of the owner that depends on the targets of the references in the value.
     pub(super) carrier: Carrier,
     pub(super) section: Section,
     pub(super) evaluation: Evaluation,
@@ -59,7 +61,7 @@ pub(super) enum Section {
     Test,
 }
 
-/// When Terraform evaluates a value.
+/// The occasions on which Terraform evaluates a value, ordered from the most to the fewest.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Evaluation {
     /// In `validate` and in every plan.
@@ -71,7 +73,7 @@ pub(super) enum Evaluation {
     Tested,
     /// For some inputs.
     Sometimes,
-    /// Never, or if a test allows it.
+    /// Never, or only if a test such as `can` allows it. Failures of the value are not reported.
     Guarded,
 }
 
@@ -80,7 +82,7 @@ impl<'m> Context<'m> {
         Self { owner: Some(owner), ..Self::default() }
     }
 
-    /// Records that values are evaluated at most this often from here on.
+    /// Records that values are evaluated at most this often from here on. It keeps a stricter limit.
     pub(super) fn limit(&mut self, evaluation: Evaluation) {
         self.evaluation = self.evaluation.max(evaluation);
     }

@@ -1,4 +1,4 @@
-//! Custom lints, with the values that inference gives.
+//! Runs custom lints on a module, with the values from inference.
 
 use super::Typing;
 use crate::analysis::custom::{BlockSchema, CustomCheck, KnownBlock, Recorded};
@@ -16,24 +16,27 @@ pub(super) struct Subject<'m> {
 }
 
 impl Typing {
-    /// Returns the blocks of the module's own files, after override files are applied.
+    /// Returns the top-level blocks of the module's own files that a pattern of a custom lint can match,
+    /// after override files are applied.
     pub(super) fn subjects<'m>(
         &'m self,
         check: &CustomCheck<'_>,
         sources: &'m Sources<'m>,
     ) -> Vec<Subject<'m>> {
         let module = sources.module;
-        let declarations: HashMap<_, _> =
+        let by_header: HashMap<_, _> =
             module.declarations.iter().map(|found| ((found.file, found.header), found)).collect();
+
         let mut subjects = Vec::new();
         for (index, file) in module.files.iter().enumerate() {
             let is_checked = file.is_own() && file.role != Role::Override;
             let Some(document) = sources.valid_document(index).filter(|_| is_checked) else {
                 continue;
             };
+
             let schema = BlockSchema::of(grammar::of_file(&file.path).map(BuiltIn::root));
             for mut block in check.blocks(document.top_level_of_file(index), schema) {
-                let declaration = declarations.get(&(index, block.node.header())).copied();
+                let declaration = by_header.get(&(index, block.node.header())).copied();
                 if let Some(declaration) = declaration {
                     block.schema.member = self.schemas[declaration.id].as_deref();
                     if !declaration.overrides.is_empty() {
@@ -53,6 +56,7 @@ impl Typing {
         sources: &Sources<'_>,
     ) -> Vec<FileDiagnostic> {
         let mut values = Recorded(|value: Node<'_>| self.types.get(value.file, value.value_span()));
+
         let mut all = Vec::new();
         for Subject { block, .. } in self.subjects(check, sources) {
             check.check(&block, &mut values, &mut |found| all.push(found));

@@ -60,7 +60,7 @@ pub(crate) struct Typing {
     pub(crate) schemas: Vec<Option<Arc<Member>>>,
     /// For each file, the spans of the secret values.
     pub(crate) secrets: Vec<Vec<Span>>,
-    /// The data files and templates that were read, each after the id of the declaration that reads it.
+    /// The data files and templates that were read, each with the id of the declaration that reads it.
     pub(crate) read_files: Vec<(usize, PathBuf)>,
     pub(crate) omissions: Omissions,
     findings: Vec<Finding>,
@@ -68,12 +68,13 @@ pub(crate) struct Typing {
     /// have no elements, and in unused providers.
     optional: Vec<Areas>,
 
-    // What scenarios start from.
+    // The state of the checker from which scenarios start; see the fields of `Checker` with these names.
     values: Vec<Option<Type>>,
     given: GivenValues,
     with_known_instances: HashSet<usize>,
     matches: Matches,
     is_confidential: Vec<bool>,
+    /// The part of the step budget that inference has not spent.
     steps_left: usize,
 }
 
@@ -88,7 +89,7 @@ impl Derived for Typing {
 }
 
 impl Typing {
-    /// Checks whether the budget was enough for all values.
+    /// Checks whether the step budget was enough to infer all values.
     pub(crate) const fn is_complete(&self) -> bool {
         self.steps_left > 0
     }
@@ -133,21 +134,25 @@ impl Typing {
         files: Files<'_>,
     ) -> Vec<FileDiagnostic> {
         let is_root = module.has_backend() || module.is_deployed;
+        // These search the repository, so they are only computed for a finding that needs them.
         let is_called = LazyCell::new(|| !callers(&module.directory, files).is_empty());
         let is_legacy = LazyCell::new(|| legacy::is_legacy(module, &self.findings, files));
-        let report = |Finding { file, diagnostic, only_in_root }: &Finding| {
-            let source = &module.files[*file];
-            if !source.is_own() || source.is_broken() || (*only_in_root && *is_called) {
-                return None;
+
+        let mut diagnostics = Vec::new();
+        for finding in self.findings.iter().chain(&scenarios.findings) {
+            let file = &module.files[finding.file];
+            if !file.is_own() || file.is_broken() || (finding.only_in_root && *is_called) {
+                continue;
             }
-            let is_error = diagnostic.severity() == Severity::Error
-                && (is_root || !only_in_root)
+
+            // A module that nothing calls is not certainly a root module, and a legacy module is run with
+            // a version of Terraform that has other rules.
+            let is_error = finding.diagnostic.severity() == Severity::Error
+                && (is_root || !finding.only_in_root)
                 && !*is_legacy;
-            Some(FileDiagnostic {
-                file: *file,
-                diagnostic: diagnostic.clone().at_most(Severity::error_if(is_error)),
-            })
-        };
-        self.findings.iter().chain(&scenarios.findings).filter_map(report).collect()
+            let diagnostic = finding.diagnostic.clone().at_most(Severity::error_if(is_error));
+            diagnostics.push(FileDiagnostic { file: finding.file, diagnostic });
+        }
+        diagnostics
     }
 }

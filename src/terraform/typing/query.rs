@@ -15,7 +15,7 @@ pub(crate) struct Position {
     pub(crate) offset: usize,
 }
 
-/// The search for the context of a position.
+/// The search for the [`Context`] of a position, which runs along with the checker.
 #[derive(Default)]
 pub(super) struct Query<'m> {
     position: Position,
@@ -26,6 +26,7 @@ pub(super) struct Query<'m> {
 }
 
 impl<'m> Query<'m> {
+    /// Records the context of an attribute, if it is the nearest one so far that starts before the position.
     pub(super) fn enter(&mut self, attribute: Node<'_>, context: &Context<'m>) {
         let start = attribute.name_span().start as usize;
         if attribute.file == self.position.file
@@ -37,7 +38,8 @@ impl<'m> Query<'m> {
     }
 }
 
-fn check<'m>(sources: &'m Sources<'m>, files: Files<'m>, position: Position) -> Checker<'m> {
+/// Infers the types of a module, and records the context of `position` on the way.
+fn run_checker<'m>(sources: &'m Sources<'m>, files: Files<'m>, position: Position) -> Checker<'m> {
     let mut checker = Checker::new(sources, files);
     checker.query = Some(Query { position, ..Query::default() });
     checker.run();
@@ -52,17 +54,20 @@ pub(crate) fn type_at(
     position: Position,
 ) -> Option<(Span, Type)> {
     let sources = Sources::new(module, files);
-    let checker = check(&sources, files, position);
+    let checker = run_checker(&sources, files, position);
+
     let named = module.declarations.iter().find(|declaration| {
         declaration.file == position.file && declaration.name.contains(position.offset)
     });
-    let (span, of) = match named {
-        Some(declaration) => {
-            let constraint = checker.inputs[declaration.id].as_ref().map(|input| &input.constraint);
-            (declaration.name, constraint.or(checker.values[declaration.id].as_ref())?)
-        }
-        None => checker.types.innermost(position.file, position.offset)?,
-    };
+    if let Some(declaration) = named {
+        let of = match &checker.inputs[declaration.id] {
+            Some(variable) => &variable.constraint,
+            None => checker.values[declaration.id].as_ref()?,
+        };
+        return Some((declaration.name, of.clone()));
+    }
+
+    let (span, of) = checker.types.innermost(position.file, position.offset)?;
     Some((span, of.clone()))
 }
 
@@ -75,7 +80,8 @@ pub(crate) fn type_of(
 ) -> Option<Type> {
     let tree = ValueTree::of_text(source)?;
     let sources = Sources::new(module, files);
-    let mut checker = check(&sources, files, position);
+    let mut checker = run_checker(&sources, files, position);
+
     checker.file = position.file;
     checker.context = checker.query.as_ref()?.context.clone();
     Some(infer_tree(&mut checker, &tree).of)

@@ -8,6 +8,7 @@ use hcl_edit::expr::{Expression, ObjectKey};
 use hcl_edit::structure::{Attribute, Block};
 use hcl_edit::visit::{Visit, visit_attr, visit_block, visit_expr};
 use proptest::prelude::*;
+use proptest::sample::select;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use rf_lint::syntax::lexer::lex;
 use rf_lint::syntax::token::TokenKind;
@@ -206,22 +207,17 @@ fn findings(sources: &Sources) -> Vec<String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: crate::cases::config().cases.div_ceil(24), max_shrink_iters: 0, ..crate::cases::config() })]
+    #![proptest_config(ProptestConfig { cases: crate::cases::config().cases * 3, max_shrink_iters: 0, ..crate::cases::config() })]
 
     #[test]
-    fn spelling_changes_no_diagnostic(seed: [u8; 32]) {
+    fn spelling_changes_no_diagnostic(sources in select(examples()), seed: [u8; 32]) {
         let mut rng = TestRng::from_seed(RngAlgorithm::ChaCha, &seed);
-        let mut failures = Vec::new();
-        for sources in examples() {
-            let respell = |(path, text): (&PathBuf, &String)| (path.clone(), respelled(path, text, &mut rng));
-            let changed: Sources = sources.iter().map(respell).collect();
-
-            let (before, after) = (findings(&sources), findings(&changed));
-            if before != after {
-                let shown = format!("{changed:?}").replace(DECOYS, "…");
-                failures.push(format!("{before:?}\n{after:?}\n{shown}"));
-            }
+        let mut changed = Sources::new();
+        for (path, text) in &sources {
+            changed.insert(path.clone(), respelled(path, text, &mut rng));
         }
-        prop_assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+
+        let shown = format!("{changed:?}").replace(DECOYS, "…");
+        prop_assert_eq!(findings(&sources), findings(&changed), "{}", shown);
     }
 }

@@ -173,8 +173,12 @@ fn without_parentheses<'t>(
 
 /// Checks whether the string after the tokens `before` in an attribute is a description or a message.
 fn is_prose(attribute: Node<'_>, before: &[Token]) -> bool {
+    let is_separator = |token: &Token| matches!(token.kind, TokenKind::Equal | TokenKind::Colon);
     let name = match before {
-        [.., key, last] if last.kind == TokenKind::Equal => attribute.text(key.span),
+        [.., key, quote, last] if quote.kind == TokenKind::CloseQuote && is_separator(last) => {
+            attribute.text(key.span)
+        }
+        [.., key, last] if is_separator(last) => attribute.text(key.span),
         _ => attribute.text(attribute.name_span()),
     };
     PROSE.iter().any(|end| name.to_lowercase().ends_with(end))

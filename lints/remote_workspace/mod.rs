@@ -9,6 +9,7 @@ use crate::span::Span;
 use crate::syntax::comments::without_comments;
 use crate::syntax::document::ValueTree;
 use crate::syntax::lexer::lex;
+use crate::syntax::selections::words;
 use crate::terraform::model::{Module, ModuleFile};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::find_word;
@@ -71,7 +72,7 @@ fn check_value(context: &ModuleContext<'_>, file: usize, tree: &ValueTree<'_>) {
 
 /// Returns the spans of `terraform.workspace` in an expression.
 fn workspace_references(source: &str) -> Vec<Span> {
-    let tokens = lex(source);
+    let tokens = words(&lex(source));
 
     let mut spans = Vec::new();
     for (at, window) in tokens.windows(3).enumerate() {

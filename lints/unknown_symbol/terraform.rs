@@ -5,12 +5,10 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::edit::Fix;
 use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::{Budget, did_you_mean, similar_name};
-use crate::syntax::comments::without_comments;
 use crate::terraform::model::{
     Absence, Module, Place, Reference, Role, Symbol, SymbolKind as Kind, Usage,
 };
 use crate::terraform::pass::ModuleContext;
-use crate::text::find_word;
 use foldhash::HashMap;
 
 pub(super) fn check(context: &ModuleContext<'_>) {
@@ -108,7 +106,10 @@ fn check_test_targets(context: &ModuleContext<'_>, budget: &mut Budget) {
     let module = context.module;
     for (file, found) in context.references().files.iter().enumerate() {
         // The targets in a file of mocks, or in a test that runs other modules, can be in those.
-        let has_run = || find_word(&without_comments(&context.text(file)), "run").is_some();
+        let has_run = || {
+            let document = context.sources().valid_document(file);
+            document.is_some_and(|document| document.top_level().find("run").is_some())
+        };
         if module.files[file].role != Role::Test || !found.runs.is_empty() || !has_run() {
             continue;
         }

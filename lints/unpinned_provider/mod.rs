@@ -4,6 +4,9 @@ use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
 use crate::lint::{TflintComments, declare_lint};
 use crate::span::Span;
+use crate::syntax::lexer::lex;
+use crate::syntax::selections::words;
+use crate::syntax::token::TokenKind;
 use crate::terraform::model::{Definition, Module, Reference, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::file_contains;
@@ -136,10 +139,16 @@ pub(super) fn uses(context: &ModuleContext<'_>) -> Vec<ProviderUse> {
     // Calls such as `provider::aws::arn_parse(…)`.
     for file in 0..context.module.files.len() {
         let text = context.text(file);
-        for (start, prefix) in text.match_indices("provider::") {
-            let end = start + prefix.len();
-            if let Some((name, _)) = text[end..].split_once("::") {
-                add(name, file, Span::new(start, end));
+        if !file_contains(&text, "::") {
+            continue;
+        }
+
+        for window in words(&lex(&text)).windows(3) {
+            if let [keyword, colons, name] = window
+                && keyword.text(&text) == "provider"
+                && colons.kind == TokenKind::DoubleColon
+            {
+                add(name.text(&text), file, keyword.span.to(colons.span));
             }
         }
     }

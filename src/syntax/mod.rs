@@ -20,6 +20,7 @@ pub mod parse;
 pub(crate) mod pattern;
 pub(crate) mod recent_trees;
 mod repeated_keys;
+pub(crate) mod selections;
 pub(crate) mod tags;
 pub mod template;
 pub(crate) mod template_parts;

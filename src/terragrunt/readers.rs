@@ -10,6 +10,8 @@ use super::{STACK_FILE, Stacks, Unit, Units};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::parse::unwrapped;
+use crate::syntax::selections::words;
+use crate::syntax::token::TokenKind;
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::{Expression, FuncCall};
 use hcl_edit::visit::{Visit, visit_func_call};
@@ -324,9 +326,12 @@ fn uses_values(file: &ParsedFile) -> bool {
     }
     let Some(native) = &file.native else { return false };
 
-    native.tokens.windows(3).any(|tokens| {
-        let words = [0, 1, 2].map(|index| tokens[index].text(&file.text));
-        matches!(words, [before, "values", "."] if before != ".")
+    words(&native.tokens).windows(3).any(|window| {
+        let [before, name, after] = window else { return false };
+        let is_root = name.kind == TokenKind::Identifier && before.kind != TokenKind::Dot;
+        is_root
+            && name.text(&file.text) == "values"
+            && matches!(after.kind, TokenKind::Dot | TokenKind::OpenBracket)
     })
 }
 

@@ -5,9 +5,11 @@ use super::evaluation::{Config, Evaluator, Texts, UNKNOWN, texts_of_values, tree
 use super::settings::may_copy_files;
 use crate::db::{Derived, Files, Listing, ParsedFile};
 use crate::source::absolute;
+use crate::syntax::comments::without_comments;
 use crate::syntax::document::{Document, Items, Node, ValueTree};
 use crate::syntax::parse::{keys, unwrapped};
 use crate::terraform::deployment::{Deployment, Generated, UNKNOWN_NAME};
+use crate::text::find_word;
 use crate::types::Type;
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::Expression;
@@ -297,6 +299,11 @@ fn evaluate_source(source: Node<'_>, config: Config<'_>) -> Texts {
     }
 }
 
+/// Checks whether a generated file has the word `module` outside of its comments.
+fn may_call_module(text: &str) -> bool {
+    text.contains("module") && find_word(&without_comments(text), "module").is_some()
+}
+
 fn is_terraform_file(name: &str) -> bool {
     let native_name = name.trim_end_matches(".json");
     [".tf", ".tofu", ".tfvars"].iter().any(|extension| native_name.ends_with(extension))
@@ -345,7 +352,7 @@ impl Derived for Units {
             units.templates.extend(unit.templates.iter().cloned());
 
             let texts = unit.generated.iter().map(|file| &file.text);
-            units.generated_calls.extend(texts.filter(|text| text.contains("module ")).cloned());
+            units.generated_calls.extend(texts.filter(|text| may_call_module(text)).cloned());
         }
         units
     }

@@ -6,10 +6,14 @@ use super::order::Dependents;
 use crate::db::Files;
 use crate::providers::migrations::{Companion, Destination, NeededBy};
 use crate::syntax::comments::without_comments;
-use crate::syntax::document::Node;
+use crate::syntax::document::{Document, Node};
+use crate::syntax::lexer::lex;
+use crate::syntax::literal::group;
 use crate::syntax::parse::unwrapped;
+use crate::syntax::selections::selections;
+use crate::syntax::token::TokenKind;
 use crate::terraform::model::{
-    Absence, Module, Reference, SymbolKind, Usage, callers, local_calls, reachable,
+    Absence, Declaration, Module, Reference, SymbolKind, Usage, callers, local_calls, reachable,
 };
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::Locks;
@@ -129,8 +133,9 @@ impl<'a> Obstacles<'a> {
 
     /// Returns whether an expression may read the attribute `name` of the resource.
     fn may_be_read(&mut self, setting: &Setting<'_>, name: &'static str) -> bool {
-        let own_code = without_comments(setting.block.text(setting.block.extent()));
-        if find_word(&own_code, &format!("self.{name}")).is_some() {
+        let own_code = setting.block.text(setting.block.extent());
+        let own_selections = selections(own_code, &lex(own_code));
+        if own_selections.iter().any(|found| found.after == "self" && found.name == name) {
             return true;
         }
 
@@ -139,8 +144,9 @@ impl<'a> Obstacles<'a> {
             return false;
         };
         references.iter().any(|&(file, reference)| {
-            let after_address = &context.sources().text(file)[reference.span.end as usize..];
-            if let Some(attribute) = selected_attribute(after_address) {
+            if let Some(document) = context.sources().valid_document(file)
+                && let Some(attribute) = selected_attribute(document, reference, setting.resource)
+            {
                 return attribute == name;
             }
 
@@ -185,35 +191,43 @@ fn oldest_major(module: &Module, address: &str, files: Files<'_>) -> Option<u64>
 fn is_in_ignore_changes(resource: Node<'_>, name: &str) -> bool {
     let lifecycles = resource.items().blocks("lifecycle", 0);
     lifecycles.filter_map(|lifecycle| lifecycle.attribute("ignore_changes")).any(|ignored| {
-        let code = without_comments(ignored.text(ignored.value_span()));
-        code.contains('*') || find_word(&code, name).is_some() || find_word(&code, "all").is_some()
+        // A value that is not a list, such as `all`, may cover anything.
+        let Some(paths) = ignored.elements() else { return true };
+        paths.iter().any(|path| {
+            let path = without_comments(ignored.text(path.span()));
+            path.contains('*') || find_word(&path, name).is_some()
+        })
     })
 }
 
-/// Returns the attribute that the text after the address of a resource selects: `arn` for `.arn`, `[0].arn`
-/// and `.*.arn`. Returns `None` after a key with nested brackets.
-fn selected_attribute(after_address: &str) -> Option<&str> {
-    let mut rest = after_address;
-    if let Some(in_brackets) = rest.strip_prefix('[') {
-        let (key, after_key) = in_brackets.split_once(']')?;
-        if key.contains('[') {
-            return None;
+/// Returns the attribute that a reference selects from a resource: `arn` for `.arn`, `[0].arn` and `.*.arn`.
+fn selected_attribute<'t>(
+    document: Document<'t>,
+    reference: &Reference,
+    resource: &Declaration,
+) -> Option<&'t str> {
+    let Document::Native { text, tokens, .. } = document else { return None };
+    let mut rest = &tokens[tokens.partition_point(|token| token.span.start < reference.span.end)..];
+
+    if resource.repetition.is_some() {
+        match rest {
+            [open, ..] if open.kind == TokenKind::OpenBracket => rest = &rest[group(rest)?..],
+            // An index or a splat in the old syntax: `.0` or `.*`.
+            [dot, key, after @ ..]
+                if dot.kind == TokenKind::Dot && key.kind != TokenKind::Identifier =>
+            {
+                rest = after;
+            }
+            _ => return None,
         }
-        rest = after_key;
     }
 
-    let rest = rest.strip_prefix('.')?;
-    let name = &rest[..rest.find(|c| !is_name_character(c)).unwrap_or(rest.len())];
-    if name.starts_with(char::is_alphabetic) {
-        return Some(name);
+    match rest {
+        [dot, name, ..] if dot.kind == TokenKind::Dot && name.kind == TokenKind::Identifier => {
+            Some(name.text(text))
+        }
+        _ => None,
     }
-
-    // Skip an index or a splat in the old syntax: `.0` or `.*`.
-    selected_attribute(rest.get(name.len().max(1)..)?)
-}
-
-fn is_name_character(c: char) -> bool {
-    c.is_alphanumeric() || c == '_' || c == '-'
 }
 
 /// Returns whether a reference only names a resource and reads none of its attributes, as in `depends_on`.
@@ -234,22 +248,18 @@ fn is_selected_nearby(name: &str, context: &ModuleContext<'_>) -> bool {
     let files = context.files();
     let has_selection = |module: &Module| {
         module.files.iter().any(|file| {
-            // The first search avoids removing the comments of files that have no match.
             let text = file.text(files);
-            contains_selection(&text, name) && contains_selection(&without_comments(&text), name)
+            if find_word(&text, name).is_none() {
+                return false;
+            }
+            // In JSON, expressions are inside of strings.
+            file.is_json() || selections(&text, &lex(&text)).iter().any(|found| found.name == name)
         })
     };
 
     let neighbors = [callers(&module.directory, files), local_calls(&module.directory, files)];
     has_selection(module)
         || neighbors.iter().flat_map(|all| all.iter()).any(|other| has_selection(&files.get(other)))
-}
-
-/// Returns whether a text contains `.name`, `["name"]`, or `, "name"` as in a call of `lookup`.
-fn contains_selection(text: &str, name: &str) -> bool {
-    text.split(&format!(".{name}")).skip(1).any(|after| !after.starts_with(is_name_character))
-        || text.contains(&format!("[\"{name}\"]"))
-        || text.contains(&format!(", \"{name}\""))
 }
 
 /// The values of the link argument, such as `bucket`, in all resources of one type in a module.

@@ -6,6 +6,7 @@ use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::messages::unknown_symbol;
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::parse::unwrapped;
+use crate::syntax::selections::words;
 use crate::syntax::token::TokenKind;
 use crate::table_checker::{
     Checker, Item, LOCAL, Mention, failure, fits_step, named_step, unknown_name,
@@ -233,11 +234,17 @@ impl Derived for UsedImports {
         let file = files.get::<ParsedFile>(path);
         let Some(Document::Native { text, tokens, .. }) = file.document() else { return Self::Any };
 
+        let tokens = words(tokens);
         let mut names = Vec::new();
-        for index in (0..tokens.len()).filter(|index| tokens[*index].text(text) == "locals") {
-            match &tokens[index + 1..] {
-                // The header of a `locals` block.
-                [brace, ..] if brace.kind == TokenKind::OpenBrace => {}
+        for (index, window) in tokens.windows(2).enumerate() {
+            let [before, word] = window else { continue };
+            let may_select =
+                matches!(before.kind, TokenKind::Dot | TokenKind::OpenBracket | TokenKind::Comma);
+            if !may_select || word.text(text) != "locals" {
+                continue;
+            }
+
+            match &tokens[index + window.len()..] {
                 [dot, name, ..]
                     if dot.kind == TokenKind::Dot && name.kind == TokenKind::Identifier =>
                 {

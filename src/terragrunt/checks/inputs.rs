@@ -6,7 +6,7 @@ use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{missing_argument, unknown_argument};
 use crate::syntax::document::Document;
-use crate::syntax::token::TokenKind;
+use crate::syntax::selections::selections;
 use crate::table_checker::{Checker, Item, mismatches};
 use crate::terraform::deployment::{Generated, UNKNOWN_NAME};
 use crate::terraform::model::{
@@ -272,9 +272,7 @@ fn may_be_read(path: &Path, name: &str, files: Files<'_>) -> bool {
     let selects_inputs = |reader: &Path| {
         let file = files.get::<ParsedFile>(reader);
         let Some(Document::Native { text, tokens, .. }) = file.document() else { return true };
-        tokens
-            .windows(2)
-            .any(|pair| pair[0].kind == TokenKind::Dot && pair[1].text(text) == "inputs")
+        selections(text, tokens).iter().any(|found| found.name == "inputs")
     };
 
     let readers = Readers::around(path, files);

@@ -123,6 +123,9 @@ fn settings_whose_result_could_differ_have_no_fix() {
         &format!("{VERSIONING}\nreplication_configuration {{}}"),
         &format!("{VERSIONING}\nlifecycle {{ ignore_changes = [tags, versioning[0].enabled] }}"),
         &format!("{VERSIONING}\nlifecycle {{ ignore_changes = all }}"),
+        &format!(
+            "{VERSIONING}\nlifecycle {{\npostcondition {{\ncondition = self[ \"versioning\" ] != null\nerror_message = \"\"\n}}\n}}"
+        ),
         &format!("{WEBSITE}\nprovisioner \"local-exec\" {{ command = self.website_endpoint }}"),
     ] {
         assert_no_fix(LINTS, &[("main.tf", &bucket(body)), ("others.tf", VARIABLES)]);
@@ -143,7 +146,10 @@ fn other_parts_of_the_module_can_prevent_the_fix() {
         (output("aws_s3_bucket.b[*].website_domain"), false),
         (output("aws_s3_bucket.b.*.website"), false),
         (output("[for b in [aws_s3_bucket.b] : b.website_endpoint]"), false),
+        (output("lookup(aws_s3_bucket.b,\n\"website\")"), false),
+        (output("aws_s3_bucket.b[ \"website\" ].id"), false),
         (output("aws_s3_bucket.b"), true),
+        (output("[aws_s3_bucket.b, \"see the.website\"]"), true),
         (
             output("[aws_s3_bucket.b.arn, aws_s3_bucket.other.website_endpoint]") + other_bucket,
             true,

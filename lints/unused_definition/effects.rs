@@ -19,10 +19,10 @@ use hcl_edit::template::{Directive, Element, Template};
 
 /// The functions that accept all values of the types of their parameters.
 #[rustfmt::skip]
-const TOTAL_FUNCTIONS: [&str; 50] = [
+const TOTAL_FUNCTIONS: [&str; 49] = [
     "abs", "abspath", "alltrue", "anytrue", "base64encode", "base64gzip", "base64sha256", "basename",
     "ceil", "chomp", "compact", "concat", "contains", "dirname", "distinct", "endswith", "flatten",
-    "floor", "join", "jsonencode", "keys", "length", "lower", "max", "md5", "merge", "min", "replace",
+    "floor", "join", "jsonencode", "keys", "length", "lower", "max", "md5", "merge", "min",
     "reverse", "setintersection", "setsubtract", "setunion", "sha1", "sha256", "sort", "split",
     "startswith", "strcontains", "substr", "timestamp", "title", "tolist", "toset", "trim", "trimprefix",
     "trimspace", "trimsuffix", "upper", "values", "yamlencode",
@@ -173,7 +173,8 @@ impl FailureSearch<'_> {
             }
             BinaryOperator::And | BinaryOperator::Or => Type::BOOL,
             BinaryOperator::Div | BinaryOperator::Mod => {
-                let divisor = operation.rhs_expr.as_number().and_then(hcl_edit::Number::as_u64);
+                let divisor =
+                    unwrapped(&operation.rhs_expr).as_number().and_then(hcl_edit::Number::as_u64);
                 if divisor.is_none_or(|divisor| divisor == 0) {
                     return true;
                 }
@@ -242,6 +243,10 @@ impl FailureSearch<'_> {
             "try" => return call.args.iter().last().is_none_or(|last| self.may_fail(last)),
             // The third argument is the result for a missing key.
             "lookup" => call.args.len() == 3,
+            // A computed pattern can be an invalid regular expression.
+            "replace" => {
+                call.args.get(1).is_some_and(|pattern| unwrapped(pattern).as_str().is_some())
+            }
             "format" => only_formats_strings(call),
             _ => TOTAL_FUNCTIONS.contains(&name),
         };

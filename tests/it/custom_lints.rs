@@ -209,7 +209,7 @@ fn editor_shows_a_custom_lint_until_a_change_to_it_is_saved() {
 fn a_lint_whose_blocks_can_match_nothing_is_listed() {
     let is_listed = |blocks: &str, other: &str| {
         let dir = with_lint(blocks, "self.a == 1", &[("main.tf", UNTAGGED), (other, "")]);
-        dir.rf(&["lint", "main.tf", other]).err.contains("1 custom lint")
+        dir.rf(&["lint", "--format", "json", "main.tf", other]).out.contains("\"custom-lint\"")
     };
     for blocks in ["aws_vpc", "resources.aws_vpc", "variable.*.validations"] {
         assert!(is_listed(blocks, "a.tfvars"), "{blocks}");

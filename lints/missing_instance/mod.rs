@@ -64,14 +64,14 @@ fn check_use(
         return None;
     }
 
-    // A `count` such as `condition ? 1 : 0`: the use needs the same condition.
-    let missing = Guard::of_count(count, context)?.without(&found.guard)?;
+    // A condition only tells whether the first instance exists. A failure in a scenario is already reported.
     let scenarios = context.scenarios();
-    // The condition only tells whether the first instance exists. A failure in a scenario is already reported.
     if index > 0 || scenarios.fail_at(file, span) || scenarios.always_provide(used, user) {
         return None;
     }
 
+    // A `count` such as `condition ? 1 : 0`: the use needs the same condition.
+    let missing = Guard::of_count(count, context)?.without(&found.guard)?;
     let count_location = context.location(count.file, count.value_span(), file);
     let diagnostic = Diagnostic::new(NAME, span, format!("`{address}` may have no instance here"))
         .related_at(count_location, "its number of instances")

@@ -10,7 +10,9 @@ use crate::terraform::identifiers::reference_names;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::Type;
+use foldhash::HashMap;
 use hcl_edit::expr::{Expression, TraversalOperator};
+use std::sync::LazyLock;
 
 declare_lint! {
     name: "wrong-identifier",
@@ -62,6 +64,15 @@ static IDENTIFIERS: [Identifier; 7] = [
     },
 ];
 
+/// The identifier that each argument takes, by the name of the argument.
+static BY_ARGUMENT: LazyLock<HashMap<&str, &Identifier>> = LazyLock::new(|| {
+    let mut identifiers = HashMap::default();
+    for identifier in &IDENTIFIERS {
+        identifiers.extend(identifier.arguments.iter().map(|name| (*name, identifier)));
+    }
+    identifiers
+});
+
 fn check(context: &ModuleContext<'_>) {
     let is_of_aws = |type_name: &str| type_name.starts_with("aws_");
     for declaration in &context.module.declarations {
@@ -71,10 +82,10 @@ fn check(context: &ModuleContext<'_>) {
             continue;
         }
 
-        let mut left = context.sources().items(declaration);
-        while let Some(item) = left.pop() {
+        let mut pending = context.sources().items(declaration);
+        while let Some(item) = pending.pop() {
             if item.is_block() {
-                left.extend(item.items().iter());
+                pending.extend(item.items().iter());
             } else {
                 check_argument(item, context);
             }
@@ -84,7 +95,7 @@ fn check(context: &ModuleContext<'_>) {
 
 fn check_argument(argument: Node<'_>, context: &ModuleContext<'_>) {
     let name = argument.name();
-    let expected = IDENTIFIERS.iter().find(|identifier| identifier.arguments.contains(&&*name));
+    let expected = BY_ARGUMENT.get(&*name).copied();
     // Any other argument is only wrong with the `name` of a resource.
     if expected.is_none() && !argument.text(argument.value_span()).contains("name") {
         return;

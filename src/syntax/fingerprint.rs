@@ -7,22 +7,35 @@ use hcl_edit::expr::{
 use hcl_edit::template::Element;
 use hcl_edit::visit::{self, Visit};
 use hcl_edit::{Decorated, Formatted, Ident, Number, Spanned};
-use std::fmt::{Debug, Write as _};
+use std::hash::{Hash, Hasher};
 use std::mem::discriminant;
 
 /// A value that is equal for `var.a+1` and `(var.a) + 1`, and differs for expressions with other trees.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Fingerprint(String);
+pub(crate) struct Fingerprint(Vec<u8>);
 
 impl Fingerprint {
     pub(crate) fn of(expression: &Expression) -> Self {
-        let mut fingerprint = Self(String::new());
+        let mut fingerprint = Self(Vec::new());
         fingerprint.visit_expr(expression);
         fingerprint
     }
 
-    fn add(&mut self, part: impl Debug) {
-        let _ = write!(self.0, "{part:?} ");
+    fn add(&mut self, part: impl Hash) {
+        part.hash(&mut Bytes(&mut self.0));
+    }
+}
+
+/// A hasher that keeps all the bytes, so that different parts never collide.
+struct Bytes<'a>(&'a mut Vec<u8>);
+
+impl Hasher for Bytes<'_> {
+    fn write(&mut self, bytes: &[u8]) {
+        self.0.extend_from_slice(bytes);
+    }
+
+    fn finish(&self) -> u64 {
+        unreachable!("only the bytes are used")
     }
 }
 
@@ -42,7 +55,7 @@ impl Visit for Fingerprint {
     fn visit_element(&mut self, node: &Element) {
         self.add(discriminant(node));
         if let Element::Interpolation(interpolation) = node {
-            self.add(interpolation.strip);
+            self.add(discriminant(&interpolation.strip));
         }
         visit::visit_element(self, node);
         self.add("end");
@@ -71,7 +84,7 @@ impl Visit for Fingerprint {
     }
 
     fn visit_number(&mut self, node: &Formatted<Number>) {
-        self.add(node.value());
+        self.add(node.value().to_string());
     }
 
     fn visit_string(&mut self, node: &Decorated<String>) {
@@ -83,11 +96,11 @@ impl Visit for Fingerprint {
     }
 
     fn visit_unary_operator(&mut self, node: &Spanned<UnaryOperator>) {
-        self.add(node.value());
+        self.add(discriminant(node.value()));
     }
 
     fn visit_binary_operator(&mut self, node: &Decorated<BinaryOperator>) {
-        self.add(node.value());
+        self.add(discriminant(node.value()));
     }
 }
 

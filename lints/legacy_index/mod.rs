@@ -30,14 +30,15 @@ declare_lint! {
 /// reported by `invalid-reference`.
 fn in_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let Document::Native { text, tokens, .. } = source.document else { return };
-    if !holds_index(text, tokens) {
+    if !has_index(text, tokens) {
         return;
     }
+
     for body in source.bodies() {
-        for (attribute, takes) in body.attributes() {
-            let takes = if let Value::List(item) = takes { item } else { takes };
+        for (attribute, expected) in body.attributes() {
+            let expected = if let Value::List(item) = expected { item } else { expected };
             if let ValueRef::Native(tokens) = attribute.value
-                && matches!(takes, Value::Static | Value::Enum(_))
+                && matches!(expected, Value::Static | Value::Enum(_))
             {
                 in_tokens(text, tokens, &|span| span, out);
             }
@@ -52,49 +53,52 @@ fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnosti
     }
 
     match document {
-        Document::Native { text, tokens, .. } => {
-            let from = out.len();
-            in_tokens(text, tokens, &|span| span, out);
-            // In a placeholder, `.0` is part of a name.
-            let placeholders = LazyCell::new(|| placeholders(text, tokens, language));
-            let is_index = |span: Span| {
-                placeholders.around(span).is_none()
-                    && !traversal_up_to(text, tokens, span).is_some_and(language.is_placeholder)
-            };
-            let found = out.split_off(from);
-            out.extend(found.into_iter().filter(|diagnostic| is_index(diagnostic.span)));
-            if language.semantics == Semantics::Terraform && file_contains(text, ".*") {
-                splats(tokens, out);
-            }
-        }
+        Document::Native { text, tokens, .. } => in_native(text, tokens, language, out),
         Document::Json { text, value } => in_json(text, value, out),
     }
 }
 
-/// Checks `tokens` for the splat operator `.*`.
-fn splats(tokens: &[Token], out: &mut Vec<Diagnostic>) {
-    for (at, pair) in tokens.windows(2).enumerate() {
-        if (pair[0].kind, pair[1].kind) != (T::Dot, T::Star) {
-            continue;
-        }
-        let span = span_of(pair);
-        let diagnostic = Diagnostic::new(NAME, span, "legacy splat syntax `.*`");
-        let mut after =
-            tokens[at + 2..].iter().map(|token| token.kind).filter(|kind| !is_trivia(*kind));
-        loop {
-            match (after.next(), after.next()) {
-                (Some(T::Dot), Some(T::Identifier)) => continue,
-                // The index is reported.
-                (Some(T::Dot), _) => {}
-                (Some(T::OpenBracket), _) => out.push(
-                    diagnostic.help("use `[*]`, and put the list in parentheses before the index"),
-                ),
-                _ => out.push(
-                    diagnostic
-                        .fix(Fix::safe("replace it with `[*]`", [Edit::replace(span, "[*]")])),
-                ),
+fn in_native(text: &str, tokens: &[Token], language: &Language, out: &mut Vec<Diagnostic>) {
+    let mut found = Vec::new();
+    in_tokens(text, tokens, &|span| span, &mut found);
+
+    // In a placeholder, `.0` is part of a name.
+    let placeholders = LazyCell::new(|| placeholders(text, tokens, language));
+    let is_in_placeholder = |span: Span| {
+        placeholders.around(span).is_some()
+            || traversal_up_to(text, tokens, span).is_some_and(language.is_placeholder)
+    };
+    out.extend(found.into_iter().filter(|diagnostic| !is_in_placeholder(diagnostic.span)));
+
+    if language.semantics == Semantics::Terraform && file_contains(text, ".*") {
+        for (at, pair) in tokens.windows(2).enumerate() {
+            if pair[0].kind == T::Dot && pair[1].kind == T::Star {
+                out.extend(check_splat(span_of(pair), &tokens[at + pair.len()..]));
             }
-            break;
+        }
+    }
+}
+
+/// Checks the splat operator `.*` at `span`, which the tokens `after` follow.
+fn check_splat(span: Span, after: &[Token]) -> Option<Diagnostic> {
+    let diagnostic = Diagnostic::new(NAME, span, "legacy splat syntax `.*`");
+
+    // The two splats only differ in an index after their attributes.
+    let mut kinds = after.iter().map(|token| token.kind).filter(|kind| !is_trivia(*kind));
+    loop {
+        match (kinds.next(), kinds.next()) {
+            (Some(T::Dot), Some(T::Identifier)) => {}
+            // An index such as `.0` has its own diagnostic.
+            (Some(T::Dot), _) => return None,
+            (Some(T::OpenBracket), _) => {
+                return Some(
+                    diagnostic.help("use `[*]`, and put the list in parentheses before the index"),
+                );
+            }
+            _ => {
+                let fix = Fix::safe("replace it with `[*]`", [Edit::replace(span, "[*]")]);
+                return Some(diagnostic.fix(fix));
+            }
         }
     }
 }
@@ -105,6 +109,7 @@ fn traversal_up_to<'t>(text: &'t str, tokens: &[Token], span: Span) -> Option<&'
     while dot >= 2 && tokens[dot - 2].kind == T::Dot {
         dot -= 2;
     }
+
     let root = tokens[..dot].last().filter(|token| token.kind == T::Identifier)?;
     Some(&text[root.span.to(span).range()])
 }
@@ -117,12 +122,16 @@ fn placeholders(text: &str, tokens: &[Token], language: &Language) -> Areas {
         match token.kind {
             T::OpenInterpolation | T::OpenDirective => open.push(at),
             T::CloseSequence => {
-                let start = open.pop().filter(|start| tokens[*start].kind == T::OpenInterpolation);
-                found.extend(start.map(|start| span_of(&tokens[start + 1..at])));
+                if let Some(start) = open.pop()
+                    && tokens[start].kind == T::OpenInterpolation
+                {
+                    found.push(span_of(&tokens[start + 1..at]));
+                }
             }
             _ => {}
         }
     }
+
     found.retain(|content| (language.is_placeholder)(&text[content.range()]));
     Areas::of(found)
 }
@@ -151,10 +160,12 @@ fn in_tokens(
     while let Some(skipped) = tokens[at..].iter().position(|token| token.kind == T::Dot) {
         at += skipped;
         let start = at;
+
+        // Adjacent indexes get one diagnostic.
         let mut indexes = String::new();
         let mut written = String::new();
-        let mut commented = false;
-        while let Some((number, comment)) = index(tokens, at) {
+        let mut has_comment = false;
+        while let Some((number, is_commented)) = number_after_dot(tokens, at) {
             // `.0.1` is lexed as a dot and the number `0.1`, which is a different error.
             let digits = number.text(text);
             if !digits.bytes().all(|b| b.is_ascii_digit()) {
@@ -162,40 +173,45 @@ fn in_tokens(
             }
             indexes.extend(["[", digits, "]"]);
             written.extend([".", digits]);
-            commented |= comment;
+            has_comment |= is_commented;
             at = tokens.partition_point(|token| token.span.end <= number.span.end);
         }
         if indexes.is_empty() {
             at += 1;
             continue;
         }
+
         let span = place(tokens[start].span.to(tokens[at - 1].span));
         let message = format!("legacy index syntax `{written}`");
         let diagnostic = Diagnostic::new(NAME, span, message);
         out.push(if follows_splat(tokens, start) {
             diagnostic.help("write the index in brackets and replace `.*` with `[*]`")
-        } else if commented {
+        } else if has_comment {
             diagnostic.help("write the index in brackets and move the comment")
         } else {
             let title = format!("replace it with `{indexes}`");
-            let edit = Edit::replace(place(closed_up(tokens, start, at)), indexes);
+            let edit = Edit::replace(place(with_leading_spaces(tokens, start, at)), indexes);
             diagnostic.fix(Fix::safe(title, [edit]))
         });
     }
 }
 
 /// Checks whether any number follows a dot. This is a fast path, as most files have no such index.
-fn holds_index(text: &str, tokens: &[Token]) -> bool {
+fn has_index(text: &str, tokens: &[Token]) -> bool {
     let bytes = text.as_bytes();
     memchr::memchr_iter(b'.', bytes).any(|dot| {
         let token = || tokens.partition_point(|token| (token.span.start as usize) < dot);
-        !bytes.get(dot + 1).is_some_and(u8::is_ascii_alphabetic) && index(tokens, token()).is_some()
+        !bytes.get(dot + 1).is_some_and(u8::is_ascii_alphabetic)
+            && number_after_dot(tokens, token()).is_some()
     })
 }
 
 /// Returns the number after the dot at `at`, and whether there is a comment between them.
-fn index(tokens: &[Token], at: usize) -> Option<(Token, bool)> {
-    tokens.get(at).filter(|token| token.kind == T::Dot)?;
+fn number_after_dot(tokens: &[Token], at: usize) -> Option<(Token, bool)> {
+    if tokens.get(at)?.kind != T::Dot {
+        return None;
+    }
+
     let rest = &tokens[at + 1..];
     let between = rest.iter().take_while(|token| is_trivia(token.kind)).count();
     let number = rest.get(between).filter(|token| token.kind == T::Number)?;
@@ -203,9 +219,11 @@ fn index(tokens: &[Token], at: usize) -> Option<(Token, bool)> {
 }
 
 /// Returns the span of the tokens `start..end` with the whitespace before them.
-fn closed_up(tokens: &[Token], start: usize, end: usize) -> Span {
-    let before = start.checked_sub(1).map(|n| tokens[n]).filter(|token| !is_trivia(token.kind));
-    let from = before.map_or(tokens[start].span.start, |token| token.span.end);
+fn with_leading_spaces(tokens: &[Token], start: usize, end: usize) -> Span {
+    let from = match tokens[..start].last() {
+        Some(previous) if !is_trivia(previous.kind) => previous.span.end,
+        _ => tokens[start].span.start,
+    };
     Span { start: from, end: tokens[end - 1].span.end }
 }
 
@@ -213,7 +231,9 @@ fn closed_up(tokens: &[Token], start: usize, end: usize) -> Span {
 /// each element, but `[0]` to the resulting list.
 fn follows_splat(tokens: &[Token], dot: usize) -> bool {
     let mut depth = 0_usize;
-    let mut star = false;
+    let mut has_seen_star = false;
+
+    // Walk back through the traversal, and skip what is in brackets.
     for token in tokens[..dot].iter().rev().filter(|token| !is_trivia(token.kind)) {
         if token.kind.closes() {
             depth += 1;
@@ -222,9 +242,9 @@ fn follows_splat(tokens: &[Token], dot: usize) -> bool {
             depth = outer;
         } else if depth == 0 {
             match token.kind {
-                T::Dot if star => return true,
-                T::Dot | T::Identifier | T::Number => star = false,
-                T::Star => star = true,
+                T::Dot if has_seen_star => return true,
+                T::Dot | T::Identifier | T::Number => has_seen_star = false,
+                T::Star => has_seen_star = true,
                 _ => return false,
             }
         }

@@ -1,0 +1,98 @@
+//! The edits that remove the wrappers `"${` and `}"` around an expression, and keep the comments in them.
+
+use crate::edit::Edit;
+use crate::span::Span;
+use crate::syntax::literal::{breaks_line, span_of, wrapped};
+use crate::syntax::token::{Token, TokenKind};
+
+/// Position of a value, which determines how it can span lines.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Place {
+    /// At the end of a line.
+    EndOfLine,
+    /// In a list or in parentheses, where line breaks are allowed.
+    Listed,
+    /// Anywhere else.
+    Other,
+    /// In a constant that the formatter replaces with a literal.
+    Computed,
+}
+
+/// Returns the expression inside of all wrappers: `a` for `"${"${a}"}"`.
+pub(super) fn innermost(mut tokens: &[Token]) -> &[Token] {
+    while let Some(inner) = wrapped(tokens) {
+        tokens = inner;
+    }
+    tokens
+}
+
+/// Returns the edits that remove the wrappers and keep their comments in place, as the formatter
+/// does. Returns `None` if that needs more than parentheses.
+pub(super) fn unwrapping(text: &str, wrapper: &[Token], place: Place) -> Option<Vec<Edit>> {
+    let expression = innermost(wrapper);
+    if expression.last()?.kind == TokenKind::CloseHeredoc {
+        return None;
+    }
+
+    // The expression and the comments around it stay.
+    let expression_span = span_of(expression);
+    let mut kept = vec![expression_span];
+    let mut line_comments = Vec::new();
+    for token in wrapper {
+        if token.kind.is_comment() && !expression_span.covers(token.span) {
+            kept.push(token.span);
+            if token.kind == TokenKind::LineComment {
+                line_comments.push(token.span);
+            }
+        }
+    }
+    kept.sort();
+    if place == Place::Computed && !line_comments.is_empty() {
+        return None;
+    }
+
+    // A line comment can stay at the end of the line if the value is there too. It gives up its line break.
+    let is_multiline = breaks_line(expression);
+    let last = kept.last_mut()?;
+    let has_trailing_comment =
+        !is_multiline && place == Place::EndOfLine && line_comments == [*last];
+    if has_trailing_comment {
+        let length = text.get(last.range())?.trim_end_matches(['\r', '\n']).len();
+        last.end = last.start + length as u32;
+    }
+
+    let has_line_break = is_multiline || !line_comments.is_empty();
+    let needs_parentheses = has_line_break && !has_trailing_comment && place != Place::Listed;
+    let opening = match needs_parentheses {
+        true if kept[0] == expression_span => "(",
+        true => "( ",
+        false => "",
+    };
+
+    // Replace the text before, between and after the parts that stay.
+    let whole = span_of(wrapper);
+    let mut edits = vec![Edit::replace(Span { start: whole.start, end: kept[0].start }, opening)];
+    for pair in kept.windows(2) {
+        let gap = Span { start: pair[0].end, end: pair[1].start };
+        edits.push(Edit::replace(gap, indent_after_comment(text, gap).unwrap_or(" ")));
+    }
+
+    let rest = Span { start: kept.last()?.end, end: whole.end };
+    let closing = if needs_parentheses {
+        format!("{})", indent_after_comment(text, rest).unwrap_or(""))
+    } else {
+        String::new()
+    };
+    edits.push(Edit::replace(rest, closing));
+    Some(edits)
+}
+
+/// Returns the indentation of the last line in `gap`, if `gap` follows a line comment.
+fn indent_after_comment(text: &str, gap: Span) -> Option<&str> {
+    if !text.get(..gap.start as usize)?.ends_with('\n') {
+        return None;
+    }
+
+    let line = text.get(gap.range())?.rsplit('\n').next()?;
+    Some(&line[..line.len() - line.trim_start_matches([' ', '\t']).len()])
+}

@@ -1,7 +1,8 @@
 //! The type of an arbitrary element of a known collection, as in `local.settings[var.stage]`.
 //!
-//! The result has the parts that all elements have in common. For the elements of a data file, a use
-//! is only reported if it is wrong for all of them, so the result has the attributes of every one.
+//! Usually, the result has only the parts that all elements have in common. The objects in a data file can
+//! differ in their attributes, so an access is only reported if it fails for every element. For a data file,
+//! the result therefore has the attributes of all elements together.
 
 use super::marks::Marks;
 use super::unify::{common, is_alike, is_same};
@@ -9,7 +10,8 @@ use super::value::{Collection, Field, Shape, Type};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Returns the type of a value that can be any one of `values`.
+/// Returns the type of a value that can be any one of `values`. If they come from a data file, objects
+/// with different attributes are combined too.
 pub(super) fn any_of(values: &[&Type], is_from_file: bool) -> Type {
     if let [first, rest @ ..] = values
         && rest.iter().all(|other| other == first)
@@ -20,13 +22,15 @@ pub(super) fn any_of(values: &[&Type], is_from_file: bool) -> Type {
     let non_null = || values.iter().copied().filter(|value| !value.is_null());
     let Some(first) = non_null().next() else { return common([]) };
 
-    let is_object = |value: &Type| matches!(value.shape(), Shape::Object(_));
+    // Maps are only combined key by key if none of the values is `null`.
     if first.is_present()
         && first.kind() == Some(Collection::Map)
         && values.len() == non_null().count()
     {
         return any_map_of(values, is_from_file);
     }
+
+    let is_object = |value: &Type| matches!(value.shape(), Shape::Object(_));
     if !non_null().all(|value| is_object(value) && (is_from_file || is_alike(value, first))) {
         return common(non_null());
     }

@@ -17,12 +17,12 @@ const STEPS_PER_EXPRESSION: usize = 8;
 /// The steps that are left for a unit. Once they are used up, all values are unknown.
 pub(crate) struct StepBudget {
     left: Cell<usize>,
-    /// The keys of [`Self::spend_once`].
+    /// The keys for which [`Self::spend_once`] has already spent steps.
     paid: RefCell<HashSet<String>>,
 }
 
 impl StepBudget {
-    /// Why values are not checked once the budget is exhausted.
+    /// The reason that is given for unchecked values once the budget is exhausted. "They" are the values.
     pub(crate) const REASON: &str = "they need more steps than the budget for their inference has";
 
     /// Returns the budget for a unit with this number of bytes.

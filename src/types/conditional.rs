@@ -34,36 +34,46 @@ impl<'a> Inference<'a> {
         let no = self.branch(&expr.false_expr, &condition, false);
         let (yes, no) = match (yes, no) {
             (Some(yes), Some(no)) => (yes, no),
+            // One branch fails but is not taken, so the result is the other branch as it is.
             (yes, no) => return yes.or(no).unwrap_or(Type::UNKNOWN).marked(condition.marks()),
         };
 
         // HCL converts both branches to one type, whichever is taken.
-        let branch_marks = yes.all_marks() | no.all_marks();
         let unified = match (&yes, &no) {
             (null, other) | (other, null) if is_untyped_null(null) => Some(other.erased()),
             _ => unify(&[&yes, &no]),
         };
         let Some(unified) = unified else {
             let span = self.span(&expr.true_expr).to(self.span(&expr.false_expr));
-            let shown = (!branch_marks.has(Marks::HIDDEN)).then_some([&yes, &no]);
-            return self.fail(Certainty::of_marks(branch_marks), wrong_type::branches(span, shown));
+            let branch_marks = yes.all_marks() | no.all_marks();
+            let visible_types = (!branch_marks.has(Marks::HIDDEN)).then_some([&yes, &no]);
+            return self.fail(
+                Certainty::of_marks(branch_marks),
+                wrong_type::branches(span, visible_types),
+            );
         };
 
+        self.result_of_branches(&condition, &yes, &no, unified)
+    }
+
+    /// Returns the result of a conditional whose branches have the `unified` type.
+    fn result_of_branches(&self, condition: &Type, yes: &Type, no: &Type, unified: Type) -> Type {
+        let taken = condition.as_bool().map(|value| if value { yes } else { no });
+
         // The result has the marks of both branches, except for `LATE`, which has its own rule.
-        let taken = condition.as_bool().map(|value| if value { &yes } else { &no });
-        let is_late = is_late_result([&yes, &no], taken, Type::marks);
-        let has_late_element = is_late_result([&yes, &no], taken, Type::all_marks);
-        let deferred = branch_marks & Marks::DEFERRED;
+        let is_late = is_late_result([yes, no], taken, Type::marks);
+        let has_late_element = is_late_result([yes, no], taken, Type::all_marks);
+        let deferred = (yes.all_marks() | no.all_marks()) & Marks::DEFERRED;
         let inherited = (yes.marks() | no.marks() | unified.marks()).without(Marks::LATE);
         let marks = condition.marks() | inherited | deferred | Marks::LATE.when(is_late);
         let unified = reset_late_marks(unified, has_late_element);
 
         if let Some(taken) = taken {
-            // Nothing is converted to the type of a `null` that has none.
-            if !taken.is_null() && (is_untyped_null(&yes) || is_untyped_null(&no)) {
+            // A literal `null` has no type, so `true ? [1] : null` does not convert `[1]`.
+            if !taken.is_null() && (is_untyped_null(yes) || is_untyped_null(no)) {
                 return taken.clone().marked(marks);
             }
-            // The other branch could only convert a string to a string.
+            // A string stays a string, whatever type the other branch has after an apply.
             if self.scope.is_applied() && taken.text().is_some() {
                 return taken.clone().marked(marks);
             }
@@ -71,10 +81,12 @@ impl<'a> Inference<'a> {
         }
 
         // In a plan, two objects of the same type keep the values on which they agree.
-        if self.is_planning && matches!(yes.shape(), Shape::Object(_)) && is_same(&yes, &no) {
-            return any_of(&[&yes, &no], false).marked(marks);
+        if self.is_planning && matches!(yes.shape(), Shape::Object(_)) && is_same(yes, no) {
+            return any_of(&[yes, no], false).marked(marks);
         }
-        unified.with_guarantee_of(&[&yes, &no]).marked(marks.without(Marks::DEFERRED) | deferred)
+
+        // The unified type does not depend on the condition, so a deferred condition does not defer it.
+        unified.with_guarantee_of(&[yes, no]).marked(marks.without(Marks::DEFERRED) | deferred)
     }
 
     /// Infers the branch that is taken if `condition` has the value `when`. Returns `None` if it is
@@ -100,6 +112,7 @@ impl<'a> Inference<'a> {
 /// Converts the branch that is taken to the `unified` type of both branches. If the converted value
 /// cannot be known, returns that type with [`Marks::GUARD`].
 fn convert_taken_branch(taken: &Type, unified: Type) -> Type {
+    // If a part of the target type is unknown, only `null` and empty values have a known conversion.
     if unified.is_open() && !taken.is_null() && taken.length() != Some(0) {
         return unified.marked(Marks::GUARD);
     }
@@ -143,7 +156,8 @@ const fn is_untyped_null(value: &Type) -> bool {
     value.is_null() && value.is_unknown()
 }
 
-/// Returns whether a branch fails on purpose to show a sentence, as `tobool("no such zone")` does.
+/// Returns whether a branch fails on purpose to show an error message, as `tobool("no such zone")` does.
+/// A space in the argument distinguishes such a message from a mistyped value or path.
 fn is_assertion(expr: &Expression) -> bool {
     let Some(call) = unwrapped(expr).as_func_call() else { return false };
     let Some(text) = call.args.get(0).map(unwrapped).and_then(Expression::as_str) else {

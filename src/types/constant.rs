@@ -6,7 +6,7 @@ use super::value::{Collection, Field, Shape, Type};
 use crate::eval::{self, Value};
 use std::cmp::Ordering;
 
-/// Compares two constants of the same type, with `null` last. For primitive ones, this is the order of sets.
+/// Compares two constants of the same type, with `null` last. Sets of primitive values have this order.
 pub(super) fn compare(a: &Type, b: &Type) -> Ordering {
     match (a.shape(), b.shape()) {
         _ if a.is_null() || b.is_null() => a.is_null().cmp(&b.is_null()),
@@ -35,9 +35,11 @@ fn compare_parts(a: &Type, b: &Type) -> Ordering {
 /// Returns the result of `a == b`, if it is known.
 pub(super) fn equals(a: &Type, b: &Type) -> Option<bool> {
     if a.is_null() || b.is_null() {
-        // A provider does not tell Terraform that an `id` will be set, so this is left to collections.
-        let is_built = |value: &Type| value.is_never_null() && value.kind().is_some();
-        let is_known = |value: &Type| value.is_null() || value.is_present() || is_built(value);
+        // That a value is never `null` only counts for collections, such as the result of `concat`. An `id`
+        // is never `null` either, but a provider does not tell Terraform so.
+        let is_non_null_collection = |value: &Type| value.is_never_null() && value.kind().is_some();
+        let is_known =
+            |value: &Type| value.is_null() || value.is_present() || is_non_null_collection(value);
         if !is_known(a) || !is_known(b) {
             return None;
         }

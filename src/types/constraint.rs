@@ -86,7 +86,7 @@ impl ConstraintReader<'_> {
             ("object", Some(Expression::Object(object))) => {
                 let fields = object.iter().filter_map(|(key, of)| self.field(key, of.expr()));
                 let whole = Type::object(fields).or_null();
-                // An attribute is missing if its name is invalid or repeated.
+                // An invalid or repeated name drops an attribute, so the intended type is not known.
                 if whole.length() == Some(object.len()) { whole } else { Type::UNKNOWN }
             }
             _ => {
@@ -129,6 +129,8 @@ impl ConstraintReader<'_> {
     /// Reads the default of the optional attribute `name`, and converts it to the type `of`.
     fn default_value(&mut self, name: &str, expr: &Expression, of: &Type) -> Type {
         let value = infer(&mut NoScope, expr, self.text, self.place).of;
+        // The evaluator has to confirm that the default is not constant, since inference also gives up on
+        // some constants, such as very large ones.
         if !value.is_constant()
             && let crate::eval::Constant::NotConstant(_) = crate::eval::evaluate(expr, self.text)
         {

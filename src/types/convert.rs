@@ -13,6 +13,9 @@ use std::sync::Arc;
 /// Maximum number of mismatches reported for one value.
 const MAX_MISMATCHES: usize = 20;
 
+/// The characters that a number in a string can have: digits, signs, the point, exponents and `Inf`.
+const NUMBER_CHARACTERS: &str = "0123456789+-.eEpPIinf";
+
 /// Step from a value to one of its parts.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Key {
@@ -93,6 +96,7 @@ impl Conversion {
         converted
     }
 
+    /// Converts `value` to `target`, and records the mismatches. The result keeps the marks of `value`.
     fn value(&mut self, value: &Type, target: &Type) -> Type {
         if target.is_unknown() || (target.is_primitive() && is_same(value, target)) {
             return value.clone();
@@ -114,7 +118,7 @@ impl Conversion {
         };
         self.marks = outer;
 
-        // No more is known of the result than of the value.
+        // A `null` stays `null`, and an unknown value stays unknown.
         let converted = if value.is_null() {
             converted.null()
         } else if value.is_present() {
@@ -150,7 +154,7 @@ impl Conversion {
 
         match converted {
             Ok(converted) => Type::from(&converted),
-            // The reason can quote the value.
+            // The reason can quote the value, which must not be shown if it is secret.
             Err(_) if self.marks.has(Marks::SECRET) => self.wrong_type(value, target),
             Err(reason) => self.fail(reason, None),
         }
@@ -195,7 +199,7 @@ impl Conversion {
 
             let are_same = parts.iter().all(|part| is_same(part, &unified));
             if !are_same && unified.is_open() {
-                // It is not known what the elements are converted to.
+                // The common type is partly unknown, so the converted elements are unknown too.
                 return Type::collection(kind, unified);
             }
             if !are_same {
@@ -210,6 +214,7 @@ impl Conversion {
         }
     }
 
+    /// Converts `value` to a tuple whose elements have these `types`.
     fn tuple(&mut self, value: &Type, types: &[Type]) -> Type {
         match value.items() {
             Some(items) if items.len() == types.len() => {
@@ -220,6 +225,7 @@ impl Conversion {
                 let expected = counted(types.len(), "element");
                 self.fail(format!("expected {expected}, found {}", items.len()), None)
             }
+            // A sequence can turn out to be a tuple of the right length.
             None if value.kind() == Some(Collection::Sequence) => Type::tuple(types.to_vec()),
             None => self.fail(value.instead_of("a tuple"), None),
         }
@@ -279,7 +285,7 @@ fn set_of(element: Type, content: &Type) -> Type {
 fn may_parse_as(partial: &str, target: &Type) -> bool {
     match target.shape() {
         Shape::Bool(_) => ["true", "false", "1", "0"].iter().any(|word| may_equal(partial, word)),
-        _ => known_parts(partial).flat_map(str::chars).all(|c| "0123456789+-.eEpPIinf".contains(c)),
+        _ => known_parts(partial).flat_map(str::chars).all(|c| NUMBER_CHARACTERS.contains(c)),
     }
 }
 

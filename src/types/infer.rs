@@ -14,8 +14,8 @@ use hcl_edit::expr::{Expression, Object, ObjectKey, TraversalOperator};
 use std::fmt::Display;
 use std::rc::Rc;
 
-/// Work for one value after which loops are no longer evaluated element by element: the total size
-/// of the types of the visited expressions.
+/// Limit on the work for one value, counted as the total [weight](Type::weight) of the visited expressions.
+/// Once this fuel is used up, loops are no longer evaluated element by element.
 const MAX_FUEL: usize = 50_000;
 
 /// Function that converts a span in the parsed text to one in the file.
@@ -27,12 +27,13 @@ pub(super) enum Reach {
     Always,
     /// For some inputs.
     Sometimes,
-    /// Never, or a failure is intended.
+    /// Never, or only behind a test such as `try` or `can(…)`, where a failure is intended.
     Guarded,
 }
 
 impl Reach {
-    /// Returns the reach of code that is evaluated if `condition` has the value `when`.
+    /// Returns the reach of code that is evaluated if `condition` has the value `when`. A known condition
+    /// that is deferred counts as unknown, since the tool does not know it without inputs.
     pub(super) fn under(condition: &Type, when: bool) -> Self {
         match condition.as_bool() {
             Some(value) if value != when => Self::Guarded,
@@ -99,7 +100,7 @@ impl<'a> Inference<'a> {
         }
 
         self.fuel = 0;
-        // As a condition, the real value may show that a failure is intended.
+        // The real value may be a condition that prevents a failure, so the unknown one counts as a guard.
         Type::UNKNOWN.marked(Marks::GUARD)
     }
 
@@ -161,6 +162,7 @@ impl<'a> Inference<'a> {
             Err(mut mismatches) => mismatches.swap_remove(0),
         };
 
+        // The mismatch of a deferred value is never certain, since the tool does not know its type yet.
         let certainty = if !mismatch.is_certain {
             Certainty::Possible
         } else if value.is_present() {
@@ -234,6 +236,7 @@ impl<'a> Inference<'a> {
             let computed;
             let name = match key {
                 ObjectKey::Ident(name) => name.as_str(),
+                // The parser reads the name in `{ null = 1 }` as a literal.
                 ObjectKey::Expression(Expression::Null(_)) => "null",
                 ObjectKey::Expression(expr) => {
                     computed = self.computed_key(expr);
@@ -252,7 +255,7 @@ impl<'a> Inference<'a> {
             .marked(marks & Marks::LATE)
     }
 
-    /// Infers an object key that is an expression.
+    /// Infers a key that is an expression. Reports `{ var.name = 1 }`, which HCL rejects as ambiguous.
     fn computed_key(&mut self, expr: &'a Expression) -> Type {
         let key = self.converted(expr, &Type::STRING, &"an object key", Certainty::Always);
         if is_dotted_name(expr) {

@@ -38,7 +38,7 @@ struct Entry {
     value: Type,
 }
 
-/// Returns the type of a `for` expression of which it is not known which entries it has.
+/// Returns the type of a `for` expression whose exact entries are unknown, as with an unknown filter.
 fn collection_of_entries(expr: &ForExpr, entries: &[Entry]) -> Type {
     let element = common(entries.iter().map(|entry| &entry.value));
     let sequence = |of| Type::collection(Collection::Sequence, of);
@@ -50,8 +50,8 @@ fn collection_of_entries(expr: &ForExpr, entries: &[Entry]) -> Type {
 }
 
 impl<'a> Inference<'a> {
-    /// Runs `body` with `variables` set to the keys and values of `collection`. Returns `None` if
-    /// the loop fails or is too expensive.
+    /// Runs `body` with `variables` set to the keys and values of `collection`, and reports a `collection`
+    /// that cannot be iterated. Returns `None` if the loop fails or is too expensive.
     pub(super) fn iterate<T>(
         &mut self,
         variables: LoopVariables<'a>,
@@ -86,6 +86,7 @@ impl<'a> Inference<'a> {
 
         // If the elements cannot be visited one by one, the body is checked once for any element.
         if self.fuel == 0 || !matches!(length, Some(1..=MAX_ITERATIONS)) {
+            // The body never runs for an empty collection, and a guard may exist to make it empty.
             let is_empty = length == Some(0);
             let is_guarded = is_empty || marks.has(Marks::GUARD);
             let reach = if is_guarded { Reach::Guarded } else { Reach::Sometimes };
@@ -108,6 +109,7 @@ impl<'a> Inference<'a> {
             };
             results.push(run_body(self, key, item.clone()));
 
+            // Stopping at the first problem avoids reporting it again for each element.
             if self.problems.len() > start || self.fuel == 0 {
                 return None;
             }
@@ -178,8 +180,8 @@ impl<'a> Inference<'a> {
             let name = key.as_str().unwrap_or_default();
             let group = groups.entry(name).or_default();
             if !group.is_empty() && !expr.grouping {
-                let shown = if marks.has(Marks::SECRET) { None } else { Some(name) };
-                let diagnostic = invalid_index::duplicate_key(self.span(key_expr), shown);
+                let visible_name = if marks.has(Marks::SECRET) { None } else { Some(name) };
+                let diagnostic = invalid_index::duplicate_key(self.span(key_expr), visible_name);
                 return self.fail(Certainty::of_marks(marks), diagnostic);
             }
             group.push(value.clone());

@@ -12,9 +12,11 @@ impl Marks {
     pub(crate) const SENSITIVE: Self = Self(1);
     /// The value must not be stored.
     pub(crate) const EPHEMERAL: Self = Self(2);
-    /// The tool only learns the type when it has all inputs. Mistakes with it are warnings.
+    /// The tool only learns the type when it has all inputs, as for `[for zone in var.zones : zone]`. A
+    /// mistake with such a value may never make the tool fail, so it is a warning.
     pub(crate) const DEFERRED: Self = Self(4);
-    /// The value depends on a test such as `can(…)`. As a condition, it makes failures intended.
+    /// The value depends on a test such as `can(…)`, or the tool may know it although `rf` does not. If it
+    /// is a condition, it may exist to prevent the failures in its branches, so these are not reported.
     pub(crate) const GUARD: Self = Self(8);
     /// The value is read from a data file, whose elements may differ in their attributes.
     pub(crate) const FROM_FILE: Self = Self(16);
@@ -35,7 +37,7 @@ impl Marks {
     pub(crate) const SECRET: Self = Self(Self::CONFIDENTIAL.0 | Self::HIDDEN.0);
     /// The marks that say where a value comes from.
     pub(crate) const ORIGIN: Self = Self(Self::FROM_FILE.0 | Self::HIDDEN.0);
-    /// The marks that the elements of a collection get from it, and a result from all its arguments.
+    /// The marks that a collection passes on to its elements, and any argument to the result of a call.
     pub(crate) const INHERITED: Self = Self(Self::DEFERRED.0 | Self::ORIGIN.0);
     /// The marks that stay with a type when its value is erased.
     pub(super) const LASTING: Self = Self(Self::INHERITED.0 | Self::LATE.0 | Self::CREATED.0);

@@ -83,11 +83,15 @@ impl<'a> Inference<'a> {
         let marks = (left.all_marks() | right.all_marks()).without(Marks::LATE | Marks::CREATED);
         let late = (left.marks() | right.marks()) & Marks::LATE;
 
-        // A part of a string, or that a value is not `null`, can decide the result before the tool knows it.
-        let is_early = |operand: &Type| {
+        // `rf` can decide a comparison before the tool does: from the known part of a string, or from the
+        // fact that a value is not `null`. Such a result is deferred.
+        let is_partly_known = |operand: &Type| {
             operand.as_partial().is_some() || (operand.is_never_null() && !operand.is_present())
         };
-        derived(result, marks | late | Marks::DEFERRED.when(is_early(&left) || is_early(&right)))
+        derived(
+            result,
+            marks | late | Marks::DEFERRED.when(is_partly_known(&left) || is_partly_known(&right)),
+        )
     }
 
     /// Infers `&&` or `||`. An operand that decides the result hides failures inside of the other.
@@ -103,7 +107,8 @@ impl<'a> Inference<'a> {
         let right = self.within(right_reach, |this| this.expression(&operation.rhs_expr));
         let right_bool = to_bool(&right);
 
-        // The right operand can also hide a failure in the left one.
+        // The right operand can also hide a failure in the left one, as in `local.a.b || true`. A guard or
+        // `null` on the right is treated in the same way.
         if right_bool.as_bool() == Some(decisive)
             || right_bool.marks().has(Marks::GUARD)
             || right_bool.is_null()
@@ -133,6 +138,7 @@ impl<'a> Inference<'a> {
         let left = self.operand(&operation.lhs_expr, &Type::NUMBER, operator.as_str());
         let right = self.operand(&operation.rhs_expr, &Type::NUMBER, operator.as_str());
 
+        // `None` means that at least one operand is not a known number.
         let result = match (left.as_number().zip(right.as_number()), operator) {
             (None, Op::Greater) => Ok(compare_bounds(&left, &right, Number::gt)),
             (None, Op::GreaterEq) => Ok(compare_bounds(&left, &right, Number::ge)),
@@ -148,6 +154,7 @@ impl<'a> Inference<'a> {
             (Some((a, b)), Op::Minus) => a.subtract(b).map(Type::number),
             (Some((a, b)), Op::Mul) => a.multiply(b).map(Type::number),
             (Some((a, b)), Op::Div) => a.divide(b).map(Type::number),
+            // Only `%` is left, since `binary` handles equality and the logical operators.
             (Some((a, b)), _) => a.remainder(b).map(Type::number),
         };
 

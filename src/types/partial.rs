@@ -1,6 +1,7 @@
 //! Strings that are known in part, such as `"logs-${var.name}"`.
 //!
-//! Their text has a *gap* in place of each unknown part: a control character that stands for any text.
+//! Their text has a *gap* in place of each unknown part: a control character that stands for any text. The
+//! text of the example is `logs-\0`.
 
 use super::value::Type;
 
@@ -10,8 +11,9 @@ pub(super) const MAX_LENGTH: usize = 64 << 10;
 /// The gap for a part of which nothing is known.
 const UNKNOWN_GAP: char = '\0';
 
-/// Returns whether a character is a gap. A language gives those besides [`UNKNOWN_GAP`] a meaning, such as
-/// the directory `path.module`.
+/// Returns whether a character is a gap. Besides [`UNKNOWN_GAP`], there are three gaps to which a language
+/// can give a meaning. Terraform uses `\u{1}` for `path.module`, `\u{2}` for `path.root`, and `\u{3}` for one
+/// field of an ARN.
 const fn is_gap(character: char) -> bool {
     character < '\u{4}'
 }
@@ -77,7 +79,8 @@ impl Type {
         self.text().filter(|_| !self.is_constant())
     }
 
-    /// Replaces the gap `directory` by an unknown gap, in all strings of the value.
+    /// Replaces the gap `directory`, such as the one for `path.module`, by an unknown gap in all strings of
+    /// the value. This is for values that are passed to a module in a different directory.
     pub(crate) fn without_directory(&self, directory: &str) -> Self {
         match self.as_partial() {
             Some(text) => {
@@ -89,8 +92,8 @@ impl Type {
         }
     }
 
-    /// Returns the text of a string if it names one file: it is constant, or only has a gap for the
-    /// directory at its start.
+    /// Returns the text of a string if it names one file: it is constant, or its only gap is a directory at
+    /// the start, as in `"${path.module}/policy.json"`.
     pub(crate) fn as_path(&self) -> Option<&str> {
         let text = self.text()?;
         if self.is_constant() {

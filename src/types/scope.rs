@@ -14,10 +14,11 @@ use std::sync::Arc;
 
 /// Names, functions and files that an expression can use.
 pub(crate) trait Scope {
-    /// Returns the type of the symbol that a reference starts with, and the number of steps that
-    /// belong to its name. It is called for every reference, also in code that is never evaluated,
-    /// and can be called for it more than once. The scope reports invalid names itself, and
-    /// adds failures that `try` can catch to `problems`.
+    /// Returns the type of the symbol that a reference starts with, and the number of steps that belong to
+    /// the name of that symbol: 1 for `var.zones[0]`.
+    ///
+    /// This is called for every reference, also in code that is never evaluated, and possibly more than once.
+    /// The scope reports invalid names itself, and adds failures that `try` can catch to `problems`.
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize);
 
     /// Returns the budget of the unit, if values can depend on each other.
@@ -52,8 +53,8 @@ pub(crate) trait Scope {
         None
     }
 
-    /// Selects one of `count` branches when it is not known which is taken. A scope that does so gets the
-    /// alternatives of a value by inferring it several times.
+    /// Selects one of `count` branches when it is not known which is taken. A scope can collect all possible
+    /// results of an expression by inferring it several times, with a different choice each time.
     fn choose(&mut self, _count: usize) -> Option<usize> {
         None
     }
@@ -63,7 +64,8 @@ pub(crate) trait Scope {
         false
     }
 
-    /// Returns the text, with gaps, that an unknown expression in a template certainly has.
+    /// Returns the form that an unknown expression in a template certainly has, as a text with
+    /// [gaps](super::partial) for the unknown parts. For example, the ARN of a bucket starts with `arn:`.
     fn form_of_text(&self, _expression: &Expression) -> Option<&'static str> {
         None
     }
@@ -82,8 +84,8 @@ pub(crate) trait Scope {
         false
     }
 
-    /// Returns whether only the values after an apply matter, and not how early the tool knows
-    /// them.
+    /// Returns whether the scope asks for the final values after an apply. Inference can then compute results
+    /// that the tool leaves unknown during a plan.
     fn is_applied(&self) -> bool {
         false
     }
@@ -175,11 +177,11 @@ pub(crate) enum Access<'a> {
 /// Condition under which a problem makes the tool fail.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum Certainty {
-    /// For some inputs, or never.
+    /// The tool fails for some inputs, or never.
     Possible,
-    /// Whenever the value is evaluated with all inputs.
+    /// The tool fails whenever it evaluates the value with all inputs, as in a plan.
     Evaluated,
-    /// Even without inputs.
+    /// The tool fails even without inputs, as in `terraform validate`.
     Always,
 }
 

@@ -32,8 +32,8 @@ pub(crate) fn infer_attribute(scope: &mut dyn Scope, attribute: Node<'_>) -> Opt
     infer_value(scope, attribute.document().text(), attribute.value()?, || attribute.tree())
 }
 
-/// Infers the type of a value in the file `text`. `tree` is only called if the tokens are not
-/// enough.
+/// Infers the type of a value in the file `text`. `tree` parses the value, and is only called if the value is
+/// more than a literal or a name with attributes.
 pub(crate) fn infer_value<'t>(
     scope: &mut dyn Scope,
     text: &str,

@@ -8,6 +8,9 @@ use smallvec::SmallVec;
 use std::sync::OnceLock;
 
 /// The types of expressions, and of each traversal up to one of its steps.
+///
+/// Nothing may be recorded or forgotten for a file after the first call of [`Self::get`] for that file: the
+/// call builds an index, which is never updated.
 #[derive(Default)]
 pub(crate) struct TypeTable {
     files: Vec<FileTypes>,
@@ -16,7 +19,7 @@ pub(crate) struct TypeTable {
 #[derive(Default)]
 struct FileTypes {
     recorded: Vec<(Span, Type)>,
-    /// The positions in `recorded`. It is built on first use, since most files never need it.
+    /// The positions in `recorded` for each span. It is built on first use, since most files never need it.
     index: OnceLock<HashMap<Span, SmallVec<[u32; 2]>>>,
 }
 

@@ -1,4 +1,7 @@
-//! Inference of templates. Their text has a gap for each interpolation or directive that is not known.
+//! Inference of templates.
+//!
+//! The resulting text has a [gap](super::partial), which is a placeholder for any text, for each unknown
+//! interpolation or directive. For `"logs-${var.name}"`, it is `logs-` followed by a gap.
 
 use super::infer::{Inference, Reach};
 use super::loops::LoopVariables;
@@ -29,7 +32,8 @@ impl Rendered {
     }
 }
 
-/// Checks whether a template has neither directives nor strip markers, so that its tree has the right text.
+/// Checks whether a template has neither directives nor strip markers (`~`). The literals in its tree can
+/// then be used as they are.
 fn is_plain(template: &Template) -> bool {
     template.iter().all(|element| match element {
         Element::Literal(_) => true,
@@ -82,6 +86,7 @@ impl<'a> Inference<'a> {
         rendered.finish()
     }
 
+    /// Infers `${expr}` as a string. If its text is unknown, the scope may still know its form.
     fn interpolation(&mut self, expr: &'a Expression) -> Type {
         let value = self.converted(expr, &Type::STRING, &"an interpolation", Certainty::Evaluated);
         if value.text().is_none()
@@ -120,7 +125,8 @@ impl<'a> Inference<'a> {
         let iterations = self.iterate(variables, &intro.collection_expr, |this| this.render(body));
         let Some(iterations) = iterations else { return Type::STRING };
 
-        // A scope that asks for alternatives gets the body once, with gaps for the unknown element.
+        // If the elements are unknown, so is the text. Only a scope that chooses branches gets a sample: the
+        // body for one arbitrary element. `choose(1)` tests for such a scope.
         if !iterations.is_exact && self.scope.choose(1).is_none() {
             return Type::STRING;
         }

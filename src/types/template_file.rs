@@ -1,7 +1,8 @@
 //! A file that `templatefile` reads, parsed once for all calls.
 //!
-//! Only its interpolations and directives are checked. Most of a template is the text between them, for
-//! which hcl-edit takes long, so the tree is that of an excerpt without this text.
+//! Only its interpolations and directives are checked. Most of a template is the literal text between them,
+//! which hcl-edit parses slowly. So there are three texts: the file, the file wrapped in a heredoc to make it
+//! an expression, and an excerpt of that heredoc without the literal text. Only the excerpt gets a tree.
 
 use super::partial::Concatenation;
 use super::value::Type;
@@ -89,8 +90,8 @@ impl TemplateFile {
     pub(crate) const MAX_SIZE: usize = 1 << 20;
 
     /// Parses the text of a file, if it could be read.
-    pub(crate) fn new(read: Option<Arc<str>>) -> Self {
-        let text = read.clone().unwrap_or_default();
+    pub(crate) fn new(content: Option<Arc<str>>) -> Self {
+        let text = content.clone().unwrap_or_default();
         let wrapped = JsonTemplate::of(&text);
         let mut events = ObjectKeys::new(&wrapped.text, &wrapped.tokens);
         let errors = check_value(&wrapped.text, &wrapped.tokens, &mut events);
@@ -104,14 +105,14 @@ impl TemplateFile {
 
         let tree = match errors.first() {
             Some(error) => Err(error.span),
-            None => Ok(read.and_then(|_| recent_trees::expression(&excerpt.text))),
+            None => Ok(content.and_then(|_| recent_trees::expression(&excerpt.text))),
         };
         let is_one_interpolation = only_interpolation.is_some();
         Self { text, wrapped, excerpt, is_one_interpolation, tree, result: OnceLock::new() }
     }
 
-    /// Returns the rendered text, with a gap for each interpolation. It is not known if directives or
-    /// strip markers can remove a part of it.
+    /// Returns the rendered text, with a [gap](super::partial) as the placeholder for each interpolation. The
+    /// text is unknown if the template has directives or strip markers, since they can remove parts of it.
     pub(super) fn result(&self) -> &Type {
         self.result.get_or_init(|| self.text_with_gaps().unwrap_or(Type::STRING))
     }
@@ -136,7 +137,7 @@ impl TemplateFile {
                 }
                 TokenKind::CloseSequence => depth = depth.saturating_sub(1),
                 TokenKind::HeredocText if depth == 0 => {
-                    // The heredoc has a line break after the text of the file.
+                    // The heredoc adds a line break after the text of the file, which `min` leaves out.
                     let range = self.wrapped.range(token.span);
                     let text = self.text.get(range.start..range.end.min(self.text.len()))?;
                     result.push_str(&text.replace("$${", "${").replace("%%{", "%{"));

@@ -63,6 +63,7 @@ impl<'a> Inference<'a> {
         self.apply_steps(value, span, &steps, 0, identity)
     }
 
+    /// Converts an operator of the tree to a step with a span in the file.
     fn step(&self, operator: &'a Decorated<TraversalOperator>) -> Step<'a> {
         let access = match operator.value() {
             TraversalOperator::GetAttr(name) => {
@@ -110,7 +111,7 @@ impl<'a> Inference<'a> {
             // A step on an unknown value can fail, even if its result is known.
             self.unknowns += usize::from(!value.is_present());
 
-            // Inside of a splat, the value is an element, which has no source of its own.
+            // Inside a splat, the value is an element, which has no span of its own in the source.
             let value_span = (splat_depth == 0).then_some(span);
             let part = match step.access {
                 Access::Attribute(name) => self.attribute(&value, name, step.span),
@@ -132,6 +133,7 @@ impl<'a> Inference<'a> {
                 }
             };
 
+            // A part has the marks of the whole, but is not itself an object that the plan creates.
             value = part.marked(value.marks().without(Marks::CREATED));
             if rest.is_empty() {
                 value = finish(value);
@@ -146,6 +148,7 @@ impl<'a> Inference<'a> {
 
     /// Infers `value.name`, where `span` is that of the name.
     fn attribute(&mut self, value: &Type, name: &str, span: Span) -> Type {
+        // The `id` and `arn` of an object that the plan creates are only known after the apply.
         let late =
             Marks::LATE.when(value.marks().has(Marks::CREATED) && matches!(name, "id" | "arn"));
 
@@ -153,6 +156,7 @@ impl<'a> Inference<'a> {
             _ if value.is_null() => unknown_attribute::of_other_value(span, name, "`null`", false),
             Some(part) => return part.clone().marked(late),
             None if value.fields().is_some() => {
+                // The message must not list names that are part of a secret value.
                 let is_secret =
                     value.marks().has(Marks::HIDDEN | Marks::CONFIDENTIAL.when(value.is_present()));
                 let names = if is_secret { Vec::new() } else { value.names() };
@@ -161,8 +165,8 @@ impl<'a> Inference<'a> {
             None if value.is_unknown() => return Type::UNKNOWN,
             None if value.is_keyed() => return value.element().marked(late),
             None => {
-                let of_elements = value.is_sequence() && value.element().is_keyed();
-                unknown_attribute::of_other_value(span, name, value.noun(), of_elements)
+                let has_keyed_elements = value.is_sequence() && value.element().is_keyed();
+                unknown_attribute::of_other_value(span, name, value.noun(), has_keyed_elements)
             }
         };
 
@@ -172,6 +176,7 @@ impl<'a> Inference<'a> {
     /// Infers `value[key]`, where `span` is that of the index.
     fn index(&mut self, value: &Type, value_span: Option<Span>, key: &Type, span: Span) -> Type {
         let mut certainty = Certainty::of(value).min(Certainty::of(key));
+        // With a key of unknown type, a failure is only certain once the tool has all inputs.
         if key.is_unknown() && !key.is_null() {
             certainty = certainty.min(Certainty::Evaluated);
         }
@@ -187,6 +192,7 @@ impl<'a> Inference<'a> {
             return Type::UNKNOWN;
         }
 
+        // A key of the wrong type is only a warning unless a failure of this index is certain.
         let key_type = if value.is_sequence() { Type::NUMBER } else { Type::STRING };
         let reach = if certainty == Certainty::Always { Reach::Always } else { Reach::Sometimes };
         let key = self.within(reach, |this| {
@@ -201,6 +207,7 @@ impl<'a> Inference<'a> {
 
     /// Returns the element of `value` for a key of the right type, or reports that there is none.
     fn element_at(&mut self, value: &Type, key: &Type, span: Span, certainty: Certainty) -> Type {
+        // The tool only notices this once it knows the whole key, so it is a warning.
         if matches_no_key(value, key) {
             return self.fail(Certainty::Possible, invalid_index::unknown_key(span, None, &[]));
         }
@@ -214,10 +221,10 @@ impl<'a> Inference<'a> {
 
                 let is_key_secret =
                     key.marks().has(Marks::SECRET) || value.marks().has(Marks::CONFIDENTIAL);
-                let shown = if is_key_secret { None } else { Some(name) };
-                let known =
+                let visible_name = if is_key_secret { None } else { Some(name) };
+                let visible_keys =
                     if value.marks().has(Marks::HIDDEN) { Vec::new() } else { value.names() };
-                self.fail(certainty, invalid_index::unknown_key(span, shown, &known))
+                self.fail(certainty, invalid_index::unknown_key(span, visible_name, &visible_keys))
             }
             (Some(length), _, Some(at)) => {
                 match at.as_index().and_then(|at| value.items()?.get(at)) {
@@ -230,7 +237,8 @@ impl<'a> Inference<'a> {
                 let certainty = certainty.min(Certainty::Evaluated);
                 self.fail(certainty, invalid_index::out_of_range(span, None))
             }
-            // The tool knows the type of the elements of a list or a map without any input.
+            // The key is unknown. Outside of a plan, a list or a map gives its element type instead, since
+            // the tool knows that type without any input.
             _ if value.has_alternatives() && (self.is_planning || value.kind().is_none()) => {
                 value.any_element()
             }
@@ -305,7 +313,7 @@ impl<'a> Inference<'a> {
             return Type::UNKNOWN;
         }
 
-        // A value that is known here has no elements.
+        // If the value is known, it is empty or `null`, since `splat_each` handles all others.
         match value.kind() {
             Some(Collection::List | Collection::Set) if value.is_present() => {
                 Type::filled(Collection::List, part, Type::tuple([]))

@@ -7,7 +7,7 @@ use super::value::{Collection, Field, Shape, Type};
 use std::mem::discriminant;
 use std::sync::Arc;
 
-/// Maximum number of types for which each is tried as the target of all the others.
+/// Maximum number of types for [`unify_by_conversion`], which tries to convert each of them to every other.
 const MAX_CANDIDATES: usize = 8;
 
 /// Checks whether two types have the same outermost level: kind, length and attribute names.
@@ -153,6 +153,8 @@ fn unify_collections(first: &Type, types: &[&Type]) -> Option<Type> {
     }
 
     let are_sets = types.iter().all(|of| of.kind() == Some(Collection::Set));
+    // If sets are mixed with other sequences, the result depends on which conversions succeed. That cannot
+    // be decided while parts of the types are unknown.
     if has_set && !are_sets && !are_same && types.iter().any(|of| of.is_open()) {
         return Some(Type::UNKNOWN);
     }
@@ -161,7 +163,7 @@ fn unify_collections(first: &Type, types: &[&Type]) -> Option<Type> {
         && let Some(element) = unify(&elements)
     {
         let kind = match (is_keyed, are_sets) {
-            // The map can also be converted to the object.
+            // Depending on the unknown types, the result can also be an object, so its kind stays open.
             (true, _) if element.is_open() && !are_same && has(Collection::Map) => {
                 Collection::Mapping
             }

@@ -32,6 +32,25 @@ fn is_skipped_by_tool(arguments: &[Type]) -> bool {
     arguments.iter().any(Type::is_unknown)
 }
 
+/// Returns the condition under which the failure of `rule` for the argument `at` makes the tool fail.
+fn certainty_of_failure(rule: &str, arguments: &[Type], failure: &Failure, at: usize) -> Certainty {
+    let is_deferred = rule::marks(rule, arguments).has(Marks::DEFERRED);
+
+    // `merge` and `concat` test each argument on its own. If the wrong argument is not deferred itself, the
+    // call fails whatever the deferred ones turn out to be.
+    let is_independent =
+        matches!(rule, "merge" | "concat") && Certainty::of(&arguments[at]) == Certainty::Always;
+
+    match failure {
+        _ if is_deferred && is_independent => Certainty::Evaluated,
+        _ if is_deferred => Certainty::Possible,
+        // The tool only rejects a value once it knows all arguments.
+        Failure::Value(..) if !arguments.iter().all(Type::is_constant) => Certainty::Evaluated,
+        _ if is_skipped_by_tool(arguments) => Certainty::Evaluated,
+        _ => Certainty::Always,
+    }
+}
+
 fn is_file_text(value: &Type) -> bool {
     value.as_str().is_some() && value.marks().has(Marks::FROM_FILE)
 }
@@ -40,7 +59,8 @@ fn is_file_text(value: &Type) -> bool {
 fn mark_result(result: Type, signature: &Signature, arguments: &[Type]) -> Type {
     let are_constant = arguments.iter().all(Type::is_constant);
 
-    // The tool can know the result where it is unknown here, and the other way round.
+    // The tool computes a result for all constant arguments, even where `rf` does not, so that result may
+    // be a guard. Conversely, `rf` can compute a result from partly known arguments before the tool does.
     let is_only_known_to_tool = are_constant && !result.is_constant();
     let is_only_known_here = !are_constant && result.is_constant() && result.is_primitive();
     let marks = rule::marks(signature.rule, arguments)
@@ -49,8 +69,19 @@ fn mark_result(result: Type, signature: &Signature, arguments: &[Type]) -> Type 
 
     let result =
         result.marked(Marks::DEFERRED.when(!are_constant && is_skipped_by_tool(arguments)));
+
+    // If no parameter has `any` in its type, the type of the result does not depend on the arguments.
     let is_generic = signature.parameters.iter().any(|parameter| parameter.of.is_open());
     if is_generic { result.marked(marks) } else { derived(result, marks) }
+}
+
+/// Returns the result of a call such as `merge(var.maps...)`, whose number of arguments is unknown.
+fn result_for_unknown_arguments(signature: &Signature) -> Type {
+    // The signature of `merge` only says `any`, but its result is always a map or an object.
+    if signature.rule == "merge" {
+        return Type::collection(Collection::Mapping, Type::UNKNOWN).not_null();
+    }
+    signature.result.clone().marked(Marks::DEFERRED)
 }
 
 impl<'a> Inference<'a> {
@@ -82,7 +113,7 @@ impl<'a> Inference<'a> {
     fn call_without_signature(&mut self, call: &'a FuncCall) -> Type {
         let mut arguments = Vec::with_capacity(call.args.len());
         for argument in &call.args {
-            // Any function can be one that catches failures.
+            // An unknown function may catch failures like `try`, so those in its arguments are warnings.
             let value = self.within(Reach::Sometimes, |this| this.expression(argument));
             arguments.push((value, self.span(argument)));
         }
@@ -99,6 +130,8 @@ impl<'a> Inference<'a> {
             .iter()
             .map(|argument| self.expression(argument).without_alternatives())
             .collect();
+
+        // The call is not checked if an argument already fails, so that the mistake is reported once.
         if self.problems[start..].iter().any(|problem| problem.certainty > Certainty::Possible) {
             return Type::UNKNOWN;
         }
@@ -114,13 +147,8 @@ impl<'a> Inference<'a> {
                 return self.fail(Certainty::of(&last), diagnostic);
             }
 
-            let items = match last.items() {
-                Some(items) if last.is_present() => items,
-                // The number of arguments is unknown, so nothing more can be checked.
-                _ if signature.rule == "merge" => {
-                    return Type::collection(Collection::Mapping, Type::UNKNOWN).not_null();
-                }
-                _ => return signature.result.clone().marked(Marks::DEFERRED),
+            let Some(items) = last.items().filter(|_| last.is_present()) else {
+                return result_for_unknown_arguments(signature);
             };
             deferred = last.marks() & Marks::DEFERRED;
             arguments.extend(items.iter().map(|item| item.clone().marked(last.marks())));
@@ -160,7 +188,8 @@ impl<'a> Inference<'a> {
         let replacement = functions.replacements.get(name).copied();
         let suggestion = replacement.or_else(|| similar_name(name, &names));
 
-        // A newer version can have added a function, but hardly one with such a similar name.
+        // An unknown name may be a function of a newer version, so it is only an error if it looks like a
+        // typo. `similar_name` is also asked about each name alone, in case it finds no single best match.
         let is_typo = suggestion.is_some()
             || names.iter().any(|known| similar_name(name, &[known]).is_some());
         let certainty = if is_typo { Certainty::Always } else { Certainty::Possible };
@@ -193,10 +222,21 @@ impl<'a> Inference<'a> {
                 return Type::UNKNOWN;
             }
         }
-        self.charge_for_call(signature.rule, &arguments);
 
-        // The tool only evaluates `lookup` once it knows the whole map, as it does after an apply.
-        if let ("lookup", [map, key, default @ ..]) = (signature.rule, &arguments[..])
+        self.charge_for_call(signature.rule, &arguments);
+        self.evaluate_call(signature, call, &arguments)
+    }
+
+    /// Returns the result of a call whose arguments match the signature, and reports a failure of its rule.
+    fn evaluate_call(
+        &mut self,
+        signature: &Signature,
+        call: &FuncCall,
+        arguments: &[Type],
+    ) -> Type {
+        // The rule of `lookup` gives no value for a partly known map, since the tool does not during a plan.
+        // After an apply, the tool knows the whole map, so the element can be returned.
+        if let ("lookup", [map, key, default @ ..]) = (signature.rule, arguments)
             && self.scope.is_applied()
             && map.is_present()
             && map.fields().is_some()
@@ -206,24 +246,22 @@ impl<'a> Inference<'a> {
             return found.clone();
         }
 
-        if let Some(result) = self.scope.apply(call, &arguments) {
+        if let Some(result) = self.scope.apply(call, arguments) {
             return result;
         }
 
-        match rule::apply(signature.rule, &arguments, &signature.result) {
-            Ok(result) => {
-                if result.is_none() && signature.rule == "yamldecode" && is_file_text(&arguments[0])
-                {
-                    self.scope.skip_file("a YAML file has syntax that `rf` cannot decode");
-                }
-
-                let result = result
-                    .or_else(|| self.read_file(signature, call, &arguments))
-                    .unwrap_or_else(|| signature.result.clone());
-                mark_result(rule::with_guarantee(signature.rule, result), signature, &arguments)
-            }
-            Err(failure) => self.fail_call(signature, call, &arguments, &failure),
+        let result = match rule::apply(signature.rule, arguments, &signature.result) {
+            Ok(result) => result,
+            Err(failure) => return self.fail_call(signature, call, arguments, &failure),
+        };
+        if result.is_none() && signature.rule == "yamldecode" && is_file_text(&arguments[0]) {
+            self.scope.skip_file("a YAML file has syntax that `rf` cannot decode");
         }
+
+        let result = result
+            .or_else(|| self.read_file(signature, call, arguments))
+            .unwrap_or_else(|| signature.result.clone());
+        mark_result(rule::with_guarantee(signature.rule, result), signature, arguments)
     }
 
     /// Reports the failure of a rule at the argument that causes it.
@@ -237,18 +275,7 @@ impl<'a> Inference<'a> {
         let (Failure::Type(at, reason)
         | Failure::Argument(at, reason)
         | Failure::Value(at, reason)) = failure;
-        let is_deferred = rule::marks(signature.rule, arguments).has(Marks::DEFERRED);
-
-        // These test each argument on its own.
-        let is_independent = matches!(signature.rule, "merge" | "concat")
-            && Certainty::of(&arguments[*at]) == Certainty::Always;
-        let certainty = match failure {
-            _ if is_deferred && is_independent => Certainty::Evaluated,
-            _ if is_deferred => Certainty::Possible,
-            Failure::Value(..) if !arguments.iter().all(Type::is_constant) => Certainty::Evaluated,
-            _ if is_skipped_by_tool(arguments) => Certainty::Evaluated,
-            _ => Certainty::Always,
-        };
+        let certainty = certainty_of_failure(signature.rule, arguments, failure, *at);
 
         let parameter = signature.parameter(*at).map_or("", |parameter| parameter.name);
         let subject = format!("argument `{parameter}` of `{}`", signature.name);
@@ -271,7 +298,8 @@ impl<'a> Inference<'a> {
         }
     }
 
-    /// Infers an expression that may fail. Also returns whether it succeeds, if that is known.
+    /// Infers an argument of `try` or `can`, and drops the failures that these functions catch. Also returns
+    /// whether the expression succeeds, if that is known.
     fn attempt(&mut self, expr: &'a Expression) -> (Type, Option<bool>) {
         let start = self.problems.len();
         let unknowns = self.unknowns;
@@ -281,6 +309,7 @@ impl<'a> Inference<'a> {
             Some(Certainty::Always) => Some(false),
             // All its subexpressions are constant, so none can fail unnoticed.
             None if self.unknowns == unknowns => Some(true),
+            // If only final values matter, a constant result counts as a success.
             None if self.scope.is_applied() && value.is_constant() => Some(true),
             _ => None,
         };
@@ -310,6 +339,7 @@ impl<'a> Inference<'a> {
         }
 
         match &candidates[..] {
+            // Every argument fails. This is only reported if none of them has a diagnostic of its own.
             [] if self.problems.len() == start => {
                 self.fail(Certainty::Always, invalid_call::no_success(span))
             }

@@ -21,16 +21,15 @@ const MAX_PROBLEMS: usize = 10;
 /// Suffixes of the files whose text is read as a known value.
 const DATA_FILES: [&str; 3] = [".json", ".yaml", ".yml"];
 
-/// Extensions of keys and certificates, of which each user has their own. They are not expected in
-/// the repository.
+/// Extensions of keys and certificates. Each user has their own, so they are not expected in the repository.
 const KEY_FILES: [&str; 4] = ["pub", "pem", "key", "crt"];
 
 fn is_data_file(path: &str) -> bool {
     DATA_FILES.iter().any(|end| path.ends_with(end))
 }
 
-/// Returns whether the file `name` that a function reads should be part of the repository. That is
-/// not so for keys, nor for the archives whose hash a function takes.
+/// Returns whether the file `name` that a function reads should be part of the repository. Keys are not, and
+/// neither are the files of functions such as `filemd5`, which are often archives that a build creates.
 fn is_expected_in_repository(function: &str, name: &str) -> bool {
     matches!(function, "file" | "templatefile")
         && name.rsplit_once('.').is_some_and(|(_, extension)| !KEY_FILES.contains(&extension))
@@ -81,12 +80,16 @@ impl Inference<'_> {
             ("templatefile", [path, values]) => (path, Some(values)),
             _ => return None,
         };
+
+        // A message about the file would reveal its secret path.
         if path.marks().has(Marks::CONFIDENTIAL) {
             return None;
         }
 
         let name = path.as_path()?.rsplit('/').next()?;
-        let shown = if path.marks().has(Marks::HIDDEN) { "…" } else { name };
+        let display_name = if path.marks().has(Marks::HIDDEN) { "…" } else { name };
+
+        // The name decides, since functions such as `filemd5` share the rule of `file` but return a hash.
         let reading = match signature.name {
             "file" if is_data_file(name) => Reading::Text,
             _ if values.is_some() && self.fuel > 0 => Reading::Template,
@@ -96,20 +99,25 @@ impl Inference<'_> {
         match self.scope.file(path, reading) {
             File::Unknown => None,
             File::Missing => {
+                // A build step can still create the file. So this is only an error in a plan, and only for a
+                // file that belongs in the repository.
                 let certainty =
                     if self.is_planning && is_expected_in_repository(signature.name, name) {
                         Certainty::Evaluated
                     } else {
                         Certainty::Possible
                     };
-                self.fail(certainty, missing_file::missing(self.argument_span(call, 0), shown));
+                self.fail(
+                    certainty,
+                    missing_file::missing(self.argument_span(call, 0), display_name),
+                );
                 None
             }
             File::Text(text) => Some(Type::string(text).marked(Marks::OF_FILE)),
             File::Template(template) => {
                 self.fuel = self.fuel.saturating_sub(template.source().len());
                 let values = values?.clone().marked(path.marks());
-                self.check_template(call, shown, &template, &values)
+                self.check_template(call, display_name, &template, &values)
             }
         }
     }
@@ -135,15 +143,17 @@ impl Inference<'_> {
         values: &Type,
     ) -> Option<Type> {
         let position = |span: Span| format!("{name}:{}", template.position(span));
-        let path = self.argument_span(call, 0);
-        let variables = self.argument_span(call, 1);
+        let path_span = self.argument_span(call, 0);
+        let variables_span = self.argument_span(call, 1);
+
+        // The tool only renders the template once it knows the object with the variables.
         let at_most = if values.is_present() { Certainty::Always } else { Certainty::Evaluated };
         let certainty = Certainty::of(values).min(at_most);
 
         let tree = match &template.tree {
             Ok(tree) => tree.as_ref()?,
             Err(error) => {
-                let diagnostic = invalid_template::syntax(path, &position(*error));
+                let diagnostic = invalid_template::syntax(path_span, &position(*error));
                 return Some(self.fail(certainty, diagnostic));
             }
         };
@@ -154,7 +164,10 @@ impl Inference<'_> {
         let inferred = infer(&mut scope, tree, template.source(), &|span| template.place(span));
 
         for (_, span) in scope.missing {
-            self.fail(certainty, invalid_template::missing_variable(variables, &position(span)));
+            self.fail(
+                certainty,
+                invalid_template::missing_variable(variables_span, &position(span)),
+            );
         }
 
         // Only the lint and the position are passed on, since a message can quote the file.
@@ -163,13 +176,18 @@ impl Inference<'_> {
         for problem in failures.take(MAX_PROBLEMS) {
             let lint = problem.diagnostic.lint;
             let at = position(problem.diagnostic.span);
-            self.fail(certainty.min(problem.certainty), invalid_template::fails(path, &at, lint));
+            self.fail(
+                certainty.min(problem.certainty),
+                invalid_template::fails(path_span, &at, lint),
+            );
         }
 
         // The result of a single interpolation is its value, which need not be a string.
         if template.is_one_interpolation {
             return None;
         }
+
+        // Known text is content of the file, and its marks keep it out of messages.
         let result = match template.result() {
             known if known.text().is_some() => known.clone().marked(Marks::OF_FILE),
             unknown => unknown.clone(),

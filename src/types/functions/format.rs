@@ -17,7 +17,7 @@ struct Verb {
     letter: char,
     /// Whether it has flags, a width or a precision.
     has_options: bool,
-    /// The position of its value if that is written, starting at 1. It is 0 if it is invalid.
+    /// The explicit position of its value, such as 2 in `%[2]d`. It starts at 1, and is 0 if invalid.
     position: Option<usize>,
 }
 
@@ -41,7 +41,7 @@ impl Verb {
 }
 
 pub(super) fn apply(rule: &str, format: &Type, values: &[Type]) -> Outcome {
-    let Some(mut rest) = format.as_str() else { return Ok(None) };
+    let Some(format) = format.as_str() else { return Ok(None) };
 
     let is_list = rule == "formatlist";
     if is_list {
@@ -50,12 +50,19 @@ pub(super) fn apply(rule: &str, format: &Type, values: &[Type]) -> Outcome {
         if lengths().min() != lengths().max() {
             return invalid(1, "expected lists of the same length");
         }
-        // Nothing is formatted for empty lists.
+        // Nothing is formatted if a list is empty, which a list of unknown length can be too.
         if lists().any(|list| matches!(list.length(), None | Some(0))) {
             return Ok(None);
         }
     }
 
+    render(format, values, is_list)
+}
+
+/// Checks each verb of `format` against its value, and returns the resulting text. For `formatlist`
+/// (`is_list`), each element of a list is checked, and the result is not computed.
+fn render(format: &str, values: &[Type], is_list: bool) -> Outcome {
+    let mut rest = format;
     // Positions start at 1, so they are also the indexes of the arguments of the call.
     let mut position = 1_usize;
     let mut last_used = 0;
@@ -84,6 +91,7 @@ pub(super) fn apply(rule: &str, format: &Type, values: &[Type]) -> Outcome {
             }
         } else {
             let part = formatted(verb.letter, position, value)?;
+            // Options such as a width are not evaluated, so they make this part of the text unknown.
             text.push(&if verb.has_options { Type::STRING } else { part });
         }
         last_used = last_used.max(position);

@@ -63,7 +63,8 @@ fn lookup(map: &Type, key: &Type, default: Option<&Type>) -> Outcome {
             None if is_map => invalid(1, "the map has no such key"),
             None => Err(Failure::Argument(1, "the object has no such attribute".into())),
             found if map.is_constant() => Ok(found),
-            // The tool only computes the type unless it knows the whole map.
+            // While a part of the map is unknown, the tool only computes the type of the result. It learns
+            // the constant later, so as a condition, the result may be a guard.
             Some(found) if found.is_constant() => Ok(Some(found.erased().marked(Marks::GUARD))),
             Some(found) => Ok(Some(found.erased().marked(found.marks()))),
         };
@@ -79,7 +80,8 @@ fn lookup(map: &Type, key: &Type, default: Option<&Type>) -> Outcome {
 
 fn merge(arguments: &[Type]) -> Outcome {
     for (at, map) in arguments.iter().enumerate().filter(|(_, map)| !map.is_null()) {
-        // After a `null` without a type, sets and empty lists are accepted.
+        // After an argument without a type, such as a literal `null`, the tool accepts sets and empty lists.
+        // A list of unknown length can be empty too.
         let is_tolerated = map.kind() == Some(Collection::Set) || map.length().unwrap_or(0) == 0;
         if map.is_sequence() && is_tolerated && arguments[..at].iter().any(Type::is_unknown) {
             return Ok(None);
@@ -87,36 +89,44 @@ fn merge(arguments: &[Type]) -> Outcome {
         expect(at, map, Type::is_keyed, KEYED)?;
     }
 
-    let Some(first) = arguments.first() else { return Ok(Some(Type::object([]))) };
+    Ok(merged(arguments))
+}
+
+/// Returns the result of `merge` for valid arguments, or `None` if all of them are `null`.
+fn merged(arguments: &[Type]) -> Option<Type> {
+    let Some(first) = arguments.first() else { return Some(Type::object([])) };
     let maps = arguments.iter().filter(|map| !map.is_null());
-    if maps.clone().next().is_none() {
-        return Ok(None);
+    if arguments.iter().all(Type::is_null) {
+        return None;
     }
 
     // The result is only known to be a map if all arguments are maps of the same type.
     let are_maps = arguments.iter().all(|map| map.kind() == Some(Collection::Map));
     let is_map = are_maps && arguments.iter().all(|map| is_same(first, map) && !map.is_open());
+
+    // Maps whose types differ or are partly unknown can result in a map or an object, so their keys are not
+    // used.
     let are_keys_known = maps.clone().all(|map| map.fields().is_some());
     if are_keys_known && (is_map || !are_maps) {
         let fields = maps.clone().flat_map(|map| map.fields().unwrap_or_default());
-        let merged = Type::object(fields.cloned());
+        let object = Type::object(fields.cloned());
 
         // An argument that turns out to be `null` adds no attributes.
         if !maps.clone().all(Type::is_present) {
-            return Ok(Some(merged.erased()));
+            return Some(object.erased());
         }
         if is_map {
-            return Ok(Some(Type::filled(Collection::Map, first.element(), merged)));
+            return Some(Type::filled(Collection::Map, first.element(), object));
         }
-        return Ok(Some(merged));
+        return Some(object);
     }
 
     if is_map {
-        return Ok(Some(first.erased()));
+        return Some(first.erased());
     }
     let elements: Vec<Type> =
         maps.filter(|map| map.length() != Some(0)).map(Type::element).collect();
-    Ok(Some(Type::collection(Collection::Mapping, common(&elements))))
+    Some(Type::collection(Collection::Mapping, common(&elements)))
 }
 
 fn zipmap(keys: &Type, values: &Type) -> Outcome {

@@ -120,7 +120,8 @@ fn subnet(network: Option<Network>, new_bits: Option<i64>, number: Option<i64>) 
     Ok(start.map(|start| Type::string(format!("{start}/{}", 32 - host_bits))))
 }
 
-/// Checks that consecutive subnets fit into a network. `sizes` has the new bits of each.
+/// Checks that the consecutive subnets of `cidrsubnets` fit into a network. `sizes` has the number of bits
+/// that each subnet adds to the prefix.
 fn check_subnets(network: Option<Network>, sizes: &[Type]) -> Outcome {
     // Sizes are fractions of the network, in units of 2^-32.
     const WHOLE_NETWORK: u64 = 1 << 32;
@@ -137,6 +138,7 @@ fn check_subnets(network: Option<Network>, sizes: &[Type]) -> Outcome {
                 let size = WHOLE_NETWORK >> new_bits;
                 used = used.next_multiple_of(size) + size;
             }
+            // The size is unknown, or too small to be counted in these units.
             _ => {}
         }
 

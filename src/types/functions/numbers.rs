@@ -74,6 +74,7 @@ fn round(rule: &str, value: &Type) -> Option<Type> {
         return Some(Type::number(value.clone()));
     }
 
+    // Dropping the fraction rounds towards zero, which for a negative number is one above the floor.
     let truncated: i32 = value.text()?.split('.').next()?.parse().ok()?;
     let floor = i64::from(truncated) - i64::from(value.is_negative());
     Some(number(if rule == "ceil" { floor + 1 } else { floor }))

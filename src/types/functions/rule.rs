@@ -99,10 +99,10 @@ const NEVER_NULL: [&str; 26] = [
     "setsubtract", "setunion", "slice", "sort", "split", "title", "upper", "values",
 ];
 
-/// The rules whose result is a whole document.
+/// The rules whose result is a whole document, which is taken not to be an empty string.
 const NEVER_EMPTY: [&str; 3] = ["file", "jsonencode", "templatefile"];
 
-/// Adds to the result of a rule what holds for it whatever the arguments are.
+/// Records that an unknown result is not `null` or not empty, if the rule guarantees that for all arguments.
 pub(super) fn with_guarantee(rule: &str, result: Type) -> Type {
     if result.is_present() {
         result
@@ -124,14 +124,15 @@ pub(super) fn marks(rule: &str, arguments: &[Type]) -> Marks {
         outer = outer | argument.marks();
         all = all | argument.all_marks();
     }
-    let of_first = || arguments.first().map_or(Marks::NONE, Type::marks);
+    let first_marks = || arguments.first().map_or(Marks::NONE, Type::marks);
 
+    // Which arguments make the result sensitive or ephemeral.
     let secret = match rule {
         "nonsensitive" => outer.without(Marks::SENSITIVE),
         "ephemeralasnull" => outer.without(Marks::EPHEMERAL),
         "issensitive" | "templatefile" | "templatestring" | "none" => Marks::NONE,
-        "lookup" => of_first(),
-        // These keep the marks of elements on the elements.
+        "lookup" => first_marks(),
+        // A secret element does not make the whole result of these functions secret.
         "length" | "keys" | "values" | "merge" | "concat" | "element" | "flatten" | "zipmap"
         | "slice" | "reverse" | "chunklist" | "setproduct" | "tolist" | "tomap" | "sensitive" => {
             outer
@@ -139,14 +140,15 @@ pub(super) fn marks(rule: &str, arguments: &[Type]) -> Marks {
         _ => all,
     };
 
+    // Which arguments make the result unknown until the apply.
     let late = match rule {
-        // The other arguments may not be used.
-        "coalesce" | "coalescelist" | "lookup" => of_first(),
+        // Only the first argument is certainly used.
+        "coalesce" | "coalescelist" | "lookup" => first_marks(),
         // The tool knows that a set with an unknown element is not empty.
         "length" if arguments.iter().any(|value| value.kind() == Some(Collection::Set)) => {
             Marks::NONE
         }
-        // These look at the values of the elements.
+        // These functions read the value of each element, so one late element makes the result late.
         "toset" | "distinct" | "compact" | "join" | "setunion" | "setintersection"
         | "setsubtract" => all,
         _ => outer,

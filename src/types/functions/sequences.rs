@@ -57,6 +57,8 @@ fn length(value: &Type) -> Outcome {
     if value.is_constant() {
         return Ok(Some(Type::count(text.len())));
     }
+
+    // For a partly known string such as `"logs-${var.name}"`, the known parts give a lower bound.
     Ok(Some(Type::at_least(known_parts(text).map(str::len).sum())))
 }
 
@@ -72,7 +74,7 @@ fn one(items: &Type) -> Outcome {
         Some([]) if items.kind().is_none() => Type::NULL,
         Some([only]) => only.clone(),
         Some([_, _, ..]) => return invalid(0, "expected at most one element"),
-        // An empty tuple results in `null` without a type.
+        // A sequence can turn out to be an empty tuple, which results in `null` without a type.
         _ if items.kind() == Some(Collection::Sequence) => Type::UNKNOWN,
         _ => items.element(),
     }))
@@ -129,6 +131,7 @@ fn set_product(sets: &[Type]) -> Outcome {
         return Ok(None);
     }
 
+    // The elements of a tuple can differ in their types, so a partly unknown common type is not used.
     let element_type = |set: &Type| {
         let element = set.element();
         let is_exact = set.kind().is_some_and(Collection::is_exact);
@@ -207,6 +210,7 @@ fn combine_sets(rule: &str, sets: &[Type], of: &Type) -> Option<Type> {
 
 fn element(items: &Type, index: &Type) -> Outcome {
     expect(0, items, is_list, "a list")?;
+    // A negative index is treated as unknown. One that is too large wraps around.
     let index = whole(1, index)?.and_then(|at| usize::try_from(at).ok());
 
     match (items.items(), index) {
@@ -250,6 +254,7 @@ fn concat(lists: &[Type]) -> Outcome {
             return Ok(Some(converted.unwrap_or(of)));
         }
         None if joined.is_some() => return Ok(joined),
+        // The common type or the number of elements is unknown.
         _ => {}
     }
 
@@ -276,7 +281,7 @@ fn coalesce(values: &[Type]) -> Outcome {
         return invalid(0, "all arguments are `null` or empty");
     };
 
-    // `null` without a type does not convert the only other argument.
+    // In `coalesce(null, x)`, the `null` makes the unified type unknown, but `x` is returned unconverted.
     if of.is_unknown()
         && first.is_present()
         && values.iter().filter(|value| !value.is_null()).count() == 1

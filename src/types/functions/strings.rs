@@ -36,6 +36,7 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
     }
 }
 
+/// Applies `join`. The limit on the separator bounds the size of the result.
 fn join(separator: &Type, lists: &[Type]) -> Outcome {
     if let Some(at) = lists.iter().position(|items| items.parts().any(Type::is_null)) {
         return invalid(at + 1, "the list contains `null`");
@@ -92,7 +93,7 @@ fn evaluate(rule: &str, texts: &[&str]) -> Option<Type> {
     })
 }
 
-/// Evaluates a function whose first argument is known in part.
+/// Evaluates a function whose first argument is known in part, such as `"logs-${var.name}"`.
 fn evaluate_partly(rule: &str, text: &Type, others: &[Type]) -> Option<Type> {
     let text = text.as_partial()?;
     let mut parts = known_parts(text);
@@ -102,7 +103,7 @@ fn evaluate_partly(rule: &str, text: &Type, others: &[Type]) -> Option<Type> {
         ("upper", _) if text.is_ascii() => Some(Type::partial(&text.to_ascii_uppercase())),
         ("startswith", Some(wanted)) => match parts.next()? {
             start if start.starts_with(wanted) => Some(Type::bool(true)),
-            // The rest of the prefix can be in the gap.
+            // The unknown part that follows can contain the rest of the prefix.
             start if wanted.starts_with(start) => None,
             _ => Some(Type::bool(false)),
         },
@@ -128,6 +129,7 @@ fn substring(text: &Type, offset: Option<i64>, length: Option<i64>) -> Option<&s
     let distance = usize::try_from(offset.unsigned_abs()).ok()?;
     let start = match offset {
         0.. => distance.min(text.len()),
+        // The result for a negative offset with the length 0 is left unknown.
         _ if length == 0 => return None,
         _ => text.len().checked_sub(distance)?,
     };
@@ -146,6 +148,7 @@ fn regex(rule: &str, pattern: &Type, text: &Type) -> Outcome {
     let pattern = Pattern::get(source);
     let groups = match &pattern.groups {
         Ok(Some(groups)) => groups,
+        // The `regex` crate rejects the pattern, but RE2, which the tool uses, may accept it.
         Ok(None) => return Ok(None),
         Err(reason) => return Err(Failure::Argument(0, reason.clone())),
     };
@@ -192,7 +195,7 @@ fn match_value(groups: &GroupNames, found: Option<&Captures<'_>>) -> Type {
     }
 }
 
-/// Returns the pattern of a call of `regex` or `regexall` that is evaluated, and so compiles it.
+/// Returns the pattern of a call of `regex` or `regexall`, if evaluating the call has to compile it.
 pub(super) fn pattern_to_match<'a>(rule: &str, arguments: &'a [Type]) -> Option<&'a str> {
     let ("regex" | "regexall", [pattern, text]) = (rule, arguments) else { return None };
     short_text(text).and(pattern.as_str())

@@ -57,15 +57,16 @@ pub(crate) fn decode(text: &str) -> Option<Type> {
                 entries_left = entries_left.checked_sub(entry_count(&parts))?;
                 (anchor, mapping(&parts))
             }
-            Event::Scalar(text, ScalarStyle::Plain, anchor, _) => (anchor, plain_scalar(&text)),
-            // Parsers differ in whether they add the line break that the end of a text lacks.
+            Event::Scalar(scalar, ScalarStyle::Plain, anchor, _) => (anchor, plain_scalar(&scalar)),
+            // If the document lacks a final line break, parsers differ in whether a block scalar gets one.
             Event::Scalar(_, ScalarStyle::Literal | ScalarStyle::Folded, anchor, _)
                 if !text.ends_with('\n') =>
             {
                 (anchor, Type::STRING)
             }
-            Event::Scalar(text, _, anchor, _) => (anchor, Type::string(text)),
+            Event::Scalar(scalar, _, anchor, _) => (anchor, Type::string(scalar)),
             Event::Alias(anchor) => (NO_ANCHOR, anchors.get(&anchor).cloned()?),
+            // The start and end of the stream and of a document carry no value.
             _ => continue,
         };
 
@@ -133,6 +134,7 @@ fn plain_scalar(text: &str) -> Type {
         "" | "~" | "null" => Type::NULL,
         "true" | "yes" | "on" => Type::bool(true),
         "false" | "no" | "off" => Type::bool(false),
+        // Parsers differ in how they read other spellings, such as `Yes` or `n`.
         _ if is_any_of(&["null", "true", "yes", "on", "y", "false", "no", "off", "n"]) => {
             Type::UNKNOWN
         }

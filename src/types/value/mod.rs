@@ -6,9 +6,9 @@ use super::Marks;
 use crate::eval::Number;
 use std::sync::Arc;
 
-/// Number of bytes of a string that count as one part.
+/// Number of bytes of a string that add 1 to its [weight](Type::weight).
 const BYTES_PER_PART: usize = 16;
-/// Maximum number of parts of an inferred type.
+/// Maximum [weight](Type::weight) of an inferred type.
 const MAX_WEIGHT: u32 = 5_000;
 /// Maximum nesting depth of an inferred type.
 const MAX_DEPTH: u8 = 32;
@@ -61,15 +61,16 @@ impl Field {
         Self { name: name.into(), of, default: None }
     }
 
-    /// Returns a required attribute with the same name and another type.
+    /// Returns a required attribute with the same name and the type `of`.
     pub(crate) fn with(&self, of: Type) -> Self {
         Self::new(Arc::clone(&self.name), of)
     }
 }
 
-/// Structure of a type. A primitive type contains its value if that is known. If the value is only
-/// known in part, a string contains its text with [gaps](super::partial), and a number its lower
-/// bound.
+/// Structure of a type. A primitive type contains its value if that is known.
+///
+/// If the value is only known in part, a number contains its lower bound, and a string contains its text
+/// with [gaps](super::partial): placeholders for the unknown parts, such as the end of `"logs-${var.name}"`.
 #[derive(Clone, Debug)]
 pub(crate) enum Shape {
     /// Any type.
@@ -112,7 +113,7 @@ enum Knowledge {
     NotEmpty,
     /// It is `null`.
     Null,
-    /// It is not `null`, and its outermost level is known.
+    /// It is not `null`, and its outermost level is known, as in `[var.name]` or `"logs-${var.name}"`.
     Partial,
     /// It is not `null`, and all its parts are known.
     Constant,
@@ -132,7 +133,7 @@ pub(crate) struct Type {
     marks: Marks,
     /// Marks of its parts, at all levels.
     inner_marks: Marks,
-    /// It is compared last, since that takes longest.
+    /// This field is last, so that the derived `PartialEq` compares the cheap fields first.
     shape: Shape,
 }
 
@@ -228,7 +229,7 @@ impl Type {
             knowledge: Knowledge::None,
             is_open: whole.is_open || !kind.is_exact(),
             marks: Marks::DEFERRED.when(!kind.is_exact()),
-            // It can be empty, and then contains nothing secret.
+            // The collection can be empty, so it does not certainly contain a sensitive element.
             inner_marks: whole.inner_marks & Marks::LASTING,
             ..whole
         }
@@ -244,7 +245,7 @@ impl Type {
         Self { weight, depth, knowledge, is_open, marks, inner_marks, shape }
     }
 
-    /// Applies `change` to each known element or attribute. It must not change their types.
+    /// Applies `change` to each known element or attribute. `change` must keep their types.
     pub(super) fn map_parts(&self, change: impl Fn(&Self) -> Self) -> Self {
         let shape = match &self.shape {
             Shape::Tuple(items) => Shape::Tuple(items.iter().map(change).collect()),
@@ -285,8 +286,8 @@ impl Type {
         self
     }
 
-    /// Returns a value that is one of `sources`, with the fact that it is not `null` or not empty if all
-    /// of them have it.
+    /// Marks the value as not `null`, or as not empty, if all of `sources` are. The caller knows that the
+    /// value is one of the `sources`, such as the branches of a conditional.
     pub(super) fn with_guarantee_of(self, sources: &[&Self]) -> Self {
         if sources.iter().all(|source| source.is_never_empty()) {
             self.not_empty()
@@ -340,6 +341,7 @@ impl Type {
                 Self::object(fields.iter().map(|field| field.with(field.of.without_defaults())))
                     .or_null()
             }
+            // Primitive elements have no attributes with defaults.
             Shape::Collection(kind, all) if self.depth > 1 => {
                 Self::collection(*kind, all.of.without_defaults())
             }
@@ -388,7 +390,8 @@ impl Type {
         &self.shape
     }
 
-    /// Returns the number of parts, which is the cost of visiting them.
+    /// Returns the cost of visiting the type: 1 for itself and for each element or attribute at any level,
+    /// and more for long strings.
     pub(super) const fn weight(&self) -> usize {
         self.weight as usize
     }

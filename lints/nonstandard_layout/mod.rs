@@ -45,7 +45,7 @@ fn check_missing_files(context: &ModuleContext<'_>) {
 
     require_file("main");
     for (kind, stem) in DEDICATED_FILES {
-        // If there are definitions for a missing file, they are reported instead.
+        // If the module has such definitions, `check_misplaced_definitions` reports each of them instead.
         if module.symbols(kind).next().is_none() {
             require_file(stem);
         }

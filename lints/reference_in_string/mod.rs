@@ -43,7 +43,7 @@ fn check(context: &ModuleContext<'_>) {
     }
 }
 
-/// Checks quickly whether any text in quotes spells a reference.
+/// Checks quickly whether any string in a document has the text of a reference, such as `"var.zone"`.
 fn spells_symbol(module: &Module, document: Document<'_>) -> bool {
     let Document::Native { text, tokens, .. } = document else { return false };
     let mut strings = tokens.iter().filter(|token| token.kind == TokenKind::QuotedText);
@@ -112,6 +112,7 @@ fn spelled_symbol<'m>(module: &'m Module, text: &str) -> Option<&'m Declaration>
         "local" => (SymbolKind::Local, rest),
         "module" => (SymbolKind::Module, rest),
         "data" => (SymbolKind::Data, rest),
+        // The type of a resource, such as `aws_vpc`, is a part of its address.
         _ if root.contains('_') => (SymbolKind::Resource, text),
         _ => return None,
     };
@@ -119,6 +120,7 @@ fn spelled_symbol<'m>(module: &'m Module, text: &str) -> Option<&'m Declaration>
     let names = path.split('.').map(name_of_step).collect::<Option<Vec<&str>>>()?;
     let address = match kind {
         SymbolKind::Variable | SymbolKind::Local | SymbolKind::Module => names.get(..1)?,
+        // Resources and data sources have a type and a name.
         _ => names.get(..2)?,
     };
 
@@ -175,10 +177,13 @@ fn without_parentheses<'t>(
 fn is_prose(attribute: Node<'_>, before: &[Token]) -> bool {
     let is_separator = |token: &Token| matches!(token.kind, TokenKind::Equal | TokenKind::Colon);
     let name = match before {
+        // `"key" = "text"`
         [.., key, quote, last] if quote.kind == TokenKind::CloseQuote && is_separator(last) => {
             attribute.text(key.span)
         }
+        // `key = "text"`
         [.., key, last] if is_separator(last) => attribute.text(key.span),
+        // The string does not follow the key of an object.
         _ => attribute.text(attribute.name_span()),
     };
     PROSE.iter().any(|end| name.to_lowercase().ends_with(end))

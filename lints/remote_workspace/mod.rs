@@ -50,7 +50,7 @@ fn has_remote_backend(context: &ModuleContext<'_>, index: usize, file: &ModuleFi
     find_word(&header, "remote").is_some()
 }
 
-/// Checks whether a module has constraints, and these allow Terraform 1.0.
+/// Checks whether a module has a `required_version` that allows any release of Terraform 1.0.
 fn allows_1_0(module: &Module) -> bool {
     let mut allowed = Constraint::default();
     module.requirements.constrain(CORE, &mut allowed);

@@ -6,19 +6,19 @@ use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::text::{counted, in_body};
 
-/// Reports the first block at `span` that exceeds the limit of its type. `copy` removes the block
-/// if it is identical to another one.
+/// Reports the first block that exceeds the limit of its type. If the block is identical to another one,
+/// `removal` is the edit that removes it.
 pub(crate) fn too_many(
     span: Span,
     block_type: &str,
     body: Option<&str>,
     (found, max): (usize, usize),
-    copy: Option<Edit>,
+    removal: Option<Edit>,
 ) -> Diagnostic {
     let max = counted(max, &format!("`{block_type}` block"));
     let message = format!("expected at most {max} {}, found {found}", in_body(body));
     let diagnostic = Diagnostic::new(NAME, span, message);
-    match copy {
+    match removal {
         Some(edit) => diagnostic.fix(without_copy(edit)),
         None => diagnostic.help("remove it or merge it with another block"),
     }

@@ -16,7 +16,8 @@ pub(crate) fn ignored(span: Span, name: &str, suggestion: Option<&str>) -> Diagn
     }
 }
 
-/// Reports a value that a Terragrunt stack passes to a source which only reads one with a `similar` name.
+/// Reports a value that a Terragrunt stack passes to a source, but that the source does not read. The source
+/// reads a value with a `similar` name, which is not set.
 pub(crate) fn of_stack(span: Span, name: &str, similar: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("the source does not read the value `{}`", spelled(name)))
         .fix(Fix::rename(span, similar))

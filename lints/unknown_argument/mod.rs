@@ -53,7 +53,7 @@ fn check_value_files(context: &ModuleContext<'_>, budget: &mut Budget) {
         for value in &file.values {
             let message = || format!("unknown variable `{}`", value.name.name);
             if let Some(diagnostic) = check_argument(module, &value.name, message, budget) {
-                // Terraform only warns about these.
+                // Terraform only warns about an unknown variable in a `*.tfvars` file.
                 context.report(index, diagnostic.warning());
             }
         }
@@ -80,7 +80,8 @@ fn check_argument(
             let intended = module.misspelled_name(SymbolKind::Variable, name)?;
             return Some(probable_typo(diagnostic, intended));
         }
-        _ => return None,
+        // The variable is probably in such a part, or the budget for the search for typos is spent.
+        Absence::Possible | Absence::Unlikely => return None,
     }
 
     let known = module.symbols(SymbolKind::Variable).map(|known| known.symbol.name());

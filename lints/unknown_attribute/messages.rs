@@ -105,7 +105,7 @@ pub(crate) fn read_only(span: Span, name: &str) -> Diagnostic {
         .help("remove it: the provider computes its value")
 }
 
-/// Adds to the diagnostic of an unknown name that version `major` of the provider has removed it.
+/// Rewrites the diagnostic of an `unknown` name to say that version `major` of the provider removed the name.
 pub(crate) fn removed(unknown: Diagnostic, major: u64, replacement: Option<&str>) -> Diagnostic {
     let message = format!("{}: removed in version {major}", unknown.message);
     Diagnostic { message, fix: None, ..unknown }.help(match replacement {
@@ -114,18 +114,23 @@ pub(crate) fn removed(unknown: Diagnostic, major: u64, replacement: Option<&str>
     })
 }
 
-/// Reports an access to an attribute of `noun`, such as "a list". `of_elements` says whether its
-/// elements have attributes.
-pub(crate) fn of_other_value(span: Span, name: &str, noun: &str, of_elements: bool) -> Diagnostic {
+/// Reports an access to an attribute of a value that is not an object. `noun` describes the value, such as
+/// "a list".
+pub(crate) fn of_other_value(
+    span: Span,
+    name: &str,
+    noun: &str,
+    elements_have_attributes: bool,
+) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, format!("{noun} has no attribute `{name}`"));
-    if of_elements {
+    if elements_have_attributes {
         return diagnostic.help(format!("select one element, or write `[*].{name}` for all"));
     }
     diagnostic
 }
 
-/// Reports an attribute that a conversion drops, and that is similar to an optional one.
-/// `is_name` says whether `span` is its name.
+/// Reports an attribute that a type conversion drops, and that is probably a typo of the optional attribute
+/// `suggestion`. There is only a fix if `span` is the name of the attribute (`is_name`), and not its value.
 pub(crate) fn dropped(span: Span, path: &str, suggestion: &str, is_name: bool) -> Diagnostic {
     let diagnostic =
         Diagnostic::new(NAME, span, format!("unknown attribute `{path}` is ignored")).warning();

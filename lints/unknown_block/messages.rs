@@ -27,17 +27,19 @@ pub(crate) fn not_an_attribute(name: &Name<'_>) -> Diagnostic {
     .help(format!("write `{name_text} = …`"))
 }
 
-/// Reports a `noun`, such as "resource type", that its provider does not define. `other` is the type
-/// of the blocks that can have this label. It has no fix, since the type is a part of the address.
+/// Reports a `noun`, such as "resource type", that its provider does not define. `other_block` is a kind of
+/// block for which the provider does define the name, such as `data` instead of `resource`.
+///
+/// There is no fix, since the type is a part of the address.
 pub(crate) fn of_provider(
     span: Span,
     noun: &str,
     name: &str,
     suggestion: Option<&str>,
-    other: Option<&str>,
+    other_block: Option<&str>,
 ) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, format!("unknown {noun} `{name}`"));
-    match (suggestion, other) {
+    match (suggestion, other_block) {
         (Some(suggestion), _) => diagnostic.help(crate::suggest::did_you_mean(suggestion)),
         (None, Some(block)) => diagnostic.help(format!("did you mean `{block} \"{name}\"`?")),
         (None, None) => diagnostic,
@@ -75,7 +77,8 @@ pub(crate) fn import_in_called_module(span: Span) -> Diagnostic {
         .warning()
 }
 
-/// Reports a type of blocks that is not known. Without a similar one, it may be new.
+/// Reports an unknown block type. Without a `suggestion`, this is only a warning, since a newer version of
+/// the tool may have added the type.
 pub(crate) fn unknown_type(
     name: &Name<'_>,
     body: Option<&str>,

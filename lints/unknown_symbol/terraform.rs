@@ -29,7 +29,7 @@ fn report(context: &ModuleContext<'_>, file: usize, diagnostic: Diagnostic) {
 /// depends on how likely it is that they have the definition.
 fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut Budget) {
     let module = context.module;
-    // A module with gaps can use the same undefined name many times.
+    // The same undefined name can occur many times, and each search for a typo spends the budget.
     let mut evidence_by_symbol = HashMap::default();
 
     for (file, reference) in context.references().undefined(module) {
@@ -39,6 +39,7 @@ fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut Budget) 
             .or_insert_with(|| evidence_of_mistake(module, symbol, budget));
 
         let diagnostic = match *evidence {
+            // If the symbol is probably absent and a similar one is defined, the reference is a typo.
             (Absence::Certain, _) | (Absence::Probable, Some(_)) => {
                 unknown_with_suggestion(module, reference, budget)
             }
@@ -46,15 +47,16 @@ fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut Budget) 
                 .label("not defined, unless an ignored file is generated here")
                 .help(how_to_define(symbol))
                 .warning(),
+            // A part that cannot be read may define the symbol, so only a typo is reported.
             (_, Some(suggestion)) => probable_typo(unknown(reference), &suggestion.address),
-            _ => continue,
+            (_, None) => continue,
         };
         report(context, file, diagnostic);
     }
 }
 
-/// Returns how certain it is that the module lacks a symbol. If that is in doubt, also looks for a defined
-/// symbol from which it differs by a typo.
+/// Returns how certain it is that the module lacks `symbol`. If that is in doubt, also returns the defined
+/// symbol of which `symbol` may be a typo.
 fn evidence_of_mistake<'m>(
     module: &'m Module,
     symbol: &Symbol,
@@ -71,6 +73,7 @@ fn evidence_of_mistake<'m>(
 /// Reports the references to a data source of a `check` block that are outside of that block.
 fn check_scoped_data_sources(context: &ModuleContext<'_>) {
     for (file, reference) in context.references().all() {
+        // An address, as in a `moved` block, does not read the data source.
         if reference.symbol.kind == Kind::Data
             && reference.usage != Usage::Address
             && let Some(known) = context.module.symbol(&reference.symbol.address)
@@ -95,6 +98,7 @@ fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut Budget) {
             && let Some(diagnostic) =
                 unknown_output(&called, required.call, required.output, budget)
         {
+            // In `depends_on`, Terraform accepts an output that does not exist.
             let severity = Severity::warning_if(required.is_dependency);
             report(context, required.file, diagnostic.at_most(severity));
         }
@@ -104,17 +108,18 @@ fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut Budget) {
 /// Reports the targets of overrides and plans in tests that do not exist. Terraform only warns of them.
 fn check_test_targets(context: &ModuleContext<'_>, budget: &mut Budget) {
     let module = context.module;
-    for (file, found) in context.references().files.iter().enumerate() {
-        // The targets in a file of mocks, or in a test that runs other modules, can be in those.
-        let has_run = || {
+    for (file, in_file) in context.references().files.iter().enumerate() {
+        let has_run_block = || {
             let document = context.sources().valid_document(file);
             document.is_some_and(|document| document.top_level().find("run").is_some())
         };
-        if module.files[file].role != Role::Test || !found.runs.is_empty() || !has_run() {
+        let runs_other_modules = !in_file.runs.is_empty();
+        // The targets can be in a different module if the test runs one, or if the file only has mocks.
+        if module.files[file].role != Role::Test || runs_other_modules || !has_run_block() {
             continue;
         }
 
-        for reference in found.references.iter().filter(|found| found.usage == Usage::Address) {
+        for reference in in_file.references.iter().filter(|found| found.usage == Usage::Address) {
             let symbol = &reference.symbol;
             if module.symbol(&symbol.address).is_none()
                 && module.absence(symbol.name()) == Absence::Certain
@@ -201,10 +206,10 @@ fn out_of_scope(reference: &Reference) -> Diagnostic {
         .help("define the data source outside of the `check` block")
 }
 
-/// Reports an output that a local module does not have.
+/// Returns a diagnostic if the `called` module of the block `module "call_name"` does not have `output`.
 fn unknown_output(
     called: &Module,
-    module: &str,
+    call_name: &str,
     output: &Place,
     budget: &mut Budget,
 ) -> Option<Diagnostic> {
@@ -213,7 +218,7 @@ fn unknown_output(
     }
 
     let name = &output.name;
-    let message = format!("module `{module}` has no output `{name}`");
+    let message = format!("module `{call_name}` has no output `{name}`");
     let diagnostic = Diagnostic::new(NAME, output.span, message);
     match called.absence(name) {
         Absence::Certain | Absence::Probable => {}
@@ -221,7 +226,8 @@ fn unknown_output(
         Absence::Possible if budget.spend() => {
             return Some(probable_typo(diagnostic, called.misspelled_name(Kind::Output, name)?));
         }
-        _ => return None,
+        // The output is probably in such a part, or the budget for the search for typos is spent.
+        Absence::Possible | Absence::Unlikely => return None,
     }
 
     let known = called.symbols(Kind::Output).map(|known| known.symbol.name());

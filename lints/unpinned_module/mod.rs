@@ -116,6 +116,7 @@ fn inexact_version(version: &VersionText) -> Option<Diagnostic> {
 
 /// Checks whether a revision is a version, and not a commit that begins with a digit.
 fn is_version(name: &str) -> bool {
+    // Without a suffix such as `-rc1`, only a commit has a prerelease: `1a2b3c` is parsed as `1-a2b3c`.
     let numbers = name.split(['-', '+']).next().and_then(Version::parse);
     numbers.is_some_and(|version| version.prerelease.is_empty())
 }

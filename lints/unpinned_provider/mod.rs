@@ -24,6 +24,7 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     let module = context.module;
+    // A part that cannot be read may have the constraint.
     if !module.is_complete {
         return;
     }
@@ -63,7 +64,7 @@ fn pinned_providers(module: &Module) -> HashSet<&str> {
     // The provider `terraform` is built in.
     let mut pinned = HashSet::from_iter(["terraform"]);
 
-    // A `version` in a `provider` block counts, as `legacy-provider-requirement` reports it.
+    // A `version` in a `provider` block counts. `legacy-provider-requirement` reports that form instead.
     for (_, definition) in configuration_definitions(module) {
         if definition.provider().is_some_and(|provider| provider.version.is_some()) {
             pinned.extend(definition.provider_name());
@@ -80,8 +81,8 @@ fn pinned_providers(module: &Module) -> HashSet<&str> {
     pinned
 }
 
-/// Checks whether all root modules that reach this module constrain a provider, and the options let that
-/// be enough.
+/// Checks whether all root modules that reach this module constrain the provider `name`. Returns `false` with
+/// the option `modules = "all"`, which requires a constraint in every module.
 fn is_pinned_by_roots(context: &ModuleContext<'_>, name: &str) -> bool {
     if context.options.text("modules") == "all" {
         return false;
@@ -93,8 +94,8 @@ fn is_pinned_by_roots(context: &ModuleContext<'_>, name: &str) -> bool {
     context.all_roots(&pins)
 }
 
-/// Returns the providers that have a `tflint-ignore` comment at any of their uses. `tflint` does not report
-/// the same use as this lint does.
+/// Returns the providers that have a `tflint-ignore` comment at any of their uses. Any use counts, because
+/// `tflint` can report a different use of a provider than this lint does.
 fn ignored_for_tflint(context: &ModuleContext<'_>) -> HashSet<Box<str>> {
     let has_comments = |file| file_contains(&context.text(file), "tflint-ignore");
     if !(0..context.module.files.len()).any(has_comments) {

@@ -1,4 +1,4 @@
-//! `unstable-argument`: an argument of a resource that has another value in every plan.
+//! `unstable-argument`: an argument of a resource that has a different value in every plan.
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
@@ -16,7 +16,7 @@ declare_lint! {
     passes: [ModulePass(check)],
 }
 
-/// Functions with another result in each call, and the resources that store such a value.
+/// Functions with a different result in each call, each with the resource type that keeps the result stable.
 const FUNCTIONS: [(&str, &str); 2] = [("timestamp", "time_static"), ("uuid", "random_uuid")];
 
 /// Types of resources that exist to cause changes, or are cheap to create in each run.
@@ -59,7 +59,7 @@ fn check_resource(context: &ModuleContext<'_>, resource: &Declaration) {
         items.into_iter().filter(|item| !is_exempt(*item, ignore_changes)).collect();
     while let Some(item) = pending.pop() {
         match item.value() {
-            // By convention, this is the name of a write-only argument.
+            // By convention, `_wo` marks a write-only argument, whose value is not stored.
             Some(_) if item.name().ends_with("_wo") => {}
             Some(_) => check_argument(context, item),
             None => pending.extend(item.items().iter()),

@@ -6,55 +6,64 @@ use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 use std::ops::Range;
 
-/// Words in the first comments of a file that are about all of it, in lower case.
+/// Words which show that the first comments of a file are about the whole file, in lower case.
 const ABOUT_FILE: [&str; 7] =
     ["allow-file", "copyright", "ignore-file", "licence", "license", "schema(", "spdx"];
 
-/// Parts of the comments that tell a tool to ignore the next item. They must not move to another one.
+/// Parts of the comments that tell a tool to ignore the next item. Such a comment must be removed with its
+/// item, or it would apply to the item after it.
 const DIRECTIVES: [&str; 5] = ["rf-lint:", "tflint-ignore:", ":ignore", ":skip", "nosemgrep"];
 
-/// Returns the tokens of the definition of `name` at `span`, with the comments that are only about it.
+/// Returns the indices of the tokens of the definition of `name` at `span`, with the comments that are only
+/// about this definition.
 pub(super) fn with_own_comments(
     text: &str,
     tokens: &[Token],
     span: Span,
     name: &str,
 ) -> Range<usize> {
-    let all = with_comments(tokens, span);
-    let first = tokens.partition_point(|token| token.span.start < span.start);
-    let above = text[tokens[all.start].span.start as usize..span.start as usize].to_lowercase();
+    let commented = with_comments(tokens, span);
+    let definition_start = tokens.partition_point(|token| token.span.start < span.start);
+    let comments_start = tokens[commented.start].span.start;
+    let comments_above = text[comments_start as usize..span.start as usize].to_lowercase();
 
-    let is_at_top = tokens[..all.start].iter().all(|token| is_trivia(token.kind));
-    if is_at_top && ABOUT_FILE.iter().any(|word| above.contains(word)) {
-        return first..all.end;
+    let is_at_top = tokens[..commented.start].iter().all(|token| is_trivia(token.kind));
+    if is_at_top && ABOUT_FILE.iter().any(|word| comments_above.contains(word)) {
+        return definition_start..commented.end;
     }
 
     // The comments above stay if they are the heading of a group of items, or of the file.
-    let is_about_name = name.to_lowercase().split(['_', '-']).all(|word| above.contains(word));
-    let is_heading = match next_item(tokens, all.end) {
+    let mentions_name =
+        name.to_lowercase().split(['_', '-']).all(|word| comments_above.contains(word));
+    let is_heading = match next_item(tokens, commented.end) {
         Some(NextItem::Adjacent) => true,
-        // The first comment of a file often describes all of it.
-        _ if is_at_top => !is_about_name,
-        // Blank lines between blocks do not end their group.
+        // The first comment of a file often describes the whole file.
+        _ if is_at_top => !mentions_name,
+        // Blocks of the same type, such as `variable`, form a group even with blank lines between them.
         Some(NextItem::AfterBlankLine(keyword)) => {
-            keyword.text(text) == tokens[first].text(text) && !is_about_name
+            keyword.text(text) == tokens[definition_start].text(text) && !mentions_name
         }
         None => false,
     };
 
-    let stays = |token: &Token| {
-        let comment = token.text(text);
-        let is_directive = DIRECTIVES.iter().any(|part| comment.contains(part));
-        token.kind.is_comment()
-            && ((is_heading && !is_directive) || is_ruler(comment) || is_code(comment))
+    // Only the comments below the last one that has to stay are removed.
+    let mut indices_above = commented.start..definition_start;
+    let Some(last_kept) = indices_above.rfind(|index| must_stay(tokens[*index], text, is_heading))
+    else {
+        return commented;
     };
 
-    let Some(last_kept) = (all.start..first).rfind(|index| stays(&tokens[*index])) else {
-        return all;
-    };
     // The line break after a block comment stays with it.
     let line_break = usize::from(tokens[last_kept + 1].kind == TokenKind::Newline);
-    last_kept + 1 + line_break..all.end
+    last_kept + 1 + line_break..commented.end
+}
+
+/// Checks whether a token above a removed definition is a comment that has to stay.
+fn must_stay(token: Token, text: &str, is_in_heading: bool) -> bool {
+    let comment = token.text(text);
+    let is_directive = DIRECTIVES.iter().any(|part| comment.contains(part));
+    token.kind.is_comment()
+        && ((is_in_heading && !is_directive) || is_ruler(comment) || is_code(comment))
 }
 
 /// An item that follows another one, and has no comment of its own.
@@ -65,7 +74,8 @@ enum NextItem {
     AfterBlankLine(Token),
 }
 
-/// Returns the item after the one that ends before the token `end`.
+/// Returns the item that follows a definition, where `end` is the index of the token after the definition.
+/// Returns `None` if a comment or the end of the body comes first.
 fn next_item(tokens: &[Token], end: usize) -> Option<NextItem> {
     let line_breaks =
         tokens[end..].iter().take_while(|token| token.kind == TokenKind::Newline).count();
@@ -89,7 +99,7 @@ fn is_ruler(comment: &str) -> bool {
     is_only_signs || ["#####", "-----", "=====", "*****"].iter().any(|line| comment.contains(line))
 }
 
-/// Checks whether a comment has a line of HCL: an attribute, or the start or the end of something longer.
+/// Checks whether a comment has a line that looks like HCL, such as `# port = 80`, `# locals {` or `# ]`.
 fn is_code(comment: &str) -> bool {
     comment.lines().any(|line| {
         let line = line.trim_matches(|c: char| c.is_whitespace() || "#/*".contains(c));

@@ -1,7 +1,8 @@
 //! Decides whether a definition has an effect although nothing refers to it.
 //!
 //! Terraform evaluates every local value and reads every data source. People use that to check inputs, as
-//! in `valid ? null : file("ERROR")`, and to wait. So only what is known to be harmless has no effect.
+//! in `valid ? null : file("ERROR")`, and to wait for other resources. So a definition is assumed to have an
+//! effect unless it is known to be harmless.
 
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
@@ -17,7 +18,7 @@ use hcl_edit::expr::{
 };
 use hcl_edit::template::{Directive, Element, Template};
 
-/// The functions that accept all values of the types of their parameters.
+/// The functions that cannot fail if their arguments have the right types.
 #[rustfmt::skip]
 const TOTAL_FUNCTIONS: [&str; 49] = [
     "abs", "abspath", "alltrue", "anytrue", "base64encode", "base64gzip", "base64sha256", "basename",
@@ -28,15 +29,16 @@ const TOTAL_FUNCTIONS: [&str; 49] = [
     "trimspace", "trimsuffix", "upper", "values", "yamlencode",
 ];
 
-/// The prefixes of the types of data sources that only look something up or compute it. Those of other
-/// providers can run programs, write files, send requests or create credentials.
+/// The prefixes of the types of data sources that only look something up or compute it. The data sources of
+/// other providers can run programs, write files, send requests or create credentials.
 const READING_TYPES: [&str; 6] =
     ["aws_", "azuread_", "azurerm_", "cloudinit_", "google_", "terraform_"];
 
 /// The data sources that have a prefix in [`READING_TYPES`], but change something.
 const ACTING_TYPES: [&str; 1] = ["aws_lambda_invocation"];
 
-/// The items with which a data source waits for something, or only checks it under a condition.
+/// The items which suggest that a data source exists to wait for something (`depends_on`, `timeouts`) or to
+/// check something under a condition (`count`, `for_each`, `lifecycle`).
 const WAITING_ITEMS: [&str; 5] = ["count", "depends_on", "for_each", "lifecycle", "timeouts"];
 
 /// Checks whether reading a data source may change something, wait for something, or fail because of an
@@ -47,7 +49,8 @@ pub(super) fn data_source_has_effect(
     context: &ModuleContext<'_>,
 ) -> bool {
     let type_name = data.symbol.type_name().unwrap_or_default();
-    let only_reads = context.typing().schemas[data.id].is_some()
+    let has_known_schema = context.typing().schemas[data.id].is_some();
+    let only_reads = has_known_schema
         && READING_TYPES.iter().any(|start| type_name.starts_with(start))
         && !ACTING_TYPES.contains(&type_name);
     if !only_reads || WAITING_ITEMS.iter().any(|name| block.items().find(name).is_some()) {
@@ -69,7 +72,8 @@ pub(super) fn data_source_has_effect(
 
 /// Checks whether evaluating an attribute may fail for some inputs.
 pub(super) fn may_fail(attribute: Node<'_>, context: &ModuleContext<'_>) -> bool {
-    // Beyond the budget, a value that is certainly `null` has an unknown type too.
+    // If inference ran out of steps, even a value that is certainly `null` has an unknown type, and the
+    // search below would miss it.
     if !context.typing().is_complete() {
         return true;
     }
@@ -135,11 +139,11 @@ impl FailureSearch<'_> {
                 || self.may_not_convert(&choice.false_expr, target);
         }
 
-        let of = self.type_at(self.tree.span_of(expression));
+        let value = self.type_at(self.tree.span_of(expression));
         // Whether a string converts to a bool or a number depends on its text.
-        let is_parsed = matches!(of.shape(), Shape::String(_))
+        let depends_on_text = matches!(value.shape(), Shape::String(_))
             && matches!(target.shape(), Shape::Bool(_) | Shape::Number(_));
-        of.is_null() || is_parsed || convert(&of, target).is_err()
+        value.is_null() || depends_on_text || convert(&value, target).is_err()
     }
 
     fn template_may_fail(&self, template: &Template) -> bool {
@@ -173,6 +177,7 @@ impl FailureSearch<'_> {
             }
             BinaryOperator::And | BinaryOperator::Or => Type::BOOL,
             BinaryOperator::Div | BinaryOperator::Mod => {
+                // A divisor may be zero, unless it is a literal such as `2`.
                 let divisor =
                     unwrapped(&operation.rhs_expr).as_number().and_then(hcl_edit::Number::as_u64);
                 if divisor.is_none_or(|divisor| divisor == 0) {
@@ -180,6 +185,7 @@ impl FailureSearch<'_> {
                 }
                 Type::NUMBER
             }
+            // The remaining arithmetic operators, and comparisons such as `<`.
             _ => Type::NUMBER,
         };
 
@@ -189,7 +195,8 @@ impl FailureSearch<'_> {
     /// Checks whether a traversal may select something that does not exist: it has an index, or an attribute
     /// that only some inputs have.
     fn traversal_may_fail(&self, traversal: &Traversal) -> bool {
-        // The names of a symbol, of an attribute of a resource and of an output are checked without inputs.
+        // The number of leading names that exist for all inputs or for none: one in `var.a`, two in
+        // `aws_vpc.a.id` and `module.a.output`, and three in `data.aws_vpc.a.id`.
         let mut declared_names = match traversal.expr.as_variable().map(hcl_edit::Ident::as_str) {
             Some("var" | "local" | "path" | "terraform") => 1,
             Some("data") => 3,
@@ -222,15 +229,17 @@ impl FailureSearch<'_> {
 
     /// Checks whether the value at `span` is an object that has an attribute, whatever the inputs are.
     fn always_has(&self, span: Span, attribute: &str) -> bool {
-        let of = self.type_at(span);
-        matches!(of.shape(), Shape::Object(_))
-            && of.field(attribute).is_some()
-            && !of.is_null()
-            && !of.marks().has(Marks::DEFERRED)
+        let value = self.type_at(span);
+        // Terraform only learns a deferred type from the inputs.
+        matches!(value.shape(), Shape::Object(_))
+            && value.field(attribute).is_some()
+            && !value.is_null()
+            && !value.marks().has(Marks::DEFERRED)
     }
 
     fn call_may_fail(&self, call: &FuncCall) -> bool {
         let name = call.name.name.as_str();
+        // Nothing is known about `provider::aws::f(…)`, or about the arguments in `f(list...)`.
         let is_plain = call.name.namespace.is_empty() && !call.args.expand_final();
         if !is_plain {
             return true;
@@ -239,7 +248,7 @@ impl FailureSearch<'_> {
 
         let is_total = match name {
             "can" => return false,
-            // It only fails if its last argument does.
+            // `try` only fails if its last argument does.
             "try" => return call.args.iter().last().is_none_or(|last| self.may_fail(last)),
             // The third argument is the result for a missing key.
             "lookup" => call.args.len() == 3,

@@ -32,9 +32,10 @@ fn check_rootform(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDia
         return;
     }
 
-    let own = root.references().filter(|key| root.names.may_be_own(key.owner()));
+    // A name that the label of an emission introduces also counts as used.
+    let own_references = root.references().filter(|key| root.names.may_be_own(key.owner()));
     let used: HashSet<_> =
-        own.map(|key| (key.kind, &*key.name.name)).chain(root.introduced()).collect();
+        own_references.map(|key| (key.kind, &*key.name.name)).chain(root.introduced()).collect();
     let unknown: Vec<_> =
         used.iter().copied().filter(|(kind, name)| !root.names.may_define(*kind, name)).collect();
 

@@ -39,6 +39,7 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut FileDiagn
         let Some(declaration) = by_header.get(&(*file, diagnostic.span)) else { continue };
         let Some(node) = sources.nodes(declaration).next() else { continue };
         let symbol = &declaration.symbol;
+        // A script, or a file that a script copies into the module, may refer to the definition.
         if scripts.mentions(&symbol.address) || copied.contains(&symbol.address) {
             continue;
         }
@@ -46,9 +47,11 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut FileDiagn
         let has_effect = match symbol.kind {
             SymbolKind::Local => may_fail(node, context),
             SymbolKind::Data => data_source_has_effect(declaration, node, context),
+            // A `validation` can reject inputs, and a caller fails if it sets a removed variable.
             SymbolKind::Variable => {
                 node.items().find("validation").is_some() || setters.may_set(symbol.name())
             }
+            // Unused provider configurations are never removed.
             _ => true,
         };
         if !has_effect && let Some(edit) = removal(node, symbol.name()) {
@@ -57,6 +60,7 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut FileDiagn
     }
 }
 
+/// Checks whether a single block or attribute defines a symbol, so that one edit removes all of it.
 fn is_defined_once(declaration: &Declaration) -> bool {
     declaration.first == declaration.id
         && declaration.alternatives.is_empty()
@@ -77,7 +81,7 @@ fn removal(definition: Node<'_>, name: &str) -> Option<Edit> {
         return Some(removal_with_comments(text, tokens, own));
     }
 
-    // A `locals` block does not stay behind empty. Its keyword is the token before the `{`.
+    // A `locals` block is removed with its last value. Its keyword is the token before the `{`.
     let keyword = tokens[..own.start].iter().filter(|token| !is_trivia(token.kind)).nth_back(1)?;
     if keyword.text(text) != "locals" {
         return None;

@@ -13,6 +13,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
     context.fix_with(removal::add_fixes);
 
     let module = context.module;
+    // A syntax error can hide references.
     if module.files.iter().any(|file| file.is_broken()) {
         return;
     }
@@ -68,7 +69,8 @@ fn can_be_unused(definition: &Definition) -> bool {
                 && !resource.has_conditions
                 && resource.check_block.is_none()
         }
-        // Resources use the provider without an alias.
+        // Only a `provider` block with an alias, such as `aws.west`, needs a reference. Resources use the
+        // one without an alias implicitly.
         Details::Provider(provider) => {
             !provider.is_passed && definition.symbol.type_name().is_some()
         }
@@ -76,8 +78,8 @@ fn can_be_unused(definition: &Definition) -> bool {
     }
 }
 
-/// Returns the words in the values that could not be parsed. Each may be a reference. Returns `None` if
-/// they are not known.
+/// Returns the words in the values that could not be parsed, each of which may be a reference. Returns `None`
+/// if the words cannot be determined.
 fn unread_words(context: &ModuleContext<'_>) -> Option<HashSet<String>> {
     let is_separator = |c: char| c != '-' && !unicode_ident::is_xid_continue(c);
 

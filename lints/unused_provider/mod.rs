@@ -16,7 +16,8 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     let module = context.module;
-    // A requirement also constrains the version in called modules.
+    // A part that cannot be read may use the provider. So may a called module, whose version of the
+    // provider the requirement also constrains.
     if !module.is_complete || module.call_blocks().next().is_some() {
         return;
     }

@@ -4,6 +4,7 @@ use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
 use crate::lint::declare_lint;
 use crate::providers::{Format, Member};
+use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::terraform::identifiers::reference_names;
@@ -11,7 +12,7 @@ use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::Type;
 use foldhash::HashMap;
-use hcl_edit::expr::{Expression, TraversalOperator};
+use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
 use std::sync::LazyLock;
 
 declare_lint! {
@@ -23,11 +24,11 @@ declare_lint! {
     passes: [ModulePass(check)],
 }
 
-/// An attribute of one type of resources, and the arguments that take it.
+/// An attribute that identifies a resource, such as the `id` of an `aws_vpc`, and the arguments that need it.
 struct Identifier {
     resource_type: &'static str,
     attribute: &'static str,
-    /// The text before the hexadecimal digits, if it is an ID of EC2.
+    /// For an ID of EC2, the text before the hexadecimal digits, such as `vpc-`.
     prefix: Option<&'static str>,
     arguments: &'static [&'static str],
 }
@@ -96,7 +97,8 @@ fn check(context: &ModuleContext<'_>) {
 fn check_argument(argument: Node<'_>, context: &ModuleContext<'_>) {
     let name = argument.name();
     let expected = BY_ARGUMENT.get(&*name).copied();
-    // Any other argument is only wrong with the `name` of a resource.
+    // An argument that is not in the table is only reported if it needs an ARN and gets a `name`. Searching
+    // the text first saves looking up the schema.
     if expected.is_none() && !argument.text(argument.value_span()).contains("name") {
         return;
     }
@@ -109,14 +111,23 @@ fn check_argument(argument: Node<'_>, context: &ModuleContext<'_>) {
     }
 
     let Some(tree) = argument.tree().filter(|_| !argument.is_json()) else { return };
-    let references: Vec<&Expression> = match unwrapped(tree.expression()) {
+    let values: Vec<&Expression> = match unwrapped(tree.expression()) {
         Expression::Array(elements) => elements.iter().collect(),
         single => vec![single],
     };
-    for reference in references {
-        if let Some(diagnostic) =
-            check_reference(unwrapped(reference), &tree, &name, expected, context)
-        {
+
+    for value in values {
+        let Some(reference) = IdentifierReference::parse(unwrapped(value), &tree, context) else {
+            continue;
+        };
+        let found = match expected {
+            Some(expected) => check_reference(&reference, expected, &name, &tree),
+            None if reference.attribute == "name" => {
+                Some(wrong_attribute(&reference, "arn", &name))
+            }
+            None => None,
+        };
+        if let Some(diagnostic) = found {
             context.report(argument.file, diagnostic);
         }
     }
@@ -126,7 +137,7 @@ fn needs_arn(member: &Member) -> bool {
     member.rules().is_some_and(|rules| rules.format == Some(Format::Arn))
 }
 
-/// Reports a known ID, such as `"subnet-0a1b2c3d"`, in an argument for another type of resources.
+/// Reports a known ID, such as `"subnet-0a1b2c3d"`, in an argument for a different resource type.
 fn check_values(argument: Node<'_>, expected: &Identifier, context: &ModuleContext<'_>) {
     if expected.prefix.is_none() {
         return;
@@ -151,49 +162,87 @@ fn identifier_of(text: &str) -> Option<&'static Identifier> {
     IDENTIFIERS.iter().find(|identifier| identifier.prefix == Some(word))
 }
 
-/// Checks a reference such as `aws_vpc.main.arn` in the argument `name`. Without an `expected` identifier,
-/// the argument needs an ARN.
+/// A reference to the `id`, `arn` or `name` of an AWS resource or data source, such as `aws_vpc.main.arn`.
+struct IdentifierReference<'e> {
+    traversal: &'e Traversal,
+    kind: SymbolKind,
+    resource_type: &'e str,
+    attribute: &'e str,
+    attribute_span: Span,
+}
+
+impl<'e> IdentifierReference<'e> {
+    /// Returns `None` for any other expression, and if the module does not define the resource.
+    fn parse(
+        expression: &'e Expression,
+        tree: &ValueTree<'_>,
+        context: &ModuleContext<'_>,
+    ) -> Option<Self> {
+        let (kind, resource_type, label, attribute) = match reference_names(expression)?[..] {
+            ["data", type_name, label, attribute] => {
+                (SymbolKind::Data, type_name, label, attribute)
+            }
+            [type_name, label, attribute] => (SymbolKind::Resource, type_name, label, attribute),
+            _ => return None,
+        };
+        if !resource_type.starts_with("aws_") || !matches!(attribute, "id" | "arn" | "name") {
+            return None;
+        }
+        context.module.named(kind, &[resource_type, label])?;
+
+        // `reference_names` skips indexes, so the last step can be one, as in `aws_vpc.main.id[0]`.
+        let traversal = expression.as_traversal()?;
+        let TraversalOperator::GetAttr(last_name) = traversal.operators.last()?.value() else {
+            return None;
+        };
+        Some(Self {
+            traversal,
+            kind,
+            resource_type,
+            attribute,
+            attribute_span: tree.span_of(last_name),
+        })
+    }
+
+    /// Returns the span of `aws_vpc.main` or `data.aws_vpc.main`.
+    fn address_span(&self, tree: &ValueTree<'_>) -> Span {
+        let label = &self.traversal.operators[usize::from(self.kind == SymbolKind::Data)];
+        tree.span_of(&self.traversal.expr).to(tree.span_of(label))
+    }
+}
+
+/// Checks a reference in an `argument` that needs the `expected` identifier.
 fn check_reference(
-    reference: &Expression,
+    reference: &IdentifierReference<'_>,
+    expected: &Identifier,
+    argument: &str,
     tree: &ValueTree<'_>,
-    name: &str,
-    expected: Option<&Identifier>,
-    context: &ModuleContext<'_>,
 ) -> Option<Diagnostic> {
-    let (kind, type_name, label, found) = match reference_names(reference)?[..] {
-        ["data", type_name, label, found] => (SymbolKind::Data, type_name, label, found),
-        [type_name, label, found] => (SymbolKind::Resource, type_name, label, found),
-        _ => return None,
-    };
-    if !type_name.starts_with("aws_") || !matches!(found, "id" | "arn" | "name") {
-        return None;
-    }
-    context.module.named(kind, &[type_name, label])?;
-
-    let traversal = reference.as_traversal()?;
-    let TraversalOperator::GetAttr(attribute) = traversal.operators.last()?.value() else {
-        return None;
-    };
-    let span = tree.span_of(attribute);
-    let rename = |needed: &str| {
-        let message = format!("`{name}` needs the `{needed}` of the resource, found its `{found}`");
-        Some(Diagnostic::new(NAME, span, message).fix(Fix::rename(span, needed)))
-    };
-
-    let Some(expected) = expected else {
-        return if found == "name" { rename("arn") } else { None };
-    };
-    if expected.resource_type == type_name {
-        // The `id` of a log group is its name.
-        let is_right = found == expected.attribute || found == "id";
-        return if is_right { None } else { rename(expected.attribute) };
+    if reference.resource_type == expected.resource_type {
+        // `id` is right for all types: the `id` of a log group is its name.
+        if reference.attribute == expected.attribute || reference.attribute == "id" {
+            return None;
+        }
+        return Some(wrong_attribute(reference, expected.attribute, argument));
     }
 
-    // Other types, such as `aws_default_vpc`, can have the right ID.
-    IDENTIFIERS.iter().find(|identifier| identifier.resource_type == type_name)?;
-    let last_of_address = &traversal.operators[usize::from(kind == SymbolKind::Data)];
-    let address = tree.span_of(&traversal.expr).to(tree.span_of(last_of_address));
-    Some(Diagnostic::new(NAME, address, wrong_type(name, expected, type_name)))
+    // A type that is not in the table, such as `aws_default_vpc`, can have the right ID.
+    if !IDENTIFIERS.iter().any(|identifier| identifier.resource_type == reference.resource_type) {
+        return None;
+    }
+
+    let message = wrong_type(argument, expected, reference.resource_type);
+    Some(Diagnostic::new(NAME, reference.address_span(tree), message))
+}
+
+fn wrong_attribute(
+    reference: &IdentifierReference<'_>,
+    needed: &str,
+    argument: &str,
+) -> Diagnostic {
+    let IdentifierReference { attribute: found, attribute_span: span, .. } = *reference;
+    let message = format!("`{argument}` needs the `{needed}` of the resource, found its `{found}`");
+    Diagnostic::new(NAME, span, message).fix(Fix::rename(span, needed))
 }
 
 fn wrong_type(argument: &str, expected: &Identifier, found: &str) -> String {

@@ -21,9 +21,9 @@ pub(crate) fn in_expression(span: Span, subject: &dyn Display, reason: &str) -> 
     Diagnostic::new(NAME, span, format!("wrong type for {subject}: {reason}"))
 }
 
-/// Reports the results of a conditional, with their types if they may be shown.
+/// Reports a conditional whose results have incompatible types. `types` is `None` if a result is secret.
 pub(crate) fn branches(span: Span, types: Option<[&impl Display; 2]>) -> Diagnostic {
-    let types = types.map(|types| types.map(|of| shorten(&of.to_string())));
+    let types = types.map(|types| types.map(|branch| shorten(&branch.to_string())));
     Diagnostic::new(NAME, span, "the results of this conditional have incompatible types")
         .label(types.map(|[yes, no]| format!("`{yes}` and `{no}`")).unwrap_or_default())
 }

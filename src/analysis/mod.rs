@@ -33,7 +33,7 @@ use symbols::Symbols;
 /// Groups the files of a language into units and checks them. A unit is identified by a path,
 /// usually that of its directory.
 pub(crate) trait Analyzer: Symbols + Any + Sync {
-    /// Checks whether it analyzes the file at `path`, which has this type.
+    /// Checks whether this analyzer is responsible for the file at `path`.
     fn handles(&self, path: &Path, file_type: FileType, files: Files<'_>) -> bool;
 
     /// Runs the checks of a file that do not depend on other files.
@@ -112,7 +112,8 @@ pub(crate) struct SingleFile<'a> {
     pub(crate) file_type: FileType,
     /// The errors after which items can be missing.
     pub(crate) syntax_errors: &'a [Diagnostic],
-    /// The path, if the grammar of the language applies. A schema of the user replaces it.
+    /// The path of the file, if it is to be checked against the grammar of its language. It is `None` if the
+    /// user has a schema for the file, which replaces the grammar, and after syntax errors.
     pub(crate) grammar_path: Option<&'a Path>,
     pub(crate) passes: &'a Passes,
 }
@@ -137,7 +138,7 @@ impl Files<'_> {
         *self.option().expect("a project gives its workspace the engine")
     }
 
-    /// Returns the type of a file, which is only read if its name leaves a doubt.
+    /// Returns the type of a file. The file is only read if its name does not determine the type.
     pub(crate) fn file_type(self, path: &Path) -> FileType {
         match FileType::of(path) {
             uncertain if uncertain.is_uncertain() => self.get::<ParsedFile>(path).file_type,

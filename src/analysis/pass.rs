@@ -21,7 +21,8 @@ pub(crate) trait Pass: Any + Sync + RefUnwindSafe {
     }
 }
 
-/// Checks a text. The spans are those that are part of a value, such as the text of heredocs, in order.
+/// Checks the text of a file. It also gets the spans of the contents of heredocs, in order, where whitespace
+/// and line endings are part of a value.
 pub(crate) struct TextPass(pub(crate) fn(&str, &[Span], &mut Vec<Diagnostic>));
 
 /// Checks a document of any language that has no syntax errors.
@@ -48,7 +49,8 @@ pub(crate) struct Passes {
     pub(crate) custom: Vec<Arc<CustomLint>>,
     /// The names of all custom lints of the configuration.
     pub(crate) custom_names: Vec<&'static str>,
-    /// The languages of each enabled lint that analyzers report themselves.
+    /// The languages of each enabled lint that is reported by the built-in checks of analyzers, such as
+    /// `wrong-type`.
     pub(crate) built_in: Vec<&'static [Family]>,
     /// Checks whether the lint with a name is for files of any language.
     pub(crate) is_for_all_languages: fn(&str) -> bool,
@@ -68,6 +70,7 @@ impl Derived for CountsErrors {
 }
 
 fn counts_errors(files: Files<'_>) -> bool {
+    // The option applies to the whole workspace, so the path does not matter.
     files.get::<CountsErrors>(Path::new("")).is_set
 }
 

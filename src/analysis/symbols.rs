@@ -105,6 +105,7 @@ fn candidates(path: &Path, home: &Path, files: Files<'_>) -> Vec<PathBuf> {
     let mut all: Vec<PathBuf> = files.requested().0.iter().map(|path| path.to_path_buf()).collect();
     all.extend(files.tree(parent(path)).files().map(|entry| entry.path.clone()));
     all.extend(siblings(path, files));
+    // The home of a global symbol, such as the name of a dialect, is an empty path and has no members.
     if home.is_absolute()
         && let Some(analyzer) = files.engine().analyzer(path, files)
     {

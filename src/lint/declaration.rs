@@ -67,8 +67,8 @@ pub(crate) struct Declaration {
     pub(crate) fixed_level: bool,
     /// The options that can be set in addition to the level.
     pub(crate) options: &'static [OptionEntry],
-    /// For a lint that the engine reports with the functions in its `messages.rs`: whether that takes a
-    /// single file or a whole unit.
+    /// Whether the engine finds its diagnostics in the check of a single file or of a whole unit, with the
+    /// functions in its `messages.rs`. It is `None` if the engine does not report the lint.
     pub(crate) reported_for: Option<ReportedFor>,
     /// Whether the diagnostics of its passes do not depend on any file outside of the unit. The repository
     /// is then not searched for files that could refute them.

@@ -89,7 +89,7 @@ impl FileChecker<'_> {
             report.diagnostics.iter().filter(|found| is_syntax_error(found)).cloned().collect();
 
         let mut grammar_path = None;
-        // After a syntax error, attributes could be reported as missing that are not.
+        // A syntax error can hide attributes, which would then be reported as missing.
         if syntax_errors.is_empty()
             && let Some(document) = file.document()
         {
@@ -99,6 +99,7 @@ impl FileChecker<'_> {
                 grammar_path = check_schema(subject, document, report);
             }
         } else if let Some(subject) = self.subject {
+            // The schema is not checked, but its sensitive values still have to be hidden.
             report.sensitive = subject.secrets_of_unread(&file.text);
         }
 
@@ -145,7 +146,8 @@ fn check_schema<'a>(
     Some(subject.path)
 }
 
-/// Removes the diagnostics about expressions in strings of JSON that are plain text.
+/// Removes the diagnostics about expressions in JSON strings that look like templates, but that the tool
+/// reads as plain text.
 fn drop_in_literals(document: Document<'_>, path: &Path, diagnostics: &mut Vec<Diagnostic>) {
     const ABOUT_EXPRESSIONS: [&str; 2] = [constant_conditional::NAME, legacy_index::NAME];
 

@@ -6,8 +6,8 @@ use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::schema::redact::hide;
 use crate::span::Span;
 
-/// Appends the diagnostics `from_unit` to `all` those of a file, and hides the `sensitive` values of
-/// the file in them.
+/// Appends the diagnostics that the check of a unit found in a file to `all`, the other diagnostics of the
+/// file. Hides the `sensitive` values of the file in the appended diagnostics.
 pub(crate) fn add_from_unit(
     all: &mut Vec<Diagnostic>,
     from_unit: &[Diagnostic],
@@ -23,7 +23,8 @@ pub(crate) struct Filter<'a> {
     pub(crate) directives: &'a Directives,
     /// Checks whether the lint with a name is reported.
     pub(crate) is_wanted: &'a dyn Fn(&str) -> bool,
-    /// Whether the whole unit was checked. If not, a suppression of a lint that needs it may be in use.
+    /// Whether the whole unit was checked. If not, the lints that need the unit have not run, so their
+    /// suppressions are not reported as unused.
     pub(crate) has_unit: bool,
     /// The assumptions that do not hold. A diagnostic that makes one of them is dropped.
     pub(crate) refuted: Assumptions,
@@ -33,6 +34,7 @@ impl Filter<'_> {
     /// Returns the diagnostics that are reported, with those about unused suppressions.
     pub(crate) fn apply(&self, mut diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
         let is_wanted = |found: &Diagnostic| (self.is_wanted)(found.lint);
+        // A lint without a declaration, such as a custom lint, is assumed to need the unit.
         let needs_unit = |name: &str| Declaration::named(name).is_none_or(Declaration::needs_unit);
         let has_run = |name: &str| (self.is_wanted)(name) && (self.has_unit || !needs_unit(name));
 

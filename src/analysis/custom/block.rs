@@ -106,19 +106,20 @@ pub(super) fn nested<'a>(
 /// The conversion of blocks to objects.
 pub(super) struct Objects<'o, 'a> {
     pub(super) values: &'o mut dyn Values<'a>,
-    /// The names that every object has, whether they are set or not.
+    /// The names that the condition selects. Every object gets a field for each of them, so that an argument
+    /// that is not set is `null` and not an error.
     pub(super) names: &'o [String],
 }
 
 impl<'a> Objects<'_, 'a> {
     /// Returns a block as an object, with a field for each argument and each type of nested blocks.
     pub(super) fn object(&mut self, block: &KnownBlock<'a>, depth: usize) -> Type {
-        let dynamic = block.items.iter().flat_map(|item| item.dynamic_blocks());
+        let dynamic_blocks = block.items.iter().flat_map(|item| item.dynamic_blocks());
+        let generated = dynamic_blocks.map(|dynamic| dynamic.label.text);
         let written = block.items.iter().filter(|item| !item.is("dynamic")).map(|item| item.name());
-        let always = self.names.iter().map(Into::into);
+        let selected = self.names.iter().map(Into::into);
 
-        let mut names: Vec<_> =
-            written.chain(dynamic.map(|dynamic| dynamic.label.text)).chain(always).collect();
+        let mut names: Vec<_> = written.chain(generated).chain(selected).collect();
         names.sort_unstable();
         names.dedup();
 
@@ -139,7 +140,7 @@ impl<'a> Objects<'_, 'a> {
             None => Type::NULL,
             // In JSON, only a schema tells a block from an object.
             Some(item) if !item.is_block() || (item.is_json() && !is_block_type) => {
-                // Any argument can be a secret, and the reason why a condition fails could quote it.
+                // The value is hidden: it may be a secret, and the error of a condition could quote it.
                 block.schema.converted(name, self.values.value_of(*item)).hidden()
             }
             Some(_) if depth == MAX_DEPTH => Type::UNKNOWN,

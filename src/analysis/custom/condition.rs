@@ -37,10 +37,10 @@ impl Condition {
         errors: &mut Vec<Diagnostic>,
     ) -> Self {
         let mut scope = AnyBlock { functions, items: Some(Vec::new()) };
-        let Inferred { of, problems } = infer_tree(&mut scope, tree);
+        let Inferred { of: result, problems } = infer_tree(&mut scope, tree);
         errors.extend(problems.into_iter().map(|problem| problem.diagnostic));
 
-        if let Err(mismatches) = convert(&of, &Type::BOOL) {
+        if let Err(mismatches) = convert(&result, &Type::BOOL) {
             let span = tree.span_of(tree.expression());
             errors.push(wrong_type::mismatch(span, "condition", &mismatches[0].reason, None));
         }
@@ -57,7 +57,7 @@ impl Condition {
         }
     }
 
-    /// Checks whether its result can depend on an item of the block.
+    /// Checks whether the result of the condition can depend on an item of the block.
     pub(super) fn reads(&self, item: Node<'_>) -> bool {
         let Some(names) = &self.items else { return true };
         names.iter().any(|name| item.is(name))
@@ -73,15 +73,16 @@ impl Condition {
     ) -> Option<Violation> {
         let objects = Objects { values, names: &self.attributes };
         let mut scope = OneBlock { functions: self.functions, block, labels, objects, budget };
-        let Inferred { of, problems } =
+        let Inferred { of: result, problems } =
             infer(&mut scope, &self.expression, &self.source, &|span| span);
 
+        // A problem that only some inputs would cause is not a violation.
         let failure = problems.into_iter().find(|problem| problem.certainty > Certainty::Possible);
         if let Some(failure) = failure {
             return Some(Violation::Fails(failure.diagnostic.message));
         }
 
-        match convert(&of, &Type::BOOL) {
+        match convert(&result, &Type::BOOL) {
             Ok(result) if !result.is_null() => match result.as_bool() {
                 Some(false) => Some(Violation::IsFalse),
                 Some(true) | None => None,
@@ -134,6 +135,7 @@ impl Scope for OneBlock<'_, '_> {
         Some(Rc::clone(self.budget))
     }
 
+    // A condition is about the final values of a block, and not about how early the tool knows them.
     fn is_planning(&self) -> bool {
         true
     }

@@ -29,20 +29,23 @@ pub(crate) struct CustomLint {
     pub(crate) condition: Condition,
     pub(crate) message: String,
     pub(crate) help: Option<String>,
-    /// Its definition, as it is written, unless its file must not be quoted.
+    /// The text of its `lint` block; `None` if the file is outside of the repository.
     pub(crate) source: Option<String>,
 }
 
+/// The marker that [`may_equal`] matches with any text.
+const WILDCARD: &str = "\0";
+
 /// A path of block types and labels, such as `job.*.group`.
 pub(crate) struct BlockPattern {
-    /// The texts between the dots, with `\0` for each `*`. In [`may_equal`], that matches any text.
+    /// The texts between the dots, with a [`WILDCARD`] for each `*`.
     parts: Vec<String>,
 }
 
 impl BlockPattern {
     /// Parses a pattern. Returns `None` if a part is empty.
     pub(crate) fn parse(text: &str) -> Option<Self> {
-        let parts: Vec<String> = text.split('.').map(|part| part.replace('*', "\0")).collect();
+        let parts: Vec<String> = text.split('.').map(|part| part.replace('*', WILDCARD)).collect();
         parts.iter().all(|part| !part.is_empty()).then_some(Self { parts })
     }
 }
@@ -57,7 +60,8 @@ fn declares_match(parts: &[String], schema: &Schema, body: BodyId) -> bool {
             return false;
         }
 
-        // Providers and plugins define the blocks in an open body.
+        // Providers and plugins define the blocks in an open body, and the variants of a body are not
+        // searched. So any nested block is assumed to be possible.
         let inside = schema.body(block.body);
         if inside.open || !inside.variants.is_empty() {
             return true;
@@ -75,7 +79,7 @@ fn declares_match(parts: &[String], schema: &Schema, body: BodyId) -> bool {
 }
 
 fn part_matches(part: &str, name: &str) -> bool {
-    if part.contains('\0') { may_equal(part, name) } else { part == name }
+    if part.contains(WILDCARD) { may_equal(part, name) } else { part == name }
 }
 
 impl CustomLint {
@@ -109,14 +113,15 @@ impl CustomLint {
 pub(crate) trait Values<'a> {
     fn value_of(&mut self, attribute: Node<'a>) -> Type;
 
-    /// Checks whether these items can have values that have not been checked yet. If not, a condition that
-    /// only reads them is skipped.
+    /// Checks whether the items that a condition reads can have values that have not been checked yet. This
+    /// lets a language that checks a block for several inputs skip the conditions that they do not affect.
     fn are_new(&mut self, _items: &mut dyn Iterator<Item = Node<'a>>) -> bool {
         true
     }
 }
 
-/// The values that inference has recorded, if any. Of the others, only literals are known.
+/// The [`Values`] that inference has recorded, which the function `F` looks up. An attribute without a
+/// recorded value is inferred without a scope, so that its references are unknown.
 pub(crate) struct Recorded<F>(pub(crate) F);
 
 impl<'a, F: Fn(Node<'a>) -> Option<Type>> Values<'a> for Recorded<F> {
@@ -132,7 +137,8 @@ impl<'a, F: Fn(Node<'a>) -> Option<Type>> Values<'a> for Recorded<F> {
     }
 }
 
-/// A lint with the rest of one of its patterns: the parts that the enclosing blocks have not matched.
+/// A lint with the rest of one of its patterns: the parts that the enclosing blocks have not matched. Inside
+/// of `job "web" { … }`, the rest of `job.*.group` is `group`.
 #[derive(Clone, Copy)]
 struct Candidate<'l> {
     lint: &'l CustomLint,

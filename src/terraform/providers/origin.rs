@@ -9,7 +9,7 @@ use crate::providers::{CORE, Fit, Kind, Provider, is_misspelled};
 use crate::version::Version;
 use std::sync::Arc;
 
-/// Paths of names that Terraform has added to its own provider after the built-in schema.
+/// The paths of the members that Terraform added to its own provider after the built-in schema was made.
 const NEWER_IN_CORE: [&[&str]; 1] = [&["terraform_data", "store"]];
 
 /// The provider and the kind of a definition, which determine how mistakes with it are reported.
@@ -22,8 +22,8 @@ pub(crate) struct Origin {
 }
 
 impl Origin {
-    /// Checks whether the version in use can accept what the schema rejects. Terraform promises to
-    /// only add names to its own provider.
+    /// Checks whether the version in use can accept what the schema rejects. This is never so for Terraform's
+    /// own provider, since Terraform promises to only add names to it.
     pub(crate) fn is_uncertain(&self) -> bool {
         self.provider.fit == Fit::Uncertain && self.provider.address() != CORE
     }
@@ -54,13 +54,15 @@ impl Origin {
     }
 
     /// Like [`Self::mistake`], for a list in place of a string, a block in place of an attribute and the
-    /// like. Providers only change these with a major version.
+    /// like. Providers only change these with a major version, so it stays an error even if the version is
+    /// uncertain. It is a warning if the provider in use is only a variant of the one in the schema.
     pub(crate) fn wrong_shape(&self, diagnostic: Diagnostic) -> Diagnostic {
         with_schema(diagnostic, &self.provider.label)
             .at_most(Severity::warning_if(self.provider.is_of_variant))
     }
 
-    /// Checks whether the rules were learned from the version in use, or from one before and one after it.
+    /// Checks whether the rules of the schema, such as conflicts between arguments, hold for the version in
+    /// use. They do if they come from that version, or from both an earlier and a later release.
     pub(crate) fn has_certain_rules(&self) -> bool {
         self.provider.fit <= Fit::Between
     }
@@ -99,6 +101,7 @@ impl Origin {
             }
             return Some(self.named(diagnostic).warning());
         }
+
         Some(self.mistake(diagnostic))
     }
 }

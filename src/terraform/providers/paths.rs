@@ -14,11 +14,12 @@ use smallvec::{SmallVec, smallvec};
 /// The result of following a path.
 #[derive(Default)]
 pub(crate) struct Followed {
-    /// The type of the instance for this path, or `None` if nothing is known about the path.
+    /// The type of one instance of the resource, to which the caller applies the path. It is `None` if the
+    /// path has a mistake, or if the type in the schema is not reliable for this path.
     pub(crate) instance: Option<Type>,
     pub(crate) mistake: Option<Diagnostic>,
-    /// Whether a step before the mistake is computed. Otherwise Terraform finds the mistake before it
-    /// evaluates anything.
+    /// Whether the path has a splat or a computed index, such as `[var.i]`, up to the mistake. Otherwise
+    /// Terraform finds the mistake before it evaluates anything.
     pub(crate) is_computed: bool,
     pub(crate) deprecation: Option<Diagnostic>,
 }
@@ -60,8 +61,9 @@ struct SchemaCursor<'a> {
 }
 
 impl Origin {
-    /// Follows `steps` from an instance of `definition`. If the resource is repeated, `instances` is
-    /// their collection. `address` is the span of its address, if a fix can wrap it in a call.
+    /// Follows `steps` through the schema `definition` of a resource. If the resource is repeated,
+    /// `instances` is the kind of collection that holds its instances. `address` is the span of the address
+    /// of the resource, if a fix can wrap it in a call.
     pub(crate) fn follow(
         &self,
         definition: &Member,
@@ -92,13 +94,15 @@ impl Origin {
             }
         }
 
-        // In other versions, objects have other attributes. And `c ? a[0] : data.a[0]` is valid with
-        // different objects, since one of the instances does not exist.
+        // The type of a whole object is not reliable in two cases. In a different version of the provider,
+        // the object can have different attributes. And `c ? a[0] : data.a[0]` is valid although the two
+        // objects differ, since one of the instances does not exist.
         let is_object = cursor.member.body().is_some();
         if is_object && (cursor.has_instance_key || self.is_uncertain()) {
             return cursor.result;
         }
 
+        // If the type may differ in the version in use, the mark makes mistakes with it warnings.
         let may_differ = self.is_uncertain() || (is_object && self.provider.fit.is_older());
         let marks = cursor.marks | Marks::DEFERRED.when(may_differ);
         Followed { instance: Some(definition.value().marked(marks)), ..cursor.result }
@@ -112,10 +116,11 @@ impl<'a> SchemaCursor<'a> {
 
     fn step(&mut self, Step { access, span }: Step<'a>) -> Outcome {
         match access {
-            // Such a step applies to the result of the splat.
+            // After `.*`, an index or a splat applies to the resulting list, and not to its elements.
             Access::Index(_) | Access::Splat | Access::LegacySplat if self.is_in_legacy_splat => {
                 Outcome::Unknown
             }
+            // A splat does not iterate over a map.
             Access::Splat | Access::LegacySplat
                 if self.layers.first() == Some(&Collection::Map) =>
             {
@@ -147,7 +152,8 @@ impl<'a> SchemaCursor<'a> {
     /// Follows `.name`, which selects a member of an object or an element of a map.
     fn attribute(&mut self, name: &'a str, span: Span) -> Outcome {
         let noun = match (self.layers.first(), &self.member.leaf) {
-            // The missing key is reported with the address.
+            // The instance key is missing, as in `aws_instance.web.id` with `count`. That is reported when
+            // the address is resolved.
             (Some(_), _) if self.is_at_resource() => return Outcome::Unknown,
             (None, Leaf::Object(body)) => return self.enter_member(body, name, span),
             (Some(Collection::Map), _) => return self.enter_collection(),
@@ -184,6 +190,7 @@ impl<'a> SchemaCursor<'a> {
         Outcome::Valid
     }
 
+    /// Follows `[key]`, which selects an element of a list or a map.
     fn index(&mut self, span: Span, key: Key) -> Outcome {
         let mistake = match (self.layers.first(), &self.member.leaf) {
             (None, Leaf::Object(_)) => return Outcome::Unknown,

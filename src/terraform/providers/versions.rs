@@ -54,7 +54,7 @@ impl Run {
         if unit.directory != root.directory {
             added.extend(unit.files.iter().map(ModuleFile::copied));
         }
-        // Both `provider` and `required_providers` have this word.
+        // Only files with a `provider` or a `required_providers` block matter, and both contain this word.
         let with_providers =
             deployment.generated.iter().filter(|file| file.text.contains("provider"));
         added.extend(with_providers.map(|file| ModuleFile::generated(file, files)));
@@ -69,7 +69,8 @@ impl Run {
     }
 }
 
-/// The ways in which a module is run as a root module. Searches the repository.
+/// The ways in which a module is run as a root module: once for each deployment, or else directly.
+/// Deriving them searches the repository.
 #[derive(PartialEq, Eq)]
 struct Runs {
     all: Vec<Run>,
@@ -168,13 +169,14 @@ impl<'m> Providers<'m> {
         let mut own = Vec::new();
         alone.add_versions(&address, &mut own);
 
-        // Skip the search of the repository if no caller or deployment can change the version.
+        // Skip the search of the repository if no caller or deployment can change the version. Callers
+        // ignore the lock file of a module, so it only decides if a backend shows that this is a root module.
         let is_exact = |constraint: &Constraint| {
             constraint.clauses.iter().any(|clause| clause.operator == Operator::Equal)
         };
-        // The lock file of a module has no effect on its callers.
-        let is_final = alone.locks.providers.is_empty() || module.has_backend();
-        if address == CORE || (own.iter().all(is_exact) && is_final && !module.is_deployed) {
+        let holds_for_callers = alone.locks.providers.is_empty() || module.has_backend();
+        if address == CORE || (own.iter().all(is_exact) && holds_for_callers && !module.is_deployed)
+        {
             return own;
         }
 
@@ -189,7 +191,8 @@ impl<'m> Providers<'m> {
                 files.get::<Requirements>(&root).replaced.iter().any(|replaced| replaced == name)
             };
             if !is_declared && root != module.directory && passes_other_provider() {
-                // It can be a variant of the provider, such as `google-beta`.
+                // A caller passes a different provider under this name, as in `google = google-beta`, so
+                // nothing is known about its version.
                 return vec![Constraint::default()];
             }
         }
@@ -203,9 +206,9 @@ impl<'m> Providers<'m> {
         all
     }
 
-    /// Returns the constraint of the nearest directory above the module that has one, if no schema fits it.
-    /// That directory may call the module from code that a program generates. Since this is a guess, it
-    /// only turns checks off.
+    /// Returns the constraint on a provider in the nearest directory above the module, if there is no schema
+    /// for the versions that it allows. That directory may call the module from code that a program
+    /// generates. Since this is a guess, it only turns checks off, and never selects a schema.
     fn unsupported_version_above(&self, address: &str) -> Option<Constraint> {
         if self.module.has_backend() {
             return None;

@@ -1,4 +1,5 @@
-//! The names in the files that scripts copy into modules.
+//! Finds the symbols that are defined or used in files that a script may copy into a module, as with
+//! `cp ../shared/*.tf .`.
 
 use super::Scripts;
 use crate::db::{Derived, Files, parent};
@@ -67,14 +68,16 @@ impl CopiedNames {
 struct Source<'a> {
     /// Their directory, if it is known.
     directory: Option<&'a Path>,
-    /// The last names of their paths, with [`ANY`] for unknown parts, starting with that of the file.
+    /// The last components of their paths in reverse order, with [`ANY`] for unknown parts. For
+    /// `$ROOT/sizes/a.tf`, they are `a.tf` and `sizes`.
     names: Vec<String>,
 }
 
 impl<'a> Source<'a> {
     fn new(script_directory: &'a Path, path: &str, files: Files<'_>) -> Self {
-        let all = path.rsplit(['/', '\\']).filter(|name| !matches!(*name, "" | "."));
-        let mut names: Vec<String> = all.take_while(|name| *name != "..").map(to_pattern).collect();
+        let components = path.rsplit(['/', '\\']).filter(|name| !matches!(*name, "" | "."));
+        let mut names: Vec<String> =
+            components.take_while(|name| *name != "..").map(to_pattern).collect();
         let is_bare = names.len() == 1 && !path.contains("..");
 
         // A variable at the start can stand for any number of directories.
@@ -82,7 +85,8 @@ impl<'a> Source<'a> {
             names.pop();
         }
 
-        // A name without a directory is that of files next to the script, if there are any.
+        // A name without a directory, such as `a.tf` or `*.tf`, refers to files next to the script. If
+        // the script has no file with this name next to it, the file can be in any directory.
         let is_beside =
             is_bare && (path.starts_with('*') || files.file(script_directory, path).is_some());
         Self { directory: is_beside.then_some(script_directory), names }
@@ -99,13 +103,14 @@ impl<'a> Source<'a> {
 }
 
 /// Replaces the wildcards and variables in the name of a file or directory with [`ANY`]. Where a variable
-/// ends depends on the language, so only the extension is kept of what follows it.
+/// ends depends on the language of the script, so everything from its start to the extension is replaced:
+/// `vars-$stage-eu.tf` is treated like `vars-*.tf`.
 fn to_pattern(name: &str) -> String {
     let Some(start) = name.find(['$', '{', '}', '%', '(', ')', '*', '?']) else {
         return name.to_owned();
     };
 
-    // If the first mark is a closing one, as in `NAME}.tf`, the text before it is a part of the variable.
+    // If a closing bracket comes first, as in `NAME}.tf`, the text before it is a part of the variable.
     let is_variable_end = name[start..].starts_with(['}', ')']);
     let known_start = if is_variable_end { "" } else { &name[..start] };
     let extension = [".tf", ".tofu", ".json"].into_iter().find(|end| name.ends_with(end));

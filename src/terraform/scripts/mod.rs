@@ -1,6 +1,6 @@
 //! Searches the scripts and workflows of a repository for variables that they set and files that they copy.
 //!
-//! They are searched as texts, and it is not known which module they are for. So a match may only
+//! Scripts are searched as plain text, and it is not known which module a script is for. So a match may only
 //! withhold a report or a fix.
 
 mod copies;
@@ -53,8 +53,8 @@ impl Scripts {
         self.passes(variable) || self.names.computes_arguments || self.names.computes_environment
     }
 
-    /// Checks whether a script may need the declaration of a variable. Terraform ignores `TF_VAR_` for one
-    /// that is not declared, so a computed name there does not count.
+    /// Checks whether a script may need the declaration of a variable. A computed name after `TF_VAR_` does
+    /// not count, since Terraform ignores such an environment variable if the variable is not declared.
     pub(crate) fn may_need(&self, variable: &str) -> bool {
         self.passes(variable)
             || self.names.computes_arguments

@@ -58,13 +58,13 @@ static ADDRESS: LazyLock<Regex> =
 /// The names in scripts that can be those of symbols.
 #[derive(Default, PartialEq, Eq)]
 pub(super) struct Names {
-    /// Those after `TF_VAR_` or `-var`.
+    /// The names after `TF_VAR_` or `-var`.
     pub(super) passed: HashSet<Box<str>>,
     /// Whether a name after `TF_VAR_` is computed.
     pub(super) computes_environment: bool,
     /// Whether a name after `-var` is computed.
     pub(super) computes_arguments: bool,
-    /// Those that get a value in any way, as in a test with Terratest or in a generated `*.tfvars` file.
+    /// The names that get a value in any way, as in a test with Terratest or a generated `*.tfvars` file.
     pub(super) assigned: HashSet<Box<str>>,
     /// Addresses such as `var.name`.
     pub(super) addresses: HashSet<Box<str>>,
@@ -142,7 +142,8 @@ impl Script {
     }
 }
 
-/// Returns the paths of the files of modules that a script may copy.
+/// Returns the paths of the Terraform files that a script may copy. If the script has a copy command
+/// anywhere, every such path in it counts.
 fn copied_paths(text: &str) -> Vec<String> {
     let is_separator = |c: char| c.is_whitespace() || ";|&<>,=[]`".contains(c);
     // Join continued lines, and remove quotes.
@@ -153,7 +154,7 @@ fn copied_paths(text: &str) -> Vec<String> {
     for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
         let words: Vec<&str> = line.split(is_separator).filter(|word| !word.is_empty()).collect();
 
-        // A loop or a variable can name a file in another line than that of the command.
+        // A loop or a variable can name the file on a different line than the command.
         let files = words.iter().map(|word| without_call(word));
         let files = files.filter(|word| MODULE_FILES.iter().any(|end| word.ends_with(end)));
         paths.extend(files.map(str::to_owned));

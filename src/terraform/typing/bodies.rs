@@ -88,7 +88,8 @@ impl<'m> Checker<'m> {
         }
     }
 
-    /// Records a value if it is in a `dynamic` block that may have no elements, or in an unused provider.
+    /// Records the value of an item in [`Checker::optional`] if Terraform may never look at it: in a
+    /// `dynamic` block that may have no elements, or in an unused provider.
     fn note_if_optional(&mut self, item: Node<'_>) {
         let may_have_no_elements =
             !self.context.iterators.is_empty() && self.context.evaluation >= Evaluation::Sometimes;
@@ -108,8 +109,8 @@ impl<'m> Checker<'m> {
         }
     }
 
-    /// Infers a value only to find the mistakes in it. A literal has none, so it is skipped and gives
-    /// `None`, unless an editor asks for types.
+    /// Infers a value only to find the mistakes in it. Returns `None` for a literal, which cannot have any,
+    /// unless an editor asks for types.
     pub(super) fn infer_unless_literal(&mut self, attribute: Node<'m>) -> Option<Type> {
         if self.query.is_none() && attribute.value().is_some_and(is_literal) {
             return None;
@@ -124,7 +125,7 @@ impl<'m> Checker<'m> {
         }
 
         self.in_section(self.context.section, |checker| {
-            let of = match dynamic.for_each() {
+            let element = match dynamic.for_each() {
                 Some(for_each) => {
                     checker.note_if_optional(for_each);
                     checker.check_iteration(for_each)
@@ -135,13 +136,15 @@ impl<'m> Checker<'m> {
                 checker.guarded[dynamic.block.file].extend(dynamic.generated().map(Node::extent));
             }
 
-            checker.context.iterators.push(BlockIterator { name: dynamic.iterator.clone(), of });
+            let iterator = BlockIterator { name: dynamic.iterator.clone(), of: element };
+            checker.context.iterators.push(iterator);
             checker.check_items_except(dynamic.block.items().iter(), &["for_each", "iterator"]);
         });
     }
 
     /// Records the dependencies in a list of addresses, which can be quoted.
     pub(super) fn add_dependencies(&mut self, list: Node<'m>) {
+        // Scenarios reuse the finished graph of dependencies.
         if self.is_planning() {
             return;
         }
@@ -166,10 +169,11 @@ impl<'m> Checker<'m> {
             Err(mut mismatches) => mismatches.swap_remove(0).reason,
         };
 
-        let when = if value.is_constant() { Certainty::Always } else { Certainty::Evaluated };
+        // A value that is not constant may only fail once Terraform has all inputs.
+        let limit = if value.is_constant() { Certainty::Always } else { Certainty::Evaluated };
         let diagnostic =
             wrong_type::mismatch(attribute.value_span(), &attribute.name(), &reason, None);
-        self.fail(Certainty::of(value).min(when), diagnostic);
+        self.fail(Certainty::of(value).min(limit), diagnostic);
     }
 
     /// Checks blocks with a `condition` and an `error_message`.
@@ -193,6 +197,7 @@ impl<'m> Checker<'m> {
     /// Checks that a condition is a boolean and refers to something. The condition of a `validation`
     /// has to refer to its own variable.
     fn check_condition(&mut self, condition: Node<'m>, is_validation: bool) {
+        // The condition refers to something if inferring it increases the counts of references.
         let before = self.visited;
         let Some(value) = self.try_infer(condition) else { return };
         self.expect(condition, &value, &Type::BOOL);
@@ -209,7 +214,8 @@ impl<'m> Checker<'m> {
         }
     }
 
-    /// Checks whether the name of a declaration refers to it in the current file.
+    /// Checks whether the name of a declaration resolves to this very declaration in the current file. It
+    /// does not if the file has syntax errors, for example, and references to it are then not counted.
     fn can_be_named(&self, declaration: &Declaration) -> bool {
         let named = self.declaration(declaration.symbol.kind, &[declaration.symbol.name()]);
         named.is_some_and(|named| named.id == declaration.id)
@@ -232,16 +238,17 @@ impl<'m> Checker<'m> {
         let mut value = self.infer(attribute);
 
         let marks = value.all_marks();
-        // The flags are `None` if they are not literals.
+        // The flags are `None` if they are not literals, and nothing is reported about them then.
         let is_sensitive = flag(items, "sensitive", false);
         let is_ephemeral = flag(items, "ephemeral", false);
+
         if marks.has(Marks::EPHEMERAL) && is_ephemeral == Some(false) {
             let place = "an output without `ephemeral = true`";
             self.fail(Certainty::of(&value), exposed_value::ephemeral(span, place));
         } else if is_ephemeral == Some(true) {
             self.report_in_root(output.file, exposed_value::ephemeral_output(output.name));
         } else if marks.has(Marks::SENSITIVE) && is_sensitive == Some(false) {
-            // The mark can come from the schema of another version of the provider.
+            // The mark can come from a schema that is not that of the provider version in use.
             let is_guess = marks.has(Marks::DEFERRED) && self.bindings.has_guessed;
             let diagnostic = exposed_value::sensitive_output(span, output.symbol.name());
             self.report_in_root(attribute.file, diagnostic.at_most(Severity::warning_if(is_guess)));

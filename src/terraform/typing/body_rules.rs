@@ -24,6 +24,7 @@ enum Presence {
     Unknown,
     /// It depends on a `dynamic` block.
     Dynamic,
+    /// It is set. The certainty is that of a mistake that depends on it being set.
     Set(Certainty),
 }
 
@@ -94,7 +95,8 @@ impl<'m> Checker<'m> {
     pub(super) fn check_body_rules(&mut self, resource: &Declaration, items: &[Node<'m>]) {
         let Some(bound) = self.bindings.matches.of_resource(resource) else { return };
 
-        // Overrides are in other files, and `_` holds further arguments.
+        // `items` is not the whole body if there are overrides in other files, or an escaping block
+        // `_ { … }` with further arguments.
         if !bound.member.contains(flag::BODY_RULES)
             || !resource.overrides.is_empty()
             || items.iter().any(|item| item.is("_"))
@@ -201,7 +203,7 @@ impl<'m> Checker<'m> {
     /// Reports the members that are set although they conflict with `item`.
     fn check_conflicts(&mut self, body: &Body<'_, 'm>, item: Node<'m>, name: &str, rules: &Rules) {
         for other in rules.conflicts.iter().filter_map(|other| body.item(other)) {
-            // Each pair is reported once, at the later one.
+            // If both members list the conflict, it is only reported in the turn of the later one.
             let is_later = other.name_span() < item.name_span();
             if !is_later && body.lists_conflict(&other.name(), name) {
                 continue;
@@ -226,8 +228,8 @@ impl<'m> Checker<'m> {
 
             let certainty = match self.presence(body, name) {
                 Presence::Set(certainty) => certainty,
-                // `validate` also demands the companion of an unknown value. In a called module, it
-                // knows the arguments, so the value may turn out to be `null`.
+                // `terraform validate` also demands the companion of an unknown value. In a called module,
+                // it knows the arguments of the call, so the value may turn out to be `null`.
                 Presence::Unknown if callers(&self.module.directory, self.files).is_empty() => {
                     Certainty::Possible
                 }
@@ -263,6 +265,7 @@ impl<'m> Checker<'m> {
     fn check_group(&mut self, body: &Body<'_, 'm>, group: &[String], rule: GroupRule) {
         let written: Vec<&String> = group.iter().filter(|name| body.may_have(name)).collect();
         let mut items = written.iter().filter_map(|name| body.item(name));
+        // A scenario has nothing new to report if it does not affect any member of the group.
         if self.is_planning() && !items.any(|item| self.is_in_focus(item)) {
             return;
         }
@@ -272,6 +275,7 @@ impl<'m> Checker<'m> {
         let is_none_set = presences.iter().all(|presence| *presence == Presence::Absent);
         if is_none_set && !body.has_unknown_item() {
             let diagnostic = attribute_group::missing(body.header, group, Some(&body.member.name));
+            // Members that are written are absent because they evaluate to `null`.
             let certainty =
                 if written.is_empty() { Certainty::Always } else { Certainty::Evaluated };
             return self.report_broken_rule(body, certainty, diagnostic);
@@ -307,7 +311,7 @@ impl<'m> Checker<'m> {
             return Presence::Set(Certainty::Always);
         }
 
-        // The mistakes in the value are reported with its argument.
+        // Discard the mistakes in the value, which are reported when the argument itself is checked.
         let first_finding = self.findings.len();
         let value = if body.is_generated { infer_constant(item).of } else { self.infer(item) };
         self.findings.truncate(first_finding);
@@ -319,7 +323,7 @@ impl<'m> Checker<'m> {
         } else if !value.is_present() {
             Presence::Unknown
         } else if !value.is_constant() && !self.is_planning() {
-            // `validate` assumes that a string that it does not know may be `null`.
+            // `terraform validate` assumes that a string whose text is unknown may be `null`.
             Presence::Set(Certainty::Possible)
         } else {
             Presence::Set(Certainty::of(&value))

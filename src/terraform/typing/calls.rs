@@ -64,7 +64,7 @@ impl<'m> Checker<'m> {
                 && let Some(variable) = variable
             {
                 let value = self.check_argument(item, called, variable);
-                // In the called module, `path.module` is another directory.
+                // In the called module, `path.module` is a different directory, so its placeholder has to go.
                 arguments.push(Given::new(variable, item, value.without_directory(MODULE)));
             } else {
                 self.infer_unless_literal(item);
@@ -101,7 +101,7 @@ impl<'m> Checker<'m> {
             return Type::UNKNOWN;
         }
 
-        // The values that callers give a forwarded variable are also checked against `input`.
+        // With `name = var.name`, the values that callers give `var.name` also have to fit `input`.
         if let Some(own) = self.forwarded_input(argument) {
             own.is_secret |= input.is_secret;
             own.forwards.push(Forward { module: Arc::clone(called), variable });
@@ -110,13 +110,13 @@ impl<'m> Checker<'m> {
     }
 
     /// Returns the variable of this module that an argument always passes on unchanged, as in
-    /// `name = var.name`. Returns `None` in a scenario.
+    /// `name = var.name`. Returns `None` in a scenario, since the interface is already finished then.
     fn forwarded_input(&mut self, argument: Node<'m>) -> Option<&mut Input> {
         if self.context.evaluation != Evaluation::Always || self.is_planning() {
             return None;
         }
 
-        // Most arguments are something else, and need no tree.
+        // Avoid parsing the many arguments that do not refer to a variable.
         if !argument.has_name_in_code("var") {
             return None;
         }

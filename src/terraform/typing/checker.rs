@@ -100,14 +100,14 @@ impl Finding {
 #[derive(Clone, Copy, Default)]
 pub(super) struct ReferenceCounts {
     pub(super) all: usize,
-    /// Those to the declaration that contains them.
+    /// The references to the declaration that contains them, such as `var.a` in a validation of `a`.
     pub(super) to_owner: usize,
 }
 
 /// A local value that has to be inferred.
 struct Task {
     id: usize,
-    /// Whether it was tried before, and had to wait for others.
+    /// Whether it was tried before, and had to wait for the local values that it refers to.
     is_resumed: bool,
 }
 
@@ -302,7 +302,8 @@ impl<'m> Checker<'m> {
         let declaration =
             module.resolve(module.named(kind, names)?, Flavor::of(&module.files[self.file]))?;
 
-        // An editor needs types most while the text has syntax errors.
+        // Declarations in files with syntax errors are not reliable enough for diagnostics. An editor still
+        // uses them, since it needs types most while the text is incomplete.
         let is_usable = if self.query.is_some() {
             !module.lacks_base(declaration)
         } else {
@@ -311,8 +312,9 @@ impl<'m> Checker<'m> {
         is_usable.then_some(declaration)
     }
 
-    /// Infers a local value and those that it needs, without recursion, since chains of them can be very
-    /// long. A value that needs others is inferred a second time after them, and is unknown in between.
+    /// Infers a local value and the local values that it refers to. It uses a stack and not recursion, since
+    /// chains of local values can be very long. If a value refers to values that are not inferred yet, it is
+    /// inferred a second time after them. In between it is unknown, which ends cycles.
     fn infer_local(&mut self, local: &Declaration) {
         let mut stack = vec![Task { id: local.id, is_resumed: false }];
         while let Some(Task { id, is_resumed }) = stack.pop() {
@@ -390,6 +392,7 @@ impl<'m> Checker<'m> {
             return;
         }
 
+        // A problem is at most a warning if only some inputs reach it. This includes unknown names, since
         // Terraform does not even resolve the names in a `dynamic` block without elements.
         let evaluation = self.context.evaluation;
         let severity = Severity::warning_if(evaluation >= Evaluation::Sometimes);
@@ -409,6 +412,7 @@ impl<'m> Checker<'m> {
 
     /// Returns whether a problem is reported in the current context.
     fn should_report(&self, problem: &Problem) -> bool {
+        // Lists such as `depends_on` are only inferred to record dependencies.
         if self.context.section == Section::Addresses {
             return false;
         }

@@ -11,7 +11,7 @@ use std::borrow::Cow;
 pub(super) struct Context<'m> {
     /// The declaration that contains the value.
     pub(super) owner: Option<&'m Declaration>,
-    /// The part of the owner that depends on the targets of the references in the value.
+    /// The part of the owner that contains the value, such as one argument of a module call.
     pub(super) carrier: Carrier,
     pub(super) section: Section,
     pub(super) evaluation: Evaluation,
@@ -21,7 +21,7 @@ pub(super) struct Context<'m> {
     pub(super) index: Option<Type>,
     /// Whether it is in an action, which can refer to its `caller`.
     pub(super) is_in_action: bool,
-    /// Whether it is in a `run` block of a test that runs this module, and not another one.
+    /// Whether it is in a `run` block of a test that runs this module, and not a different one.
     pub(super) is_in_own_run: bool,
     /// Whether it is in a `provider` block that nothing uses.
     pub(super) is_in_unused_provider: bool,
@@ -29,9 +29,9 @@ pub(super) struct Context<'m> {
     pub(super) iterators: Vec<BlockIterator<'m>>,
     /// The number of nested blocks around it.
     pub(super) depth: usize,
-    /// The span of the whole value, if it is that of an output.
+    /// The span of the value, if it is the `value` of an output.
     pub(super) exported: Option<Span>,
-    /// The sensitive variable that it is a value for, in a `*.tfvars` file.
+    /// In a `*.tfvars` file, the variable that the value is for, if that variable is secret.
     pub(super) secret_of: Option<&'m Declaration>,
 }
 
@@ -82,7 +82,7 @@ impl<'m> Context<'m> {
         Self { owner: Some(owner), ..Self::default() }
     }
 
-    /// Records that values are evaluated at most this often from here on. It keeps a stricter limit.
+    /// Records that the following values are evaluated at most this often. An earlier, stricter limit stays.
     pub(super) fn limit(&mut self, evaluation: Evaluation) {
         self.evaluation = self.evaluation.max(evaluation);
     }

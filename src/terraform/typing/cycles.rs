@@ -26,7 +26,7 @@ pub(super) struct Graph {
 #[derive(Clone, Default)]
 struct Dependent {
     edges: Vec<Edge>,
-    /// For a call, the module.
+    /// For a module call, the interface of the called module.
     called: Option<Arc<Interface>>,
     /// For an output, the sorted ids of the variables that it depends on.
     variables: OnceLock<Box<[usize]>>,
@@ -77,6 +77,7 @@ impl Edge {
 impl Dependent {
     /// Returns whether a part of this declaration depends on one of its references.
     fn depends_on(&self, part: Part, edge: &Edge) -> bool {
+        // A reference outside of the arguments of a call, such as in `count`, affects all parts.
         let Carrier::Argument { variable } = edge.carrier else { return true };
 
         match part {
@@ -119,6 +120,8 @@ impl Checker<'_> {
 
         let span = reference.span_to(steps);
         if is_self_reference && target.resource().is_some() {
+            // A resource that refers to itself is reported here, and needs no edge. Provisioners and
+            // lists of addresses are exempt.
             if matches!(
                 self.context.section,
                 Section::Arguments | Section::Condition | Section::Postcondition
@@ -208,8 +211,9 @@ impl Graph {
         })
     }
 
-    /// Returns the declarations that are in a cycle or are needed by one, if module calls count as a
-    /// whole. Usually there are none, and the called modules need not be searched.
+    /// Returns the declarations that may be in a cycle, treating each module call as a single vertex. The
+    /// result also has the declarations that a cycle refers to. Usually it is empty, which saves the search
+    /// of the called modules.
     fn cycle_candidates(&self) -> impl Iterator<Item = Vertex> {
         let mut in_degrees = vec![0_usize; self.nodes.len()];
         for edge in self.nodes.iter().flat_map(|node| &node.edges) {

@@ -30,14 +30,14 @@ const MAX_FORWARDS: usize = 32;
 pub(super) struct Given {
     /// The id of the variable in its module.
     pub(super) variable: usize,
-    /// It is unknown if a mistake in it was reported.
+    /// The value, which is unknown if a mistake in it was reported.
     pub(super) value: Type,
     pub(super) name_span: Span,
     pub(super) value_span: Span,
 }
 
 impl Given {
-    /// Returns a value of which nothing is known, not even where it is written.
+    /// Returns an unknown value for a variable, without a place in a file.
     pub(super) fn unknown(variable: usize) -> Self {
         Self { variable, value: Type::UNKNOWN, name_span: Span::at(0), value_span: Span::at(0) }
     }
@@ -163,8 +163,8 @@ impl Checker<'_> {
             return if is_ignored { Type::NULL } else { Type::UNKNOWN };
         };
 
-        // The module that passes the variable on has already checked its declared type, so only a more
-        // precise value can show a new mistake.
+        // The module that forwards the variable has already checked its declared type against the variables
+        // that receive it. Only a value that is more precise than that type can show a new mistake.
         let is_more_precise = converted.is_present() || input.constraint.is_open();
         if is_more_precise && !input.forwards.is_empty() && !self.is_planning() {
             self.check_forwards(attribute, converted.clone(), input);
@@ -173,7 +173,8 @@ impl Checker<'_> {
         if self.findings.len() == first_finding { converted } else { Type::UNKNOWN }
     }
 
-    /// Checks the value of a variable against the variables that it is passed on to.
+    /// Checks the value of a variable against the variables of called modules that it is passed on to, as
+    /// with `name = var.name`. Mistakes are at most warnings.
     fn check_forwards(&mut self, attribute: Node<'_>, value: Type, input: &Input) {
         let evaluation = self.context.evaluation;
         self.context.limit(Evaluation::Sometimes);
@@ -222,12 +223,14 @@ impl Checker<'_> {
         None
     }
 
-    /// Checks a `*.tfvars` file. Mistakes are errors if every plan uses the value.
+    /// Checks a `*.tfvars` file, and records its values for the scenarios. Mistakes are errors if every plan
+    /// uses the value: Terraform loads the file automatically, and no later file sets the same variable.
     pub(super) fn check_values_file(&mut self, file: usize) {
         let source = &self.module.files[file];
         let is_automatic = is_loaded_automatically(&source.path);
         let replaced =
             if is_automatic { self.variables_set_after(&source.path) } else { HashSet::default() };
+        // The values in a sample or in backend settings are not meant to fit the variables.
         let has_inputs = self.module.purpose_of(source) == Purpose::Inputs;
 
         for attribute in self.sources.top_level(file) {
@@ -242,7 +245,7 @@ impl Checker<'_> {
             self.context.secret_of = input.is_secret.then_some(variable);
 
             let inferred = infer_constant(attribute);
-            // The messages of these problems can quote the value.
+            // Drop the problems in a secret value, since their messages can quote it.
             let inferred = if input.is_secret { Inferred::from(inferred.of) } else { inferred };
             let written = without_placeholders(self.accept(attribute, inferred));
             let value =

@@ -26,11 +26,12 @@ pub(crate) struct Interface {
     pub(super) inputs: Vec<Option<Box<Input>>>,
     /// By the id of the declaration of an output.
     outputs: Vec<Option<Type>>,
-    /// The outputs that are only sensitive in a plan, since they have no `sensitive = true`.
+    /// The ids of the outputs that have a sensitive value, but no `sensitive = true`. Callers only see them
+    /// as sensitive in a plan.
     pub(super) unflagged: Vec<usize>,
     /// The ids of the variables and local values that are [secret](super::secrets).
     secrets: HashSet<usize>,
-    /// The value of an instance in a caller.
+    /// The cached result of [`Self::instance`].
     instance: OnceLock<Type>,
 }
 
@@ -54,7 +55,7 @@ pub(super) struct Input {
     pub(super) exposure: OnceLock<Exposure>,
 }
 
-/// A `validation` block. It keeps its file, since it is tried with the values of all callers.
+/// A `validation` block. It keeps its parsed file, since it is evaluated with the values of all callers.
 #[derive(Clone)]
 pub(super) struct Validation {
     pub(super) file: Arc<ParsedFile>,
@@ -80,7 +81,8 @@ struct CachedInterface(Arc<Interface>);
 impl Derived for CachedInterface {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let interface = Arc::clone(&files.get::<Typing>(directory).interface);
-        // No check is going to free an installed module, or one that was not asked for.
+        // The syntax and the types of a module are freed after its check. A module that was not requested,
+        // such as an installed one, is never checked, so free them here.
         if !interface.module.files.iter().any(|file| files.is_requested(&file.path)) {
             interface.module.release(files);
         }
@@ -175,13 +177,14 @@ impl Interface {
             return open_object();
         }
 
+        // Terraform only learns the type of an output in a plan, so mistakes with it are warnings.
         let field = |output: &Declaration| {
             let name = output.symbol.name();
-            let of = match self.output_type(name) {
+            let output_type = match self.output_type(name) {
                 Some(value) => value.erased().marked(value.marks()),
                 None => Type::UNKNOWN,
             };
-            Field::new(name, of.marked(Marks::DEFERRED))
+            Field::new(name, output_type.marked(Marks::DEFERRED))
         };
 
         // OpenTofu can disable a call, whose value is then `null`.
@@ -238,7 +241,8 @@ impl Input {
         };
         let result = infer_with(value)?;
 
-        // A condition that fails for any value is reported where it is written.
+        // The value is only at fault if the condition can be evaluated for the declared type. A condition
+        // that fails for every value is reported where it is written.
         if result.problems.iter().any(|problem| problem.certainty == Certainty::Always)
             && infer_with(&self.constraint)?.problems.is_empty()
         {

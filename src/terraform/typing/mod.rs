@@ -17,6 +17,7 @@ mod legacy;
 mod named_attributes;
 mod provided;
 mod query;
+mod read_files;
 mod references;
 mod repetition;
 mod resources;
@@ -56,7 +57,7 @@ static OLDER_FUNCTIONS: LazyLock<Functions> =
 pub(crate) struct Typing {
     pub(crate) interface: Arc<Interface>,
     pub(crate) types: TypeTable,
-    /// The definition by its provider for each declaration that is a known resource.
+    /// For each declaration, its schema if it is a resource of a known provider.
     pub(crate) schemas: Vec<Option<Arc<Member>>>,
     /// For each file, the spans of the secret values.
     pub(crate) secrets: Vec<Vec<Span>>,
@@ -120,7 +121,8 @@ impl Typing {
         self.matches.of_resource(resource)?.identity()
     }
 
-    /// Returns the severity of an unknown name at a place. Terraform only resolves those that it looks at.
+    /// Returns the severity of an unknown name at a span. It is a warning in a value that Terraform may never
+    /// look at, such as an argument of an unused provider.
     pub(crate) fn severity_at(&self, file: usize, span: Span) -> Severity {
         Severity::warning_if(self.optional[file].around(span).is_some())
     }
@@ -145,8 +147,9 @@ impl Typing {
                 continue;
             }
 
-            // A module that nothing calls is not certainly a root module, and a legacy module is run with
-            // a version of Terraform that has other rules.
+            // A mistake that only a root module can make is a warning unless the module has a backend or
+            // is deployed, since it may still be called from elsewhere. All mistakes in a legacy module
+            // are warnings, since its version of Terraform has different rules.
             let is_error = finding.diagnostic.severity() == Severity::Error
                 && (is_root || !finding.only_in_root)
                 && !*is_legacy;

@@ -43,8 +43,8 @@ pub(super) const fn collection_of(repetition: Repetition) -> Collection {
     }
 }
 
-/// Checks whether a value or one of its elements is a primitive value, a list or a map where `target`
-/// needs another one of these.
+/// Checks whether a value or one of its elements has a different shape than `target`. The shapes are
+/// primitive values, lists and maps: `"a"` differs from `list(string)`, but not from `number`.
 fn differs_in_shape(value: &Type, target: &Type) -> bool {
     if value.is_unknown() || value.is_null() || target.is_unknown() {
         return false;
@@ -122,22 +122,23 @@ impl<'m> Checker<'m> {
     fn schema_problems(&self, argument: Node<'_>, value: &Type, bound: Bound<'_>) -> Vec<Problem> {
         let Bound { origin, member } = bound;
 
-        // A module can pass on a variable that is `null`, for versions that let the argument be set.
+        // The argument may be settable in the version in use. A module that supports several versions can
+        // pass it a variable that is `null` by default.
         if member.is(flag::READ_ONLY) && !value.is_present() && origin.is_uncertain() {
             return Vec::new();
         }
 
         let mut problems = self.value_problems(argument, value, member);
-        // An object can lack dozens of attributes.
+        // Keep one problem for each place, since an object can lack dozens of attributes.
         problems.dedup_by_key(|problem| problem.diagnostic.span);
 
         let has_wrong_shape = !problems.is_empty()
             && !member.is(flag::READ_ONLY)
             && differs_in_shape(value, &member.constraint());
-        let complete = if has_wrong_shape { Origin::wrong_shape } else { Origin::mistake };
+        let adapt = if has_wrong_shape { Origin::wrong_shape } else { Origin::mistake };
         problems
             .into_iter()
-            .map(|problem| Problem { diagnostic: complete(origin, problem.diagnostic), ..problem })
+            .map(|problem| Problem { diagnostic: adapt(origin, problem.diagnostic), ..problem })
             .collect()
     }
 
@@ -145,8 +146,8 @@ impl<'m> Checker<'m> {
     /// set, an ephemeral value would be stored, or the type is wrong.
     fn value_problems(&self, argument: Node<'_>, value: &Type, member: &Member) -> Vec<Problem> {
         // Providers only look into nested blocks once all their values are known.
-        let when = if self.context.depth == 0 { Certainty::Always } else { Certainty::Evaluated };
-        let certainty = Certainty::of(value).min(when);
+        let limit = if self.context.depth == 0 { Certainty::Always } else { Certainty::Evaluated };
+        let certainty = Certainty::of(value).min(limit);
         let failure =
             |certainty, diagnostic| vec![Problem { diagnostic, certainty, is_static: false }];
         let owner = self.context.owner.map(|owner| owner.symbol.kind);
@@ -160,7 +161,8 @@ impl<'m> Checker<'m> {
         }
 
         if member.is(flag::READ_ONLY) {
-            // A caller can pass `null`.
+            // Setting a read-only argument to `null` is valid. An unknown value may be `null` if a caller
+            // provides it, or if it depends on a test such as `can(…)`.
             let is_set = value.is_present()
                 || (!value.marks().has(Marks::GUARD)
                     && callers(&self.module.directory, self.files).is_empty());
@@ -217,7 +219,7 @@ impl<'m> Checker<'m> {
     }
 
     /// Returns the type of one instance of a resource, and checks the steps of a reference to it after
-    /// the first `address_steps`. There are none for `self`, which is one instance.
+    /// the first `address_steps`. For `self`, which is a single instance, `address_steps` is 0.
     pub(super) fn resource_type(
         &mut self,
         resource: &Declaration,
@@ -252,6 +254,7 @@ impl<'m> Checker<'m> {
         if let Some(diagnostic) = followed.deprecation {
             self.report(diagnostic);
         }
+        // After a splat or a computed index, Terraform only finds the mistake if it evaluates the path.
         match followed.mistake {
             Some(diagnostic) if followed.is_computed => problems.push(Problem {
                 diagnostic,
@@ -277,6 +280,7 @@ impl<'m> Checker<'m> {
         if paths.iter().any(|path| unquoted(path.span()) == "all")
             && resource.is_none_or(|resource| resource.member.get("all").is_none())
         {
+            // Without a schema, this resource may have such an attribute.
             let severity = Severity::error_if(resource.is_some());
             let diagnostic = invalid_address::all_in_list(list.value_span(), list.is_json());
             return self.report(diagnostic.at_most(severity));

@@ -1,10 +1,8 @@
-//! Resolves the references in the expressions of a module, such as `var.name` and `each.key`, and the
-//! paths that functions such as `file` read.
+//! Resolves the references in the expressions of a module, such as `var.name` and `each.key`.
 
 use super::FUNCTIONS;
 use super::checker::Checker;
 use super::context::Section;
-use crate::db::{EntryKind, SMALL_FILE};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::unknown_attribute;
@@ -12,19 +10,18 @@ use crate::omission::OmissionKind;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::terraform::identifiers;
-use crate::terraform::model::{Declaration, Module, SymbolKind, callers, reachable};
+use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::providers;
 use crate::types::{
     File, Functions, Marks, Problem, Reading, Reference, Scope, Step, StepBudget, Type,
 };
 use hcl_edit::expr::{Expression, FuncCall};
-use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 /// The placeholder for `path.module` in a partly known string. See [`Type::partial`].
 pub(super) const MODULE: &str = "\u{1}";
 /// The placeholder for `path.root`.
-const ROOT: &str = "\u{2}";
+pub(super) const ROOT: &str = "\u{2}";
 
 impl Scope for Checker<'_> {
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
@@ -56,6 +53,7 @@ impl Scope for Checker<'_> {
             "each" | "count" | "path" | "terraform" | "tofu" => {
                 return (self.built_in(reference), 1);
             }
+            // Any other root is the type of a resource, as in `aws_vpc.main`.
             _ => (SymbolKind::Resource, 1),
         };
 
@@ -143,13 +141,13 @@ impl<'m> Checker<'m> {
         self.add_edge(declaration, reference, address_steps);
 
         if !matches!(kind, SymbolKind::Variable | SymbolKind::Local) {
-            return Some(self.instances(declaration, reference, address_steps, problems));
+            return Some(self.block_value(declaration, reference, address_steps, problems));
         }
         if let Some(value) = &self.values[declaration.id] {
             return Some(value.clone());
         }
 
-        // `infer_local` infers the current value again after this one.
+        // The local value is not inferred yet. `infer_local` infers it, and then the current value again.
         self.pending.push(declaration.id);
         Some(Type::UNKNOWN)
     }
@@ -270,115 +268,9 @@ impl<'m> Checker<'m> {
         let starts_interpolation = before.is_some_and(|before| before.ends_with("${"));
         invalid_reference::bare_name(span, root, suggestion, starts_interpolation)
     }
-
-    /// Returns the file that a function such as `file` or `templatefile` reads from `path`, or `None` if
-    /// nothing is known about it.
-    fn find_file(&mut self, path: &Type, reading: Reading) -> Option<File> {
-        let (base, relative) = split_path(path)?;
-        if self.context.section == Section::Test {
-            return None;
-        }
-
-        // In a called module, such a path starts in the directory of whichever root module runs it.
-        let directory = &self.module.directory;
-        if base == ROOT && !callers(directory, self.files).is_empty() {
-            let is_missing = !self.is_planning() && self.is_missing_in_all_roots(relative);
-            return is_missing.then_some(File::Missing);
-        }
-
-        let Some(located) = self.files.locate(directory, relative) else {
-            // A build creates the directory, or the module is run from another one.
-            if self.is_planning() && self.files.directory(directory, relative.parent()?).is_none() {
-                return None;
-            }
-            if self.is_created_later(directory, relative) {
-                return None;
-            }
-            return Some(File::Missing);
-        };
-
-        let (path, EntryKind::File) = located else { return None };
-        match reading {
-            Reading::Text => {
-                self.add_read_file(&path);
-                let text = self.files.text_up_to(&path, File::MAX_TEXT_SIZE);
-                if text.is_none() {
-                    self.skip_file("a data file is too large, or cannot be read");
-                }
-                text.map(File::Text)
-            }
-            Reading::Template => {
-                self.add_read_file(&path);
-                Some(File::Template(self.files.get(&path)))
-            }
-            Reading::Nothing => None,
-        }
-    }
-
-    fn add_read_file(&mut self, path: &Path) {
-        if !self.is_planning()
-            && let Some(owner) = self.context.owner
-        {
-            self.read_files.push((owner.id, path.to_owned()));
-        }
-    }
-
-    /// Returns whether a file is missing in every root module that runs this module.
-    fn is_missing_in_all_roots(&self, relative: &Path) -> bool {
-        if self.may_be_in_git_submodule(relative) {
-            return false;
-        }
-
-        let files = self.files;
-        let is_root = |directory: &&PathBuf| {
-            callers(directory, files).is_empty()
-                || files.get::<Module>(directory).has_backend()
-                || (self.module.is_deployed && **directory == self.module.directory)
-        };
-        let is_missing = |root: &PathBuf| {
-            files.locate(root, relative).is_none() && !self.is_created_later(root, relative)
-        };
-
-        let users = reachable(&self.module.directory, |directory| callers(directory, files));
-        users.iter().filter(is_root).all(is_missing)
-    }
-
-    /// Returns whether a component of a path has the name of a Git submodule, which is empty until it is
-    /// checked out.
-    fn may_be_in_git_submodule(&self, relative: &Path) -> bool {
-        let repository = self.files.repository(&self.module.directory);
-        let Some(path) = self.files.file(&repository, ".gitmodules") else { return false };
-        let Some(text) = self.files.text_up_to(&path, SMALL_FILE) else { return false };
-
-        text.lines()
-            .filter_map(|line| line.trim().strip_prefix("path = "))
-            .filter_map(|submodule| Path::new(submodule).file_name())
-            .any(|submodule| relative.iter().any(|name| name == submodule))
-    }
-
-    /// Checks whether a file that does not exist is a product of a build or of `terraform init`.
-    fn is_created_later(&self, directory: &Path, relative: &Path) -> bool {
-        relative.iter().any(|name| name == ".terraform")
-            || self.files.is_build_product(directory, relative)
-    }
 }
 
-/// Splits a path into the directory that it starts in, [`MODULE`] or [`ROOT`], and the rest. A relative
-/// path starts in `ROOT`. Returns `None` if the path is absolute, is not known, or has a backslash.
-fn split_path(path: &Type) -> Option<(&str, &Path)> {
-    let (base, relative) = match path.as_str() {
-        Some(text) if text.starts_with(['/', '~']) || text.contains(':') => return None,
-        Some(text) => (ROOT, text),
-        None => path.as_path()?.split_once('/')?,
-    };
-    if ![MODULE, ROOT].contains(&base) || relative.contains('\\') {
-        return None;
-    }
-
-    Some((base, Path::new(relative.trim_start_matches('/'))))
-}
-
-/// Reports an attribute that `each`, `count`, `path` or `terraform` does not have.
+/// Returns the diagnostic for an attribute that `each`, `count`, `path` or `terraform` does not have.
 fn unknown_built_in(root: &str, name: &str, span: Span) -> Diagnostic {
     let known: &[&str] = match root {
         "each" => &["key", "value"],
@@ -388,7 +280,8 @@ fn unknown_built_in(root: &str, name: &str, span: Span) -> Diagnostic {
     };
     let diagnostic = unknown_attribute::of_object(span, name, known);
 
-    // Newer versions add attributes to this object. `env` was removed.
+    // Newer versions add attributes to `terraform` and `tofu`, so an unknown name is only a warning. It stays
+    // an error if it is a typo, which has a fix, or is `env`, which was removed.
     let may_be_new =
         matches!(root, "terraform" | "tofu") && diagnostic.fix.is_none() && name != "env";
     diagnostic.at_most(Severity::warning_if(may_be_new))

@@ -48,8 +48,8 @@ fn has_token(attribute: Node<'_>, kind: TokenKind) -> bool {
 }
 
 impl<'m> Checker<'m> {
-    /// Checks `count` and `for_each` among the items of a block, and defines `count` and `each` for the
-    /// others.
+    /// Checks `count` and `for_each` among the items of a block. Updates the context for the remaining items:
+    /// it defines `count.index` and `each`, and limits when they are evaluated.
     pub(super) fn check_repetition(&mut self, items: &[Node<'m>]) {
         let count = find(items, "count").map(|count| self.check_count(count));
         let collection = find(items, "for_each").map(|for_each| self.check_for_each(for_each));
@@ -60,6 +60,7 @@ impl<'m> Checker<'m> {
             {
                 self.with_known_instances.insert(owner.id);
             }
+            // The block may have no instances, and then a plan does not evaluate its body.
             let evaluation =
                 if is_guard(value) { Evaluation::Tested } else { Evaluation::Validated };
             self.context.limit(evaluation);
@@ -116,7 +117,7 @@ impl<'m> Checker<'m> {
             let can_convert = value.is_sequence() && has_strings() && is_editable(attribute);
             invalid_repetition::for_each(span, value.noun(), can_convert)
         } else if is_set && !has_strings() && value.length() != Some(0) {
-            // An empty set is valid, whatever its type is.
+            // An empty set is valid whatever its type is, and a set that is not known may be empty.
             certainty = if value.is_present() { Certainty::Always } else { Certainty::Possible };
             let found = format!("a set with {}", value.element().noun());
             invalid_repetition::for_each(span, &found, false)
@@ -140,7 +141,7 @@ impl<'m> Checker<'m> {
     }
 
     /// Checks a `for_each` that accepts any collection, and returns its value.
-    pub(super) fn collection(&mut self, for_each: Node<'m>) -> Type {
+    pub(super) fn check_collection(&mut self, for_each: Node<'m>) -> Type {
         let value = self.infer(for_each);
         if value.is_null() || value.is_primitive() {
             let reason = value.instead_of("a collection");
@@ -153,10 +154,11 @@ impl<'m> Checker<'m> {
     /// Checks the `for_each` of a `dynamic` or `import` block, and returns the type of its iterator.
     /// Records in the context when the content of the block is evaluated.
     pub(super) fn check_iteration(&mut self, for_each: Node<'m>) -> Type {
-        let value = self.collection(for_each);
+        let value = self.check_collection(for_each);
 
         let evaluation = if is_guard(&value) {
-            // `try` only hides failures in its arguments, not those in the content.
+            // `for_each = try(var.rules, [])` only hides failures in its arguments. Unless it is known to
+            // be empty, failures in the content of the block are still reported.
             if value.length() != Some(0) && is_try(for_each) {
                 Evaluation::Sometimes
             } else {
@@ -182,7 +184,7 @@ impl<'m> Checker<'m> {
 
     /// Returns the value of a resource or a module call whose address ends after `address_steps` steps of
     /// a reference.
-    pub(super) fn instances(
+    pub(super) fn block_value(
         &mut self,
         declaration: &Declaration,
         reference: &Reference<'_>,
@@ -197,7 +199,7 @@ impl<'m> Checker<'m> {
             as_created(instance, declaration, reference)
         };
 
-        // Only a scenario records the instances of a resource or a call.
+        // `values` only has the instances of a resource or a call in a scenario.
         if let Some(planned) = &self.values[declaration.id]
             && let Some(diagnostic) =
                 index_beyond_count(declaration, planned, reference, address_steps)
@@ -207,7 +209,8 @@ impl<'m> Checker<'m> {
         }
 
         if let Some(problem) = wrong_key(declaration, reference, address_steps, &instance) {
-            // References to resources are checked before anything is evaluated.
+            // Terraform checks references to resources before it evaluates anything, so even `try` does
+            // not hide the mistake.
             if problem.certainty == Certainty::Always && !is_call {
                 return self.invalid(problem.diagnostic);
             }
@@ -215,6 +218,7 @@ impl<'m> Checker<'m> {
             return Type::UNKNOWN;
         }
 
+        // A scenario records the whole value of a call, but only the instance keys of a resource.
         match (&self.values[declaration.id], declaration.repetition) {
             (Some(planned), _) if is_call => planned.clone(),
             (Some(keys), _) => with_instances(keys, &instance),
@@ -281,17 +285,7 @@ fn wrong_key(
     };
 
     let Some(repetition) = declaration.repetition else {
-        // On a call, a string or `each.key` can be the name of an output: `module.db["id"]`.
-        let certainty = match access {
-            Access::LegacyIndex(_) | Access::Index(Expression::Number(_)) => Certainty::Always,
-            Access::Index(Expression::String(_)) if !is_call => Certainty::Always,
-            Access::Index(Expression::Traversal(key)) => match key.expr.as_variable()?.as_str() {
-                "count" => Certainty::Possible,
-                "each" if !is_call => Certainty::Possible,
-                _ => return None,
-            },
-            _ => return None,
-        };
+        let certainty = certainty_of_instance_key(access, is_call)?;
         return failure(certainty, invalid_reference::unexpected_key(span(), address));
     };
 
@@ -301,7 +295,8 @@ fn wrong_key(
         Access::Attribute(_) if !is_call || repetition == Repetition::Count => {
             failure(Certainty::Always, missing())
         }
-        // The name can also be the key of an instance.
+        // On a call with `for_each`, the `id` in `module.db.id` can also be the key of an instance. It is
+        // only suspicious if the module has an output with this name.
         Access::Attribute(name) if rest.len() == 1 && instance.field(name).is_some() => {
             failure(Certainty::Possible, missing())
         }
@@ -313,6 +308,22 @@ fn wrong_key(
                 invalid_reference::splat_of_map(span(), reference.span_to(address_steps));
             failure(Certainty::Possible, diagnostic)
         }
+        _ => None,
+    }
+}
+
+/// Returns how certain it is that the step after an address is an instance key, such as `[0]` or
+/// `[count.index]`. Returns `None` if the step may select an attribute or an output.
+fn certainty_of_instance_key(access: Access<'_>, is_call: bool) -> Option<Certainty> {
+    // On a call, a string or `each.key` can be the name of an output: `module.db["id"]`.
+    match access {
+        Access::LegacyIndex(_) | Access::Index(Expression::Number(_)) => Some(Certainty::Always),
+        Access::Index(Expression::String(_)) if !is_call => Some(Certainty::Always),
+        Access::Index(Expression::Traversal(key)) => match key.expr.as_variable()?.as_str() {
+            "count" => Some(Certainty::Possible),
+            "each" if !is_call => Some(Certainty::Possible),
+            _ => None,
+        },
         _ => None,
     }
 }

@@ -99,7 +99,8 @@ impl<'m> Checker<'m> {
         let is_nested = self.context.depth > 0;
         let is_never_write_only = owner.kind == SymbolKind::Data
             || (owner.type_name() == Some("terraform_data") && !is_nested);
-        // Only the provider knows which arguments are write-only. By convention, their names say so.
+        // A write-only argument accepts ephemeral values, and only the provider knows which ones are. By
+        // convention, their names have the word `wo`, as in `password_wo`. Nested arguments are not reported.
         if !is_never_write_only
             && (is_nested || argument.name().split('_').any(|word| word == "wo"))
         {
@@ -124,6 +125,7 @@ impl<'m> Checker<'m> {
                 "enabled" => {
                     let value = self.infer(item);
                     self.expect(item, &value, &Type::BOOL);
+                    // Like `count`, OpenTofu's `enabled` can keep a plan from evaluating the block.
                     self.context.limit(Evaluation::Tested);
                 }
                 _ => {}

@@ -34,7 +34,8 @@ impl<'m> Planner<'m> {
         let mut arguments = self.typing.given.arguments.get(&call.id).cloned().unwrap_or_default();
 
         let Some(instances) = self.instances(call, &items) else {
-            // What does not depend on the scenario holds whenever the module is called.
+            // The instances are not known. The arguments as inferred without a scenario still hold whenever
+            // the module is called, so the called module is evaluated with them.
             assume_enabled(&items, &mut arguments);
             self.add_call(call, &arguments, None);
             self.checker.values[call.id] = self.call_value(call, &arguments, None);
@@ -59,8 +60,8 @@ impl<'m> Planner<'m> {
         Some(observed)
     }
 
-    /// Returns the value of a call, if more is known of it than without a scenario: the `keys` of its
-    /// instances, or outputs that its arguments make sensitive.
+    /// Returns the value of a call if the scenario adds something to its type: the `keys` of its instances,
+    /// or outputs that its arguments make sensitive.
     fn call_value(
         &self,
         call: &Declaration,
@@ -106,7 +107,7 @@ impl<'m> Planner<'m> {
 
         let directory = &called.module.directory;
         let earlier = || self.calls.iter().filter(|other| other.directory.as_os_str() == directory);
-        // One more than is evaluated shows the module that there are too many.
+        // Keep one scenario beyond the limit, so that the called module notices that there are too many.
         if earlier().count() <= MAX_EVALUATIONS
             && !earlier().any(|other| other.scenario.has_same_inputs(&scenario))
         {
@@ -115,7 +116,8 @@ impl<'m> Planner<'m> {
     }
 }
 
-/// Makes the arguments of a call true that are the condition `C` in `count = C ? 1 : 0`.
+/// Sets the arguments that repeat the condition of `count` to `true`. With `count = var.on ? 1 : 0` and
+/// `enabled = var.on`, the module only runs if `enabled` is true.
 fn assume_enabled(items: &[Node<'_>], arguments: &mut [Given]) {
     let Some(count) = find(items, "count").and_then(Node::tree) else { return };
     let Expression::Conditional(choice) = unwrapped(count.expression()) else { return };
@@ -124,9 +126,8 @@ fn assume_enabled(items: &[Node<'_>], arguments: &mut [Given]) {
     }
 
     let condition = Fingerprint::of(&choice.cond_expr);
-    for given in
-        arguments.iter_mut().filter(|given| matches!(given.value.shape(), Shape::Bool(None)))
-    {
+    let is_unknown_bool = |given: &&mut Given| matches!(given.value.shape(), Shape::Bool(None));
+    for given in arguments.iter_mut().filter(is_unknown_bool) {
         if let Some(argument) = items.iter().find(|item| item.value_span() == given.value_span)
             && let Some(tree) = argument.tree()
             && Fingerprint::of(tree.expression()) == condition

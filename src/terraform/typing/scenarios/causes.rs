@@ -1,4 +1,4 @@
-//! The inputs that a mistake in a scenario is due to.
+//! Finds the inputs that cause a mistake in a scenario, for notes such as "`size` is set here".
 
 use super::scenario::{Layer, Scenario, quoted_path};
 use crate::analysis::WithoutValues;
@@ -24,9 +24,10 @@ pub(super) struct Causes<'a> {
     pub(super) budget: &'a StepBudget,
     pub(super) files: Files<'a>,
     pub(super) scenario: &'a Scenario,
-    /// Whether the scenario knows more of the declaration with an id than the types do.
+    /// Checks whether the declaration with an id is [refined](super#terms) in the scenario.
     pub(super) is_refined: &'a dyn Fn(usize) -> bool,
-    /// Whether the declaration handles a secret. Any of its inputs may then be one.
+    /// Whether the declaration handles a secret. Any of its inputs may then be secret, so the excerpts of
+    /// other files are shown without values.
     pub(super) has_secret: bool,
 }
 
@@ -48,7 +49,7 @@ impl<'a> Causes<'a> {
         }
     }
 
-    /// Returns the places of the inputs behind a span in a declaration, for a diagnostic in the same file.
+    /// Returns the places of the inputs from which the expression at `span` in `file` is computed.
     pub(super) fn of(&self, declaration: &Declaration, file: usize, span: Span) -> Vec<Related> {
         // Each mistake needs a search of the references, of which one block can have thousands.
         if self.budget.is_exhausted() {
@@ -70,7 +71,8 @@ impl<'a> Causes<'a> {
         variables.into_iter().map(|id| self.origin(&module.declarations[id], reported_in)).collect()
     }
 
-    /// Returns the place from which a variable has its value: an input, a call without one, or the default.
+    /// Returns the place from which a variable gets its value: where it is set, the call that does not set
+    /// it, or its own declaration.
     fn origin(&self, variable: &Declaration, reported_in: &Path) -> Related {
         let name = variable.symbol.name();
         let (path, span, mut message) =
@@ -91,8 +93,8 @@ impl<'a> Causes<'a> {
         Related { file: (path != reported_in).then(|| self.related_file(path)), span, message }
     }
 
-    /// Returns the declarations that the expression at a span refers to. If there are none, it is the
-    /// nearest one that its attribute or the repetition of its block refers to.
+    /// Returns the refined declarations that the expression at a span refers to. If there are none, returns
+    /// the target of the nearest reference in the same attribute, or in `count` or `for_each`.
     fn suspects(&self, declaration: &Declaration, file: usize, span: Span) -> Vec<usize> {
         let references = || self.references(declaration.id).filter(|edge| edge.file == file);
         let inside: Vec<usize> =
@@ -118,7 +120,8 @@ impl<'a> Causes<'a> {
         let mut visited = 0;
         while let Some(&id) = queue.get(visited) {
             for edge in self.references(id) {
-                // Of a block, a scenario only knows the keys.
+                // A scenario only knows the instance keys of a resource or a call, so only the references in
+                // its `count` or `for_each` can be causes.
                 let is_needed = kind(id) == SymbolKind::Local
                     || self.attribute_around(edge).is_some_and(is_repetition);
                 if is_needed && seen.insert(edge.target()) {
@@ -132,7 +135,7 @@ impl<'a> Causes<'a> {
         queue
     }
 
-    /// Returns the references of a declaration to those of which the scenario knows more.
+    /// Returns the references from a declaration to refined declarations, and spends steps of the budget.
     fn references(&self, id: usize) -> impl Iterator<Item = &Edge> {
         let all = self.graph.references(id);
         self.budget.spend(1 + all.len());

@@ -1,4 +1,4 @@
-//! Custom lints in scenarios.
+//! Runs custom lints on each instance of a block, with the values of a scenario.
 
 use super::causes::Causes;
 use super::scenario::Scenario;
@@ -16,9 +16,9 @@ use std::cell::Cell;
 /// The custom lints of a module, and what they have found in its scenarios so far.
 pub(super) struct CustomRun<'m> {
     check: CustomCheck<'m>,
-    /// By the ids of their declarations.
+    /// The blocks that a custom lint can match, by the ids of their declarations.
     blocks: HashMap<usize, KnownBlock<'m>>,
-    /// The file, the span and the lint of each of `found`.
+    /// The file, the span and the lint of each diagnostic in `found`, so that it is only reported once.
     places: HashSet<(usize, Span, &'static str)>,
     pub(super) found: Vec<FileDiagnostic>,
 }
@@ -49,6 +49,7 @@ impl<'m> CustomRun<'m> {
         let Some(block) = self.blocks.get(&declaration.id) else { return };
 
         let cause = &Cell::new(None);
+        // The references of a `provider` block are not recorded, so it has no focus.
         let has_focus = declaration.provider().is_none();
         let mut values = InScenario { checker, has_focus, cause, known: HashMap::default() };
         let mut all = Vec::new();
@@ -57,7 +58,7 @@ impl<'m> CustomRun<'m> {
         let causes = Causes::new(checker, scenario, is_refined);
         for (FileDiagnostic { file, mut diagnostic }, cause) in all {
             if self.places.insert((file, diagnostic.span, diagnostic.lint)) {
-                // The inputs are searched from the item that has another value in the scenario.
+                // The inputs are searched from the item whose value the scenario has changed.
                 diagnostic.related.extend(causes.of(declaration, file, cause.unwrap_or_default()));
                 self.found.push(FileDiagnostic { file, diagnostic });
             }
@@ -68,9 +69,9 @@ impl<'m> CustomRun<'m> {
 /// The values of one instance of a block in a scenario.
 struct InScenario<'c, 'm> {
     checker: &'c mut Checker<'m>,
-    /// Whether it is known which of its items can differ from those without a scenario.
+    /// Whether the checker knows which items the scenario affects. Otherwise all of them are checked.
     has_focus: bool,
-    /// Is set to the item because of which the latest condition is evaluated.
+    /// The span of the first affected item that the current condition reads. `are_new` sets it.
     cause: &'c Cell<Option<Span>>,
     /// The values so far, by their files and spans. Several lints often read the same one.
     known: HashMap<(usize, Span), Type>,
@@ -79,7 +80,7 @@ struct InScenario<'c, 'm> {
 impl<'m> Values<'m> for InScenario<'_, 'm> {
     fn value_of(&mut self, attribute: Node<'m>) -> Type {
         let infer = || {
-            // The mistakes in the value are reported with its argument.
+            // Discard the mistakes in the value, which are reported when the argument itself is checked.
             let first_finding = self.checker.findings.len();
             let value = self.checker.infer(attribute);
             self.checker.findings.truncate(first_finding);

@@ -1,4 +1,7 @@
-//! The outputs of a called module that are sensitive because of its arguments.
+//! Finds the outputs of a called module that are sensitive without `sensitive = true`.
+//!
+//! If a call passes `name = var.password`, and the module has an output with `value = var.name`, that output
+//! is sensitive in the caller.
 
 use super::planner::Planner;
 use super::scenario::{Layer, Scenario};
@@ -9,7 +12,8 @@ use crate::terraform::typing::inputs::Given;
 use crate::terraform::typing::{Interface, Typing};
 use crate::types::{Field, Marks, Type};
 
-/// Returns an instance of a module, if it has outputs that are sensitive without `sensitive = true`.
+/// Returns the type of an instance of the called module, in which the outputs that are sensitive without
+/// `sensitive = true` are marked. Returns `None` if there are none.
 pub(super) fn exposing_instance(
     checker: &Checker<'_>,
     called: &Interface,
@@ -20,6 +24,7 @@ pub(super) fn exposing_instance(
     if outputs.is_empty() {
         return None;
     }
+
     let marked = |field: &Field| {
         let is_exposed =
             outputs.iter().any(|id| *called.module.declarations[*id].symbol.name() == *field.name);
@@ -28,12 +33,12 @@ pub(super) fn exposing_instance(
     Some(Type::object(called.instance().fields()?.iter().map(marked)).or_null())
 }
 
-/// What a sensitive value for one variable does in its module. It is the same for all calls.
+/// The effect of a sensitive value for one variable on its module. It is the same for all calls.
 #[derive(Clone)]
 pub(in crate::terraform::typing) struct Exposure {
-    /// The outputs that it makes sensitive.
+    /// The ids of the outputs that the value makes sensitive.
     outputs: Vec<usize>,
-    /// What finding them has cost.
+    /// The steps that the evaluation took. Each calling module spends them once from its own budget.
     steps: usize,
 }
 

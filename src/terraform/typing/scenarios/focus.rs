@@ -8,10 +8,9 @@ use crate::terraform::typing::checker::Checker;
 /// The state of the evaluation of one declaration in a scenario.
 #[derive(Default)]
 pub(in crate::terraform::typing) struct Focus {
-    /// The references to declarations of which the scenario knows more, each after the index of its file.
-    /// They are in order.
+    /// The file index and the span of each reference to a [refined](super#terms) declaration, sorted.
     pub(super) references: Vec<(usize, Span)>,
-    /// Whether a secret was evaluated in the declaration. An input may be one without being marked.
+    /// Whether a secret was evaluated in the declaration. Its inputs may then be secret even without a mark.
     pub(in crate::terraform::typing) has_secret: bool,
     /// The values in the current instance.
     pub(in crate::terraform::typing) observed: Observed,
@@ -35,15 +34,16 @@ impl Focus {
 }
 
 impl Checker<'_> {
-    /// Returns the values in the instance that was just evaluated. For the next one, only the items that
-    /// depend on its key stay in focus.
+    /// Takes the values in the instance that was just evaluated, and narrows the focus: for the next
+    /// instance, only the items that use `each` or `count` are evaluated again.
     pub(super) fn finish_instance(&mut self) -> Observed {
         let Some(focus) = &mut self.focus else { return Observed::default() };
         focus.references.clear();
         std::mem::take(&mut focus.observed)
     }
 
-    /// Checks whether an item has to be evaluated. In a scenario, it has to if it can have another value.
+    /// Checks whether an item has to be evaluated. In a scenario, it only has to if it refers to a refined
+    /// declaration or to an iterator.
     pub(in crate::terraform::typing) fn is_in_focus(&self, item: Node<'_>) -> bool {
         match &self.focus {
             Some(focus) => focus.has_reference_in(item) || self.uses_iterator(item),
@@ -51,7 +51,7 @@ impl Checker<'_> {
         }
     }
 
-    /// Checks whether an item has the name `each`, `count`, or that of the iterator of a `dynamic` block.
+    /// Checks whether the code of an item mentions `each`, `count`, or the iterator of a `dynamic` block.
     fn uses_iterator(&self, item: Node<'_>) -> bool {
         let context = &self.context;
         (context.each.is_some() && item.has_name_in_code("each"))

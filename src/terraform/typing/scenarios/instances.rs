@@ -1,4 +1,4 @@
-//! The evaluation of blocks in a scenario: once for each instance, and not at all if those are not known.
+//! Evaluates a block in a scenario, once for each of its instances.
 
 use super::MAX_EVALUATIONS;
 use crate::messages::failed_validation;
@@ -12,22 +12,23 @@ use std::sync::Arc;
 
 /// The instances of a resource or a call.
 pub(super) enum Instances {
-    /// It is not repeated, and exists or not.
-    Single(bool),
+    /// The block is not repeated. It exists unless its `lifecycle` has `enabled = false`.
+    Single { exists: bool },
+    /// The value of `count`.
     Count(usize),
     /// The value of `for_each`.
     ForEach(Type),
-    /// One instance that stands for all, since they are not known.
-    Any(Option<Repetition>),
+    /// The instances are not known. The block is evaluated once, with an unknown `count.index` or `each`.
+    Unknown(Option<Repetition>),
 }
 
 impl Instances {
     pub(super) fn count(&self) -> Option<usize> {
         match self {
-            Self::Single(exists) => Some(usize::from(*exists)),
+            Self::Single { exists } => Some(usize::from(*exists)),
             Self::Count(count) => Some(*count),
             Self::ForEach(collection) => collection.length(),
-            Self::Any(_) => None,
+            Self::Unknown(_) => None,
         }
     }
 
@@ -37,14 +38,14 @@ impl Instances {
         let with_each = |each| Context { each: Some(each), ..block.clone() };
 
         match self {
-            Self::Single(false) => Vec::new(),
-            Self::Single(true) | Self::Any(None) => vec![block.clone()],
+            Self::Single { exists: false } => Vec::new(),
+            Self::Single { exists: true } | Self::Unknown(None) => vec![block.clone()],
             Self::Count(count) => {
                 (0..MAX_EVALUATIONS.min(*count)).map(Type::count).map(with_index).collect()
             }
             Self::ForEach(collection) => iterators(collection).map(with_each).collect(),
-            Self::Any(Some(Repetition::Count)) => vec![with_index(Type::NUMBER.not_null())],
-            Self::Any(Some(Repetition::ForEach)) => {
+            Self::Unknown(Some(Repetition::Count)) => vec![with_index(Type::NUMBER.not_null())],
+            Self::Unknown(Some(Repetition::ForEach)) => {
                 vec![with_each(iterator(Type::STRING.not_null(), Type::UNKNOWN))]
             }
         }
@@ -62,7 +63,7 @@ impl Instances {
                 }
                 Some(Type::object(fields).marked(collection.all_marks() & Marks::ORIGIN))
             }
-            Self::Single(_) | Self::Any(_) => None,
+            Self::Single { .. } | Self::Unknown(_) => None,
         }
     }
 }
@@ -84,18 +85,19 @@ fn iterators(collection: &Type) -> impl Iterator<Item = Type> {
 }
 
 impl<'m> Checker<'m> {
-    /// Evaluates `count`, `for_each` or `enabled` among the items of a block. `are_known` says whether
-    /// the instances are known without a scenario.
+    /// Evaluates `count`, `for_each` or `enabled` among the items of a block. Returns `None` if the
+    /// instances are not known.
     pub(super) fn plan_instances(
         &mut self,
         items: &[Node<'m>],
-        are_known: bool,
+        is_known_without_scenario: bool,
     ) -> Option<Instances> {
         if let Some(repetition) = find(items, "count").or_else(|| find(items, "for_each")) {
-            // The scenario cannot know more of them than the types do.
-            if !are_known && !self.is_in_focus(repetition) {
+            // A value that is unknown without a scenario stays unknown if the scenario does not affect it.
+            if !is_known_without_scenario && !self.is_in_focus(repetition) {
                 return None;
             }
+
             if repetition.is("count") {
                 return self.check_count(repetition).as_number()?.as_index().map(Instances::Count);
             }
@@ -105,9 +107,10 @@ impl<'m> Checker<'m> {
 
         let lifecycle = find(items, "lifecycle");
         let Some(enabled) = lifecycle.and_then(|lifecycle| lifecycle.attribute("enabled")) else {
-            return Some(Instances::Single(true));
+            return Some(Instances::Single { exists: true });
         };
-        convert(&self.infer(enabled), &Type::BOOL).ok()?.as_bool().map(Instances::Single)
+        let exists = convert(&self.infer(enabled), &Type::BOOL).ok()?.as_bool()?;
+        Some(Instances::Single { exists })
     }
 
     /// Evaluates the arguments and the preconditions of one instance of a resource. Provisioners and
@@ -130,7 +133,7 @@ impl<'m> Checker<'m> {
     /// Evaluates the content of a `dynamic` block for each of its elements, if these are known.
     pub(in crate::terraform::typing) fn plan_dynamic(&mut self, dynamic: &Dynamic<'m>) {
         let Some(for_each) = dynamic.for_each() else { return };
-        let collection = self.collection(for_each);
+        let collection = self.check_collection(for_each);
         if !collection.is_present() {
             return;
         }
@@ -141,8 +144,9 @@ impl<'m> Checker<'m> {
             self.omissions.add(OmissionKind::Values, &reason, None);
         }
 
-        for of in iterators(&collection) {
-            self.context.iterators.push(BlockIterator { name: dynamic.iterator.clone(), of });
+        for element in iterators(&collection) {
+            let iterator = BlockIterator { name: dynamic.iterator.clone(), of: element };
+            self.context.iterators.push(iterator);
             self.check_items_except(dynamic.block.items().iter(), &["for_each", "iterator"]);
             self.context.iterators.pop();
         }

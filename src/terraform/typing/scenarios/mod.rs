@@ -3,6 +3,14 @@
 //!
 //! Types flow from called modules to their callers, and scenarios the other way. So the [`Typing`] of a
 //! module never depends on its scenarios.
+//!
+//! # Terms
+//!
+//! - A declaration is *refined* in a scenario if its value is more precise than without one. With
+//!   `size = 2` in `prod.tfvars`, `var.size` is `2`, and not just a number.
+//! - The *focus* is the parts of a declaration that refer to refined declarations. Only these parts are
+//!   evaluated again.
+//! - An *environment* is the `*.tfvars` file or the Terragrunt unit with which a root module is run.
 
 mod calls;
 mod causes;
@@ -52,8 +60,8 @@ pub(crate) struct Scenarios {
     environments: Vec<PathBuf>,
     /// The different scenarios that it gives to local modules.
     calls: Vec<Call>,
-    /// For each scenario that is more than the defaults of a root module, and each declaration: whether
-    /// it has instances, if that is known.
+    /// For each scenario and each declaration, whether the declaration has instances, if that is known.
+    /// Scenarios that only consist of the defaults of a root module are left out.
     presence: Vec<Box<[Option<bool>]>>,
 }
 
@@ -64,7 +72,8 @@ impl Derived for Kept {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let scenarios = Arc::clone(&files.get::<Plans>(directory).results);
 
-        // No check is going to free a caller that was not asked for.
+        // The syntax and the plans of a module are freed after its check. A caller that was not requested
+        // is never checked, so free them here.
         let module = files.get::<Module>(directory);
         if !module.files.iter().any(|file| files.is_requested(&file.path)) {
             module.release(files);
@@ -79,12 +88,12 @@ impl Scenarios {
         Arc::clone(&files.get::<Kept>(directory).0)
     }
 
-    /// Checks whether the repository gives scenarios, and `needed` has instances in all of them in which
-    /// `user` may have any.
+    /// Checks whether every scenario has an instance of `needed`, or certainly no instance of `user`. Returns
+    /// `false` if the repository gives the module no inputs.
     pub(crate) fn always_provide(&self, needed: &Declaration, user: &Declaration) -> bool {
         let provides = |presence: &[Option<bool>]| {
             // A declaration that Terragrunt adds is not in the list.
-            let has_instances = |of: &Declaration| presence.get(of.id).copied().flatten();
+            let has_instances = |block: &Declaration| presence.get(block.id).copied().flatten();
             has_instances(needed) == Some(true) || has_instances(user) == Some(false)
         };
         !self.presence.is_empty() && self.presence.iter().all(|presence| provides(presence))
@@ -101,8 +110,8 @@ impl Scenarios {
     }
 }
 
-/// Returns the name of each scenario that knows more of a variable or a local value than its type does,
-/// with the value there. It is for the editor.
+/// Returns the values of the variable or local value at `address`, for the editor. There is one for each
+/// scenario in which it is refined, with the name of that scenario.
 pub(crate) fn values_in_scenarios(
     directory: &Path,
     address: &str,

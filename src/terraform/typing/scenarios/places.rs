@@ -1,10 +1,11 @@
-//! The places at which a mistake is reported. Another one there is probably the same.
+//! Tracks the spans at which mistakes are already reported. A further mistake that overlaps one of them is
+//! probably the same mistake in a different scenario, and is dropped.
 
 use crate::span::{Span, merged};
 use crate::terraform::typing::checker::Finding;
 use std::collections::BTreeMap;
 
-/// The ends of spans that do not overlap, by their files and starts.
+/// A set of spans that do not overlap. It maps the file and the start of each span to its end.
 pub(super) struct ReportedPlaces(BTreeMap<(usize, u32), u32>);
 
 impl ReportedPlaces {

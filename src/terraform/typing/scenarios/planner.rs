@@ -1,7 +1,7 @@
-//! The evaluation of a module in one scenario after the other.
+//! Evaluates a module in one scenario after the other.
 //!
-//! A declaration is only evaluated if something that it refers to has another value than in the scenario
-//! before, and then only in the parts of which the scenario knows more than the types do.
+//! A declaration is only evaluated again if a value that it refers to differs from the previous scenario,
+//! and then only in the parts that refer to [refined](super#terms) declarations.
 
 use super::calls::Call;
 use super::causes::Causes;
@@ -30,6 +30,7 @@ use std::mem;
 use std::rc::Rc;
 use std::sync::Arc;
 
+/// The state of the evaluation of one module, which is kept from one scenario to the next.
 pub(super) struct Planner<'m> {
     pub(super) typing: &'m Typing,
     pub(super) checker: Checker<'m>,
@@ -44,7 +45,7 @@ pub(super) struct Planner<'m> {
 
     // The results.
     findings: Vec<Finding>,
-    /// The places of these, and of the mistakes that show without a scenario.
+    /// The places of `findings`, and of the mistakes that show without a scenario.
     reported: ReportedPlaces,
     pub(super) calls: Vec<Call>,
     evaluations: HashMap<usize, Vec<Evaluation>>,
@@ -57,12 +58,12 @@ pub(super) struct Planner<'m> {
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 struct State {
     is_evaluated: bool,
-    /// Whether more is known of its value than without a scenario.
+    /// Whether its value is more precise than without a scenario.
     is_refined: bool,
     /// Whether its value differs from that in the scenario before.
     has_changed: bool,
     has_instances: Option<bool>,
-    /// Whether it is an output that is only sensitive because of its value.
+    /// Whether it is an output that has a sensitive value, but no `sensitive = true`.
     is_unflagged: bool,
 }
 
@@ -103,10 +104,12 @@ impl<'m> Planner<'m> {
         planner
     }
 
+    /// Evaluates the declarations in a scenario, each after the declarations that it refers to.
     pub(super) fn run(&mut self, scenario: &Scenario) {
         let module = self.checker.module;
 
-        // In a cycle, a value is needed before its turn, and must not be that of another scenario.
+        // In a cycle, a value is read before it is evaluated. Reset all values, so that it does not come
+        // from the previous scenario.
         if self.order.has_cycle {
             self.checker.values.clone_from(&self.typing.values);
             self.states.fill(State::default());
@@ -127,12 +130,12 @@ impl<'m> Planner<'m> {
         self.scenario_count += 1;
     }
 
-    /// Returns the value of a declaration, if more is known of it than without a scenario.
+    /// Returns the value of a declaration, if it is refined.
     pub(super) fn refined_value(&self, id: usize) -> Option<&Type> {
         self.checker.values[id].as_ref().filter(|_| self.states[id].is_refined)
     }
 
-    /// Returns for each declaration whether more is known of it than without a scenario.
+    /// Returns for each declaration whether it is refined.
     pub(super) fn refinements(&self) -> Box<[bool]> {
         self.states.iter().map(|state| state.is_refined).collect()
     }
@@ -142,7 +145,7 @@ impl<'m> Planner<'m> {
         self.states.iter().map(|state| state.has_instances).collect()
     }
 
-    /// Returns the outputs that are only sensitive because of their values.
+    /// Returns the ids of the outputs that have a sensitive value, but no `sensitive = true`.
     pub(super) fn unflagged_outputs(&self) -> Vec<usize> {
         (0..self.states.len()).filter(|id| self.states[*id].is_unflagged).collect()
     }
@@ -205,7 +208,7 @@ impl<'m> Planner<'m> {
     }
 
     /// Updates the value of a declaration, and returns the values in its instances if it has evaluated them.
-    /// `is_affected` says whether it refers to anything of which the scenario knows more than the types do.
+    /// `is_affected` says whether it refers to a refined declaration.
     fn evaluate(
         &mut self,
         declaration: &'m Declaration,
@@ -234,9 +237,10 @@ impl<'m> Planner<'m> {
                 continue;
             }
 
-            // Other scenarios may need the code as it is.
+            // Do not offer a fix, since other scenarios may need the code as it is.
             finding.diagnostic.fix_in_words();
-            // Whether a value is sensitive does not depend on what it is.
+            // A mistake that depends on the inputs of one scenario is only a warning. An exposed value keeps
+            // its severity, since a value is sensitive whatever its content is.
             if finding.diagnostic.lint != exposed_value::NAME {
                 finding.diagnostic = finding.diagnostic.warning();
             }
@@ -249,8 +253,10 @@ impl<'m> Planner<'m> {
         }
     }
 
+    /// Records the values in the instances of a declaration as its [`Evaluation`] in the current scenario.
     fn keep_values(&mut self, declaration: &Declaration, instances: Option<Vec<Observed>>) {
-        // An evaluation without values is only needed to end the one before it.
+        // An evaluation holds until the next one. So an evaluation without values is only recorded to keep
+        // earlier values from applying to this scenario.
         if instances.is_none() && !self.evaluations.contains_key(&declaration.id) {
             return;
         }
@@ -302,14 +308,15 @@ impl<'m> Planner<'m> {
         is_affected.then(|| vec![self.checker.finish_instance()])
     }
 
-    /// Evaluates the repetition of a block, and returns its instances if they are known.
+    /// Evaluates the repetition of a block, and returns its instances if they are known. Also records whether
+    /// the block has instances, and whether it has too many to evaluate.
     pub(super) fn instances(
         &mut self,
         block: &'m Declaration,
         items: &[Node<'m>],
     ) -> Option<Instances> {
-        let are_known = self.typing.with_known_instances.contains(&block.id);
-        let instances = self.checker.plan_instances(items, are_known);
+        let is_known_without_scenario = self.typing.with_known_instances.contains(&block.id);
+        let instances = self.checker.plan_instances(items, is_known_without_scenario);
 
         let count = instances.as_ref().and_then(Instances::count);
         self.states[block.id].has_instances = count.map(|count| count > 0);
@@ -318,7 +325,8 @@ impl<'m> Planner<'m> {
         }
 
         match self.purpose {
-            Purpose::Proof if count.unwrap_or(0) == 0 => Some(Instances::Any(block.repetition)),
+            // A fix also has to be right for a block whose instances are unknown, or that has none here.
+            Purpose::Proof if count.unwrap_or(0) == 0 => Some(Instances::Unknown(block.repetition)),
             _ => instances,
         }
     }

@@ -26,7 +26,7 @@ pub(crate) enum Purpose {
     /// Only what certainly happens counts. So a block is skipped if it is not known whether it has instances.
     Mistakes,
     /// Everything that may happen counts, since a fix has to be right for all of it. Each block is evaluated,
-    /// and a variable that nothing sets has its default. Without one, it has a value other than `null`.
+    /// and a variable that nothing sets has its default. Without a default, it is assumed not to be `null`.
     Proof,
 }
 
@@ -51,16 +51,16 @@ pub(crate) struct CauseSearch<'a> {
 
 struct PlannedScenario {
     inputs: Scenario,
-    /// For each declaration, whether more is known of its value than without a scenario.
+    /// For each declaration, whether it is [refined](super#terms).
     is_refined: Box<[bool]>,
 }
 
-/// The values in a declaration in one scenario. They also hold in the next scenarios, up to its next
-/// evaluation.
+/// The values in a declaration in one scenario. They also hold in the following scenarios, until the
+/// declaration is evaluated again.
 pub(crate) struct Evaluation {
     /// The index of the scenario.
     pub(crate) scenario: usize,
-    /// The values in each instance. `None` if the scenario knows no more than the types do.
+    /// The values in each instance. `None` if the types without a scenario apply.
     pub(super) instances: Option<Vec<Observed>>,
     /// Whether a secret was evaluated in the declaration.
     pub(super) has_secret: bool,
@@ -70,7 +70,7 @@ pub(crate) struct Evaluation {
 #[derive(Default)]
 pub(in crate::terraform::typing) struct Observed {
     values: Vec<((usize, Span), Type)>,
-    /// The positions in `values`, sorted by file and span. Few instances are ever searched.
+    /// The positions in `values`, sorted by file and span. It is lazy, since few instances are searched.
     sorted: OnceLock<Vec<usize>>,
 }
 
@@ -95,7 +95,7 @@ impl Observed {
 }
 
 impl Evaluation {
-    /// Returns the number of instances that were evaluated, unless the scenario knows nothing of them.
+    /// Returns the number of instances that were evaluated, or `None` if the declaration was skipped.
     pub(crate) fn instance_count(&self) -> Option<usize> {
         self.instances.as_ref().map(Vec::len)
     }
@@ -105,7 +105,7 @@ impl Evaluation {
     pub(crate) fn values_at(&self, instance: usize, file: usize, span: Span) -> Vec<&Type> {
         let instances = self.instances.as_deref().unwrap_or_default();
 
-        // What does not depend on the key is only evaluated for the first instance.
+        // An expression that does not depend on the instance key is only evaluated for the first instance.
         for observed in [instances.get(instance), instances.first()].into_iter().flatten() {
             let mut values: Vec<&Type> = observed.get(file, span).collect();
             values.dedup();
@@ -139,7 +139,8 @@ impl Derived for Plans {
 impl Plans {
     pub(crate) fn new(directory: &Path, purpose: Purpose, files: Files<'_>) -> Self {
         let module = files.get::<Module>(directory);
-        // Terraform 0.11 has other types, but a fix is held to those of today.
+        // Terraform 0.11 has different types, so its modules are not searched for mistakes. A fix still has
+        // to be right with the types of current versions.
         let is_legacy = purpose == Purpose::Mistakes && is_untyped(&module, files);
         if module.is_excerpt || module.configuration().next().is_none() || is_legacy {
             return Self::default();
@@ -170,7 +171,7 @@ impl Plans {
             scenarios.push(PlannedScenario { inputs, is_refined: planner.refinements() });
         }
 
-        // The types have their own omission if they have used up the budget.
+        // If inference has already used up the budget, it has recorded an omission itself.
         let is_cut_short = !found.are_all || planner.budget().is_exhausted();
         if is_cut_short && typing.is_complete() {
             let reason = "the repository has more inputs for the module than are evaluated";

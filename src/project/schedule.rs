@@ -1,4 +1,6 @@
 //! The order in which files are checked: unit by unit, so that the syntax of each can be freed.
+//!
+//! A unit is a group of files that are checked together, such as a Terraform module.
 
 use super::checked::{CheckedFile, SingleCheck};
 use super::file::State;
@@ -13,7 +15,7 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
-/// Number of files above which those of one unit are read in parallel, even if there are other units.
+/// Number of files above which a unit is read in parallel, even if there are many other units.
 const LARGE_UNIT: usize = 256;
 
 /// The result of checking a file.
@@ -21,7 +23,7 @@ pub(super) struct Outcome {
     /// The index of the file.
     pub(super) file: usize,
     pub(super) state: State,
-    /// Why it could not be read.
+    /// Why the file could not be read or checked.
     pub(super) problem: Option<Box<Problem>>,
 }
 
@@ -35,16 +37,16 @@ struct Unit {
 struct Batch {
     unit: Unit,
     files: Vec<usize>,
-    /// The positions of the batches whose units its check reads.
+    /// The positions of the batches that the check of this batch reads, such as those of called modules.
     prerequisites: Vec<usize>,
-    /// The number of checks that still need its syntax: its own, and those that it is a prerequisite of.
+    /// The number of unfinished checks that need the syntax of this batch, including its own check.
     readers: AtomicUsize,
 }
 
 /// The result of looking for the unit of a file.
 enum Membership {
     Unit(Unit),
-    /// It has no unit, and is already checked.
+    /// The file has no unit, and is already checked.
     Alone(Outcome),
 }
 
@@ -71,7 +73,7 @@ impl Project {
         outcomes
     }
 
-    /// Returns a batch for each unit of the files. Those without a unit are checked at once, and their
+    /// Returns a batch for each unit of the files. Files without a unit are checked at once, and their
     /// results are added to `outcomes`.
     fn group_by_unit(&self, indexes: &[usize], outcomes: &mut Vec<Outcome>) -> Vec<Batch> {
         let memberships = self.map(indexes, |file| self.find_unit_or_check(*file));
@@ -134,11 +136,12 @@ impl Project {
         }
     }
 
-    /// Checks the files of `batch`, and frees the units that no other of `all` batches still needs.
+    /// Checks the files of `batch`, and frees the units that no unfinished batch in `all` needs.
     fn check_batch(&self, batch: &Batch, all: &[Batch]) -> Vec<Outcome> {
         let files = self.workspace.files();
 
-        // Few batches run in sequence, so the threads are free to read the files of each.
+        // If there are only a few batches, they run in sequence, which leaves the threads free to read
+        // the files of this batch in parallel.
         if all.len() <= MAX_SEQUENTIAL_ITEMS || batch.files.len() > LARGE_UNIT {
             self.map(&batch.files, |file| {
                 let path = &self.files[*file].key;
@@ -206,8 +209,8 @@ impl Project {
     }
 }
 
-/// Returns the batches with each one right after its prerequisites, as far as these are not needed
-/// earlier and there are no cycles.
+/// Orders the batches so that each comes after its prerequisites, unless they form a cycle. A prerequisite
+/// is placed close to its first reader, so that its syntax can be freed soon.
 fn in_dependency_order(batches: &[Batch]) -> Vec<&Batch> {
     // Starting at the batches that no other one needs keeps prerequisites next to their readers.
     let mut starts: Vec<usize> = (0..batches.len()).collect();

@@ -43,10 +43,10 @@ impl Project {
 
     /// Returns the custom lints of all configurations of the files. A name can occur several times.
     pub(crate) fn custom_lints(&self) -> Vec<Arc<CustomLint>> {
-        let of = |config: &Arc<LoadedConfig>| {
+        let lints_of = |config: &Arc<LoadedConfig>| {
             CustomLints::of(config, self.workspace.files()).all.clone()
         };
-        self.workspace.finder.all().iter().flat_map(of).collect()
+        self.workspace.finder.all().iter().flat_map(lints_of).collect()
     }
 
     /// Checks the file at `path`, with which the project was opened, and returns its settings.
@@ -102,8 +102,9 @@ impl Project {
     fn why_not_found(&self, path: &Path, config: &LoadedConfig) -> Option<&'static str> {
         let finder = &self.workspace.finder;
         let absolute = finder.absolute(path);
-        let below = finder.relative(&absolute);
-        let start = if below.is_relative() {
+        let relative = finder.relative(&absolute);
+        let is_below_current_directory = relative.is_relative();
+        let start = if is_below_current_directory {
             finder.absolute(Path::new("."))
         } else {
             parent(&absolute).to_owned()
@@ -124,7 +125,7 @@ impl Project {
         };
         Some(if finder.excludes(&absolute) {
             "`exclude` matches it or one of its directories"
-        } else if belongs_to_tool(below) {
+        } else if belongs_to_tool(relative) {
             "it is in a directory that a tool manages"
         } else if absolute.strip_prefix(&start).is_ok_and(is_hidden) {
             "it is hidden, or in a hidden directory"

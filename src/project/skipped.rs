@@ -29,7 +29,7 @@ impl Project {
     pub(crate) fn skipped_files(&self) -> impl Iterator<Item = SkippedFile> {
         self.files.iter().filter(|file| file.is_requested()).filter_map(|file| {
             let State::Skipped(mut skip) = file.state else { return None };
-            // A baseline can hide the diagnostic.
+            // The skip is not reported if a baseline hides its `skipped-file` diagnostic.
             if self.new_diagnostics(file).is_none_or(|found| found.diagnostics.is_empty()) {
                 skip.level = Level::Allow;
             }
@@ -39,7 +39,8 @@ impl Project {
 
     /// Returns how a file is skipped for `cause`. `directives` are the suppressions in it.
     ///
-    /// Returns `None` if it has to be checked anyway: the cause is a guess, and the user has named the file.
+    /// Returns `None` if the file has to be checked anyway. That is the case if the cause is only guessed
+    /// from the syntax, and the user has named the file.
     pub(super) fn skip(&self, file: &File, cause: Cause, directives: &Directives) -> Option<Skip> {
         if cause.is_guess() && file.entry.named && !self.is_list_of_changes() {
             return None;
@@ -54,6 +55,7 @@ impl Project {
     }
 
     /// Checks whether a program has chosen the paths, such as `git diff` or pre-commit.
+    /// `--force-exclude` is taken as a sign of that.
     pub(super) fn is_list_of_changes(&self) -> bool {
         self.changed.is_some() || self.options.overrides.force_exclude
     }

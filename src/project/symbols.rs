@@ -53,8 +53,8 @@ impl Project {
         let home_of = |symbol: &Symbol| home(&self.key(path), symbol, self.workspace.files());
         let own_home = home_of(symbol);
 
-        // Symbols that are written differently are the same if they have the same name and
-        // are defined in the same unit.
+        // The home of a symbol is the unit that defines it. Symbols that are written differently are the
+        // same if they have the same name and the same home.
         let is_same = |found: &Occurrence| {
             found.symbol == *symbol
                 || (found.symbol.has_same_name(symbol)
@@ -84,7 +84,7 @@ impl Project {
         let mut all = Vec::new();
         for (path, edits) in rename.finish(files)? {
             let text = files.text(&path).unwrap_or_default();
-            all.push(FileEdits { path: self.shown(&path), text, edits });
+            all.push(FileEdits { path: self.display_path(&path), text, edits });
         }
         Ok(all)
     }
@@ -128,11 +128,12 @@ impl Project {
         if occurrences.is_empty() {
             return None;
         }
-        Some(FileOccurrences { path: self.shown(path), text: text.to_string(), occurrences })
+        Some(FileOccurrences { path: self.display_path(path), text: text.to_string(), occurrences })
     }
 
-    /// Returns the path under which the user sees a file: that of its unsaved text, if there is one.
-    fn shown(&self, real: &Path) -> PathBuf {
+    /// Returns the path under which the user sees the file at `real`, a path without symlinks. If an editor
+    /// has opened the file through a symlink, this is the path that the editor uses.
+    fn display_path(&self, real: &Path) -> PathBuf {
         match self.opened_as.get(real) {
             Some(path) => path.clone(),
             None => self.workspace.files().shown(real).to_owned(),

@@ -14,9 +14,13 @@ impl Project {
     /// Checks whether a file that was given by name is something other than HCL, such as a script.
     pub(super) fn is_unrelated(&self, entry: &FileEntry) -> bool {
         let FileEntry { path, config, .. } = entry;
+
+        // A template only counts as unrelated if a program has listed it, and not if the user has named it.
         if languages::is_template(path) {
             return self.is_list_of_changes();
         }
+
+        // The name is that of a known language, or the configuration includes the file.
         if FileType::recognize(path).is_some()
             || config.takes(config.for_globs(&self.workspace.finder.absolute(path)))
         {
@@ -28,14 +32,15 @@ impl Project {
             return !(entry.file_type.is_json && self.is_json_for_hcl(entry, &parsed()));
         }
 
-        // The name leaves it open, so the content decides.
+        // The name does not show whether the file is HCL, so the content decides.
         let parsed = parsed();
         languages::is_script(&parsed.text)
             || (!languages::has_hcl_name(path) && languages::is_environment(&parsed.text))
             || (self.is_list_of_changes() && !may_be_hcl(&parsed))
     }
 
-    /// Adds an unrelated file as skipped. In a list of changes, it is expected and left out.
+    /// Adds an unrelated file as skipped. In a list of changes, unrelated files are expected, so they are
+    /// left out silently.
     pub(super) fn add_unrelated(&mut self, entry: FileEntry) {
         if !self.is_list_of_changes() {
             self.add(entry, Purpose::Requested);
@@ -57,7 +62,7 @@ impl Project {
         let subject =
             Subject { schemas: &self.workspace.schemas, path, file_type: *file_type, config };
 
-        // `$schema` usually refers to a JSON Schema.
+        // `$schema` usually refers to a JSON Schema, so it only counts if its target is named like HCL.
         let link = parsed.document().and_then(|document| subject.schema_link(document));
         let links_hcl_schema =
             link.is_some_and(|(_, schema)| FileType::recognize(&schema).is_some());

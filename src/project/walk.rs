@@ -149,7 +149,7 @@ struct Visitor<'s, 'a> {
 struct Directory {
     path: PathBuf,
     /// Its path [for the globs](Config::for_globs) of the configuration.
-    below: PathBuf,
+    glob_path: PathBuf,
     config: Arc<Config>,
 }
 
@@ -168,15 +168,16 @@ impl Directory {
     /// Checks whether the configuration excludes the entry with this name.
     fn excludes(&self, name: &OsStr) -> bool {
         !self.config.settings.exclude.is_empty()
-            && self.config.excludes_entry(&self.below.join(name))
+            && self.config.excludes_entry(&self.glob_path.join(name))
     }
 
     /// Checks whether the configuration includes the file with this name.
     fn includes(&self, name: &OsStr) -> bool {
-        self.config.takes(&self.below.join(name))
+        self.config.takes(&self.glob_path.join(name))
     }
 }
 
+/// Merges the result of a thread into the shared result when the thread is done.
 impl Drop for Visitor<'_, '_> {
     fn drop(&mut self) {
         let mut all = self.shared.result.lock().unwrap_or_else(PoisonError::into_inner);
@@ -245,6 +246,8 @@ impl Visitor<'_, '_> {
         };
 
         let path = shown(entry.path());
+
+        // A source that a symlink leads to outside of the root is skipped, unless `may_leave` allows it.
         if let Some(Symlinked { link, target }) = &symlinked
             && !target.starts_with(&self.shared.roots[root].canonical)
             && !(self.shared.may_leave)(&path, file_type)
@@ -323,6 +326,7 @@ impl Visitor<'_, '_> {
             return;
         }
 
+        // The entry is a symlink that cannot be followed. That only matters if it would be a source.
         let root = match depth {
             Some(depth) => self.root_of(&path, depth),
             None => 0,
@@ -347,7 +351,7 @@ impl Visitor<'_, '_> {
         root.copied().unwrap_or_default()
     }
 
-    /// Returns the directory of the entry at `path`.
+    /// Returns the directory of the entry at `path`, and caches it for the next entry.
     fn directory_of(&mut self, root: usize, path: &Path) -> &Directory {
         let cached = self.directory.take().filter(|directory| directory.is_parent_of(path));
         let directory = cached.unwrap_or_else(|| {
@@ -356,8 +360,8 @@ impl Visitor<'_, '_> {
             let below = parent.strip_prefix(&root.path).unwrap_or(Path::new(""));
             let absolute = root.absolute.join(below);
             let config = self.shared.options.finder.for_directory(&absolute);
-            let below = config.for_globs(&absolute).to_owned();
-            Directory { path: parent.to_owned(), below, config }
+            let glob_path = config.for_globs(&absolute).to_owned();
+            Directory { path: parent.to_owned(), glob_path, config }
         });
         self.directory.insert(directory)
     }

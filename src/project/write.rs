@@ -1,4 +1,4 @@
-//! Writing the fixed files. Those whose fixes depend on each other are written together, or not at all.
+//! Writing the fixed files. Files whose fixes depend on each other are written together, or not at all.
 
 use super::{Change, Fixes, Project};
 use crate::source::Source;
@@ -10,8 +10,9 @@ use std::path::{Path, PathBuf};
 
 impl Project {
     /// Writes the files that [`Project::fix`] has changed. Files that cannot be written are removed
-    /// from `fixes`, and their text is read from the disk again. So are those whose fixes may depend on
-    /// such a file, as the removal of a variable depends on that of its last use.
+    /// from `fixes`, and their text is read from the disk again. The same happens to files whose
+    /// fixes may depend on an unwritten file. For example, a variable can only be removed together with
+    /// its last use.
     pub fn write(&mut self, fixes: &mut Fixes) -> Vec<ReplaceError> {
         let mut groups: IndexMap<&Path, Vec<&Change>> = IndexMap::new();
         for change in &fixes.changes {
@@ -31,9 +32,9 @@ impl Project {
     }
 
     /// Returns the key of the group that a change is written with: the path of its unit if the fixes in
-    /// there depend on each other, or else its own path.
+    /// that unit depend on each other, or else the path of the changed file.
     fn group_of<'a>(&'a self, change: &'a Change) -> &'a Path {
-        // A file that was only formatted is right in any case.
+        // A file that was only formatted does not depend on the fixes in other files.
         if change.fixes > 0
             && let Some(at) = self.position(&change.path)
             && let Some(unit) = self.files[at].unit()

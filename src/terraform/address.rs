@@ -118,6 +118,7 @@ impl Address {
             "module" => (SymbolKind::Module, 2),
             "data" => (SymbolKind::Data, 3),
             "ephemeral" => (SymbolKind::Ephemeral, 3),
+            // These words are only a prefix if a type and a name follow, as in `resource.aws_instance.a`.
             "resource" | "action" if self.name(from + 2).is_some() => (SymbolKind::Resource, 3),
             _ => (SymbolKind::Resource, 2),
         };

@@ -17,7 +17,7 @@ pub(crate) const UNKNOWN_NAME: &str = "__unknown__";
 #[derive(Default, PartialEq, Eq)]
 pub(crate) struct Deployment {
     pub(crate) directory: PathBuf,
-    /// Its own configuration, followed by those that it includes. Empty for any other directory.
+    /// Its own configuration, followed by those that it includes. Empty if the directory is not a unit.
     pub(crate) configs: Vec<PathBuf>,
     /// The directories of the local modules that it runs; several if that depends on a condition.
     pub(crate) modules: Vec<PathBuf>,
@@ -69,8 +69,9 @@ pub(crate) trait Orchestrator: Sync {
     /// of some are computed. Searches the repository.
     fn texts_with_inputs(&self, module: &Path, files: Files<'_>) -> Option<Vec<Arc<str>>>;
 
-    /// Returns the inputs of a deployment, of which later ones replace earlier ones, or the reason why
-    /// something else may replace any of them.
+    /// Returns the objects that are merged into the inputs of a deployment. Later ones take precedence.
+    ///
+    /// Fails with the reason if something unknown may replace any of the inputs.
     fn inputs_of(
         &self,
         deployment: &Deployment,

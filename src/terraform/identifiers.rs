@@ -1,4 +1,7 @@
 //! What is known about the attributes that identify a resource, although only an apply gives their values.
+//!
+//! Such a value can be known in part. Its text then has a *gap*, a control character, in place of each
+//! unknown part. For example, `aws_s3_bucket.a.arn` is `arn:…:s3:::…`, with a gap for each `…`.
 
 use crate::syntax::parse::unwrapped;
 use crate::types::{Access, Step};
@@ -6,10 +9,13 @@ use hcl_edit::expr::{Expression, TraversalOperator};
 use smallvec::SmallVec;
 
 /// The gap in a [partial](crate::types::Type::partial) string for one field of an ARN, such as the region.
-/// Unlike other gaps, it has no `:`.
+/// Unlike other gaps, it never stands for a text that contains `:`.
 pub(crate) const FIELD: char = '\u{3}';
 
+/// A text that consists of one [`FIELD`].
 const ONE_FIELD: &str = "\u{3}";
+
+/// The ARN of a bucket, with a [`FIELD`] for the partition and one for the name.
 const BUCKET_ARN: &str = "arn:\u{3}:s3:::\u{3}";
 
 /// The attributes that identify a resource.
@@ -21,16 +27,18 @@ const DOCUMENT_SOURCES: [&str; 2] = ["aws_iam_policy_document", "template_file"]
 /// The ends of the names of values that are one field of an ARN.
 const FIELD_NAMES: [&str; 3] = ["account_id", "partition", "region"];
 
-/// Checks whether a reference is an identifier of a resource, or a document that a data source renders.
+/// Checks whether a reference is certainly a string that is not empty. This holds for an identifier of a
+/// resource, such as `aws_vpc.a.id`, and for a document that a data source renders.
 pub(super) fn is_always_set(root: &str, steps: &[Step<'_>]) -> bool {
     let [first, .., last] = steps else { return false };
     let (Access::Attribute(first), Access::Attribute(last)) = (first.access, last.access) else {
         return false;
     };
 
-    // The type of a resource has the name of its provider before a `_`.
+    // Unlike `var` or `local`, the type of a resource contains a `_`, as in `aws_vpc`.
     let is_resource = root == "data" || root.contains('_');
     let is_document = root == "data" && DOCUMENT_SOURCES.contains(&first);
+    // A splat gives a list, not a string.
     let has_splat =
         || steps.iter().any(|step| matches!(step.access, Access::Splat | Access::LegacySplat));
     (is_document || (is_resource && IDENTIFIERS.contains(&last))) && !has_splat()

@@ -1,7 +1,9 @@
 //! The stored result of checking one module.
 //!
-//! A module is first checked with its own files. Only if that finds something is the repository
-//! searched for what can refute it: Terragrunt units, and modules that share its files.
+//! A module is first checked with its own files. Files elsewhere can refute a diagnostic, that is, show that
+//! it is wrong: a Terragrunt unit can generate a variable that seems undefined, and a module that shares a
+//! file can use a variable that seems unused. The repository is only searched for these if there is a
+//! diagnostic that they could change.
 
 use super::deployed;
 use super::module_check::ModuleCheck;
@@ -20,7 +22,7 @@ use std::sync::Arc;
 /// A module with the diagnostics that it has if no other module shares its files.
 pub(super) struct CheckedModule {
     pub(super) module: Arc<Module>,
-    /// For each file, with the diagnostics in the order of their spans.
+    /// The report of each file of `module`, with the diagnostics in the order of their spans.
     pub(super) members: Vec<MemberReport>,
     pub(super) omissions: Omissions,
     /// For each file, the spans of its secret values, if the check has inferred the types.
@@ -46,7 +48,8 @@ impl Derived for CheckedModule {
             files.engine().file_report(&file.path, files);
         }
         if checked.has_own_types && !own.has_backend() {
-            // Callers would otherwise have to infer the types again.
+            // A module without a backend may have callers. Its interface is cached now, or they would have
+            // to infer the types again.
             Interface::of(directory, files);
         }
         own.release(files);
@@ -58,22 +61,23 @@ impl Derived for CheckedModule {
 impl CheckedModule {
     /// Checks a module, and only searches for files that Terragrunt adds if they could change the result.
     fn with_or_without_added_files(own: &Arc<Module>, passes: &Passes, files: Files<'_>) -> Self {
-        // An undefined name needs the search in any case.
+        // Terragrunt may generate the definition of an undefined name. The search is then needed in any case,
+        // so a first check without the added files could be wasted.
         let has_undefined = passes.need_analysis_of(Family::Terraform, files)
             && References::of(own, files).undefined(own).next().is_some();
 
-        let mut alone = None;
+        let mut without_added_files = None;
         if !has_undefined {
             let checked = Self::new(own, passes, files);
             if !checked.diagnostics().any(|found| checked.may_depend_on_others(found)) {
                 return checked;
             }
-            alone = Some(checked);
+            without_added_files = Some(checked);
         }
 
         match deployed::with_added_files(own, files) {
             Some(whole) => Self::new(&Arc::new(whole), passes, files),
-            None => alone.unwrap_or_else(|| Self::new(own, passes, files)),
+            None => without_added_files.unwrap_or_else(|| Self::new(own, passes, files)),
         }
     }
 
@@ -119,8 +123,8 @@ impl CheckedModule {
     }
 }
 
-/// Checks the requested callers of a module. Its scenarios need their types, which are freed with
-/// their checks.
+/// Checks the requested callers of a module before the module itself. The module is evaluated with the
+/// arguments of its callers, so it needs their types, which are freed at the end of their checks.
 fn check_callers(module: &Module, files: Files<'_>) {
     for caller in evaluated_callers(module, files) {
         if files.get::<Module>(&caller).files.iter().any(|file| files.is_requested(&file.path)) {

@@ -12,9 +12,10 @@ use std::sync::Arc;
 pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Module> {
     let directory = &module.directory;
     let deployments = orchestrator(files).deployments_of(directory, files);
-    let beside = orchestrator(files).deployment_in(directory, files);
-    // The files next to a configuration are copied into the module of its source.
-    let is_copied = !beside.configs.is_empty() && beside.modules != [directory.as_path()];
+    let unit_here = orchestrator(files).deployment_in(directory, files);
+
+    // If the directory is a Terragrunt unit that runs a different module, its files are copied there.
+    let is_copied = !unit_here.configs.is_empty() && unit_here.modules != [directory.as_path()];
     if !is_copied && deployments.is_empty() {
         return None;
     }
@@ -46,7 +47,7 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
 struct Additions {
     /// The configuration files that the units generate, or copy from their own directories.
     added: Vec<ModuleFile>,
-    /// The files that would be copied too, but are not there yet.
+    /// The files that would be copied too, but that a build still has to create, such as from `main.tf.j2`.
     gaps: Vec<Gap>,
 }
 

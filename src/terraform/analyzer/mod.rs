@@ -135,6 +135,7 @@ impl Analyzer for Terraform {
                 shared::reconcile(&checked, file, diagnostics, &mut report.omissions, files);
             }
 
+            // This drops the diagnostics about features that only Terraform rejects.
             if is_for_opentofu {
                 member.refuted = Assumptions::TERRAFORM;
             }

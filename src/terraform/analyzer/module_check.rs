@@ -69,11 +69,16 @@ impl<'a> ModuleCheck<'a> {
         self.found.extend(self.passes.run_on_unit(Family::Terraform, &valid_files, &self.queries));
     }
 
-    /// Returns the module with a gap, if it looks like a part that another program completes. One
-    /// diagnostic then stands for all its unknown names.
+    /// Recognizes a fragment: a directory that uses variables but defines none, probably because another
+    /// program combines it with other files.
+    ///
+    /// Reports the fragment once. Returns a copy of the module that is marked as incomplete, so that its
+    /// undefined names are not reported one by one.
     fn recognize_fragment(&mut self) -> Option<Module> {
         let Analysis { module, files, .. } = *self.analysis;
         let (file, reference) = self.queries.references().sign_of_fragment(module)?;
+
+        // A directory that Terragrunt runs or that a module calls is used as a whole module.
         if module.is_deployed || !callers(&module.directory, files).is_empty() {
             return None;
         }
@@ -133,7 +138,7 @@ impl<'a> ModuleCheck<'a> {
             if is_about_output(&error) || reported.contains(&place) {
                 continue;
             }
-            // The body of a loop is visited for each element.
+            // Inference visits the body of a loop for each element, and so can repeat an error.
             if seen.insert((place, error.diagnostic.message.clone())) {
                 self.found.push(error);
             }
@@ -156,16 +161,17 @@ impl<'a> ModuleCheck<'a> {
         starts
     }
 
-    /// Adds what custom lints report without a scenario, or else in the first one.
+    /// Adds the diagnostics of custom lints. A lint reports each place once: a diagnostic that holds for all
+    /// inputs is preferred, and otherwise the one from the first scenario.
     fn run_custom_lints(&mut self) {
         let Analysis { module, sources, files, .. } = *self.analysis;
         let language = FileType::TERRAFORM.language.name;
         let budget = || StepBudget::for_size(sources.size()).into();
         let Some(check) = CustomCheck::new(&self.passes.custom, language, budget) else { return };
 
-        let always = self.analysis.typing().check_custom(&check, sources);
+        let for_all_inputs = self.analysis.typing().check_custom(&check, sources);
         let scenarios = Scenarios::of(&module.directory, files);
-        let all = always.into_iter().chain(scenarios.of_custom_lints.iter().cloned());
+        let all = for_all_inputs.into_iter().chain(scenarios.of_custom_lints.iter().cloned());
 
         let mut places = HashSet::default();
         self.found.extend(all.filter(|new| places.insert(place_of(new))));

@@ -32,6 +32,7 @@ fn add_names(module: &Module, references: &References, omissions: &mut Omissions
     let undefined: BTreeSet<_> =
         own.map(|(_, reference)| (&*reference.symbol.address, reference.symbol.name())).collect();
 
+    // Names that are certainly or probably undefined are reported, and so do not count as unchecked.
     let mut addresses = Vec::new();
     for (address, name) in undefined {
         if matches!(module.absence(name), Absence::Possible | Absence::Unlikely) {

@@ -24,7 +24,7 @@ pub(super) struct Queries<'a> {
     analysis: &'a Analysis<'a>,
     references: OnceCell<References>,
     roots: OnceCell<Vec<Arc<Module>>>,
-    /// By the id of the call.
+    /// The called modules, by the id of the declaration of their call.
     called: RefCell<HashMap<usize, Option<Arc<Module>>>>,
     tested_for_null: OnceCell<HashSet<Fingerprint>>,
 }
@@ -47,9 +47,8 @@ impl<'a> Queries<'a> {
     fn is_tested_for_null(&self, expression: &Expression) -> bool {
         let tested = self.tested_for_null.get_or_init(|| {
             let mut tests = NullTests::default();
-            for document in
-                (0..self.module.files.len()).filter_map(|file| self.sources.valid_document(file))
-            {
+            for file in 0..self.module.files.len() {
+                let Some(document) = self.sources.valid_document(file) else { continue };
                 document.visit_trees(
                     |source| source.contains("null"),
                     |tree| tests.visit_expr(tree.expression()),
@@ -80,6 +79,8 @@ impl Visit for NullTests {
 }
 
 /// Returns the root modules that run the module in `directory`, with the files that Terragrunt adds to them.
+///
+/// A module is a root if Terragrunt runs it, if it has a backend, or if no module calls it.
 fn roots_of(directory: &Path, files: Files<'_>) -> Vec<Arc<Module>> {
     let as_root = |directory: &PathBuf| {
         let module = files.get::<Module>(directory);

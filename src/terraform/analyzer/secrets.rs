@@ -47,6 +47,7 @@ fn in_inputs(path: &Path, is_broken: bool, files: Files<'_>) -> Vec<Span> {
         return recover::values(&text, FileType::of(path).is_json);
     }
 
+    // A value in a test can consist of references, such as `run.setup.token`, which reveal no secret.
     let values = named_values(&text, |name| names.contains(name)).into_iter();
     values.filter(|value| value.has_literal || !is_test).map(|value| value.span).collect()
 }
@@ -114,8 +115,8 @@ impl<'a> SecretNames<'a> {
         }
     }
 
-    /// Checks whether a name is that of a secret variable. One that the modules do not have can be for any
-    /// module of the repository.
+    /// Checks whether a name is that of a secret variable. If the known modules do not declare the name, its
+    /// value can be meant for any module of the repository, so the variables of all of them count.
     pub(crate) fn contains(&self, name: &str) -> bool {
         let mut is_declared = false;
         for (module, interface) in &self.modules {
@@ -133,7 +134,7 @@ impl<'a> SecretNames<'a> {
             return true;
         }
 
-        // A misspelled name is reported, which shows its line.
+        // A misspelling of a secret variable counts too: the diagnostic for the typo would show the value.
         self.typo_budget.borrow_mut().spend()
             && sensitive.iter().take(MOST).any(|known| is_misspelled(name, known))
     }

@@ -28,7 +28,7 @@ pub(super) fn reconcile(
         return;
     }
 
-    // A directory that only holds files for others is not run itself.
+    // Like `common/` with a file that other modules link to, a directory can store files without being run.
     let real_path = &aliases[0];
     let is_only_stored_here = *real_path == file.path && !is_run_itself(&checked.module, files);
     if is_copied && is_only_stored_here {
@@ -43,12 +43,15 @@ pub(super) fn reconcile(
             diagnostic.fix_in_words();
         }
 
+        // A directory that is never run may lack definitions, so the modules that link the file must agree.
         if is_only_stored_here && common.is_none() && checked.is_refutable(diagnostic) {
             return false;
         }
+
         match diagnostic.lint {
+            // The modules that get a copy of the file are not compared, and may use the definition.
             unused_definition::NAME => !is_copied && sharing.unused.contains(&diagnostic.span),
-            // A shared value only has to be for one of the modules.
+            // In a shared `*.tfvars` file, it is enough that one of the modules declares the variable.
             unknown_argument::NAME if file.role == Role::Values => common.is_some(),
             _ => true,
         }
@@ -96,7 +99,7 @@ impl Identity {
 struct Sharing {
     /// The diagnostics that the file has in every module that links it.
     common: HashMap<Identity, Diagnostic>,
-    /// The headers of the definitions that no module uses, not even that of the file itself.
+    /// The headers of the definitions that no module uses, including the module that stores the file.
     unused: HashSet<Span>,
 }
 

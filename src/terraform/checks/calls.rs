@@ -82,11 +82,11 @@ impl Checker<'_> {
         let Self { module, files, .. } = *self;
         let path = Path::new(source);
         let directory = files.real_path(&module.directory);
-        let is_created = match source.split_once(".terraform/modules/") {
+        let is_created_later = match source.split_once(".terraform/modules/") {
             Some((above, below)) => self.may_be_installed(above, below),
             None => files.is_build_product(&directory, path),
         };
-        if is_created {
+        if is_created_later {
             return None;
         }
 
@@ -97,9 +97,12 @@ impl Checker<'_> {
         })?;
         let listing = files.get::<Listing>(&parent);
 
-        // A submodule is empty until it is checked out.
+        // A Git submodule is empty until it is checked out.
         let is_submodule = listing.entries.is_empty()
             && files.file(&files.repository(&parent), ".gitmodules").is_some();
+        // It is only a warning if the directory may exist when Terraform runs: a build or Terragrunt adds
+        // files to the module, or the path is in a directory that `init` manages, or that is ignored or
+        // excluded.
         let may_be_created = is_submodule
             || !module.is_complete
             || module.is_deployed
@@ -119,9 +122,12 @@ impl Checker<'_> {
     fn may_be_installed(&self, above: &str, below: &str) -> bool {
         // A package is downloaded to a directory with the name of its call.
         let call = below.split(['/', '.']).next().unwrap_or_default();
-        above != "./"
-            || !self.module.is_complete
-            || self.module.is_deployed
+        let may_have_unknown_calls = !self.module.is_complete || self.module.is_deployed;
+        // Any other `.terraform` directory is filled by the calls of a different module.
+        let is_in_this_module = above == "./";
+
+        !is_in_this_module
+            || may_have_unknown_calls
             || self.module.named(SymbolKind::Module, &[call]).is_some()
     }
 
@@ -129,6 +135,7 @@ impl Checker<'_> {
     pub(super) fn check_calls(&mut self) {
         for call in self.module.symbols(SymbolKind::Module) {
             let file = &self.module.files[call.file];
+            // An override file or a syntax error can hide arguments of the call, such as `providers`.
             if file.is_primary()
                 && !file.is_broken()
                 && call.overrides.is_empty()
@@ -139,6 +146,8 @@ impl Checker<'_> {
         }
     }
 
+    /// Reports a call that does not pass all `configuration_aliases` of the `called` module, or that has
+    /// meta-arguments which the `provider` blocks of that module forbid.
     fn check_providers(&mut self, call: &Declaration, called: &Module) {
         let providers = || {
             called
@@ -152,7 +161,8 @@ impl Checker<'_> {
             self.reject_meta_arguments(call);
         }
 
-        // A `provider` block can take the place of an alias that is not passed.
+        // The aliases are only checked if the called module has no `provider` block, since such a block can
+        // take the place of an alias that is not passed.
         if !providers().all(|(_, provider)| provider.is_passed) {
             return;
         }

@@ -121,7 +121,8 @@ impl Checker<'_> {
     /// Reports definitions in override files that have nothing to override.
     fn check_overrides(&mut self) {
         let module = self.module;
-        // Override files without other files are probably copied into a module.
+        // If the directory only has override files, they are probably copied into a module that has the
+        // definitions, so this is only a warning.
         let severity = Severity::error_if(module.files.iter().any(ModuleFile::is_primary));
 
         for (file, definition) in module.definitions() {

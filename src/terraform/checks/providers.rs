@@ -17,8 +17,8 @@ const NAMESPACE: &str = "provider::";
 
 /// Checks whether `name` can be the local name of a provider.
 ///
-/// An invalid name has a diagnostic of its own. Names such as `var` start other references, which
-/// occur if a resource has an ordinary argument named `providers`.
+/// An invalid name has a diagnostic of its own. A resource can have an ordinary argument named `providers`,
+/// whose references start with names such as `var`.
 fn can_be_provider(name: &str) -> bool {
     is_provider_name(name) && !matches!(name, "var" | "local" | "each" | "data" | "module")
 }
@@ -40,24 +40,27 @@ impl Checker<'_> {
     /// Reports aliases that the module does not define, and that no caller passes.
     pub(super) fn check_aliases(&mut self) {
         let module = self.module;
+        // An override file can replace the argument that has the reference, so it is then only a warning.
         let severity =
             Severity::warning_if(module.files.iter().any(|file| file.role == Role::Override));
         let mut is_passed_by_alias = HashMap::default();
-        let mut searches = Budget::default();
+        let mut suggestion_budget = Budget::default();
 
         for (file, reference) in self.queries.references().all() {
             let symbol = &reference.symbol;
             let alias = symbol.full_name();
-            if symbol.kind != SymbolKind::Provider
-                || module.files[file].role == Role::Test
-                || !symbol.type_name().is_some_and(can_be_provider)
+            // A test has `provider` blocks of its own.
+            let needs_alias_of_module = symbol.kind == SymbolKind::Provider
+                && module.files[file].role != Role::Test
+                && symbol.type_name().is_some_and(can_be_provider);
+            if !needs_alias_of_module
                 || module.symbol(&symbol.address).is_some()
                 || *is_passed_by_alias.entry(alias).or_insert_with(|| self.is_passed(alias))
             {
                 continue;
             }
 
-            let fix = if searches.spend()
+            let fix = if suggestion_budget.spend()
                 && let Some(intended) = module.intended(symbol)
                 && intended.kind == SymbolKind::Provider
             {

@@ -145,6 +145,7 @@ impl<'a> Checker<'a> {
                 self.report(file, invalid_address::undefined_import(span, &address));
             }
 
+            // With a computed key or `for_each`, two blocks that look alike can import different instances.
             if to.address.is_constant()
                 && block.attribute("for_each").is_none()
                 && let Some(earlier) = seen.insert(to.address, to.position)

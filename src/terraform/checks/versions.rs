@@ -2,6 +2,10 @@
 //!
 //! Terraform needs one version of itself and of each provider for a module and all that it calls. A
 //! conflict is reported in the module that brings its two sides together.
+//!
+//! A [`Demand`] is one constraint with its provider and its place. Its [`Audience`] says which runs read it:
+//! for example, only OpenTofu reads a constraint in a `*.tofu` file. Two demands only conflict if the same
+//! runs read both.
 
 use super::{Checker, Position};
 use crate::db::{Derived, Files};
@@ -43,8 +47,8 @@ impl Derived for AllDemands {
     }
 }
 
-/// Returns the constraints in the files of a module. Contradictory ones are left out, since the
-/// grammar reports them.
+/// Returns the constraints in the files of a module. Those for an unknown provider, whose address is empty,
+/// are left out. So are contradictory ones, since the grammar reports them.
 fn own_demands(module: &Module) -> impl Iterator<Item = &Demand> {
     let demands = module.requirements.demands.iter().take(MAX_DEMANDS);
     demands.filter(|demand| !demand.address.is_empty() && !demand.constraint.is_contradictory())
@@ -87,7 +91,8 @@ fn exclude_each_other(a: &Demand, b: &Demand) -> bool {
     }
 
     let mut clauses = [&a.constraint.clauses[..], &b.constraint.clauses].concat();
-    // For a provider, `~> 5` is certainly `~> 5.0`.
+    // `is_contradictory` gives up on `~> 5`, because tools disagree about its meaning. For a provider, it
+    // certainly means `~> 5.0`.
     if a.address != CORE {
         for clause in &mut clauses {
             if clause.operator == Operator::Pessimistic {
@@ -120,11 +125,11 @@ impl Checker<'_> {
             let file = module.files.iter().position(|file| file.path == demand.path)?;
             Some(Side { demand, position: Position { file, span: demand.span }, is_own: true })
         });
-        let of_calls = called.iter().flat_map(|CalledModule { call, demands, .. }| {
+        let from_calls = called.iter().flat_map(|CalledModule { call, demands, .. }| {
             let position = Position { file: call.file, span: call.header };
             demands.0.iter().map(move |demand| Side { demand, position, is_own: false })
         });
-        let sides = own.chain(of_calls).filter(|side| side.demand.audience >= audience);
+        let sides = own.chain(from_calls).filter(|side| side.demand.audience >= audience);
 
         let compatible = self.check_conflicts(sides);
         self.check_locks(&compatible);
@@ -202,7 +207,8 @@ impl Checker<'_> {
                 continue;
             };
 
-            // Only the lock file of a root module is read.
+            // Terraform only reads the lock file of a root module. This is tested late, because finding the
+            // callers searches the repository.
             if !module.has_backend() && !callers(&module.directory, self.files).is_empty() {
                 return;
             }

@@ -42,6 +42,8 @@ impl Editor for Terraform {
 
         let Cursor { path, files, .. } = cursor;
         let label = cursor.blocks.last().and_then(|block| block.labels.first());
+
+        // In `*.tfvars`, in the `variables` of a test, and in a call, the items are a module's variables.
         let module_with_variables = match (Role::of_file(path), &cursor.block_types()[..], label) {
             (Role::Values, [], _) | (Role::Test, [.., "variables"], _) => {
                 owning_module(path, *files)

@@ -9,7 +9,8 @@ use crate::syntax::json::Value;
 use crate::syntax::token::TokenKind;
 use crate::terraform::model::{FileReferences, Role, SymbolKind};
 
-/// Adds a `moved` block after the definition, if the symbol is a resource or a module call.
+/// Adds a `moved` block after the definition, if the symbol is a resource or a module call. The uses in
+/// existing `moved` blocks are taken out of the rename.
 ///
 /// Fails if a `moved` or `removed` block already has the new address, or a `removed` block the old one.
 pub(super) fn add(rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), String> {
@@ -111,6 +112,7 @@ fn insert_in_json(text: &str, root: &Value, from: &str, to: &str) -> Vec<Edit> {
             Edit::insert(moved.value.span.start as usize, "["),
             append(&moved.value, format!(", {block}]")),
         ],
+        // An empty array, or a value that is not a block, is replaced.
         _ => vec![Edit::replace(moved.value.span, format!("[{block}]"))],
     }
 }

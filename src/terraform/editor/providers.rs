@@ -183,7 +183,8 @@ fn describe_reference(cursor: &Cursor<'_>, text: &str, word: Span) -> Option<Str
     let module = module_of(cursor);
     let file = cursor.files.get::<FileReferences>(&cursor.path);
 
-    // The nearest reference can be in an index of the right one, as in `aws_instance.a[var.n].id`.
+    // All earlier references are tried, nearest first. For `id` in `aws_instance.a[var.n].id`, the nearest
+    // is `var.n`, but the one that selects `id` is `aws_instance.a`.
     let earlier = file.references.iter().filter(|reference| reference.span.start <= word.start);
     earlier.rev().find_map(|reference| {
         let traversal = text.get(reference.span.end as usize..word.end as usize);
@@ -206,7 +207,7 @@ fn describe_item(cursor: &Cursor<'_>, text: &str, word: Span) -> Option<String> 
         return None;
     }
 
-    // For a member that can be set, the hover already shows the notes as the description from `items`.
+    // If the member can be set, `items` has its notes as a description, which the hover already shows.
     let notes = if member.is(flag::READ_ONLY) { member.notes() } else { String::new() };
     Some(schema.describe(&notes))
 }

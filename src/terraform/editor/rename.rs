@@ -46,7 +46,7 @@ pub(super) fn check_uses(rename: &Rename<'_>, files: Files<'_>) -> Verdict {
 /// The search for the uses of a symbol, for one of the modules that define it.
 pub(crate) struct UseSearch<'a> {
     pub(crate) rename: &'a Rename<'a>,
-    /// The directory of the module.
+    /// The directory of the module that defines the symbol.
     pub(crate) home: &'a Path,
     pub(crate) files: Files<'a>,
 }
@@ -87,6 +87,7 @@ impl UseSearch<'_> {
         self.refuse(reason, path, find_word(&text, word).map(Span::from))
     }
 
+    /// Refuses the rename if the module, a Terragrunt unit, a caller or any other file may hide a use.
     fn check(&self) -> Verdict {
         self.check_module_is_readable(self.home)?;
         orchestrator(self.files).check_rename(self)?;
@@ -107,6 +108,7 @@ impl UseSearch<'_> {
             } else if self.is_in_interface()
                 && file_type.language.name == FileType::TERRAFORM.language.name
             {
+                // The files of stacks count as Terraform, but are not analyzed, so any mention may be a use.
                 self.refuse_word("a stack may use it", path, self.name())?;
             }
         }
@@ -186,7 +188,7 @@ impl UseSearch<'_> {
         let file = self.files.get::<FileDefinitions>(path);
         let directory_name = self.home.file_name().unwrap_or_default().to_string_lossy();
 
-        // A syntax error can hide the call.
+        // A syntax error can hide a call of the module. Its `source` would contain the name of the directory.
         if file.is_broken() && self.files.may_contain(path, &format!("/{directory_name}")) {
             self.check_is_readable(path)?;
         }
@@ -198,7 +200,8 @@ impl UseSearch<'_> {
             self.refuse_word("a module with a computed `source` may use it", path, name)?;
         }
 
-        // Only a root module has a state, and takes values from any file.
+        // The remaining uses only apply to a root module: its outputs can be read from its state, and any
+        // file can be passed to it with `-var-file`.
         if !callers(self.home, self.files).is_empty() {
             return Ok(());
         }
@@ -233,9 +236,11 @@ impl UseSearch<'_> {
             .map(|run| follow(owner?, &run.source, self.files))
             .filter(|module| module.as_deref() != owner);
         let is_shared = other_modules.any(|module| match module {
+            // The test belongs to the module with the variable. The other module may use the value too.
             Some(module) if is_own_test => {
                 self.has_variable(&module) || mentions().any(|mention| mention.source.is_some())
             }
+            // The test belongs to a different module, and runs the one with the variable.
             Some(module) => module == self.home,
             // A module that cannot be found may have any variable.
             None => is_own_test,

@@ -61,7 +61,7 @@ impl Symbols for Terraform {
             return occurrences(&files.get(path), &files.get(path), &module);
         }
 
-        // The text is not that of the workspace, so the module is rebuilt with it in place of the file.
+        // `file` differs from the text in the workspace, so the module is rebuilt with the new text.
         let definitions = Arc::new(FileDefinitions::of_file(file, path));
         let mut members: Vec<_> =
             module.files.iter().filter(|member| member.path != path).cloned().collect();

@@ -1,4 +1,6 @@
 //! Hover that shows the values of a variable or a local value in the scenarios of its module.
+//!
+//! A scenario is one set of inputs for the module, such as the values in `prod.tfvars`.
 
 use crate::analysis::editor::Cursor;
 use crate::span::Span;
@@ -52,11 +54,11 @@ pub(super) fn hover(cursor: &Cursor<'_>) -> Option<(String, Span)> {
 
 /// Returns the line for one value. It names the first of its `scenarios`, and counts the others.
 fn list_item(value: &str, scenarios: &[String]) -> String {
-    let shown: String = value.chars().take(MAX_LENGTH).collect();
-    let ellipsis = if shown.len() < value.len() { "…" } else { "" };
+    let truncated: String = value.chars().take(MAX_LENGTH).collect();
+    let ellipsis = if truncated.len() < value.len() { "…" } else { "" };
     let others = match scenarios.len() - 1 {
         0 => String::new(),
         count => format!(" and {}", counted(count, "other scenario")),
     };
-    format!("- `` {shown}{ellipsis} `` for {}{others}", scenarios[0])
+    format!("- `` {truncated}{ellipsis} `` for {}{others}", scenarios[0])
 }

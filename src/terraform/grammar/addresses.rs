@@ -46,7 +46,7 @@ impl<'t> Rules<'_, 't> {
             return elements;
         }
 
-        // A single resource or module only lacks the brackets.
+        // For a single resource or module, as in `depends_on = aws_vpc.a`, only the brackets are missing.
         let is_element = Address::of(text, value)
             .is_some_and(|address| !VALUE_ROOTS.contains(&address.name(0).unwrap_or_default()));
         self.out.push(message::not_a_list(value.span(), name, is_element));
@@ -88,6 +88,7 @@ impl<'t> Rules<'_, 't> {
         if words.contains(&word) {
             let quotes =
                 if self.role == Role::Test { Quotes::Rejected } else { Quotes::Deprecated };
+            // The word is valid, so this only reports quotes around it.
             self.expect_address(value, quotes, "a keyword", |_| true);
         } else {
             let name = &attribute.name.text;
@@ -158,14 +159,14 @@ impl<'t> Rules<'_, 't> {
 
     /// Checks a reference to a configuration of a provider.
     pub(super) fn check_provider(&mut self, value: ValueRef<'t>) {
-        // OpenTofu also reads the key of an instance from a template.
+        // In JSON, OpenTofu also accepts a template that computes the key of a provider instance.
         if self.document.is_json() && self.written(value).contains("${") {
             return;
         }
 
         let expected = "a provider, such as `aws` or `aws.west`";
         let address = self.expect_address(value, Quotes::Deprecated, expected, |address| {
-            // An alias and the key of an instance can follow the name.
+            // An alias and the key of an instance can follow the name, as in `aws.by_region[each.key]`.
             address.name(0) != Some("var") && address.steps.len() <= 3 && address.name(2).is_none()
         });
         if let Some(name) = address.as_ref().and_then(|address| address.name(0)) {
@@ -198,7 +199,8 @@ impl<'t> Rules<'_, 't> {
             "moved" => ("the address of a resource or module, with constant keys", |address| {
                 address.kind().is_some() && address.is_constant()
             }),
-            // Newer versions of OpenTofu override all instances.
+            // The other blocks are overrides in tests. Newer versions of OpenTofu accept `[*]` in their
+            // target, to override all instances.
             _ if without_comments(self.written(value)).contains('*') => return,
             _ => ("the address of a resource or module", |address| address.kind().is_some()),
         };
@@ -226,8 +228,9 @@ impl<'t> Rules<'_, 't> {
 fn is_dependency(address: &Address) -> bool {
     let max_steps = match address.object(0) {
         None => 0,
+        // A value such as `var.a` has two names.
         _ if address.name(0).is_some_and(|root| VALUE_ROOTS.contains(&root)) => 2,
-        // An output can follow.
+        // An output can follow a call, as in `module.a.id`.
         Some((SymbolKind::Module, end)) => end + 1,
         Some((_, end)) => end,
     };

@@ -76,6 +76,7 @@ impl<'t> Rules<'_, 't> {
         let ValueRef::Native(tokens) = attribute.value else { return };
         let Some(found) = non_constant(self.document, name, attribute.value) else { return };
 
+        // The first reference that `init` cannot evaluate, such as a resource.
         let late_root = roots(tokens).map(|(root, _)| root).find(|root| {
             !matches!(root.text(text), "var" | "local" | "path" | "terraform" | "tofu")
         });

@@ -103,14 +103,14 @@ pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
     }
 
     if role == Role::Test {
-        // Only Terraform rejects two `run` blocks with one name.
+        // Two `run` blocks with one name are only a warning, because OpenTofu accepts them.
         let downgrade_duplicate = |found: Diagnostic| {
             if found.lint == duplicate_labels::NAME { found.warning() } else { found }
         };
         out = out.into_iter().map(downgrade_duplicate).collect();
     }
     if role == Role::Override {
-        // The block that is overridden can set the attribute.
+        // An override can omit a required attribute, since the block that it overrides can set it.
         out.retain(|found| found.lint != missing_attribute::NAME);
     }
     out
@@ -150,6 +150,7 @@ impl<'t> Rules<'_, 't> {
                 self.check_enabled(body);
             }
             [.., "module"] => {
+                // The block `_` sets variables that have the name of a meta-argument.
                 self.check_only_attributes(block.body, &["_", "lifecycle", "providers"]);
                 self.check_module_source(body.contents);
                 self.check_enabled(body);
@@ -162,6 +163,7 @@ impl<'t> Rules<'_, 't> {
             [outer, "provisioner"] => {
                 self.check_by_label(block);
                 self.check_provisioner_source(block);
+                // A provisioner of a removed resource can only run when the resource is destroyed.
                 if *outer == "removed" && !body.contents.stands("when") {
                     self.out.push(missing_attribute::missing(
                         block.header,
@@ -182,9 +184,10 @@ impl<'t> Rules<'_, 't> {
     /// Applies the rule for the value of an attribute, if it has one.
     fn check_attribute(&mut self, block_type: &str, attribute: &Attribute<'t>) {
         match (block_type, &*attribute.name.text) {
+            // Unlike the other attributes of these blocks, they need not be constant.
             ("variable" | "output", "type" | "value") => {}
             (_, "depends_on") => self.check_depends_on(attribute),
-            // OpenTofu 1.12 evaluates it.
+            // OpenTofu 1.12 evaluates `prevent_destroy`, but Terraform requires a constant.
             (_, "prevent_destroy") if self.is_tofu => {}
             (_, "prevent_destroy") => {
                 let found = non_constant(self.document, &attribute.name.text, attribute.value);
@@ -293,7 +296,8 @@ impl<'t> Rules<'_, 't> {
         }
     }
 
-    /// Reports a provisioner with two sources. Unlike in a schema, one that is `null` does not count.
+    /// Reports a provisioner with two sources, such as `source` and `content`. The schema cannot express
+    /// this, because a source that is `null` does not count.
     fn check_provisioner_source(&mut self, block: &Block<'t>) {
         let names: &[&str] = match block.labels.first().map(|label| &*label.text) {
             Some("file") => &["source", "content"],
@@ -306,7 +310,7 @@ impl<'t> Rules<'_, 't> {
         let mut sources =
             items.filter(|item| names.iter().any(|name| item.is(name)) && !is_null(item));
         if let (Some(first), Some(second)) = (sources.next(), sources.next()) {
-            // Any other expression may evaluate to `null`.
+            // It is only an error for literals and lists. Any other expression may evaluate to `null`.
             let is_set = |item: Node<'_>| item.literal().is_some() || item.elements().is_some();
             let diagnostic = conflicting_attributes::conflict(&first.key(), &second.key());
             self.out.push(diagnostic.at_most(Severity::error_if(is_set(first) && is_set(second))));

@@ -41,6 +41,7 @@ fn provider_source_error(source: &str) -> Option<&'static str> {
     let type_name = parts[0];
     let namespace = parts.get(1);
 
+    // `-` is the namespace of legacy providers, as in `-/aws`.
     let is_valid_namespace =
         namespace.is_none_or(|name| *name == "-" || is_provider_name(&name.replace('_', "-")));
     if parts.len() > 3 || parts.contains(&"") || !is_valid_namespace || !is_provider_name(type_name)
@@ -82,7 +83,7 @@ impl<'t> Rules<'_, 't> {
         if let Some((written, clause)) =
             clauses.find(|(_, clause)| !clause.version.prerelease.is_empty())
         {
-            // Terraform 0.x accepts it.
+            // Terraform 0.x accepts a pre-release here, so one such as `0.12.0-beta1` is only a warning.
             let severity = Severity::warning_if(clause.version.major == 0);
             self.out.push(invalid_version::prerelease(span, written).at_most(severity));
         }
@@ -187,8 +188,8 @@ impl<'t> Rules<'_, 't> {
         };
 
         let found = unknown_attribute::unknown(key, Some("required_providers"), hint);
-        self.out.push(
-            Diagnostic { code: None, ..found }.at_most(Severity::error_if(suggestion.is_some())),
-        );
+        let severity = Severity::error_if(suggestion.is_some());
+        // The shared message has a diagnostic code of Rootform, which does not apply to Terraform.
+        self.out.push(Diagnostic { code: None, ..found }.at_most(severity));
     }
 }

@@ -1,4 +1,7 @@
 //! Names that a module does not define: whether that is a mistake, and which name was meant.
+//!
+//! A module can have [gaps](Gap): parts that cannot be read, such as the template `main.tf.j2`. A name that
+//! seems to be undefined may be defined there.
 
 use super::gaps::{Extent, Gap};
 use super::{Module, Symbol, SymbolKind};
@@ -10,18 +13,19 @@ const MAX_CANDIDATES: usize = 10_000;
 /// The certainty that a module lacks a name, given the parts of it that cannot be read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Absence {
-    /// No part that cannot be read can define it.
+    /// No gap can define the name.
     Certain,
-    /// There is probably no part that cannot be read.
+    /// A gap could define the name, but that gap probably belongs to a different module.
     Probable,
-    /// A part that cannot be read may define it, but nothing suggests that.
+    /// A gap may define the name, but nothing suggests that it does.
     Possible,
-    /// It is probably defined in a part that cannot be read.
+    /// The name is probably defined in a part that cannot be read.
     Unlikely,
 }
 
 impl Module {
-    /// Returns how certain it is that the module lacks a name that its files do not define, or do not use.
+    /// Returns how certain it is that `name` does not occur in the parts of the module that cannot be read.
+    /// Callers ask this for a name that the readable files do not define, or do not use.
     pub(crate) fn absence(&self, name: &str) -> Absence {
         // No gap says why the module is incomplete, as when it has no configuration files.
         let is_unexplained = !self.is_complete && self.gaps.iter().all(Gap::is_doubtful);
@@ -36,7 +40,8 @@ impl Module {
         }
     }
 
-    /// Returns the symbol that an undefined one probably stands for: it has another prefix, or a similar name.
+    /// Returns the defined symbol that was probably meant by the undefined `symbol`. It has a different
+    /// prefix, or a similar name.
     pub(crate) fn intended(&self, symbol: &Symbol) -> Option<&Symbol> {
         self.with_other_prefix(symbol)
             .or_else(|| self.with_corrected_prefix(symbol))
@@ -90,13 +95,13 @@ impl Module {
         Some(&self.named(kind, &[full_name])?.symbol)
     }
 
-    /// Returns a symbol from which an undefined one differs by a typo. This is evidence of a mistake
-    /// even if the module has gaps, so it is stricter than [`Self::intended`].
+    /// Returns a defined symbol from which the undefined `symbol` differs by a typo. This is evidence of a
+    /// mistake even if the module has gaps, so it is stricter than [`Self::intended`].
     pub(crate) fn misspelled(&self, symbol: &Symbol) -> Option<&Symbol> {
         let (prefix, name) = symbol.address.rsplit_once('.')?;
         let is_close = |known: &&Symbol| match known.address.rsplit_once('.') {
-            Some((known_prefix, known)) if known_prefix == prefix => is_typo(name, known),
-            Some((known_prefix, known)) => known == name && is_typo(prefix, known_prefix),
+            Some((known_prefix, known_name)) if known_prefix == prefix => is_typo(name, known_name),
+            Some((known_prefix, known_name)) => known_name == name && is_typo(prefix, known_prefix),
             None => false,
         };
 

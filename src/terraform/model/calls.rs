@@ -37,8 +37,8 @@ impl Module {
             .ok_or("the module is not installed; run `terraform get`")
     }
 
-    /// Returns the module that a call runs, if it is local or installed. For a caller with `*.tofu`
-    /// files, it does not have the files that OpenTofu skips.
+    /// Returns the module that a call runs, if it is local or installed. A caller with `*.tofu` files is
+    /// run with OpenTofu, so the result then omits each `*.tf` file that a `*.tofu` file replaces.
     pub(crate) fn called(&self, call: &Declaration, files: Files<'_>) -> Option<Arc<Self>> {
         let called = files.get::<Self>(&self.target(call, files).ok()?);
         if !called.files.iter().any(|file| file.is_replaced) || !self.has_tofu_files() {
@@ -173,13 +173,13 @@ impl Derived for Targets {
     }
 }
 
-/// Checks whether the module in `caller` runs that in `directory`, after overrides are applied.
+/// Checks whether the module in `caller` calls the module in `directory`, after overrides are applied.
 pub(crate) fn runs(caller: &Path, directory: &Path, files: Files<'_>) -> bool {
     files.get::<Targets>(caller).0.iter().any(|target| target.as_os_str() == directory.as_os_str())
 }
 
 /// Checks whether every chain of calls from the module in `directory` ends within [`MAX_DEPTH`] steps.
-/// If modules call each other, a value that is computed from the called modules could wait for itself.
+/// If not, modules may call each other, and a query that recurses into the called modules could deadlock.
 pub(crate) fn has_finite_calls(directory: &Path, files: Files<'_>) -> bool {
     files.get::<HasFiniteCalls>(directory).0
 }
@@ -191,6 +191,7 @@ impl Derived for HasFiniteCalls {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
+        // The modules that are reached by exactly as many calls as there were rounds.
         let mut level = BTreeSet::from([directory.to_owned()]);
         for _ in 0..MAX_DEPTH {
             level =

@@ -23,14 +23,16 @@ pub(crate) struct VariableSetters<'a> {
     files: Files<'a>,
     is_called: bool,
     arguments: Arc<ReceivedArguments>,
-    /// Texts in which any word may be the name of a variable. `None` if names are computed.
+    /// Texts in which any word may be the name of a variable that is set. It is `None` if a Terragrunt unit
+    /// has inputs with unknown names, and so may set any variable.
     texts: Option<Vec<Arc<str>>>,
+    /// The assignments in files of values, in tests, and in calls that are not resolved locally.
     elsewhere: Arc<RepositoryAssignments>,
     scripts: Arc<Scripts>,
 }
 
 impl<'a> VariableSetters<'a> {
-    /// Searches the repository.
+    /// Finds the setters for the module in `directory`. Searches the repository.
     pub(crate) fn of(directory: &'a Path, files: Files<'a>) -> Self {
         let is_called = !callers(directory, files).is_empty();
         let arguments = files.get(directory);
@@ -54,6 +56,7 @@ impl<'a> VariableSetters<'a> {
             let has_name = |text: &str| {
                 find_word(text, name).is_some() || text.contains(&format!("TF_VAR_{name}"))
             };
+            // The first search is a fast path that avoids removing the comments.
             has_name(text) && has_name(&without_comments(text))
         };
         let mut receivers = self.elsewhere.by_name.get(name).into_iter().flatten();
@@ -75,7 +78,8 @@ impl<'a> VariableSetters<'a> {
             Receiver::Module(directory) => directory == self.directory,
             Receiver::Named(name) => self.directory.ends_with(name),
             Receiver::Nearest(Some(directory)) if directory == self.directory => true,
-            // A root module can be given any file of values.
+            // With `-var-file`, a root module can be given any file of values. The value is assumed to be
+            // meant for it, unless the module nearest to the file declares the variable.
             Receiver::Nearest(nearest) => {
                 !self.is_called && !nearest.as_ref().is_some_and(has_variable)
             }
@@ -103,8 +107,8 @@ impl Derived for ReceivedArguments {
     }
 }
 
-/// The names of the arguments that a module passes, by the directory of the called module. Most changes
-/// of the module leave them as they are.
+/// The names of the arguments that a module passes, by the directory of the called module. They are a
+/// query of their own, so that most edits of a caller do not invalidate [`ReceivedArguments`].
 #[derive(PartialEq, Eq)]
 struct PassedArguments(HashMap<PathBuf, HashSet<Box<str>>>);
 
@@ -127,21 +131,24 @@ impl Derived for PassedArguments {
 #[derive(Clone, PartialEq, Eq)]
 enum Receiver {
     Module(PathBuf),
-    /// Probably the one at or above a file of values.
+    /// The module at or above a file of values, if there is one. The file is probably meant for it.
     Nearest(Option<PathBuf>),
-    /// Any whose directory has this name. A template has such a call, whose path only works in a copy.
+    /// Any module whose directory has this name. It is used for a local `source` that does not exist, as in
+    /// a template whose paths only work after it is copied.
     Named(OsString),
-    /// The source of the call is computed.
+    /// Any module, because the `source` of the call is computed.
     Any,
 }
 
 impl Receiver {
-    /// Returns `None` for a local module that exists, and for one that is not in the repository.
+    /// Returns the receiver of the arguments of a call. Returns `None` for an existing local module, which
+    /// [`ReceivedArguments`] covers, and for a remote source without a subdirectory.
     fn of_call(call: &Call, directory: &Path, files: Files<'_>) -> Option<Self> {
         let Some(source) = &call.source else { return Some(Self::Any) };
         match source.local_path() {
             Some(path) if files.directory(directory, &*path).is_some() => None,
             Some(path) => Some(Self::Named(Path::new(&*path).file_name()?.to_owned())),
+            // A remote source such as `git::…//modules/vpc` may be a copy of this repository.
             None => Some(Self::Module(files.repository(directory).join(source.subdirectory()?))),
         }
     }

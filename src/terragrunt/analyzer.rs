@@ -29,8 +29,9 @@ impl Analyzer for Terragrunt {
             return is_named;
         }
 
-        // For `root.hcl` and other HCL files, two of these must hold: the name is one of Terragrunt, an
-        // item is, and a unit uses the file. The last needs a search of the repository.
+        // Other tools also use `root.hcl` and other `*.hcl` files. So two of three signs are required: the
+        // file has a Terragrunt name, it has a Terragrunt block or attribute, and a unit uses it. The third
+        // sign is checked last, since it needs a search of the repository.
         let has_known_item = has_terragrunt_item(&files.get::<ParsedFile>(path));
         (is_named && has_known_item)
             || ((is_named || has_known_item) && Readers::around(path, files).is_used(path))

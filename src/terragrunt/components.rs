@@ -61,7 +61,7 @@ impl<'a> Component<'a> {
         files.file(&directory, self.file_name())
     }
 
-    /// Returns the directory of its copy, or a sibling of it if the path is not known.
+    /// Returns the directory of its copy. If `path` is not known, the name `unit` takes its place.
     pub(super) fn destination(self, files: Files<'_>) -> PathBuf {
         let path = self.text("path", files).unwrap_or_else(|| "unit".to_owned());
         parent(self.stack).join(".terragrunt-stack").join(path)
@@ -115,7 +115,7 @@ impl ReadValues {
         let mut pending: Vec<_> = document.top_level().iter().filter(may_read).collect();
         while let Some(item) = pending.pop() {
             if item.is_block() {
-                // An `autoinclude` is evaluated in the copy, which has other values.
+                // An `autoinclude` is evaluated in the copy, which has different values.
                 if !item.is("autoinclude") {
                     pending.extend(item.items().iter().filter(may_read));
                 }
@@ -141,7 +141,8 @@ impl ReadValues {
 
         let inner = Self::through_stacks(&copied, visited, files);
 
-        // The block may be disabled, and an included part can replace what reads a value.
+        // The values are not required if the block may be disabled, or if an `autoinclude` may replace the
+        // expressions that read them.
         let items = component.block.items();
         if items.find("enabled").is_none() && items.find("autoinclude").is_none() {
             self.required.extend(inner.required.difference(&added).cloned());

@@ -101,8 +101,8 @@ impl InputReader<'_> {
         });
     }
 
-    /// Adds the value of `inputs`, or that of an argument of `merge` in it. The arguments are kept apart, since
-    /// those after an unknown one still hold.
+    /// Adds the value of `inputs`. Each argument of a `merge` is added separately, so that in
+    /// `merge(local.unknown, { a = 1 })` the value of `a` is still known.
     fn add(&mut self, config: Config<'_>, tree: &ValueTree<'_>, part: &Expression) {
         let part = unwrapped(part);
         if let Expression::FuncCall(call) = part
@@ -120,7 +120,8 @@ impl InputReader<'_> {
             return self.add_unknown(config);
         };
 
-        // An input is shown where its key is written, or else at the expression that gives it.
+        // An input is shown where its key is written, or else at the whole expression. For
+        // `read_terragrunt_config(…).locals`, the keys are written in the file that is read.
         let read_file = self.evaluator.file_with_locals(&value).filter(|_| !part.is_object());
         let (path, places) = match read_file {
             Some(path) => {

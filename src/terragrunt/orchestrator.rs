@@ -201,7 +201,7 @@ fn check_reader(search: &UseSearch<'_>, path: &Path, unit: &Unit) -> Verdict {
 fn check_inputs(search: &UseSearch<'_>, unit: &Unit) -> Verdict {
     let name = search.name();
 
-    // The unit's own configuration comes first, so this is known for the included ones.
+    // The unit's own configuration comes first, so the flag is set before the included files are visited.
     let mut is_set_by_unit = false;
     for path in &unit.configs {
         search.refuse_word("an environment variable sets it", path, &format!("TF_VAR_{name}"))?;
@@ -226,6 +226,7 @@ fn check_inputs(search: &UseSearch<'_>, unit: &Unit) -> Verdict {
                 path,
                 names.input(search.rename.name),
             )?;
+            // An input of the unit itself overrides any computed input of an included file.
             if !is_set_by_unit {
                 let reason = "its input may come from a shared parent";
                 search.refuse(reason, path, names.computed_inputs)?;

@@ -72,6 +72,7 @@ impl ReadCalls<'_> {
     /// Adds the possible values of the first argument of a call.
     fn add(&mut self, path: &Expression) {
         let texts = self.config.texts(self.tree, path);
+        // If the path depends on the environment, the defaults of `get_env` still select a likely file.
         if texts.iter().any(|text| text.contains(UNKNOWN)) {
             self.paths.extend(self.config.default_path(self.tree, path));
         }
@@ -152,7 +153,7 @@ impl Derived for Reads {
 fn generated_configs(stack: &Path, files: Files<'_>) -> Vec<UnitConfig> {
     let parsed = files.get::<ParsedFile>(stack);
 
-    // By convention, every unit includes it, even one with a remote source.
+    // By convention, every unit includes the nearest `root.hcl`, even a unit with a remote source.
     let root =
         files.ancestors(parent(stack)).find_map(|directory| files.file(directory, "root.hcl"));
 
@@ -201,7 +202,7 @@ impl Reads {
         if let Some(file) = &found {
             self.known.push(Read { file: file.clone(), reader });
         } else {
-            // `\0` is `UNKNOWN`.
+            // The known end of the name follows the last `/`, or the last `UNKNOWN`, which is `\0`.
             let end_of_name = path.rsplit(['/', '\0']).next().unwrap_or_default().to_owned();
             self.unresolved.push(UnresolvedRead { end_of_name, reader });
         }

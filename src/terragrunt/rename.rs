@@ -59,6 +59,7 @@ fn check_label(
     for path in &unit.configs {
         let file = files.get::<ParsedFile>(path);
 
+        // An included file may refer to the block, or have a block that is merged with it.
         let mut possible_use = None;
         if path != home {
             possible_use = [name, rename.name, kind].iter().find_map(|word| find_word(&file, word));
@@ -123,7 +124,8 @@ fn unresolved_use(rename: &Rename<'_>, path: &Path, files: Files<'_>) -> Option<
     let resolved = rename.uses.found.get(path).map(Vec::as_slice).unwrap_or_default();
     let configs = config_locals(document);
 
-    // In a shared file, a call can read another file for each unit.
+    // The result of a call cannot be followed if other files can see it. In an included file, the same call
+    // can also read a different file for each unit.
     let readers = Readers::around(path, files);
     let is_passed_on =
         (readers.is_included(path) && !resolved.is_empty()) || !readers.of(path).is_empty();
@@ -141,8 +143,11 @@ fn unresolved_use(rename: &Rename<'_>, path: &Path, files: Files<'_>) -> Option<
             }
             // The header of an `include` block.
             ["include", "\"", ..] => false,
+            // A local value that is not a configuration.
             ["local", ".", name, ..] if configs.iter().all(|config| config.name != name) => false,
+            // A different section, such as `local.env.inputs` if a local value is renamed.
             ["local" | "include", ".", _, ".", other, ..] if other != section => false,
+            // A single name, as in `local.env.locals.name`. It is safe if the rename changes it too.
             ["local" | "include", ".", _, ".", _, ".", name, ..] if name != "*" => {
                 let span = tokens[index + NAME_OFFSET].span;
                 [&*rename.symbol.name, rename.name].contains(&name)

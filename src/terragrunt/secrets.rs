@@ -20,7 +20,8 @@ pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     let modules: HashSet<PathBuf> = units.iter().flat_map(|unit| unit.modules.clone()).collect();
     let names = SecretNames::new(modules.into_iter().collect(), path, files);
 
-    // Inputs are often collected in `locals`, under the same names. Other blocks have names of their own.
+    // Inputs are often collected in `locals`, under the same names. A name in any other block is unrelated
+    // to the variables. A file with syntax errors is searched as a whole.
     let parts: Vec<Span> = match file.valid_document() {
         Some(document) => {
             let items = document.top_level().iter();

@@ -52,7 +52,7 @@ pub(super) fn has_word_in_code(path: &Path, word: &str, files: Files<'_>) -> boo
 pub(super) fn may_copy_files(block: Node<'_>, config: Config<'_>) -> bool {
     let hooks = block.items().iter().filter(|item| item.name().ends_with("_hook"));
     hooks.filter_map(|hook| hook.attribute("execute")).any(|command| {
-        // The program can also be in the script that a shell gets.
+        // All words are searched, since the program can be in a script, as in `["sh", "-c", "cp a b"]`.
         let command = config.value_of(command);
         let mut words = command.parts().filter_map(Type::text).flat_map(str::split_whitespace);
         words.any(|word| COPYING_PROGRAMS.contains(&word))

@@ -234,6 +234,7 @@ impl UnitReader<'_> {
             self.possible_modules.push(pattern);
         } else if let Some(module) = self.files.directory(&base, path) {
             if is_remote {
+                // With the whole path as both prefix and suffix, the pattern selects this module.
                 self.possible_modules.push(PathPattern { start: module.clone(), end: module });
             } else if !self.deployment.modules.contains(&module) {
                 self.deployment.modules.push(module);

@@ -22,12 +22,12 @@ pub(super) struct Secrets {
 
 /// Returns for each file of a module whether all values that are written in it are secret.
 pub(super) fn confidential_files(module: &Module, files: Files<'_>) -> Vec<bool> {
-    // A skipped module is only reported if users ask for it. The values that it passes to other modules
-    // are still hidden.
+    // The diagnostics of a skipped module only appear if users ask for that module, so its code may be shown.
+    // Its files of values, and the values that it passes to other modules, are still hidden.
     let is_skipped = files.is_skipped(&module.directory);
 
     let all = module.files.iter().map(|file| match file.origin {
-        // Terragrunt can put the text of any file into it.
+        // Terragrunt can put the text of any file, also a secret one, into a generated file.
         FileOrigin::Generated(_) => true,
         _ => (file.role == Role::Values || !is_skipped) && files.is_confidential(&file.path),
     });

@@ -48,7 +48,8 @@ struct Primitive<'a> {
     /// The name of the argument or attribute that contains it.
     name: &'a str,
     rules: &'a Rules,
-    /// Its text, which has gaps unless it is constant.
+    /// Its text. Unless it is constant, a marker replaces each unknown part, such as `${var.env}` in
+    /// `"app-${var.env}"`. [`known_parts`] splits the text at these markers.
     text: &'a str,
     is_constant: bool,
     is_secret: bool,
@@ -71,6 +72,7 @@ impl RuleChecker<'_> {
             return;
         }
 
+        // The limits for the number of elements apply to the outermost collection.
         if depth == 0
             && !member.layers.is_empty()
             && let Some(rules) = member.rules()
@@ -111,7 +113,8 @@ impl RuleChecker<'_> {
             self.origin.broken_rule(Diagnostic { span: self.span(), ..diagnostic });
         let mut certainty = Certainty::of(value);
 
-        // The provider only sees the whole string, and that can be after the apply.
+        // The provider only checks a string once all of it is known, which can be after the plan. So a
+        // partly unknown string only gets a warning.
         if value.is_primitive() && !value.is_constant() {
             diagnostic = diagnostic.warning();
             certainty = Certainty::Evaluated;
@@ -151,7 +154,8 @@ impl RuleChecker<'_> {
             .or_else(|| primitive.check_characters())
             .or_else(|| primitive.check_format());
 
-        // Patterns change more often than the other rules.
+        // Patterns change between versions more often than the other rules, so a pattern is only checked if
+        // it is known to hold for the version in use.
         if diagnostic.is_none() && self.origin.has_certain_rules() {
             return primitive.check_pattern();
         }
@@ -176,7 +180,8 @@ impl RuleChecker<'_> {
         let words: Vec<&str> = allowed.iter().map(String::as_str).collect();
         let respelled = words.iter().copied().find(|known| letters(known) == letters(text));
 
-        // Newer versions add values, but rarely one that is so similar and has no number.
+        // If the version in use may be newer than the schema, it may allow more values. Then only a near miss
+        // is reported, since a new value rarely looks like a typo of an old one, unless it has a number.
         let is_typo = !text.contains(|c: char| c.is_ascii_digit())
             && words.iter().any(|known| is_misspelled(text, known));
         let is_near_miss = primitive.is_constant && (respelled.is_some() || is_typo);
@@ -184,7 +189,7 @@ impl RuleChecker<'_> {
             return None;
         }
 
-        let Some(shown) = primitive.shown() else {
+        let Some(found) = primitive.display_text() else {
             return Some(value_not_permitted::invalid_secret(Span::default(), name));
         };
         let accepted = match respelled.or_else(|| similar_name(text, &words)) {
@@ -192,7 +197,7 @@ impl RuleChecker<'_> {
             None if allowed.len() > MAX_LISTED => Accepted::Many,
             None => Accepted::Values(allowed.clone()),
         };
-        Some(value_not_permitted::invalid(Span::default(), name, &shown, accepted))
+        Some(value_not_permitted::invalid(Span::default(), name, &found, accepted))
     }
 
     /// Returns the span between the quotes if the current part is written as the literal `"text"`.
@@ -222,7 +227,7 @@ fn check_count(value: &Type, member: &Member, rules: &Rules) -> Option<Diagnosti
 
 impl Primitive<'_> {
     /// Returns the text for a message, with `…` for its unknown parts, or `None` if it is a secret.
-    fn shown(&self) -> Option<String> {
+    fn display_text(&self) -> Option<String> {
         if self.is_secret {
             return None;
         }
@@ -252,13 +257,13 @@ impl Primitive<'_> {
 
     fn check_range(&self) -> Option<Diagnostic> {
         let limit = self.rules.range.broken_by(self.text.parse().ok()?)?;
-        let shown = self.shown();
+        let found = self.display_text();
         Some(out_of_bounds::out_of_bounds(
             Span::default(),
             self.name,
             &limit,
             None,
-            shown.as_deref(),
+            found.as_deref(),
         ))
     }
 
@@ -267,7 +272,7 @@ impl Primitive<'_> {
             return None;
         }
 
-        // `limit-exceeded` reports this for all versions.
+        // The lint `limit-exceeded` already checks the size of `user_data`, for all versions of the provider.
         let limits = self.rules.length;
         if self.name == "user_data" && limits.max == Some(f64::from(USER_DATA.max as u32)) {
             return None;
@@ -288,9 +293,9 @@ impl Primitive<'_> {
         let limit = limits.broken_by(f64::from(length as u32))?;
         let found =
             if self.is_constant { length.to_string() } else { format!("at least {length}") };
-        let shown = if self.is_secret { None } else { Some(found.as_str()) };
+        let found = if self.is_secret { None } else { Some(found.as_str()) };
         let unit = if self.rules.in_bytes && bytes != characters { "byte" } else { "character" };
-        Some(out_of_bounds::out_of_bounds(Span::default(), self.name, &limit, Some(unit), shown))
+        Some(out_of_bounds::out_of_bounds(Span::default(), self.name, &limit, Some(unit), found))
     }
 
     fn check_characters(&self) -> Option<Diagnostic> {
@@ -324,7 +329,7 @@ impl Primitive<'_> {
             return None;
         }
 
-        let shown = self.shown();
-        Some(pattern_mismatch::mismatch(Span::default(), self.name, pattern, shown.as_deref()))
+        let found = self.display_text();
+        Some(pattern_mismatch::mismatch(Span::default(), self.name, pattern, found.as_deref()))
     }
 }

@@ -35,12 +35,13 @@ impl<'m> Checker<'m> {
         } else {
             attribute.text(attribute.value_span())
         };
-        if let Some(of) = shorthand(written) {
-            return of;
+        if let Some(constraint) = shorthand(written) {
+            return constraint;
         }
 
         let Some(tree) = attribute.tree() else {
-            // Other texts can be valid types that the parser rejects.
+            // The parser rejects some valid types. So a JSON string is only reported if it cannot be a type:
+            // it starts with an interpolation, or is neither a known word nor a call such as `list(…)`.
             if attribute.is_json() && (written.starts_with('$') || !written.contains('(')) {
                 self.report(invalid_type::not_a_type(attribute.value_span()));
             }
@@ -48,11 +49,11 @@ impl<'m> Checker<'m> {
         };
 
         let mut errors = Vec::new();
-        let of = declared_type(&tree, &mut errors);
+        let constraint = declared_type(&tree, &mut errors);
         for error in errors {
             self.report(error);
         }
-        of
+        constraint
     }
 
     /// Reads a `variable` block, checks its default, and records its type and requirements.
@@ -108,7 +109,8 @@ impl<'m> Checker<'m> {
             return None;
         }
 
-        // An empty default for which a condition is false is a way to require a value.
+        // An empty default that a validation rejects is a way to require a value. So it is only reported if
+        // the condition cannot be evaluated at all.
         let is_empty = given.is_null() || given.as_str() == Some("") || given.length() == Some(0);
         let value = self.assign(default, &given, &input.constraint)?;
         if let Some(Rejection { message, is_failure }) =

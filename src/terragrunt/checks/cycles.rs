@@ -7,7 +7,7 @@ use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::messages::reference_cycle;
 use crate::table_checker::Checker;
-use crate::terragrunt::evaluation::{relative, shown};
+use crate::terragrunt::evaluation::{relative_path, with_slashes};
 use crate::terragrunt::readers::runs_in_place;
 use crate::terragrunt::{Unit, Units};
 use foldhash::HashMap;
@@ -26,12 +26,13 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
     }
 }
 
-/// Returns the diagnostic for the shortest cycle that starts at `unit`, or for any if that search is too long.
+/// Returns the diagnostic for the shortest cycle that starts at `unit`. Falls back to [`find_long_cycle`] if
+/// the search visits too many units.
 fn find_cycle(unit: &Unit, files: Files<'_>) -> Option<Diagnostic> {
     let root = files.repository(&unit.directory);
     let edges_from = |directory: &PathBuf| {
         let dependencies = files.get::<Dependencies>(directory);
-        // A cycle is reported where its first block is written, so that must not be an included one.
+        // A cycle is reported at its first `dependency` block, so that block must be in the unit's own file.
         let can_follow = |next: &&Dependency| *directory != unit.directory || next.header.is_some();
         dependencies
             .all
@@ -71,7 +72,7 @@ fn find_long_cycle(unit: &Unit, root: &Path, files: Files<'_>) -> Option<Diagnos
 
 /// Returns the name of a unit for messages, which is its path from the root of the repository.
 fn unit_name(root: &Path, directory: &Path) -> String {
-    shown(&relative(root, directory))
+    with_slashes(&relative_path(root, directory))
 }
 
 /// The strongly connected components of the units of a repository: a number for each directory.

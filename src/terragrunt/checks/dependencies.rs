@@ -119,7 +119,7 @@ pub(super) fn check_reference<'a>(
     let mistake = match (part.name, named_step(reference, 2)) {
         ("outputs", Some(output)) => {
             match check_output(checker, attribute, block, reference, output)? {
-                Ok(of) => return Some((of, OUTPUT_STEPS)),
+                Ok(output_type) => return Some((output_type, OUTPUT_STEPS)),
                 Err(unknown) => Some(unknown),
             }
         }
@@ -129,6 +129,7 @@ pub(super) fn check_reference<'a>(
             let severity = Severity::error_if(requires_1_0(attribute.path(), checker.files));
             Some(unknown_symbol::unavailable(part.span, "inputs", help).at_most(severity))
         }
+        // An `expansion` repeats the block, so this step can be the key of an instance.
         _ if !block.select("expansion").is_empty() => None,
         _ => Some(unknown_attribute::of_object(part.span, part.name, &["outputs"])),
     };
@@ -176,11 +177,13 @@ fn check_output<'a>(
     let mocks = Mocks::of(checker, block);
     let may_be_mocked = mocks.may_have(output.name);
 
-    let may_be_merged = may_merge_deeply(path, checker.files);
-    if (may_be_mocked && mocks.may_apply_with_state)
-        || may_be_merged
-        || own_unit(path, checker.files).is_none()
-    {
+    // The mocks may provide the output even if the module does not.
+    if may_be_mocked && mocks.may_apply_with_state {
+        return None;
+    }
+
+    // Another file may change the block: through a deep merge, or because it includes this file.
+    if may_merge_deeply(path, checker.files) || own_unit(path, checker.files).is_none() {
         return None;
     }
 
@@ -190,19 +193,23 @@ fn check_output<'a>(
         _ => outputs(path, block.label()?, checker.files)?,
     };
 
-    match known.field(output.name) {
-        Some(of) if of.is_unknown() => return None,
-        _ if !runs_in_place(path, checker.files) => return None,
-        // The state can be that of another version of the module.
-        Some(of) => return Some(Ok(of.outline().marked(Marks::DEFERRED))),
-        None => {}
+    // `runs_in_place` searches the repository, so it is skipped if there is no type to return.
+    let output_type = known.field(output.name);
+    if output_type.is_some_and(Type::is_unknown) || !runs_in_place(path, checker.files) {
+        return None;
+    }
+
+    // The state can come from a different version of the module, so mistakes with the type are warnings.
+    if let Some(output_type) = output_type {
+        return Some(Ok(output_type.outline().marked(Marks::DEFERRED)));
     }
 
     let fields = known.fields().unwrap_or_default().iter();
     let fitting = fields.filter(|field| fits_step(&field.of, reference, OUTPUT_STEPS));
     let suggestion = checker.searches.similar_name(output.name, fitting.map(|field| &*field.name));
 
-    // The state can still have an output that the module no longer has.
+    // The state can still have an output that the module no longer has. So an unknown name is only an error
+    // if the state is never read, or if the name looks like a typo and no mock provides it.
     let severity = Severity::error_if(has_only_mocks || (suggestion.is_some() && !may_be_mocked));
     let noun = if has_only_mocks { "mock output" } else { "output" };
     Some(Err(unknown_name(attribute, output.span, noun, output.name, suggestion).at_most(severity)))

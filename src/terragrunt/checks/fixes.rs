@@ -84,7 +84,7 @@ struct IncludeUses {
     is_only_include: bool,
     /// The spans that `.label` replaces: each `[""]`, or the empty span after `include`.
     label_spans: Vec<Span>,
-    /// Whether a loop gives the name another meaning, or a function such as `path_relative_to_include` selects
+    /// Whether a loop variable is named `include`, or a function such as `path_relative_to_include` selects
     /// the block by its empty label.
     is_unfixable: bool,
 }

@@ -109,7 +109,8 @@ pub(crate) fn imported_locals(
     Some(Imported { locals: files.get::<Locals>(&path).object.clone()?, path })
 }
 
-/// Returns the `values` of the unit's configuration at `path` as an object, if a file has them.
+/// Returns the `values` of the unit's configuration at `path` as an object, if a `terragrunt.values.hcl` next
+/// to it defines them.
 pub(super) fn values(path: &Path, files: Files<'_>) -> Option<Type> {
     let directory = &own_unit(path, files)?.directory;
     let file = files.get::<ParsedFile>(&files.file(directory, "terragrunt.values.hcl")?);
@@ -121,8 +122,8 @@ pub(super) fn values(path: &Path, files: Files<'_>) -> Option<Type> {
     Some(object_of(document.top_level().iter().filter(|item| !item.is_block())))
 }
 
-/// Checks a reference if it selects a local value of another file. Returns the type of that, and the number
-/// of steps up to it.
+/// Checks a reference such as `include.root.locals.x`, and records it as a use of the local value `x` in the
+/// other file. Returns the type of `x` if that is known, and the number of steps up to it.
 pub(super) fn check_imported_local<'a>(
     checker: &mut Checker<'a>,
     attribute: Item<'a>,
@@ -142,22 +143,23 @@ pub(super) fn check_imported_local<'a>(
     let mention = Mention::new(&LOCAL, local.name, attribute, local.span);
     checker.names.add_imported(mention, other.path.clone());
 
-    match other.locals.field(local.name) {
-        Some(of) if of.is_unknown() => None,
-        _ if !runs_in_place(attribute.path(), checker.files) => None,
-        Some(of) => Some((of.clone(), STEPS)),
-        None => {
-            let fields = other.locals.fields().unwrap_or_default().iter();
-            let fitting = fields.filter(|field| fits_step(&field.of, reference, STEPS));
-            let suggestion =
-                checker.searches.similar_name(local.name, fitting.map(|field| &*field.name));
-
-            let label = format!("not defined in `{}`", checker.files.shown(&other.path).display());
-            let unknown = unknown_name(attribute, local.span, LOCAL.noun, local.name, suggestion);
-            problems.push(failure(unknown.label(label)));
-            None
-        }
+    // `runs_in_place` searches the repository, so it is skipped if there is no type to return.
+    let local_type = other.locals.field(local.name);
+    if local_type.is_some_and(Type::is_unknown) || !runs_in_place(attribute.path(), checker.files) {
+        return None;
     }
+    if let Some(local_type) = local_type {
+        return Some((local_type.clone(), STEPS));
+    }
+
+    let fields = other.locals.fields().unwrap_or_default().iter();
+    let fitting = fields.filter(|field| fits_step(&field.of, reference, STEPS));
+    let suggestion = checker.searches.similar_name(local.name, fitting.map(|field| &*field.name));
+
+    let label = format!("not defined in `{}`", checker.files.shown(&other.path).display());
+    let unknown = unknown_name(attribute, local.span, LOCAL.noun, local.name, suggestion);
+    problems.push(failure(unknown.label(label)));
+    None
 }
 
 /// Checks a reference that starts with `include`, like [`check_imported_local`].
@@ -192,8 +194,8 @@ impl Derived for Exported {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let readers = Readers::around(path, files);
 
-        // All count as used if some readers may be unknown: none was found for a file that is neither a unit
-        // nor a stack, generated units read it, or it has several paths.
+        // All local values count as used if the file may have readers that are not known. That is so if it is
+        // a shared file without any known reader, if generated units read it, or if symlinks lead to it.
         let is_shared = own_unit(path, files).is_none() && !path.ends_with(STACK_FILE);
         if (is_shared && !readers.is_used(path))
             || readers.is_read_by_generated_units(path)
@@ -238,6 +240,7 @@ impl Derived for UsedImports {
         let mut names = Vec::new();
         for (index, window) in tokens.windows(2).enumerate() {
             let [before, word] = window else { continue };
+            // The word can be selected as in `x.locals`, `x["locals"]` or `lookup(x, "locals")`.
             let may_select =
                 matches!(before.kind, TokenKind::Dot | TokenKind::OpenBracket | TokenKind::Comma);
             if !may_select || word.text(text) != "locals" {

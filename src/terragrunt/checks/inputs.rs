@@ -63,7 +63,7 @@ impl Derived for UnitModule {
         let extended = with_added_files(&source, &unit, files);
         let module = extended.as_ref().unwrap_or(&source);
 
-        // A file of the unit can replace an output, so the types only hold without such files.
+        // A file that the unit adds can replace an output. With such files, only the names are known.
         let outputs = if !source.is_complete || !has_known_interface(module) {
             None
         } else if extended.is_some() {
@@ -120,7 +120,7 @@ fn outputs_as_object(module: &Module, interface: Option<&Interface>) -> Type {
     Type::object(module.symbols(SymbolKind::Output).map(|output| {
         let name = output.symbol.name();
         match interface.and_then(|interface| interface.output_type(name)) {
-            Some(of) => Field::new(name, of.outline()),
+            Some(output_type) => Field::new(name, output_type.outline()),
             None => Field::new(name, Type::UNKNOWN),
         }
     }))
@@ -207,12 +207,13 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
 
     let mut found = check_names(checker, unit, &module, document, inputs);
 
-    // A deep merge can complete an object.
+    // With a deep merge, an included file can add the attributes that an object lacks here.
     if let Some(inputs) = inputs
         && !may_merge_deeply(path, files)
     {
         let severity = |name: &str| {
-            // A file of the unit can replace one of the module.
+            // A wrong type is only a warning if the input may never meet this variable: a file of the unit
+            // can replace the declaration, and `*.tfvars` or `extra_arguments` can replace the value.
             let has_own_files =
                 source != unit.directory && !module_paths(&unit.directory, files).is_empty();
             let may_be_overridden = module.set_by_tfvars.contains(name)
@@ -223,6 +224,8 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
         found.extend(check_types(inputs, &inputs_type, &Interface::of(source, files), severity));
     }
 
+    // An included or copied file runs with other files around it, so the diagnostics may not hold there.
+    // This is checked last, since it searches the repository.
     if !found.is_empty() && runs_in_place(path, files) {
         checker.report_in(0, found);
     }
@@ -252,13 +255,13 @@ fn check_names<'a>(
         }
     }
 
-    // One that the unit reads from another file is reported in that file.
+    // If the misspelled input comes from a file that the unit reads, it is reported in that file instead.
     if !missing.is_empty() {
         let elsewhere = misspellings(unit, &missing, files);
         missing.retain(|variable| elsewhere.iter().all(|found| found.variable != *variable));
     }
 
-    // It is only a warning, since the environment or `-var-file` can set a variable.
+    // A missing input is only a warning, since the environment or `-var-file` can set a variable.
     if !missing.is_empty()
         && let Some(item) = inputs.or(checker.unit.top_level().next())
     {

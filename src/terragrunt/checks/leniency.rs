@@ -28,13 +28,14 @@ pub(super) fn adjust_diagnostic(
     let is_about_name = item.key().span == found.span;
 
     match found.lint {
-        // It is only read once the dependency has a state.
+        // Terragrunt only reads the merge strategy once the dependency has a state.
         value_not_permitted::NAME if item.name() == fixes::MERGE_STRATEGY => Some(found.warning()),
         unknown_attribute::NAME | unknown_block::NAME
             if is_about_name && is_directly_in_component(item) =>
         {
             Some(found.warning())
         }
+        // An `include` without a label is accepted before version 1.0.
         invalid_label::NAME
             if is_top_level && item.name() == "include" && item.labels().is_empty() =>
         {
@@ -44,6 +45,7 @@ pub(super) fn adjust_diagnostic(
         deprecated_attribute::NAME if item.name() == fixes::MERGE_SWITCH => {
             Some(found.fix_if_any(fixes::merge_strategy(item, files)))
         }
+        // Version 1.0 has removed deprecated attributes such as `skip` and `retryable_errors`.
         deprecated_attribute::NAME
             if is_top_level && is_about_name && requires_1_0(item.path(), files) =>
         {

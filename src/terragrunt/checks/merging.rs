@@ -16,6 +16,7 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
     let files = checker.files;
     let includes = checker.unit.select("include");
     let own = checker.unit.select("generate");
+    // A clash needs two files with `generate` blocks.
     if own.is_empty() && includes.len() < 2 {
         return;
     }

@@ -104,6 +104,7 @@ impl Rules for TerragruntRules {
                 reject_local_in_include(checker, attribute, reference, problems);
                 Some(UNKNOWN_REFERENCE)
             }
+            // A plain `local.NAME` returns `None` here, and the table checker resolves it.
             "local" => {
                 let imported =
                     imports::check_imported_local(checker, attribute, reference, problems)?;
@@ -111,7 +112,7 @@ impl Rules for TerragruntRules {
                 Some(imported)
             }
             root if path.ends_with(STACK_FILE) => {
-                // The files that a stack generates have the names of a unit.
+                // An `autoinclude` block is merged into the generated unit, so it can use a unit's names.
                 let is_generated = attribute.ancestors().any(|block| block.name() == "autoinclude");
                 if is_generated || STACK_ROOTS.contains(&root) {
                     Some(UNKNOWN_REFERENCE)
@@ -137,7 +138,8 @@ impl Rules for TerragruntRules {
             }
             "feature" => {
                 let (_, steps) = checker.resolve(&FEATURE, attribute, reference, problems);
-                if steps == 1 {
+                let is_resolved = steps == 1;
+                if is_resolved {
                     Some((object(&["name", "value"], &Type::UNKNOWN), steps))
                 } else {
                     Some(UNKNOWN_REFERENCE)
@@ -157,7 +159,8 @@ impl Rules for TerragruntRules {
         false
     }
 
-    /// Blocks are merged across an include in both directions.
+    /// An included file and the unit that includes it can use each other's blocks, but not each other's local
+    /// values.
     fn is_defined_elsewhere(
         &self,
         item: Item<'_>,
@@ -174,7 +177,7 @@ impl Rules for TerragruntRules {
     }
 
     fn is_used_elsewhere(&self, item: Item<'_>, name: &str, files: Files<'_>) -> bool {
-        // It may only be there to run a program, or for Atlantis, which reads some local values.
+        // A local value may only exist to run a program, or for Atlantis, which reads some local values.
         FUNCTIONS_WITH_EFFECTS.iter().any(|function| item.node.has_name_in_code(function))
             || name.contains("atlantis")
             || files.get::<imports::Exported>(item.path()).contains(name)

@@ -17,6 +17,83 @@ use std::path::Path;
 const PATH_ATTRIBUTES: [&str; 4] =
     ["include.path", "dependencies.paths", "dependency.config_path", "terraform.source"];
 
+/// Checks the attributes that are paths.
+pub(super) fn check(checker: &mut Checker<'_>) {
+    for attribute in PATH_ATTRIBUTES.iter().flat_map(|path| checker.unit.select(path)) {
+        // The path of a block that may be disabled need not exist.
+        if attribute.top().attribute("enabled").is_some() {
+            continue;
+        }
+
+        let Some(tree) = tree_of(attribute.node) else { continue };
+        for expression in listed_paths(tree.expression()) {
+            let Some(path) = missing_path(attribute, &tree, expression, checker.files) else {
+                continue;
+            };
+
+            let severity = severity_of_missing_path(attribute, checker.files);
+            let missing = invalid_source::not_found(tree.span_of(expression), path.last_name());
+            checker.report(attribute, missing.at_most(severity));
+        }
+    }
+}
+
+/// Returns the severity for a missing path in one of the [`PATH_ATTRIBUTES`].
+fn severity_of_missing_path(attribute: Item<'_>, files: Files<'_>) -> Severity {
+    let file = attribute.path();
+
+    // The paths in a shared file start at the units that include it, and not all of them may be known.
+    if own_unit(file, files).is_none() {
+        return Severity::Warning;
+    }
+
+    // Only `include.path` and `dependencies.paths` can be errors.
+    if matches!(attribute.name(), "config_path" | "source") {
+        return Severity::Warning;
+    }
+    Severity::error_if(has_certain_root(file, files))
+}
+
+/// Returns the text of a path if it does not exist. In an included file, it has to be missing for all units.
+fn missing_path(
+    attribute: Item<'_>,
+    tree: &ValueTree<'_>,
+    expression: &Expression,
+    files: Files<'_>,
+) -> Option<CertainText> {
+    let file = attribute.path();
+    // A `source` can also be a remote address, or have a query such as `?ref=v1`. Neither is a plain path.
+    let is_local = |path: &str| {
+        attribute.name() != "source" || (path.starts_with(['.', '/']) && !path.contains('?'))
+    };
+    let missing_for = |unit: &Unit| {
+        let path = CertainText::of(tree, expression, file, &unit.directory, files)?;
+        if is_local(&path.text) && is_missing(&unit.directory, &path.text, files) {
+            Some(path)
+        } else {
+            None
+        }
+    };
+
+    // Fast path: if the path exists for the file's own unit, there is no need to search for other units.
+    if let Some(own) = own_unit(file, files)
+        && missing_for(&own).is_none()
+    {
+        return None;
+    }
+
+    let mut missing = None;
+    for unit in Readers::around(file, files).units(file, files) {
+        missing = Some(missing_for(&unit)?);
+
+        // The path may exist where the template is copied to.
+        if unit.configs.iter().any(|config| is_template(config, files)) {
+            return None;
+        }
+    }
+    missing
+}
+
 /// Checks whether nothing is at a path, and nothing suggests that it is created later.
 pub(super) fn is_missing(unit: &Path, path: &str, files: Files<'_>) -> bool {
     let whole = absolute(unit, path.as_ref());
@@ -34,7 +111,8 @@ fn may_be_in_submodule(unit: &Path, path: &Path, files: Files<'_>) -> bool {
         && existing.is_some_and(|existing| files.get::<Listing>(&existing).entries.is_empty())
 }
 
-/// Checks whether the file at `path` is in a Git repository. The root of any other is a guess.
+/// Checks whether the file at `path` is in a Git repository. Outside Git, the project root is guessed, so a
+/// missing path is at most a warning.
 pub(super) fn has_certain_root(path: &Path, files: Files<'_>) -> bool {
     files.is_git_root(&files.repository(parent(path)))
 }
@@ -88,6 +166,8 @@ pub(super) fn check_call(call: Call<'_, '_>, files: Files<'_>) -> Option<Diagnos
         }
     };
 
+    // An included or copied file runs in a different directory, where the path may exist. This is checked
+    // last, since it searches the repository.
     if runs_in_place(path, files) { Some(diagnostic) } else { None }
 }
 
@@ -103,7 +183,8 @@ fn required_file(
         return Some(CertainText { text: "terragrunt.hcl".to_owned(), is_secret: false });
     }
 
-    // For the other functions, the second argument is the fallback for a missing file.
+    // `find_in_parent_folders` and `read_terragrunt_config` take a fallback for a missing file as their
+    // second argument.
     if arguments.len() != 1 && function != FileFunction::ReadText {
         return None;
     }
@@ -121,15 +202,22 @@ fn check_search(
 ) -> Option<Diagnostic> {
     let name = wanted.text.as_str();
     let above = || files.ancestors(unit).skip(1);
-    let is_absent = has_certain_root(call.attribute.path(), files)
-        && above().next().is_some()
-        && above().all(|directory| files.locate(directory, name.as_ref()).is_none())
-        && above().all(|directory| is_missing(directory, name, files));
-    if !is_absent {
+
+    // The search may end above the project root, if that is guessed or is the unit itself.
+    if !has_certain_root(call.attribute.path(), files) || above().next().is_none() {
         return None;
     }
 
-    // The unit may be an example that is copied next to such a file.
+    // Fast path: `is_missing` also finds an existing file, but may search the repository first.
+    if above().any(|directory| files.locate(directory, name.as_ref()).is_some()) {
+        return None;
+    }
+    if !above().all(|directory| is_missing(directory, name, files)) {
+        return None;
+    }
+
+    // Only a missing configuration is an error, since other files may be kept outside of the repository. If
+    // the name exists elsewhere, the unit may be an example that users copy below that file.
     let is_elsewhere = files
         .tree(unit)
         .files()
@@ -137,7 +225,7 @@ fn check_search(
     let is_configuration = call.attribute.top().name() == "include"
         || Path::new(name).extension().is_some_and(|extension| extension == "hcl");
     let severity = Severity::error_if(is_configuration && !is_elsewhere);
-    Some(invalid_source::not_above(call.span, wanted.shown()).at_most(severity))
+    Some(invalid_source::not_above(call.span, wanted.display_text()).at_most(severity))
 }
 
 /// Returns the elements of a list that is written out, or else the value itself.
@@ -146,67 +234,4 @@ pub(super) fn listed_paths(value: &Expression) -> Vec<&Expression> {
         Expression::Array(list) => list.iter().collect(),
         _ => vec![value],
     }
-}
-
-/// Checks the attributes that are paths.
-pub(super) fn check(checker: &mut Checker<'_>) {
-    for attribute in PATH_ATTRIBUTES.iter().flat_map(|path| checker.unit.select(path)) {
-        // The path of a block that may be disabled need not exist.
-        if attribute.top().attribute("enabled").is_some() {
-            continue;
-        }
-
-        let Some(tree) = tree_of(attribute.node) else { continue };
-        for expression in listed_paths(tree.expression()) {
-            let Some(path) = missing_path(attribute, &tree, expression, checker.files) else {
-                continue;
-            };
-
-            let file = attribute.path();
-            let is_certain = own_unit(file, checker.files).is_some()
-                && !matches!(attribute.name(), "config_path" | "source")
-                && has_certain_root(file, checker.files);
-            let missing = invalid_source::not_found(tree.span_of(expression), path.last_name());
-            checker.report(attribute, missing.at_most(Severity::error_if(is_certain)));
-        }
-    }
-}
-
-/// Returns the text of a path if it does not exist. In an included file, it has to be missing for all units.
-fn missing_path(
-    attribute: Item<'_>,
-    tree: &ValueTree<'_>,
-    expression: &Expression,
-    files: Files<'_>,
-) -> Option<CertainText> {
-    let file = attribute.path();
-    let is_local = |path: &str| {
-        attribute.name() != "source" || (path.starts_with(['.', '/']) && !path.contains('?'))
-    };
-    let missing_for = |unit: &Unit| {
-        let path = CertainText::of(tree, expression, file, &unit.directory, files)?;
-        if is_local(&path.text) && is_missing(&unit.directory, &path.text, files) {
-            Some(path)
-        } else {
-            None
-        }
-    };
-
-    // Most paths are right, which the unit shows without a search of the repository.
-    if let Some(own) = own_unit(file, files)
-        && missing_for(&own).is_none()
-    {
-        return None;
-    }
-
-    let mut missing = None;
-    for unit in Readers::around(file, files).units(file, files) {
-        missing = Some(missing_for(&unit)?);
-
-        // The path may exist where the template is copied to.
-        if unit.configs.iter().any(|config| is_template(config, files)) {
-            return None;
-        }
-    }
-    missing
 }

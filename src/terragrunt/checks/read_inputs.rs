@@ -65,7 +65,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
         {
             let mut diagnostic =
                 unknown_argument::ignored(found.span, &found.name, Some(&found.variable));
-            // Other readers may use the name as it is.
+            // Other readers may use the name as it is, so the rename is a help and not a fix.
             diagnostic.fix_in_words();
             diagnostics.entry(found.span).or_insert(diagnostic);
         }

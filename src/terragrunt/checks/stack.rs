@@ -18,6 +18,7 @@ use std::path::Path;
 /// The span of each path so far, by the type of its block and its text.
 type Paths<'a> = HashMap<(&'a str, String), Span>;
 
+/// Checks each `unit` and `stack` block at the top level of a stack.
 pub(super) fn check(checker: &mut Checker<'_>) {
     let mut paths = Paths::default();
     for block in checker.unit.top_level() {
@@ -29,7 +30,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
             checker.expect_kind(values, Type::is_keyed, "an object");
         }
 
-        // Such a block may be generated several times, or not at all.
+        // With `enabled` or `expansion`, the block may be generated several times, or not at all.
         if block.children().any(|item| matches!(item.name(), "enabled" | "expansion")) {
             continue;
         }
@@ -92,12 +93,14 @@ fn check_source<'a>(checker: &mut Checker<'a>, block: Item<'a>, component: Compo
         return;
     };
 
-    if !is_template(block.path(), files) {
-        // A computed path can depend on where the repository starts.
-        let is_certain =
-            attribute.node.literal().is_some() && has_certain_root(block.path(), files);
-        checker.report(attribute, diagnostic.at_most(Severity::error_if(is_certain)));
+    // The source may exist in the place that this stack is copied to.
+    if is_template(block.path(), files) {
+        return;
     }
+
+    // A computed path can depend on where the repository starts, so only a literal one is an error.
+    let is_certain = attribute.node.literal().is_some() && has_certain_root(block.path(), files);
+    checker.report(attribute, diagnostic.at_most(Severity::error_if(is_certain)));
 }
 
 /// Compares the values of a block with those that the `copied` configuration reads.
@@ -110,7 +113,9 @@ fn check_values<'a>(checker: &mut Checker<'a>, block: Item<'a>, copied: &Path) {
 
     let has_own_values = attribute.is_none()
         && checker.files.file(parent(copied), "terragrunt.values.hcl").is_some();
-    // An included part can replace what reads a value.
+
+    // Nothing is compared if the names are unknown, if the source has its own values, or if an `autoinclude`
+    // may replace the expressions that read them.
     if given.fields().is_none() || has_own_values || !block.select("autoinclude").is_empty() {
         return;
     }
@@ -131,6 +136,7 @@ fn check_values<'a>(checker: &mut Checker<'a>, block: Item<'a>, copied: &Path) {
             && let Some(similar) = checker.searches.similar_name(&key.text, unset)
         {
             let unknown = unknown_argument::of_stack(key.span, &key.text, similar);
+            // The typo is an error if it leaves a required value unset, and is reported in its place.
             found.push(unknown.at_most(Severity::error_if(missing.contains(&similar))));
             missing.retain(|name| *name != similar);
         }

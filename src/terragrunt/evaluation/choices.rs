@@ -29,7 +29,8 @@ impl Choices {
             self.taken.push(Choice { branch: 0, branch_count });
         }
 
-        // A condition that got no branch in the last evaluation gets none now.
+        // A condition that exceeded the limit in an earlier evaluation has no entry. This entry then belongs
+        // to a later condition, which shows in its different number of branches.
         let choice = &self.taken[self.position];
         if choice.branch_count != branch_count {
             return None;

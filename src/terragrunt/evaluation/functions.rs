@@ -13,12 +13,12 @@ use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 
 /// Returns a path with `/` as its separator, as Terragrunt does on all systems.
-pub(crate) fn shown(path: &Path) -> String {
+pub(crate) fn with_slashes(path: &Path) -> String {
     path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
 }
 
-/// Returns the relative path between two absolute ones.
-pub(crate) fn relative(from: &Path, to: &Path) -> PathBuf {
+/// Returns the path that leads from the directory `from` to `to`. Both must be absolute.
+pub(crate) fn relative_path(from: &Path, to: &Path) -> PathBuf {
     let common = from.components().zip(to.components()).take_while(|(a, b)| a == b).count();
     let up = from.components().skip(common).map(|_| Component::ParentDir);
 
@@ -49,22 +49,29 @@ impl ConfigScope<'_, '_> {
                     None => fallback.first()?.clone(),
                 }
             }
-            ("file", [path]) => Type::string(self.read_text(path.as_str()?)?).marked(Marks::ORIGIN),
+            ("file", [path]) => {
+                let text = self.read_text(path.as_str()?)?;
+                Type::string(text).marked(Marks::ORIGIN)
+            }
             ("templatefile", [path, variables]) => self.render(path.as_str()?, variables)?,
             ("yamldecode", [text]) => self.decode_last_file(text.as_str()?)?,
             ("dirname", [path]) => Type::string(dirname(path.as_str()?)?),
-            ("basename", [path]) => {
-                Type::string(shown(Path::new(path.as_str()?).file_name()?.as_ref()))
-            }
+            ("basename", [path]) => basename(path.as_str()?)?,
             ("abspath", [path]) => {
-                Type::string(shown(&absolute(self.config.unit, path.as_str()?.as_ref())))
+                let path = Path::new(path.as_str()?);
+                path_value(&absolute(self.config.unit, path))
             }
-            (function, []) => Type::string(shown(&self.directory(function, None)?)),
+            // Any other function may name a directory, as `get_repo_root()` and
+            // `path_relative_to_include("root")` do. `directory` returns `None` if it does not.
+            (function, []) => path_value(&self.directory(function, None)?),
             (function, [label]) => {
-                Type::string(shown(&self.directory(function, Some(label.as_str()?))?))
+                let label = label.as_str()?;
+                path_value(&self.directory(function, Some(label))?)
             }
             _ => return None,
         };
+
+        // The result inherits the marks of the arguments, so that a path made from a secret stays hidden.
         Some(arguments.iter().fold(result, |result, argument| result.marked(argument.marks())))
     }
 
@@ -78,21 +85,23 @@ impl ConfigScope<'_, '_> {
             "get_original_terragrunt_dir" if !self.run.is_in_read_config => unit.to_owned(),
             "get_parent_terragrunt_dir" => including(),
             "get_repo_root" => files.repository(unit),
-            "get_path_from_repo_root" => relative(&files.repository(unit), unit),
-            "get_path_to_repo_root" => relative(unit, &files.repository(unit)),
-            "path_relative_to_include" => relative(&including(), unit),
-            "path_relative_from_include" => relative(unit, &including()),
+            "get_path_from_repo_root" => relative_path(&files.repository(unit), unit),
+            "get_path_to_repo_root" => relative_path(unit, &files.repository(unit)),
+            "path_relative_to_include" => relative_path(&including(), unit),
+            "path_relative_from_include" => relative_path(unit, &including()),
             _ => return None,
         })
     }
 
+    /// Returns the path of the nearest entry with this name in the directories above the unit.
     fn find_above(&self, name: &str) -> Option<String> {
         let Config { files, unit, .. } = self.config;
         let mut paths = files.ancestors(unit).skip(1).map(|directory| directory.join(name));
-        paths.find(|path| files.locate(unit, path).is_some()).map(|path| shown(&path))
+        paths.find(|path| files.locate(unit, path).is_some()).map(|path| with_slashes(&path))
     }
 
-    /// Reads a configuration. If only the default of `get_env` selects it, its values get [`Marks::GUARD`].
+    /// Returns the result of `read_terragrunt_config`. If the path is unknown, evaluates it again with the
+    /// defaults of `get_env`. The result is then a guess, and gets [`Marks::GUARD`].
     fn read_terragrunt_config(&self, call: &FuncCall, path: &Type) -> Option<Type> {
         let Config { files, unit, .. } = self.config;
         if let Some(path) = path.as_str() {
@@ -105,7 +114,8 @@ impl ConfigScope<'_, '_> {
         Some(config.marked(Marks::GUARD))
     }
 
-    /// Reads a file. Unlike other paths, this one starts at the file with the expression.
+    /// Reads a file for `file` or `templatefile`. A relative path starts at the configuration that contains
+    /// the call, or else at the unit. Records the file as read, which [`Self::decode_last_file`] relies on.
     fn read_text(&self, path: &str) -> Option<Arc<str>> {
         let Config { evaluator, files, unit, file } = self.config;
         let path = files.file(parent(file), path).or_else(|| files.file(unit, path))?;
@@ -115,18 +125,24 @@ impl ConfigScope<'_, '_> {
         Some(text)
     }
 
-    /// Decodes a text that is that of the file which was just read, as in `yamldecode(file(…))`.
+    /// Returns the cached result of `yamldecode(file(…))`, or `None` if `text` is not the content of the file
+    /// that was read last.
     fn decode_last_file(&self, text: &str) -> Option<Type> {
         let Config { evaluator, files, .. } = self.config;
         let path = evaluator.text_files.borrow().last()?.clone();
-        (files.text(&path).as_deref() == Some(text))
-            .then(|| files.get::<DecodedYaml>(&path).0.clone())
+        if files.text(&path).as_deref() != Some(text) {
+            return None;
+        }
+        Some(files.get::<DecodedYaml>(&path).0.clone())
     }
 
     /// Returns the result of `templatefile`.
     fn render(&mut self, path: &str, variables: &Type) -> Option<Type> {
         let text = self.read_text(path)?;
         self.config.evaluator.budget.spend(text.len());
+
+        // Like a JSON string, a template file has no backslash escapes left to process. `JsonTemplate` wraps
+        // such a text in a heredoc, which can be parsed as an expression.
         let heredoc = JsonTemplate::of(&text).text;
         let template = expression(&heredoc)?;
 
@@ -144,11 +160,22 @@ impl ConfigScope<'_, '_> {
     }
 }
 
+/// Returns a path as a string value.
+fn path_value(path: &Path) -> Type {
+    Type::string(with_slashes(path))
+}
+
+/// Returns the last name of a path as a string value.
+fn basename(path: &str) -> Option<Type> {
+    let name = Path::new(path).file_name()?;
+    Some(path_value(Path::new(name)))
+}
+
 /// Returns the directory of a path as Go does: it is `.` for a single name, and `a` for `a/`.
 fn dirname(path: &str) -> Option<String> {
     if path.ends_with('/') && path.len() > 1 {
         return Some(path.trim_end_matches('/').to_owned());
     }
-    let directory = shown(Path::new(path).parent()?);
+    let directory = with_slashes(Path::new(path).parent()?);
     Some(if directory.is_empty() { ".".to_owned() } else { directory })
 }

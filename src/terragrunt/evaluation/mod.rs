@@ -1,13 +1,13 @@
 //! The values of expressions for one unit, as far as they are known without running Terragrunt.
 //!
-//! [`crate::types`] computes them. This module gives it the names and the functions of Terragrunt. The check
-//! of a file cannot do that, since an included file has other values in each unit.
+//! [`crate::types`] computes them. This module gives it the names and the functions of Terragrunt. It is
+//! separate from the check of a file, since an included file has different values in each unit.
 
 mod choices;
 mod functions;
 mod scope;
 
-pub(super) use functions::{relative, shown};
+pub(super) use functions::{relative_path, with_slashes};
 
 use crate::db::Files;
 use crate::syntax::document::{Node, ValueTree};
@@ -21,10 +21,11 @@ use std::cell::RefCell;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-/// The gap in a text for a part that is not known.
+/// The marker for an unknown part of a text: `"../${get_env("STAGE")}/vpc"` evaluates to `../\0/vpc`.
 pub(super) const UNKNOWN: &str = "\0";
 
-/// The alternatives of a text, with gaps. There is at least one.
+/// The texts that an expression can have, such as `a` and `b` for `x ? "a" : "b"`. There is at least one, and
+/// each can contain [`UNKNOWN`].
 pub(super) type Texts = Vec<String>;
 
 pub(super) fn unknown() -> Texts {
@@ -61,12 +62,17 @@ impl<'a> Evaluator<'a> {
         Config { evaluator: self, files: self.files, unit, file }
     }
 
-    /// Returns the file whose `locals` a value is, if `read_terragrunt_config` has read one.
+    /// If `value` is the `locals` object of a file that `read_terragrunt_config` has read, returns that file.
     pub(super) fn file_with_locals(&self, value: &Type) -> Option<PathBuf> {
-        let has_them =
+        let has_same_locals =
             |config: &Type| config.field("locals").is_some_and(|own| own.shape() == value.shape());
         let configs = self.read_configs.borrow();
-        configs.iter().filter(|(_, config)| has_them(config)).map(|(path, _)| path).min().cloned()
+        configs
+            .iter()
+            .filter(|(_, config)| has_same_locals(config))
+            .map(|(path, _)| path)
+            .min()
+            .cloned()
     }
 
     /// Returns the files whose text was read.
@@ -174,21 +180,22 @@ impl CertainText {
         let value = Evaluator::new(files).config(file, unit).value(tree, expression);
         let text = value.as_str()?;
 
-        // The file that the default of `get_env` selects may never be used.
+        // `GUARD` marks a value from a file that was chosen by a default of `get_env`, so it is a guess.
+        // A placeholder such as `{{ name }}` is replaced by another program before Terragrunt runs.
         if value.marks().has(Marks::GUARD) || has_placeholder(text) {
             return None;
         }
         Some(Self { text: text.to_owned(), is_secret: value.marks().has(Marks::SECRET) })
     }
 
-    /// Returns the text for a message.
-    pub(super) fn shown(&self) -> &str {
+    /// Returns the text for a message, or `…` if it is secret.
+    pub(super) fn display_text(&self) -> &str {
         if self.is_secret { "…" } else { &self.text }
     }
 
     /// Returns the last name of a path for a message.
     pub(super) fn last_name(&self) -> &str {
-        let path = self.shown();
+        let path = self.display_text();
         path.trim_end_matches('/').rsplit('/').next().unwrap_or(path)
     }
 }

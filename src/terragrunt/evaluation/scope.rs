@@ -28,6 +28,7 @@ pub(super) struct Run {
     pub(super) depth: usize,
 }
 
+/// The scope in which inference resolves the references and calls of one configuration.
 pub(super) struct ConfigScope<'a, 'r> {
     pub(super) config: Config<'a>,
     pub(super) run: &'r mut Run,
@@ -59,7 +60,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         value
     }
 
-    /// Returns a run that starts anew, for a value that this one needs.
+    /// Returns a run without choices or cached local values, for a separate evaluation inside this run.
     pub(super) fn nested_run(&self) -> Run {
         Run {
             depth: self.run.depth,
@@ -86,7 +87,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         let mut blocks = parsed.valid_document()?.top_level().blocks("locals", 0);
         let attribute = blocks.find_map(|block| block.attribute(name))?;
 
-        // In a cycle, it is needed before it is known.
+        // If the local value refers to itself, the inner lookup finds this entry and ends the recursion.
         self.run.locals.insert(key.clone(), Type::UNKNOWN);
         let value = self.attribute(file, attribute);
         self.run.locals.insert(key, value.clone());
@@ -109,7 +110,8 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
     fn inputs(&mut self, file: &Path) -> Option<Type> {
         let parsed = self.config.files.get::<ParsedFile>(file);
         let items = parsed.valid_document()?.top_level();
-        // Those of an included file would be merged into them.
+
+        // The inputs of an included file would be merged into these, so the result is not known.
         if items.find("include").is_some() {
             return None;
         }
@@ -137,6 +139,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         let label = key(reference, 0).filter(|name| !matches!(*name, "locals" | "inputs"));
         let file = self.included(label)?;
 
+        // The index of the step that is `locals` or `inputs`.
         let part = usize::from(label.is_some());
         match (key(reference, part)?, key(reference, part + 1)) {
             ("locals", Some(name)) => Some((self.local(&file, name)?, part + 2)),
@@ -152,7 +155,8 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         if let Some(known) = evaluator.read_configs.borrow().get(file) {
             return Some(known.clone());
         }
-        // Files can read each other.
+
+        // Files can read each other. This entry ends the recursion.
         evaluator.read_configs.borrow_mut().insert(file.to_owned(), Type::UNKNOWN);
 
         let parsed = evaluator.files.get::<ParsedFile>(file);
@@ -160,6 +164,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         let mut run = Run { is_in_read_config: true, ..self.nested_run() };
         let mut scope = ConfigScope::new(evaluator.config(file, parent(file)), &mut run);
 
+        // Only `locals` and `inputs` are evaluated. The other items are unknown.
         let mut fields: Vec<Field> =
             items.iter().map(|item| Field::new(item.name(), Type::UNKNOWN)).collect();
         fields.push(Field::new("locals", scope.locals(file)?));

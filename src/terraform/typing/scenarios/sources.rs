@@ -14,7 +14,8 @@ use crate::types::{Shape, Type, convert};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// Maximum number of files of values whose scenarios are compared. Many of them can be the same.
+/// Maximum number of files of values that are read. It exceeds [`MAX_EVALUATIONS`], since files with the same
+/// values share one scenario.
 const MAX_VALUE_FILES: usize = 4 * MAX_EVALUATIONS;
 
 /// Returns the modules whose calls give scenarios to `module`. Searches the repository.
@@ -23,7 +24,8 @@ pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBu
         return Vec::new();
     }
 
-    // Without a cycle of calls, no scenario waits for itself. An override can replace a source.
+    // A caller is skipped if an override file gives its call a different `source`. It is also skipped if its
+    // calls may form a cycle, since the scenarios of each module in the cycle would wait for the others.
     let is_evaluated = |caller: &&PathBuf| {
         runs(caller, &module.directory, files) && has_finite_calls(caller, files)
     };
@@ -31,11 +33,11 @@ pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBu
     all.iter().take(MAX_EVALUATIONS).filter(is_evaluated).cloned().collect()
 }
 
-/// The first scenarios of a module that have different inputs.
+/// The scenarios of a module, without duplicates, and at most [`MAX_EVALUATIONS`] of them.
 pub(super) struct FoundScenarios {
     /// There is at least one.
     pub(super) scenarios: Vec<Scenario>,
-    /// Whether none was left out because of a limit.
+    /// Whether the list is complete. It is `false` if a limit has left out a scenario.
     pub(super) are_all: bool,
     pub(super) omissions: Omissions,
 }
@@ -61,11 +63,12 @@ impl FoundScenarios {
         self.are_all &= scenarios.next().is_none();
     }
 
+    /// Adds the scenarios that `module` blocks pass to `module`. This evaluates the calling modules.
     fn add_calls(&mut self, module: &Module, purpose: Purpose, files: Files<'_>) {
         self.are_all &= callers(&module.directory, files).len() <= MAX_EVALUATIONS;
 
         for caller in evaluated_callers(module, files) {
-            let of_caller = match purpose {
+            let caller_scenarios = match purpose {
                 Purpose::Mistakes => Scenarios::of(&caller, files),
                 Purpose::Proof => {
                     let for_proof = files.get::<ForProof>(&caller);
@@ -73,7 +76,9 @@ impl FoundScenarios {
                     Arc::clone(&for_proof.scenarios)
                 }
             };
-            for call in of_caller.calls.iter().filter(|call| call.directory == module.directory) {
+            for call in
+                caller_scenarios.calls.iter().filter(|call| call.directory == module.directory)
+            {
                 self.add(&call.scenario);
             }
         }
@@ -89,7 +94,9 @@ struct ForProof {
 impl Derived for ForProof {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let plans = Plans::new(directory, Purpose::Proof, files);
-        // The check of a caller comes first, so nothing else is going to free it again.
+
+        // The evaluation has loaded the syntax trees of the caller again. Its own check, which normally frees
+        // them, is already over.
         files.get::<Module>(directory).release(files);
         Self { scenarios: plans.results, is_exhaustive: plans.is_exhaustive }
     }
@@ -114,9 +121,10 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
     let mut units = orchestrator(files).deployments_of(directory, files);
     units.retain(|unit| unit.modules.contains(directory));
 
-    // A module that examples or tests call can also be run with its own files.
+    // A module with a backend or with its own inputs is a root module, even if examples or tests call it.
     let is_root =
         module.has_backend() || value_files.has_inputs() || callers(directory, files).is_empty();
+    // If Terragrunt runs the module, a run without Terragrunt may never happen. Only a proof has to cover it.
     if is_root && (units.is_empty() || purpose == Purpose::Proof) {
         found.add_value_files(&value_files);
     }
@@ -124,8 +132,10 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
     for unit in &units {
         let environment = unit.configs.first().cloned();
         match orchestrator(files).inputs_of(unit, files) {
-            Ok(inputs) => found
-                .add(&Scenario { environment, ..of_unit(&inputs, &value_files, typing, files) }),
+            Ok(inputs) => {
+                let scenario = scenario_of_unit(&inputs, &value_files, typing, files);
+                found.add(&Scenario { environment, ..scenario });
+            }
             Err(reason) => {
                 found.omissions.add(OmissionKind::Values, reason, None);
                 found.add(&Scenario { environment, ..Scenario::default() });
@@ -141,7 +151,7 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
 }
 
 /// Returns the scenario of a Terragrunt unit, from the `inputs` of its configurations.
-fn of_unit(
+fn scenario_of_unit(
     configs: &[Inputs],
     value_files: &ValueFiles,
     typing: &Typing,
@@ -149,7 +159,7 @@ fn of_unit(
 ) -> Scenario {
     let mut scenario = Scenario { unset: Unset::RealDefault, ..Scenario::default() };
     for inputs in configs {
-        // The keys that are not known can replace any earlier one.
+        // Inputs with unknown keys can set any variable, so the earlier layers are no longer certain.
         if !inputs.is_complete {
             scenario.layers.clear();
             scenario.unset = Unset::Unknown;
@@ -162,6 +172,7 @@ fn of_unit(
     scenario
 }
 
+/// Returns the values that the variables of the module get from one object of Terragrunt inputs.
 fn layer_of(inputs: &Inputs, typing: &Typing, files: Files<'_>) -> Layer {
     let interface = &typing.interface;
     let sources = Sources::new(&interface.module, files);
@@ -191,6 +202,7 @@ fn layer_of(inputs: &Inputs, typing: &Typing, files: Files<'_>) -> Layer {
 /// Returns what a variable gets from `TF_VAR_name`, if that is known and has the right type. Terraform
 /// takes the text as it is for a primitive type, and parses it for the others.
 fn from_environment(value: &Type, constraint: &Type) -> Option<Type> {
+    // The result of parsing a string such as `"[1, 2]"` is left unknown.
     let is_parsed_text = !constraint.is_primitive() && matches!(value.shape(), Shape::String(_));
     if is_parsed_text || !value.is_present() {
         return None;

@@ -25,11 +25,11 @@ const SHARED_FILES: [&str; 5] = ["common", "base", "default", "global", "shared"
 /// The files of values of a module, by the way in which they are used.
 #[derive(Default)]
 pub(super) struct ValueFiles {
-    /// Those that Terraform loads by itself, in that order.
+    /// The files that Terraform loads by itself, such as `terraform.tfvars`, in the order of loading.
     pub(super) automatic: Vec<Layer>,
-    /// Those that `-var-file` selects.
+    /// The files that `-var-file` selects, such as `prod.tfvars`.
     selected: Vec<Layer>,
-    /// Those that users fill in. Their values are unknown.
+    /// The example files that users copy and fill in. Their values are unknown.
     samples: Vec<Layer>,
     /// Whether the `samples` have taken the place of `selected`.
     has_only_samples: bool,
@@ -43,7 +43,7 @@ impl ValueFiles {
         all.add_files_below(&typing.interface, files);
         all.automatic.sort_by(|a, b| load_order(&a.path).cmp(&load_order(&b.path)));
 
-        // A sample only stands for the real files if the repository has none of them.
+        // Samples are only used if the repository has no real file for an environment.
         if all.selected.iter().all(|file| all.is_shared(file)) {
             all.has_only_samples = all.selected.is_empty();
             all.selected.append(&mut all.samples);
@@ -119,8 +119,9 @@ impl ValueFiles {
         !self.automatic.is_empty() || (!self.selected.is_empty() && !self.has_only_samples)
     }
 
-    /// Checks whether a file is used together with others. One such as `shared-services.tfvars` is an
-    /// environment of its own if it sets the same variables as another environment.
+    /// Checks whether a file is used together with others, as `common.tfvars` is. A name such as
+    /// `shared-services.tfvars` is ambiguous: if the file sets the same variables as the file of an
+    /// environment, it counts as an environment too.
     fn is_shared(&self, file: &Layer) -> bool {
         let variables =
             |layer: &Layer| layer.given.iter().map(|given| given.variable).collect::<Vec<_>>();
@@ -134,25 +135,26 @@ impl ValueFiles {
         }
     }
 
-    /// Returns one scenario for each file that can be selected, or one without any.
+    /// Returns a scenario for each environment, such as `prod.tfvars`. If no file can be selected, returns a
+    /// single scenario with the automatic files.
     pub(super) fn scenarios(&self) -> impl Iterator<Item = Scenario> {
-        let plain = Scenario {
+        let base = Scenario {
             layers: self.automatic.clone(),
             unset: Unset::RealDefault,
             environment: None,
         };
-        let alone = self.selected.is_empty().then(|| plain.clone());
+        let without_selection = self.selected.is_empty().then(|| base.clone());
 
-        let (shared, own): (Vec<&Layer>, Vec<&Layer>) =
+        let (shared, unshared): (Vec<&Layer>, Vec<&Layer>) =
             self.selected.iter().partition(|file| self.is_shared(file));
-        let environments = if own.is_empty() { shared.clone() } else { own.clone() };
+        let environments = if unshared.is_empty() { shared.clone() } else { unshared.clone() };
         let with_file = move |file: &Layer| {
-            let mut scenario = Scenario { environment: Some(file.path.clone()), ..plain.clone() };
-            scenario.layers.extend(companions(file, &shared, &own));
+            let mut scenario = Scenario { environment: Some(file.path.clone()), ..base.clone() };
+            scenario.layers.extend(companions(file, &shared, &unshared));
             scenario.layers.push(file.clone());
             scenario
         };
-        alone.into_iter().chain(environments.into_iter().map(with_file))
+        without_selection.into_iter().chain(environments.into_iter().map(with_file))
     }
 }
 
@@ -205,7 +207,8 @@ fn given_in(document: Document<'_>, interface: &Interface) -> Vec<Given> {
     given.collect()
 }
 
-/// Collects the files of values in the subdirectories that have no other HCL files.
+/// Collects the files of values up to `depth` levels below `directory`. Skips a subdirectory that has other
+/// files of a tool, such as `main.tf`, since its values are meant for those files.
 fn find_below(directory: &Path, depth: usize, found: &mut Vec<PathBuf>, files: Files<'_>) {
     for entry in &files.get::<Listing>(directory).entries {
         let is_searched = entry.kind == EntryKind::Directory
@@ -216,11 +219,11 @@ fn find_below(directory: &Path, depth: usize, found: &mut Vec<PathBuf>, files: F
         }
 
         let listing = files.get::<Listing>(&entry.path);
-        let of_tools = listing
+        let tool_files = listing
             .entries
             .iter()
-            .filter(|file| file.file_type.is_some_and(|of| of != FileType::HCL));
-        let paths: Vec<&PathBuf> = of_tools.map(|file| &file.path).collect();
+            .filter(|file| file.file_type.is_some_and(|file_type| file_type != FileType::HCL));
+        let paths: Vec<&PathBuf> = tool_files.map(|file| &file.path).collect();
         if listing.is_foreign || paths.iter().any(|path| Role::of_file(path) != Role::Values) {
             continue;
         }

@@ -14,7 +14,8 @@ use crate::types::{Certainty, Key, Marks, Type, convert};
 /// The value of a variable in a scenario.
 struct Assignment {
     value: Type,
-    /// Whether the validations of the variable are known to accept it.
+    /// Whether the `validation` blocks need not be evaluated for this value, usually because they were
+    /// already evaluated where the value is written.
     is_validated: bool,
 }
 
@@ -46,25 +47,31 @@ impl Planner<'_> {
         }
         let declared = interface.input(variable.id)?;
 
-        if let Some((given, layer)) = scenario.given(variable.id) {
-            if declared.is_nullable || !given.value.is_null() {
-                // An unknown value says no more than that the variable has one.
-                if !declared.is_nullable
-                    && !given.value.is_never_null()
-                    && given.value.marks() == Marks::NONE
-                {
-                    return None;
-                }
-                return self.given_value(variable, declared, &given.value, layer);
-            }
-            // With `nullable = false`, `null` selects the default.
+        let Some((given, layer)) = scenario.given(variable.id) else {
+            return self.unset_value(variable, declared, scenario.unset);
+        };
+        if declared.is_nullable {
+            return self.given_value(variable, declared, &given.value, layer);
+        }
+
+        // With `nullable = false`, `null` selects the default.
+        if given.value.is_null() {
             if !declared.has_default {
                 self.reject(variable, wrong_type::not_nullable(variable.name, &declared.name));
             }
+            return self.unset_value(variable, declared, scenario.unset);
         }
-        self.unset_value(variable, declared, scenario.unset)
+
+        // An unknown value that may be `null` would lose the fact that this variable never is. So the
+        // variable keeps its declared type, unless the value has marks to pass on, such as `sensitive`.
+        if !given.value.is_never_null() && given.value.marks() == Marks::NONE {
+            return None;
+        }
+        self.given_value(variable, declared, &given.value, layer)
     }
 
+    /// Returns the `value` from `layer`, converted to the type of the variable. Returns `None` if nothing is
+    /// known of the value, or after reporting that it has the wrong type.
     fn given_value(
         &mut self,
         variable: &Declaration,
@@ -85,6 +92,7 @@ impl Planner<'_> {
             Err(mut mismatches) => mismatches.swap_remove(0),
         };
 
+        // The path to the wrong part could show the keys of a secret.
         let is_secret = value.all_marks().has(Marks::SECRET);
         let path = if is_secret { &[] } else { &mismatch.path[..] };
         let name = format!("{}{}", declared.name, Key::written(path));
@@ -99,27 +107,43 @@ impl Planner<'_> {
         declared: &Input,
         unset: Unset,
     ) -> Option<Assignment> {
-        if self.purpose == Purpose::Proof && !declared.has_default {
-            let value = self.typing.values[variable.id].clone()?.not_null();
-            return Some(Assignment { value, is_validated: true });
+        if self.purpose == Purpose::Proof {
+            return self.unset_value_for_proof(variable, declared);
         }
 
         let default = self.typing.given.defaults.get(&variable.id)?;
-        if self.purpose == Purpose::Proof {
-            return Some(Assignment { value: default.value.clone(), is_validated: true });
-        }
-
         let applies = match unset {
             Unset::Unknown => false,
             Unset::RealDefault => self.is_real_default(default, &declared.name),
             Unset::Default => true,
         };
-        applies
-            .then(|| Assignment { value: default.value.clone(), is_validated: !default.is_empty })
+        if !applies {
+            return None;
+        }
+
+        // The check of the declaration lets an empty default fail its validations, since that is a way to
+        // require a value. In this scenario the default is really used, so a failure counts.
+        Some(Assignment { value: default.value.clone(), is_validated: !default.is_empty })
+    }
+
+    /// Returns the value that [`Purpose::Proof`] assumes for a variable that no layer sets: its default, or
+    /// else any value of its type other than `null`.
+    fn unset_value_for_proof(
+        &self,
+        variable: &Declaration,
+        declared: &Input,
+    ) -> Option<Assignment> {
+        let value = if declared.has_default {
+            self.typing.given.defaults.get(&variable.id)?.value.clone()
+        } else {
+            self.typing.values[variable.id].clone()?.not_null()
+        };
+        Some(Assignment { value, is_validated: true })
     }
 
     /// Checks whether a root module is run with the default of a variable, if no file sets it.
     fn is_real_default(&self, default: &DefaultValue, variable: &str) -> bool {
+        // Defaults such as `""` and `"CHANGE_ME"` are meant to be replaced.
         if default.is_empty || default.value.as_str().is_some_and(is_placeholder) {
             return false;
         }

@@ -29,7 +29,7 @@ impl LintOverrides {
         Ok(Self { levels, selection, ..Self::default() })
     }
 
-    /// Like [`Self::new`], but accepts unknown names, which can be those of custom lints.
+    /// Like [`Self::new`], but accepts unknown names, because they may refer to custom lints.
     pub(crate) fn with_custom(
         levels: Vec<(String, Level)>,
         select: Vec<String>,
@@ -58,7 +58,8 @@ impl LintOverrides {
         });
         let mut passes = reported.passes(Options::of(config, &path));
 
-        // An override can enable a lint for another file of the unit.
+        // With `[[overrides]]`, a custom lint runs even if it is off for this file, because it may be on for
+        // a different file of the same unit.
         let has_overrides = !config.settings.overrides.is_empty();
         for lint in custom {
             passes.custom_names.push(lint.name);
@@ -79,8 +80,8 @@ impl LintOverrides {
         let mut levels =
             Levels::with_custom(custom.iter().map(|lint| (lint.name, lint.level)).collect());
 
-        // Errors of `set` are ignored: the names were validated before, but one on the command line
-        // can be that of a custom lint of another configuration.
+        // Errors of `set` are ignored: the names were validated before, but the command line can name a
+        // custom lint that only a different configuration defines.
         for (name, level) in config.levels_for(path) {
             let _ = levels.set(name, level);
         }

@@ -1,4 +1,6 @@
 //! Finds the files that a change can break, by following the dependencies between units backwards.
+//!
+//! A unit is a set of files that are checked together, such as a Terraform module. The files are its members.
 
 use super::analyzers;
 use super::checked::CheckedFile;
@@ -12,8 +14,11 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::ptr;
 
-/// Returns the files of the units of the `changed` files, of the units that read them, of all units
-/// that depend on these, and of those that get values from them.
+/// Returns the members of all units that the `changed` files can break:
+///
+/// - the units that contain or read a changed file,
+/// - the units that depend on those, directly or indirectly, such as the callers of a changed module,
+/// - the units that get their inputs from a changed unit, such as the modules that it calls.
 pub(crate) fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
     let graph = Graph::new(changed, files);
 
@@ -24,8 +29,8 @@ pub(crate) fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf>
     units.into_iter().flat_map(|unit| unit.members.iter().cloned()).collect()
 }
 
-/// Checks whether the dependencies between units can miss the readers of a file: it is removed, or
-/// is a template, a lock file or other data.
+/// Checks whether a file may be read by units that do not list it as a member or dependency. This is the case
+/// for a removed file, and for a file without a known language, such as a template or a lock file.
 fn may_be_read_as_data(path: &Path, files: Files<'_>) -> bool {
     FileType::of(path).semantics() == Semantics::Unknown || files.file(parent(path), path).is_none()
 }
@@ -38,11 +43,11 @@ struct Unit {
     dependencies: Vec<PathBuf>,
 }
 
-/// The units of the repositories of a change.
+/// All units in the repositories that contain the changed files, with their dependencies.
 #[derive(Default)]
 struct Graph {
     units: Vec<Unit>,
-    /// For the path of a file or unit: the indexes of the units that are it, contain it or depend on it.
+    /// Maps a path to the indexes of the units that have it as their own path, a member or a dependency.
     dependents: HashMap<PathBuf, Vec<usize>>,
 }
 
@@ -94,20 +99,16 @@ impl Graph {
 
         // A configuration can extend a changed file, or take lints from it.
         for unit in &self.units {
-            if let Some(member) = unit.members.first()
-                && files
-                    .config(member)
-                    .inputs
-                    .iter()
-                    .any(|input| changed.contains(&input.as_path()))
-            {
+            let Some(member) = unit.members.first() else { continue };
+            let config = files.config(member);
+            if config.inputs.iter().any(|input| changed.contains(&input.as_path())) {
                 paths.push(unit.path.clone());
             }
         }
         paths
     }
 
-    /// Returns the units that have one of the `pending` paths, or depend on it directly or indirectly.
+    /// Returns the units that contain a `pending` path, or depend on such a path directly or indirectly.
     fn transitive_dependents(&self, mut pending: Vec<PathBuf>) -> Vec<&Unit> {
         let mut seen = HashSet::default();
         let mut units = Vec::new();
@@ -133,13 +134,16 @@ impl Graph {
 
     /// Returns the units whose check reads the file at `path`, or looks for it.
     ///
-    /// Only a check shows what it reads. To save time, just the [`Self::candidates`] are checked.
+    /// The only way to find out which files a check reads is to run it. To save time, this function only
+    /// checks the [`Self::candidates`].
     fn readers(&self, path: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        // Directories that were removed together with the file have changed too.
         let is_removed = |path: &&Path| files.locate(parent(path), path).is_none();
         let removed_directories = path.ancestors().skip(1).take_while(is_removed);
         let changed: Vec<&Path> = [path].into_iter().chain(removed_directories).collect();
         let candidates = self.candidates(&changed, files);
 
+        // The results are not needed: the cache records what each check reads.
         for member in candidates.iter().flat_map(|unit| &unit.members) {
             files.get::<CheckedFile>(member);
         }
@@ -149,8 +153,10 @@ impl Graph {
         candidates.into_iter().filter(has_read).map(|unit| unit.path.clone()).collect()
     }
 
-    /// Returns the units that may read one of `paths`: those in the directories above the first, those
-    /// whose text contains the name of one, and all their dependencies.
+    /// Returns the units that may read one of `paths`, which are a file and its removed directories.
+    ///
+    /// A unit may do so if a member is in a directory above the file, or mentions the last component of one
+    /// of the paths. The dependencies of these units are included.
     fn candidates(&self, paths: &[&Path], files: Files<'_>) -> Vec<&Unit> {
         let names: Vec<&str> = paths.iter().filter_map(|path| path.file_name()?.to_str()).collect();
         let may_read = |member: &PathBuf| {

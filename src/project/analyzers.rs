@@ -38,8 +38,8 @@ pub(super) fn install(workspace: &mut Workspace) {
     }
 }
 
-/// Returns the built-in grammars with their names. The name of a language is followed by a `-` in that of its
-/// other kinds of files.
+/// Returns the built-in grammars with their names. A name is the name of a language, with a suffix after a
+/// `-` if the grammar is for a special kind of file, as in `terraform-test`.
 pub(super) fn grammars() -> Vec<(&'static str, &'static BuiltIn)> {
     let mut grammars = Vec::new();
     for (name, file) in [("terraform", "main.tf"), ("terraform-test", "main.tftest.hcl")] {
@@ -66,13 +66,14 @@ impl Engine for Services {
 
     fn passes(&self, paths: &mut dyn Iterator<Item = &Path>, files: Files<'_>) -> Arc<Passes> {
         let mut all = paths.map(|path| Settings::of(path, &files.config(path), files));
+        // The empty path is the key for the settings of files without a configuration.
         let first = all.next().unwrap_or_else(|| files.get(Path::new("")));
         let reported = all.fold(first.reported, |union, settings| union.or(settings.reported));
         if reported == first.reported {
             return Arc::clone(&first.passes);
         }
 
-        // The files report different lints, so all of these run, with the options of the first file.
+        // The files enable different lints, so all of those lints run, with the options of the first file.
         let passes = reported.passes(first.passes.options.clone());
         let Passes { custom, custom_names, .. } = &*first.passes;
         Arc::new(Passes { custom: custom.clone(), custom_names: custom_names.clone(), ..passes })

@@ -1,4 +1,7 @@
 //! Finding, applying and updating the baselines of a project.
+//!
+//! A baseline is a file that lists known diagnostics, which are then hidden. Each entry is a [`Key`], which
+//! identifies a diagnostic by its lint, its enclosing blocks, and hashes of its source and message.
 
 use super::Project;
 use super::file::{File, FileDiagnostics, Purpose, State};
@@ -34,7 +37,7 @@ struct FileBaseline<'a> {
 impl Baselines {
     /// Returns the entries of a file in the nearest baseline above it.
     fn of(&self, file: &File) -> Option<FileBaseline<'_>> {
-        // A directory is sorted before those in it.
+        // A directory is sorted before its subdirectories, so the reverse order finds the nearest root first.
         for (root, baseline) in self.by_root.iter().rev() {
             let Ok(below) = file.key.strip_prefix(root) else { continue };
             let name = below.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
@@ -71,8 +74,8 @@ fn match_entries<'k>(
         return (is_known, remaining);
     }
 
-    // A key ends before the first secret, but an entry from before a value was secret still has the
-    // whole source. So the unpaired diagnostics are tried again with their whole keys.
+    // A key only hashes the source up to the first secret. An entry that was recorded before the value
+    // became secret has the hash of the whole source, so the unpaired diagnostics are tried again with that.
     let mut whole_keys = keys(file, found, &[]);
     for (key, is_known) in whole_keys.iter_mut().zip(&is_known) {
         if *is_known {
@@ -93,7 +96,8 @@ fn keys(file: &File, found: &FileDiagnostics<'_>, secrets: &[Span]) -> Vec<Optio
         Key::all(&found.diagnostics, found.text, document, secrets)
     };
 
-    // Stored entries have no item if the units of their language do not read the syntax.
+    // The names of the enclosing blocks come from the syntax. For a language whose syntax is not kept after
+    // the check, the stored entries have no such names, so the new keys must not have them either.
     if let Some(checked) = file.checked()
         && checked.linted.needs_syntax()
     {
@@ -189,7 +193,7 @@ impl Project {
         let mut result = self.drop_removed_files();
         let comparisons = self.map(&self.files, |file| self.compare_file(file));
 
-        // A syntax error stops some checks in the whole unit.
+        // A diagnostic without a key is a syntax error, which stops some checks in the whole unit.
         let mut broken_units = BTreeSet::new();
         for (file, comparison) in self.files.iter().zip(&comparisons) {
             if comparison.found.contains(&None) {
@@ -205,10 +209,8 @@ impl Project {
             }
             result.hidden += baseline.entries.len() - unmatched.len();
 
-            let is_fully_checked = self.is_on_disk()
-                && file.purpose != Purpose::Affected
-                && !is_skipped
-                && self.workspace.files().text(&file.key).is_some()
+            let is_fully_checked = !is_skipped
+                && self.reports_everything_in(file)
                 && !broken_units.contains(file.unit().unwrap_or(&file.key));
             let settings = Settings::of(&file.key, &file.entry.config, self.workspace.files());
 
@@ -225,6 +227,14 @@ impl Project {
             updated.0.insert(baseline.name, entries);
         }
         result
+    }
+
+    /// Checks whether a run can report all diagnostics of a file. It cannot if the rest of the unit is not
+    /// read from the disk, if only the errors of the file are reported, or if the file cannot be read.
+    fn reports_everything_in(&self, file: &File) -> bool {
+        self.is_on_disk()
+            && file.purpose != Purpose::Affected
+            && self.workspace.files().text(&file.key).is_some()
     }
 
     /// Starts a comparison with copies of the baselines. The entries of files that were removed from a
@@ -258,16 +268,16 @@ impl Project {
         FileComparison { found, unmatched }
     }
 
-    /// Records the diagnostics of the last check. Returns the written path or the error for each
-    /// baseline.
+    /// Writes the diagnostics of the last check to the baselines, and reads these again. Returns the written
+    /// path or the error for each baseline.
     pub(crate) fn write_baselines(&mut self) -> Vec<Result<PathBuf, String>> {
         let write = |(root, baseline): (PathBuf, Baseline)| {
             let path = root.join(FILE_NAME);
-            let shown = self.workspace.files().shown(&path);
+            let shown_path = self.workspace.files().shown(&path);
             match write_whole(&path, true, |file| file.write_all(baseline.into_text().as_bytes())) {
-                Ok(()) => Ok(shown.to_owned()),
+                Ok(()) => Ok(shown_path.to_owned()),
                 Err(error) => {
-                    Err(format!("cannot write `{}`: {}", shown.display(), sentence(&error)))
+                    Err(format!("cannot write `{}`: {}", shown_path.display(), sentence(&error)))
                 }
             }
         };

@@ -1,4 +1,7 @@
 //! Checking the files of a project: each by itself, then with its unit.
+//!
+//! A unit is a set of files that are checked together, such as a Terraform module. An attachment is a file
+//! of a unit that a search for HCL files does not find, such as `.terraform.lock.hcl`.
 
 use super::checked::CheckedFile;
 use super::discover::{FileEntry, LeavesOut, by_path, discover};
@@ -28,7 +31,8 @@ impl Project {
         for (file, found) in files.into_iter().zip(results) {
             let Some(mut found) = found else { continue };
 
-            // A file with several paths has each diagnostic once, except for errors of its units.
+            // Through symlinks, a file can be checked under several paths. A path that was not requested
+            // does not repeat a diagnostic, unless it is an error from the unit that this path belongs to.
             if file.entry.is_shared || !file.is_requested() {
                 let real = self.workspace.files().real_path(&file.key);
                 let unit_errors: HashSet<_> = file.unit_errors().map(|error| error.span).collect();
@@ -71,7 +75,8 @@ impl Project {
         self.workspace.files().get::<Secrets>(&file.key).0.clone()
     }
 
-    /// Returns the spans of the secrets in the file at `path`, for an output about the one at `subject`.
+    /// Returns the spans of the secrets in `text`, the content of the file at `path`, for quoting it in
+    /// output about the file at `subject`.
     pub(crate) fn secrets_seen_from(&self, subject: &Path, path: &Path, text: &str) -> Vec<Span> {
         seen_from(&self.key(subject), &self.key(path), text, self.workspace.files())
     }
@@ -84,7 +89,8 @@ impl Project {
         while !self.unchecked.is_empty() {
             let unchecked = std::mem::take(&mut self.unchecked);
 
-            // Only the first check frees units. After an edit, more edits are likely to follow.
+            // The first check frees the syntax of each unit when it is done. A later check follows an edit,
+            // so it keeps the syntax for the next edit.
             self.workspace.frees_units = !self.has_checked;
             let outcomes = self.check_by_units(&unchecked);
             self.workspace.frees_units = false;
@@ -127,8 +133,8 @@ impl Project {
         }
     }
 
-    /// Adds the files of a unit that a search does not find, if their directory was searched or the
-    /// unit is part of a change.
+    /// Adds the attachments of a unit to the project, if their directory was searched or the project was
+    /// opened for a list of changed files.
     fn add_attachments(&mut self, report: &UnitReport) {
         for path in &report.attachments {
             if self.workspace.finder.excludes(path) {
@@ -139,14 +145,14 @@ impl Project {
                 let below = path.strip_prefix(&directory.real).ok()?;
                 Some(directory.given.join(below))
             });
-            let (shown, purpose) = match searched {
-                Some(shown) => (super::walk::shown(&shown), Purpose::Requested),
+            let (shown_path, purpose) = match searched {
+                Some(as_given) => (super::walk::shown(&as_given), Purpose::Requested),
                 None if self.changed.is_some() => {
                     (self.workspace.files().shown(path).to_owned(), Purpose::Affected)
                 }
                 None => continue,
             };
-            self.add(FileEntry { named: false, ..self.entry(shown) }, purpose);
+            self.add(FileEntry { named: false, ..self.entry(shown_path) }, purpose);
         }
     }
 
@@ -193,8 +199,8 @@ impl Project {
         self.workspace.finder.absolute(&problem.path) == path
     }
 
-    /// Also reports the errors in the files that the requested ones can break: the other files of
-    /// their units, and those of the units that depend on them.
+    /// Adds the files that the requested files can break, so that their errors are reported too: the other
+    /// files of the same units, and the files of dependent units.
     pub(crate) fn add_affected(&mut self) {
         let files = self.workspace.files();
         let unreadable: Vec<_> =
@@ -204,7 +210,8 @@ impl Project {
             self.files.iter().map(|file| &*file.key).chain(others.map(PathBuf::as_path)).collect();
         let affected = super::affected::affected(&changed, files);
 
-        // A search applies the ignore files and the configuration.
+        // An affected file is only added if a search of its repository finds it, so that ignore files and
+        // `exclude` apply. A search never finds attachments, so these are only tested against `exclude`.
         let mut roots: Vec<_> =
             affected.iter().map(|path| files.repository(parent(path))).collect();
         roots.dedup();

@@ -1,4 +1,6 @@
 //! The results of checking a file: on its own, and with its unit.
+//!
+//! A unit is a set of files that are checked together, such as a Terraform module.
 
 use super::RunOptions;
 use super::format::unformatted;
@@ -27,7 +29,7 @@ pub(crate) struct Linted {
     pub(crate) report: Arc<FileReport>,
     /// The diagnostic for a file that is not formatted, if the run checks that.
     pub(crate) unformatted: Option<Box<Diagnostic>>,
-    /// The checks that could not run, besides those of its unit.
+    /// The checks of this file alone that could not run. The report of the unit has its own list.
     pub(crate) omissions: Omissions,
     pub(crate) directives: Arc<Directives>,
     pub(crate) settings: Arc<Settings>,
@@ -81,6 +83,8 @@ impl SingleCheck {
             file_type: parsed.file_type,
             config,
         };
+
+        // An attachment, such as `.terraform.lock.hcl`, is only checked with its unit.
         let is_attachment = analyzer.is_some_and(|analyzer| analyzer.is_attachment(path));
         let (mut report, directives) = if is_attachment {
             (FileReport::without_checks(parsed), Directives::default())
@@ -88,6 +92,7 @@ impl SingleCheck {
             check_file(parsed, Some(&subject), analyzer, &settings.passes)
         };
 
+        // Some analyzers run the custom lints themselves. For all other files, they run here.
         let language = parsed.file_type.language.name;
         let budget = || StepBudget::for_size(parsed.text.len()).into();
         let mut omissions = Omissions::default();
@@ -122,8 +127,8 @@ impl SingleCheck {
     }
 }
 
-/// Runs custom lints on a file of which only the literals are known. Its own schema takes precedence
-/// over the `grammar` of its language.
+/// Runs custom lints on a file whose expressions are not evaluated, so that only literal values are known.
+/// If the file has its own schema, that schema takes precedence over the `grammar` of its language.
 fn check_literals(
     custom: &CustomCheck<'_>,
     document: Document<'_>,
@@ -150,9 +155,10 @@ pub(crate) struct CheckedFile {
     pub(crate) unit: Option<Arc<UnitReport>>,
     /// The diagnostics of the check of its unit.
     pub(crate) from_unit: Vec<Diagnostic>,
-    /// Assumptions of diagnostics that its unit refutes.
+    /// The assumptions that the check of the unit has refuted. Diagnostics that rely on them are dropped.
     pub(crate) refuted: Assumptions,
-    /// Whether it has suppressions that other units with this file may need.
+    /// Whether it has suppressions and several paths. A suppression that is unused in this unit may then be
+    /// used in a different unit, so it is not reported.
     pub(crate) is_shared: bool,
     /// Whether it has diagnostics, or suppressions that may be reported.
     pub(crate) may_be_reported: bool,
@@ -160,7 +166,7 @@ pub(crate) struct CheckedFile {
     pub(crate) sensitive: Vec<Span>,
     /// The reason to skip it and drop its diagnostics, if it is not HCL 2.
     pub(crate) skip_cause: Option<Cause>,
-    /// Whether it has fixes, and may be run with a version of Terraform that would reject their result.
+    /// Whether it has fixes and may be written for Terraform 0.11, which would reject the fixed code.
     pub(crate) may_be_for_old_terraform: bool,
 }
 
@@ -180,6 +186,7 @@ impl Derived for CheckedFile {
 
         let member = unit.as_ref().and_then(|report| report.member(path));
         let mut from_unit = member.map(|member| member.diagnostics.clone()).unwrap_or_default();
+        // A file with a merge conflict contains two versions of its code, so only syntax errors are kept.
         if linted.has_conflict {
             from_unit.retain(|found| found.lint == syntax_error::NAME);
         }
@@ -227,10 +234,15 @@ fn skip_cause(
 
     let all = || report.diagnostics.iter().chain(from_unit);
     let errors: Vec<&Diagnostic> = all().filter(|found| is_error(found)).collect();
+
+    // A file with errors can always be skipped. This decides whether its warnings are a reason too.
     let has_suspect_interpolations = match file_type.semantics() {
+        // References are not checked here, so a template may have only warnings.
         Semantics::Unknown => all().next().is_some(),
-        // The names of a template are errors here, but fixes also have to fit the version.
+        // The variables of a template cause errors here. But a module for Terraform 0.11 may have only
+        // warnings, whose fixes would break it.
         Semantics::Terraform => all().any(|found| found.fix.is_some()),
+        // Files of the other languages need an error.
         _ => false,
     };
     Candidate { path, file_type: *file_type, text, errors: &errors, has_suspect_interpolations }

@@ -105,7 +105,8 @@ pub(super) fn belongs_to_tool(path: &Path) -> bool {
     path.iter().any(|name| TOOL_DIRECTORIES.iter().any(|directory| name == *directory))
 }
 
-/// Checks whether a search skips the file at `path` because of its language.
+/// Checks whether a search skips the file at `path` although it is named like HCL: it is a template, or its
+/// language is not selected and the configuration does not include the file explicitly.
 pub(super) fn is_skipped(path: &Path, config: &Config) -> bool {
     let is_included =
         || std::path::absolute(path).is_ok_and(|path| config.takes(config.for_globs(&path)));
@@ -126,6 +127,7 @@ pub(super) fn selected_type_with(
 ) -> Option<FileType> {
     let file_type = match FileType::recognize(path) {
         Some(file_type) => file_type,
+        // A name such as `*.job` is also used for other formats, so the content has to show a language.
         None if needs_content(path) => match FileType::HCL.with_text(read) {
             by_content if by_content == FileType::HCL => return None,
             by_content => by_content,
@@ -161,7 +163,7 @@ pub fn by_path(a: &Path, b: &Path) -> Ordering {
     let b = b.as_os_str().as_encoded_bytes();
     let rank = |byte: u8| if is_separator(byte.into()) { 0 } else { u16::from(byte) + 1 };
 
-    // Paths often have a long common start, which is skipped in words.
+    // Paths often have a long common start, which is skipped 8 bytes at a time.
     let words = a.as_chunks::<8>().0.iter().zip(b.as_chunks::<8>().0);
     let same = 8 * words.take_while(|(a, b)| a == b).count();
     match a[same..].iter().zip(&b[same..]).find(|(a, b)| a != b) {
@@ -211,17 +213,7 @@ impl<'a> Search<'a> {
         given: &Path,
         path: &Path,
     ) -> Result<(), ProblemKind> {
-        let mut metadata = fs::symlink_metadata(given).map_err(|error| match error.kind() {
-            io::ErrorKind::NotFound => ProblemKind::NotFound,
-            _ => ProblemKind::Unreadable(error),
-        })?;
-        let is_link = metadata.is_symlink();
-        if is_link {
-            metadata = fs::metadata(given).map_err(|error| match error.kind() {
-                io::ErrorKind::PermissionDenied => ProblemKind::Unreadable(error),
-                _ => ProblemKind::Dangling,
-            })?;
-        }
+        let (metadata, is_link) = read_metadata(given)?;
 
         let finder = self.options.finder;
         let absolute = finder.absolute(path);
@@ -293,6 +285,7 @@ impl<'a> Search<'a> {
             a.path == b.path && std::mem::discriminant(&a.kind) == std::mem::discriminant(&b.kind)
         });
 
+        // A single directory without symlinks contains each file once, so no canonical paths are needed.
         let may_have_duplicates = !self.named.is_empty()
             || self.roots.len() != 1
             || walked.files.iter().any(|file| file.target.is_some());
@@ -311,6 +304,22 @@ impl<'a> Search<'a> {
         links.sort_unstable_by(|a, b| by_path(&a.path, &b.path));
         (Discovered { files, problems, excluded: walked.excluded || self.excluded }, links)
     }
+}
+
+/// Returns the metadata of the target of `path`, and whether `path` itself is a symlink.
+fn read_metadata(path: &Path) -> Result<(fs::Metadata, bool), ProblemKind> {
+    let mut metadata = fs::symlink_metadata(path).map_err(|error| match error.kind() {
+        io::ErrorKind::NotFound => ProblemKind::NotFound,
+        _ => ProblemKind::Unreadable(error),
+    })?;
+    let is_link = metadata.is_symlink();
+    if is_link {
+        metadata = fs::metadata(path).map_err(|error| match error.kind() {
+            io::ErrorKind::PermissionDenied => ProblemKind::Unreadable(error),
+            _ => ProblemKind::Dangling,
+        })?;
+    }
+    Ok((metadata, is_link))
 }
 
 fn into_entry(found: FoundFile, roots: &[Root]) -> FileEntry {
@@ -372,7 +381,7 @@ fn outside_root_problems(files: Vec<OutsideFile>, roots: &[Root]) -> Vec<Problem
         let more = files.len() - 1;
         let first = files.into_iter().min_by(|a, b| by_path(&a.file, &b.file))?;
 
-        // The target of the link is as far above that of the file as the link is above the file.
+        // If `link/a/main.tf` resolves to `/other/a/main.tf`, removing two components gives `/other`.
         let depth = first.file.strip_prefix(clean(&link)).ok()?.components().count();
         let target = first.target.ancestors().nth(depth)?.to_owned();
 

@@ -46,7 +46,8 @@ impl Project {
             FileType::recognize(path).is_some()
                 || analyzers::of(&self.key(path), self.workspace.files()).is_some()
         };
-        if (file_type.is_json && !is_known() && !is_included()) || self.has_invalid_config(&entry) {
+        let is_plain_json = file_type.is_json && !is_known() && !is_included();
+        if is_plain_json || self.has_invalid_config(&entry) {
             return false;
         }
 
@@ -67,9 +68,11 @@ impl Project {
         project
     }
 
-    /// Detects new files and changed configurations from now on.
+    /// Makes the workspace watch the searched directories and all configuration files, so that new files and
+    /// changed configurations are detected from now on.
     fn watch(&self) {
         let files = self.workspace.files();
+        // Reading the tree of a directory is enough to have it watched.
         for directory in &self.searched {
             files.get::<Tree>(&directory.real);
         }
@@ -154,10 +157,14 @@ impl Project {
         self.workspace.finder = self.new_finder();
         self.workspace.changed_on_disk(&changed);
         self.take_files();
+
+        // The search reads from the workspace, so outdated values are dropped before it. Adding the files
+        // that it finds changes the workspace again.
         self.apply_changes();
         self.search();
         self.apply_changes();
 
+        // Only a project from `open_folder` has stamps, and watches the disk.
         if self.workspace.stamps.is_some() {
             self.watch();
             self.read_baselines(false);
@@ -233,7 +240,7 @@ impl Project {
             self.fix_selected(FixSelection { allowed, file: Some(at), lint, is_migration: false });
         let after = fixes.changes.into_iter().next().map(|change| change.after.text);
 
-        // Fixing has changed the project, which is restored.
+        // Fixing has changed the text and the rejected fixes of the file, so both are restored.
         if after.is_some() {
             self.set_text(&path, before.as_deref());
         }
@@ -254,14 +261,15 @@ impl Project {
         // `read` can only be called once, with the schema of the file or else that of its language.
         let mut read = Some(read);
         let subject = file.subject(&self.workspace.schemas);
-        let own = subject.with_schema(document, |schema, body| Some(read.take()?(schema, body)));
-        if let Some(result) = own.flatten() {
+        let from_own_schema =
+            subject.with_schema(document, |schema, body| Some(read.take()?(schema, body)));
+        if let Some(result) = from_own_schema.flatten() {
             return Some(result);
         }
 
         let files = self.workspace.files();
-        let of_language = || analyzers::of(&file.key, files)?.grammar(&file.key, files);
-        let (schema, body) = custom::grammar_of(&file.key).or_else(of_language)?;
+        let language_grammar = || analyzers::of(&file.key, files)?.grammar(&file.key, files);
+        let (schema, body) = custom::grammar_of(&file.key).or_else(language_grammar)?;
         Some(read?(schema, body))
     }
 
@@ -278,7 +286,8 @@ impl Project {
         (editor.unwrap_or(&Basic), Cursor { path, offset, blocks, files })
     }
 
-    /// Returns the main file of the unit in `directory`, such as `main.tf`, for a link from the file at `from`.
+    /// Returns the main file of the unit in `directory`, such as `main.tf`, for a link from the file at
+    /// `from`.
     pub(crate) fn main_file(&self, from: &Path, directory: &Path) -> Option<PathBuf> {
         main_file(&self.key(from), &self.key(directory), self.workspace.files())
     }

@@ -36,7 +36,8 @@ pub(super) enum Purpose {
     Requested,
     /// It was requested, but is a symlink that leaves the searched directories. It is not written.
     ReadOnly,
-    /// It is a further path of a requested file, and makes it a part of another unit.
+    /// It is a second path of a requested file, through a symlink. The file is checked again under this path,
+    /// because it can belong to a different unit there.
     Link,
     /// A requested file can break it. Only its errors are reported.
     Affected,
@@ -109,7 +110,8 @@ impl File {
         }
     }
 
-    /// Returns the diagnostics, if there may be any. They can contain secrets, so they are only for fixes.
+    /// Returns the diagnostics, if there may be any. Secrets are not redacted yet, so the result must not
+    /// be shown to the user.
     ///
     /// `with_unit` is whether the whole unit was checked. If not, unused suppressions of lints that
     /// check units are not reported.
@@ -135,7 +137,9 @@ impl File {
 
         let mut diagnostics: Vec<_> =
             found.into_iter().map(|found| (settings.levels.of(&found), found)).collect();
-        diagnostics.retain(|(level, _)| self.purpose != Purpose::Affected || *level == Level::Deny);
+        if self.purpose == Purpose::Affected {
+            diagnostics.retain(|(level, _)| *level == Level::Deny);
+        }
 
         for (_, diagnostic) in &mut diagnostics {
             self.limit_fix(diagnostic, checked);
@@ -148,21 +152,20 @@ impl File {
         })
     }
 
-    /// Removes the fix of a diagnostic, or makes it unsafe, if it may harm this file.
+    /// Makes the fix of a diagnostic unsafe, or replaces it with a help message, if it may harm this file.
     fn limit_fix(&self, diagnostic: &mut Diagnostic, checked: &CheckedFile) {
         let Some(fix) = &mut diagnostic.fix else { return };
         if checked.may_be_for_old_terraform {
             fix.safety = Safety::Unsafe;
         }
 
-        // The name of something else would turn a visible error into valid code that is wrong.
+        // Names such as `zone_a` and `zone_b` are similar, but not typos of each other. Replacing one with
+        // the other would turn a visible error into valid code that is wrong.
         let text = &checked.linted.report.text;
-        let is_other_name =
+        let renames_to_sibling =
             fix.as_rename().is_some_and(|edit| are_siblings(&text[edit.span.range()], &edit.text));
-        if is_other_name
-            || self.purpose != Purpose::Requested
-            || self.rejected_fixes.contains(&diagnostic.lint)
-        {
+        let is_writable = self.purpose == Purpose::Requested;
+        if renames_to_sibling || !is_writable || self.rejected_fixes.contains(&diagnostic.lint) {
             diagnostic.fix_in_words();
         }
     }
@@ -189,7 +192,8 @@ impl File {
         })
     }
 
-    /// Returns the lint of each value whose type is wrong for some inputs or versions.
+    /// Returns the name of the lint for each warning about types. These warnings report values that are only
+    /// wrong for some inputs or versions.
     pub(super) fn type_warnings(&self) -> impl Iterator<Item = &'static str> {
         const LINTS: [&str; 4] = [
             invalid_index::NAME,

@@ -54,8 +54,8 @@ pub(super) struct FixSelection<'a> {
     pub(super) file: Option<usize>,
     /// The only lint whose fixes are applied.
     pub(super) lint: Option<&'a str>,
-    /// Whether fixes are kept if they cause errors, and changed files are always formatted. The
-    /// syntax of early versions is an error that can hide others.
+    /// Whether this is a migration of legacy syntax. Changed files are then always formatted, and fixes are
+    /// kept even if errors increase: legacy syntax can hide errors, which only appear once it is fixed.
     pub(super) is_migration: bool,
 }
 
@@ -102,7 +102,8 @@ impl Project {
 
             let causes_errors = self.apply_round(&round);
             if !fixed.is_empty() {
-                // These fixes may only be right because of those in other files before them.
+                // The fixes of this round may rely on fixes that an earlier round made in other files, so
+                // the files of each unit have to be written together.
                 let units = round.iter().filter_map(|fix| self.files[fix.file].unit());
                 self.interdependent.extend(units.map(Path::to_owned));
             }
@@ -144,6 +145,8 @@ impl Project {
         let causes_errors = |fix: &FileFix| {
             let has_unsafe_fix = fix.counts.keys().any(|(_, safety)| *safety == Safety::Unsafe);
             let file = &self.files[fix.file];
+
+            // An unsafe fix can insert a similar name whose type is wrong, which may be only a warning.
             regressions.has_new_errors(fix.file, file)
                 || (has_unsafe_fix && regressions.has_new_type_warnings(file))
         };
@@ -161,7 +164,7 @@ impl Project {
         Some(Change { path, fixes: fixed.fixes, before: fixed.original, after })
     }
 
-    /// Makes checks look for errors even if their lints are off.
+    /// Makes checks look for errors even if their lints are off, so that errors caused by fixes are noticed.
     fn enable_error_checks(&mut self) {
         if self.workspace.files().option::<CountsErrors>().is_none() {
             self.workspace.set_option(CountsErrors { is_set: true });
@@ -200,6 +203,7 @@ impl Project {
         let fixed = apply_fixes(text, selected, selection.allowed)?;
 
         let before = Text { text: text.to_owned(), sensitive: self.secrets(file) };
+        // Without the original text, the result is always formatted.
         let original = if selection.is_migration { None } else { Some(text) };
         let after = format_fixed(file, original, fixed.text);
         if after == text {

@@ -69,74 +69,6 @@ struct Buffers {
     text: String,
 }
 
-/// Returns why a file with `text` should be left alone, given the `result` of formatting it.
-fn skip_cause(
-    path: &Path,
-    file_type: FileType,
-    text: &str,
-    result: &Formatted,
-    files: Files<'_>,
-) -> Option<Cause> {
-    let errors: Vec<&Diagnostic> = match result {
-        Formatted::Invalid(errors) => errors.iter().collect(),
-        _ => Vec::new(),
-    };
-
-    // The canonical form of Terraform removes the quotes around interpolations and types.
-    let quotes = |text: &str| memchr::memchr_iter(b'"', text.as_bytes()).count();
-    let removes_quotes = file_type.language.form == Form::Terraform
-        && matches!(result, Formatted::Changed(new) if quotes(new) != quotes(text));
-    Candidate { path, file_type, text, errors: &errors, has_suspect_interpolations: removes_quotes }
-        .cause(files)
-}
-
-/// Returns the diagnostic for a file that `rf fmt` would change, or could not format although it is valid.
-pub(super) fn unformatted(
-    path: &Path,
-    file: &ParsedFile,
-    style: Style,
-    files: Files<'_>,
-) -> Option<Box<Diagnostic>> {
-    thread_local! {
-        static FORMATTER: RefCell<Formatter> = RefCell::default();
-    }
-
-    let file_type = FileType::of(path);
-    let text = &*file.text;
-    let result = FORMATTER.with_borrow_mut(|formatter| match &file.native {
-        Some(read) if file.diagnostics.is_empty() => {
-            formatter.format_read(text, read, file_type.language.form, style)
-        }
-        _ => formatter.format_in_style(text, file_type, style),
-    });
-
-    let diagnostic = match &result {
-        Formatted::Unchanged | Formatted::Invalid(_) => return None,
-        Formatted::Changed(formatted) => unformatted::changed(text, formatted),
-        Formatted::Rejected(reason) => unformatted::rejected(reason),
-    };
-
-    if file.document().is_none() || skip_cause(path, file_type, text, &result, files).is_some() {
-        return None;
-    }
-    Some(Box::new(diagnostic))
-}
-
-/// Adds the changes of the formatter to `changes`, so that each file has one, in the order of the paths.
-fn merge_changes(changes: &mut Vec<Change>, formatting: Vec<Change>) {
-    changes.extend(formatting);
-
-    // The sort is stable, so the fixes of a file come before its formatting.
-    changes.sort_by(|a, b| by_path(&a.path, &b.path));
-    changes.dedup_by(|formatted, fixed| {
-        let is_same_file = formatted.path == fixed.path;
-        if is_same_file {
-            fixed.after = formatted.after.clone();
-        }
-        is_same_file
-    });
-}
-
 impl Project {
     /// Formats, in memory, the files that the last check has reported as unformatted, and adds the
     /// changes to `fixes`. Returns the paths of these files.
@@ -204,6 +136,7 @@ impl Project {
         mode: FormatMode,
         replacer: &Replacer,
     ) -> Result<Option<FormatOutcome>, Skip> {
+        // A file that has nothing to do with HCL, such as a script, was marked when the project was opened.
         if let State::Skipped(skip @ Skip { cause: Cause::Unrelated, .. }) = file.state {
             return Err(skip);
         }
@@ -260,6 +193,7 @@ impl Project {
         let path = file.entry.path.clone();
         match mode {
             FormatMode::Check => FormatOutcome::Changed(path),
+            // The file is a symlink whose target is outside of the searched directories.
             FormatMode::Write if file.purpose == Purpose::ReadOnly => {
                 let root = self.paths.get(file.entry.argument).cloned().unwrap_or(".".into());
                 let target = file.entry.target.clone().unwrap_or_default();
@@ -272,7 +206,7 @@ impl Project {
             },
             FormatMode::Diff => {
                 let with_spans =
-                    |text: String| Text { sensitive: self.sensitive(file, &text), text };
+                    |text: String| Text { sensitive: self.sensitive_by_schema(file, &text), text };
                 let before = with_spans(source.text.clone());
                 let after = with_spans(text);
                 FormatOutcome::Diff(Change { path, fixes: 0, before, after })
@@ -296,13 +230,84 @@ impl Project {
         FormatOutcome::Invalid { path: file.entry.path.clone(), text, errors }
     }
 
-    /// Returns the spans of the values in `text` that the schema of `file` calls sensitive. A diff only hides
-    /// these, so that it can be applied like one of `terraform fmt`.
-    fn sensitive(&self, file: &File, text: &str) -> Vec<Span> {
+    /// Returns the spans of the values in `text` that the schema of `file` marks as sensitive. A diff hides
+    /// no other secrets, so that it can be applied as a patch, like the output of `terraform fmt -diff`.
+    fn sensitive_by_schema(&self, file: &File, text: &str) -> Vec<Span> {
         let subject = file.subject(&self.workspace.schemas);
         let parsed = ParsedFile::new(text.into(), subject.file_type);
         let (report, _) =
             check_file(&parsed, Some(&subject), None, &LintSet::NONE.passes(Options::default()));
         report.sensitive
     }
+}
+
+/// Returns why a file with `text` should be left alone, given the `result` of formatting it.
+fn skip_cause(
+    path: &Path,
+    file_type: FileType,
+    text: &str,
+    result: &Formatted,
+    files: Files<'_>,
+) -> Option<Cause> {
+    let errors: Vec<&Diagnostic> = match result {
+        Formatted::Invalid(errors) => errors.iter().collect(),
+        _ => Vec::new(),
+    };
+
+    // For Terraform, the formatter turns `"${var.a}"` into `var.a` and `type = "string"` into
+    // `type = string`. This would break a template or a module for Terraform 0.11.
+    let quotes = |text: &str| memchr::memchr_iter(b'"', text.as_bytes()).count();
+    let removes_quotes = file_type.language.form == Form::Terraform
+        && matches!(result, Formatted::Changed(new) if quotes(new) != quotes(text));
+    Candidate { path, file_type, text, errors: &errors, has_suspect_interpolations: removes_quotes }
+        .cause(files)
+}
+
+/// Returns the diagnostic for a file that `rf fmt` would change, or could not format although it is valid.
+pub(super) fn unformatted(
+    path: &Path,
+    file: &ParsedFile,
+    style: Style,
+    files: Files<'_>,
+) -> Option<Box<Diagnostic>> {
+    thread_local! {
+        static FORMATTER: RefCell<Formatter> = RefCell::default();
+    }
+
+    let file_type = FileType::of(path);
+    let text = &*file.text;
+    let result = FORMATTER.with_borrow_mut(|formatter| match &file.native {
+        Some(read) if file.diagnostics.is_empty() => {
+            formatter.format_read(text, read, file_type.language.form, style)
+        }
+        _ => formatter.format_in_style(text, file_type, style),
+    });
+
+    let diagnostic = match &result {
+        Formatted::Unchanged | Formatted::Invalid(_) => return None,
+        Formatted::Changed(formatted) => unformatted::changed(text, formatted),
+        Formatted::Rejected(reason) => unformatted::rejected(reason),
+    };
+
+    // A file that cannot be parsed, or that `rf fmt` would skip, is not reported as unformatted.
+    if file.document().is_none() || skip_cause(path, file_type, text, &result, files).is_some() {
+        return None;
+    }
+    Some(Box::new(diagnostic))
+}
+
+/// Adds the changes of the formatter to `changes`, in the order of the paths. If a file was both fixed and
+/// formatted, its two changes are combined.
+fn merge_changes(changes: &mut Vec<Change>, formatting: Vec<Change>) {
+    changes.extend(formatting);
+
+    // The sort is stable, so the fixes of a file come before its formatting.
+    changes.sort_by(|a, b| by_path(&a.path, &b.path));
+    changes.dedup_by(|formatted, fixed| {
+        let is_same_file = formatted.path == fixed.path;
+        if is_same_file {
+            fixed.after = formatted.after.clone();
+        }
+        is_same_file
+    });
 }

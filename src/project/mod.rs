@@ -2,6 +2,8 @@
 //!
 //! A [`Project`] finds the requested files ([`discover`]), checks each of them with its unit, and
 //! applies fixes in memory until none remains. Unsaved texts are used everywhere.
+//!
+//! A unit is a set of files that are checked together, such as a Terraform module or a Rootform source root.
 
 mod affected;
 mod analyzers;
@@ -80,20 +82,24 @@ pub struct Project {
     positions: HashMap<SharedPath, usize>,
     /// The indexes of the files that have to be checked.
     unchecked: Vec<usize>,
+    /// Whether a check has run before.
     has_checked: bool,
     /// The indexes of the files that were checked since an editor last asked.
     rechecked: BTreeSet<usize>,
-    /// The paths through symlinks for which a text was set, by the paths without symlinks.
+    /// For each unsaved text that was set through a symlink: maps the real path to the path that was given.
     opened_as: HashMap<PathBuf, PathBuf>,
     searched: Vec<SearchedDirectory>,
-    /// The keys of the named files, if the paths are those of a change. Some of them are not in `files`.
+    /// The keys of the changed files, if the project was opened with [`Project::open_changed`]. This includes
+    /// removed and excluded files, which are not in `files`.
     changed: Option<Vec<PathBuf>>,
-    /// The units in which a fix may depend on earlier ones in other files.
+    /// The units in which a fix may depend on earlier fixes in other files. Their fixed files are written
+    /// together or not at all.
     interdependent: BTreeSet<PathBuf>,
     /// The requested files and directories that could not be read.
     problems: Vec<Problem>,
-    /// The other files of their units that could not be read.
+    /// The files that were not requested, but are needed by a unit and could not be read.
     root_problems: Vec<Problem>,
+    /// The number of files that have been checked or formatted so far.
     progress: Arc<AtomicU64>,
     /// Started on first use; `None` if that has failed.
     threads: OnceLock<Option<ThreadPool>>,

@@ -46,18 +46,24 @@ impl Project {
             }
         }
 
-        all.extend(self.idle_custom_lints().map(|omission| (".".into(), omission)));
+        all.extend(self.unmatched_custom_lints().map(|omission| (".".into(), omission)));
         all.sort_by(|a, b| by_path(&a.0, &b.0).then_with(|| a.1.cmp(&b.1)));
         all
     }
 
-    /// Lists the custom lints whose `blocks` are probably misspelled, since they would pass without a word.
-    fn idle_custom_lints(&self) -> Option<Omission> {
+    /// Returns an omission for the custom lints whose `blocks` cannot match any block. These are probably
+    /// misspelled, and the lints would silently never report anything.
+    fn unmatched_custom_lints(&self) -> Option<Omission> {
         let lints = self.custom_lints();
-        let idle = lints.iter().filter(|lint| !self.can_match(lint));
-        let names: BTreeSet<String> = idle.map(|lint| lint.name.to_owned()).collect();
+        let unmatched = lints.iter().filter(|lint| {
+            !can_match_built_in_grammar(lint) && !self.can_match_requested_file(lint)
+        });
+        let names: BTreeSet<String> = unmatched.map(|lint| lint.name.to_owned()).collect();
+        if names.is_empty() {
+            return None;
+        }
 
-        (!names.is_empty()).then(|| Omission {
+        Some(Omission {
             kind: OmissionKind::CustomLint,
             reason: "its `blocks` match no block that the language of any checked file has"
                 .to_owned(),
@@ -65,16 +71,8 @@ impl Project {
         })
     }
 
-    /// Checks whether a built-in language, or any other file of the run, can have a block for a lint.
-    fn can_match(&self, lint: &CustomLint) -> bool {
-        let mut grammars = analyzers::grammars().into_iter();
-        let language_of = |name: &'static str| [name, name.split('-').next().unwrap_or(name)];
-        if grammars.any(|(name, grammar)| {
-            language_of(name).iter().any(|language| lint.can_match(language, grammar.root()))
-        }) {
-            return true;
-        }
-
+    /// Checks whether a requested file can have a block that `lint` matches.
+    fn can_match_requested_file(&self, lint: &CustomLint) -> bool {
         let files = self.workspace.files();
         self.files.iter().filter(|file| file.is_requested()).any(|file| {
             let language = analyzers::language_of(&file.key, files);
@@ -82,8 +80,18 @@ impl Project {
                 Some(analyzer) => analyzer
                     .grammar(&file.key, files)
                     .is_some_and(|grammar| lint.can_match(language, grammar)),
+                // A file without an analyzer has no built-in grammar, so it can have any block.
                 None => lint.applies_to(language),
             }
         })
     }
+}
+
+/// Checks whether the grammar of a built-in language has a block that `lint` matches.
+fn can_match_built_in_grammar(lint: &CustomLint) -> bool {
+    analyzers::grammars().into_iter().any(|(name, grammar)| {
+        // The grammar `terraform-test` also belongs to the language `terraform`.
+        let language = name.split('-').next().unwrap_or(name);
+        lint.can_match(name, grammar.root()) || lint.can_match(language, grammar.root())
+    })
 }

@@ -122,7 +122,8 @@ impl Project {
         };
         let mut project = project.with_texts(vec![(name, text)], storage)?;
 
-        // A JSON name for standard input is chosen on purpose, unless a program has chosen the path.
+        // A user who gives standard input a JSON name wants it to be read as HCL. So JSON is only skipped as
+        // unrelated if a program, such as pre-commit, has chosen the path.
         let is_unrelated = |file: &File| {
             (!file.entry.file_type.is_json || project.is_list_of_changes())
                 && project.is_unrelated(&file.entry)
@@ -203,7 +204,9 @@ impl Project {
         let (Discovered { files, mut problems, .. }, links) = self.discover(&self.paths);
         if self.changed.is_some() {
             problems.retain(|problem| !problem.is_expected_in_change());
-            // These include the paths that are excluded, such as a vendored file.
+
+            // The given paths are used, not the discovered files: an excluded file, such as a vendored one,
+            // counts as changed too.
             let named = self.paths.iter().filter(|path| !path.is_dir());
             self.changed = Some(named.map(|path| self.key(path)).collect());
         }
@@ -241,7 +244,7 @@ impl Project {
 
         let has_config_errors = self.check_config().is_err();
         let roots = self.searched.iter();
-        let are_roots_real =
+        let roots_have_no_symlinks =
             roots.clone().all(|root| self.workspace.finder.absolute(&root.given) == root.real);
         let writable: Vec<_> = roots.filter_map(|root| root.given.canonicalize().ok()).collect();
 
@@ -260,11 +263,12 @@ impl Project {
             }
 
             match &entry.target {
+                // A symlink that leads out of all searched directories is checked, but not written.
                 Some(target) if !writable.iter().any(|root| target.starts_with(root)) => {
                     self.add(entry, Purpose::ReadOnly);
                 }
                 // There is no symlink to resolve, so the absolute path is the key.
-                None if are_roots_real => {
+                None if roots_have_no_symlinks => {
                     let key = self.workspace.finder.absolute(&entry.path);
                     self.add_with_key(&key, entry, Purpose::Requested);
                 }
@@ -280,6 +284,9 @@ impl Project {
         } else {
             LeavesOut::IgnoredAndExcluded
         };
+
+        // A symlink may lead out of the searched directory if its target is a file in the same repository.
+        // Rootform does not allow this for its sources.
         let may_leave = |path: &Path, file_type| {
             let path = self.workspace.finder.absolute(path);
             let found = self.workspace.files().locate(parent(&path), &path);
@@ -316,7 +323,8 @@ impl Project {
     fn add_with_key(&mut self, key: &Path, entry: FileEntry, purpose: Purpose) {
         let key = SharedPath::from(key);
         let at = self.files.len();
-        if *self.positions.entry(key.clone()).or_insert(at) != at {
+        let is_new = *self.positions.entry(key.clone()).or_insert(at) == at;
+        if !is_new {
             return;
         }
 
@@ -367,8 +375,8 @@ impl Project {
     }
 }
 
-/// Returns the directories that take the place of a repository: the current one, and those of the
-/// `paths` outside of it.
+/// Returns the directories that are treated as the root for files that are not in a repository: the current
+/// directory, and the directory of each of the `paths` that is outside of it.
 fn boundaries(paths: &[PathBuf], finder: &ConfigFinder) -> Vec<PathBuf> {
     let current = finder.absolute(Path::new("."));
     // The root of the file system is not a project.

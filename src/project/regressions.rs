@@ -13,7 +13,7 @@ pub(super) struct ErrorCounts {
     files: Vec<usize>,
     /// The errors that depend on the whole unit.
     units: CountsByUnit,
-    /// The warnings about wrong types. A fix can suggest a similar name that has another type.
+    /// The warnings about wrong types. A fix can suggest a similar name that has a different type.
     type_warnings: CountsByUnit,
 }
 

@@ -1,4 +1,7 @@
 //! Applying suppressions to the diagnostics of a file, and reporting the unused ones.
+//!
+//! The cover of a suppression is the span in which it applies, such as the block below the comment. The
+//! target of a name in `allow(…)` is the lint or set of lints that the name refers to.
 
 use super::parse::Target;
 use super::spans::{InnerSpans, OuterSpans};
@@ -16,8 +19,8 @@ impl Directives {
     /// Returns the `diagnostics` that are not suppressed, and a diagnostic of `unused-allow` for
     /// each suppression with unused names.
     ///
-    /// `has_run` returns whether the lint with a name was run on the text. Names of other lints are
-    /// not reported as unused, and neither are any in a text with syntax errors.
+    /// `has_run` returns whether the lint with a name was run on the text. A name is only reported as
+    /// unused if all of its lints have run, and the text has no syntax errors.
     pub(crate) fn suppress(
         &self,
         diagnostics: Vec<Diagnostic>,
@@ -91,8 +94,8 @@ impl Directives {
         used: &mut [UsedNames],
         has_run: impl Fn(&str) -> bool,
     ) -> Vec<Diagnostic> {
-        // A name that includes `unused-allow` can be used by the diagnostic about another name, so
-        // the other names are checked first.
+        // `allow(unused-allow)` is used if it suppresses the diagnostic about a different unused name. So
+        // the names that do not include `unused-allow` are checked first.
         let includes_unused_allow = |target: Target| target.includes(unused_allow::NAME);
         let is_other = |target: Target| !includes_unused_allow(target);
         let mut unused = Vec::new();
@@ -101,8 +104,8 @@ impl Directives {
         }
         let mut unused = self.remove_suppressed(unused, used);
 
-        // A cover never begins or ends within a suppression, so the span of a suppression can
-        // represent all names in it.
+        // The names that include `unused-allow` remain. `reported` collects the suppressions in which they
+        // are unused. Whole suppressions are precise enough, because a cover never begins or ends within one.
         let mut reported =
             InnerSpans::with_starts(self.allows.iter().map(|allow| allow.span.start));
         let covers = self.covers_of(includes_unused_allow);
@@ -115,7 +118,7 @@ impl Directives {
 
             if let Some(diagnostic) = allow.check_unused(includes_unused_allow, used, &has_run) {
                 reported.insert(allow.span);
-                // It does not suppress the diagnostic about itself.
+                // A suppression does not suppress the diagnostic about itself.
                 if !covers.any_around(allow.span, Some(index)) {
                     unused.push(diagnostic);
                 }
@@ -124,8 +127,8 @@ impl Directives {
         unused
     }
 
-    /// Returns the covers of the suppressions with a matching target. The owner of a cover is the
-    /// index of its suppression.
+    /// Returns the covers of the suppressions with a matching target. Each cover is stored with the index of
+    /// its suppression as the owner, so that a search can leave it out.
     fn covers_of(&self, is_match: impl Fn(Target) -> bool) -> OuterSpans {
         OuterSpans::of(self.allows.iter().enumerate().filter_map(|(index, allow)| {
             let has_match = allow.names.iter().filter_map(|name| name.target).any(&is_match);

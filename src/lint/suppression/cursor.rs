@@ -100,8 +100,8 @@ impl<'a> TokenCursor<'a> {
         offset
     }
 
-    /// Returns the tokens from the comment lines directly above an item up to its name, the token
-    /// `name`. `name` must not be the first token.
+    /// Returns the indexes of the tokens from the comment lines directly above an item up to its name.
+    /// `name` is the index of the name, and must not be 0.
     pub(super) fn comments_above(&mut self, name: usize) -> Range<usize> {
         if self.cached_comments_above.end != name {
             self.cached_comments_above = comments::above(self.tokens, name)..name;
@@ -110,6 +110,8 @@ impl<'a> TokenCursor<'a> {
     }
 
     /// Returns the index after the element that begins with the token `start`, and after its comma.
+    ///
+    /// An element is an entry in the innermost open bracket, such as `f(1, 2)` in `[f(1, 2), 3]`.
     pub(super) fn end_of_element(&mut self, start: usize) -> usize {
         if let Some(bracket) = self.open_brackets.last()
             && start < bracket.element_end

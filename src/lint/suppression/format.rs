@@ -30,7 +30,7 @@ pub(super) fn check(
     let word = word_start..end_of_word(text, word_start);
 
     if is_skip(after_mark) {
-        // An unused one is only a warning, because a fix may have removed the item below it.
+        // A `skip` without effect is only a warning, because a fix may have removed the item below it.
         let span = to_span(start..word.end);
         return match placement() {
             SkipPlacement::Valid => None,

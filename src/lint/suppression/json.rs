@@ -1,5 +1,6 @@
 //! Suppressions in JSON: a `"//"` property covers its object and the property that contains the
-//! object.
+//! object. In `"web": { "//": "rf-lint: allow(NAME)" }`, the lint is suppressed from `"web"` to the `}`.
+//! This span is called the cover.
 
 use super::format::{self, SkipPlacement};
 use super::parse::Scope;

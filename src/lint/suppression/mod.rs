@@ -2,6 +2,8 @@
 //!
 //! They are collected when a file is read, and applied when all of its diagnostics are known, so
 //! that unused ones can be reported. The span in which a suppression applies is called its cover.
+//! For a comment above an item (an attribute or a block), the cover reaches from the comment to the end of
+//! the item.
 //!
 //! `parse` parses a suppression, `native` and `json` determine its cover and how it is removed, and
 //! `apply` filters the diagnostics. `format` checks comments for the formatter.
@@ -44,7 +46,7 @@ pub struct Directives {
     errors: Vec<Diagnostic>,
     /// The names of the lints that comments for `tflint` suppress, each with a cover.
     tflint_covers: Vec<(&'static str, Span)>,
-    /// The first name with each key, for detecting duplicates.
+    /// The first occurrence of each name for each piece of covered code, for detecting duplicates.
     first_names: HashMap<NameKey, FirstName>,
 }
 
@@ -66,7 +68,7 @@ struct Name {
     span: Span,
     /// The lints that it refers to; `None` if it is invalid, which is reported separately.
     target: Option<Target>,
-    /// The same name in an earlier place that covers the same code, which makes this one redundant.
+    /// The span of an earlier occurrence of this name that covers the same code, and makes it redundant.
     duplicate_of: Option<Span>,
 }
 
@@ -91,7 +93,7 @@ enum Cover {
     /// There is no code after it that it could cover.
     Nothing,
     Span(Span),
-    /// It is for the whole file, but not before the first item.
+    /// The comment applies to the whole file, but is invalid because it comes after the first item starts.
     TooLate,
 }
 
@@ -181,6 +183,8 @@ impl Directives {
                 return;
             }
         };
+
+        // The parser has reported the misspelled keyword, and the comment suppresses nothing.
         if allow.is_misspelled {
             return;
         }

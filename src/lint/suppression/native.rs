@@ -2,7 +2,16 @@
 //!
 //! A suppression on its own line, or before any code on its line, covers the next item or, inside a
 //! value, the next element. After code on its line, it covers the innermost item that contains the
-//! code.
+//! code. An item is an attribute or a block, and the covered span is called the cover.
+//!
+//! ```hcl
+//! # rf-lint: allow(NAME) covers the whole attribute
+//! ports = [
+//!   # rf-lint: allow(NAME) covers only the element `80`
+//!   80,
+//!   443, # rf-lint: allow(NAME) covers the whole attribute
+//! ]
+//! ```
 
 use super::cursor::TokenCursor;
 use super::format::{self, SkipPlacement};
@@ -80,10 +89,11 @@ fn add_tflint_covers(
         covers.extend(lints.iter().map(|lint| (*lint, lines)));
     }
 
-    // It also covers what an `allow` or `allow-file` in its place would.
+    // The comment also covers the code that an `allow` or `allow-file` in its place would cover.
     let Cover::Span(cover) = locator.cover(comment, scope) else { return };
 
-    // A missing version does not belong to one item.
+    // A missing `required_version` is a problem of the module, not of one item. So the comment covers the
+    // whole file if it names that rule, or if it is a `tflint-ignore: all` before the `terraform` block.
     let missing_version = missing_required_version::NAME;
     let is_before_terraform_block = locator.next_code_text(comment) == Some("terraform");
     if lints.contains(&missing_version)

@@ -27,7 +27,7 @@ pub(super) enum Target {
     Group(Group),
     /// The lints of a rule of `tflint`.
     Rule(&'static str),
-    /// The custom lint with this name, or all if it is that of their group.
+    /// The custom lint with this name. [`CustomLint::GROUP`] refers to all custom lints.
     Custom(&'static str),
 }
 
@@ -51,6 +51,7 @@ impl Target {
     /// Checks whether the lint with this name is one of its lints and can be allowed.
     pub(super) fn includes(self, name: &str) -> bool {
         match self {
+            // Every lint that is not built in is a custom lint.
             Self::Custom(CustomLint::GROUP) => Declaration::named(name).is_none(),
             Self::Custom(own) => own == name,
             _ => Declaration::named(name).is_some_and(|lint| self.includes_built_in(lint)),

@@ -1,5 +1,7 @@
 //! Comments for `tflint`: `# tflint-ignore: RULE`. They also suppress the lints that correspond to
 //! the rule, and are never reported as unused.
+//!
+//! The cover of a comment is the span in which it applies, such as its own line and the next.
 
 use super::Directives;
 use super::parse::Scope;
@@ -33,7 +35,7 @@ pub(super) fn parse(text: &str) -> Option<Ignore> {
         }
     })?;
 
-    // The reason can follow in another comment.
+    // The list ends where a reason begins, as in `# tflint-ignore: RULE # reason`.
     let list = rest.split(['#', '/', '*']).next().unwrap_or_default();
     let names: Vec<&str> = list.split([',', '\n']).map(str::trim).collect();
 
@@ -82,14 +84,15 @@ impl Covers {
         self.0.get(lint).is_some_and(|covers| covers.any_around(first_byte, None))
     }
 
-    /// Checks whether the underlined code, or all that the diagnostic is about, begins in a cover.
+    /// Checks whether the underlined span of a diagnostic, or its wider [`Diagnostic::about`] span, begins in
+    /// a cover for its lint.
     pub(super) fn suppress(&self, diagnostic: &Diagnostic) -> bool {
         let mut spans = diagnostic.about.into_iter().chain([diagnostic.span]);
         spans.any(|span| self.contain(diagnostic.lint, span))
     }
 }
 
-/// The comments in the files of a module, for lints that report a problem at another place than
+/// The comments in the files of a module, for lints that report a problem at a different place than
 /// `tflint` does. Files are read on demand.
 pub(crate) struct TflintComments<'a> {
     texts: Texts<'a>,

@@ -1,7 +1,8 @@
 //! Recognizes files that are named like HCL but have to be skipped: HCL 1, templates, encrypted files
 //! and Git LFS pointers.
 //!
-//! A template is only skipped if it has an error that its tags explain. Other errors are typos.
+//! A tag is the markup of a template engine, such as `{{ .Name }}` or `{% if monitored %}`. Tags alone do not
+//! make a file a template: they have to explain one of its errors. Other errors are reported as typos.
 
 mod generators;
 mod old_terraform;
@@ -60,7 +61,8 @@ pub(crate) enum Cause {
 impl Cause {
     pub(crate) const GIT_CRYPT: Self = Self::Encrypted("git-crypt");
 
-    /// Checks whether the only evidence is the syntax. Such a file is still checked if the user names it.
+    /// Checks whether the cause is guessed from the syntax alone. The file is then still checked if the user
+    /// passes it by name.
     pub(crate) const fn is_guess(self) -> bool {
         matches!(self, Self::Hcl1 | Self::Tags)
     }
@@ -98,8 +100,9 @@ pub(crate) struct Candidate<'a> {
     pub(crate) text: &'a str,
     /// Its errors, of any lint.
     pub(crate) errors: &'a [&'a Diagnostic],
-    /// Whether a fix, a warning or the formatter relies on its interpolations being those of HCL 2.
-    /// If so, it can be skipped even without errors.
+    /// Whether a fix, a warning or the formatter assumes that its interpolations are HCL 2, for example by
+    /// turning `"${var.a}"` into `var.a`. That is wrong in a template and for Terraform 0.11, so the file can
+    /// be skipped even without errors.
     pub(crate) has_suspect_interpolations: bool,
 }
 
@@ -115,7 +118,7 @@ impl Candidate<'_> {
             return Some(cause);
         }
 
-        // The other causes only matter if treating the file as HCL 2 has a consequence.
+        // The remaining causes only matter if reading the file as HCL 2 leads to an error or a wrong change.
         let has_errors = !self.errors.is_empty();
         if !has_errors && !self.has_suspect_interpolations {
             return None;
@@ -147,7 +150,7 @@ impl Candidate<'_> {
         self.is_sops().then_some(Cause::Encrypted("SOPS"))
     }
 
-    /// Checks for the metadata of SOPS at the top level. A heredoc can contain it too.
+    /// Checks whether SOPS has encrypted the file: it has an encrypted value, and metadata at the top level.
     fn is_sops(&self) -> bool {
         let text = self.text;
         if text.starts_with('{') {
@@ -158,6 +161,8 @@ impl Candidate<'_> {
             return file_contains(text, SOPS_VALUE) && json::parse(text).is_ok_and(has_metadata);
         }
 
+        // SOPS also writes YAML and dotenv files, which have errors when they are read as HCL. In a file with
+        // a heredoc (`<<`), the metadata may only be a part of a string.
         let is_metadata = |line: &str| line == "sops:" || line.starts_with("sops_mac=");
         !self.errors.is_empty()
             && text.contains(SOPS_VALUE)
@@ -183,6 +188,8 @@ impl Candidate<'_> {
         if self.has_errors_from_tags() {
             return Some(Cause::Tags);
         }
+
+        // The remaining guesses are only made for a file without a known language.
         if self.file_type != FileType::HCL {
             return None;
         }
@@ -200,13 +207,15 @@ impl Candidate<'_> {
 
     /// Checks whether the tags of a template engine explain the errors.
     fn has_errors_from_tags(&self) -> bool {
-        // The first conclusive syntax error decides. After a typo such as `<EOT`, the tags in a text for
-        // another program cause errors too.
+        // The first syntax error that is not ambiguous decides, because later errors may only follow from it.
+        // After a typo such as `<EOT` for `<<EOT`, tags in the text of the heredoc cause errors too.
         for error in self.errors.iter().filter(|error| error.lint == syntax_error::NAME) {
             if let Some(is_caused_by_tag) = self.is_caused_by_tag(error) {
                 return is_caused_by_tag;
             }
         }
+
+        // Without such a syntax error, one error of any lint that a tag causes is enough.
         self.errors.iter().any(|error| self.is_caused_by_tag(error) == Some(true))
     }
 
@@ -217,11 +226,14 @@ impl Candidate<'_> {
 
         let Some(tag) = tags::at_error(self.text, error.span) else { return Some(false) };
         match (error.lint, tag.syntax) {
+            // `<%= name %>` and `<CLUSTER_NAME>` explain an error of any lint.
             (_, Syntax::Erb | Syntax::Token) => Some(true),
-            // A string for consul-template or Helm whose quotes are not escaped looks the same.
+            // `"{{ key "a" }}"` is either a tag, or a string for consul-template or Helm whose inner quotes
+            // are not escaped. It only counts as a tag in a file without a known language.
             (syntax_error::NAME, Syntax::Braces) if tag.is_quoted => {
                 if self.file_type == FileType::HCL { Some(true) } else { None }
             }
+            // Other tags can be meant as text in a string, so they only explain the errors of a few lints.
             (lint, _) => Some(CAUSED_BY_TAGS.contains(&lint)),
         }
     }

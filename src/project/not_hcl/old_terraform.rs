@@ -1,4 +1,5 @@
-//! Modules for Terraform 0.11, which reads HCL 1. It rejects what fixes and the formatter write.
+//! Recognizes modules for Terraform 0.11, which reads HCL 1. That version rejects code that fixes and the
+//! formatter write, such as `var.a` in place of `"${var.a}"`.
 
 use crate::analysis::FileReport;
 use crate::db::{Derived, Files, parent};
@@ -8,7 +9,7 @@ use crate::terraform::model::{FileDefinitions, VersionText, module_paths, pinned
 use crate::version::Constraint;
 use std::path::Path;
 
-/// Checks whether a file is written like one for 0.11: it is valid HCL 1, and its module has a type in
+/// Checks whether a file may be written for Terraform 0.11: it is valid HCL 1, and its module has a type in
 /// quotes, which no version since 0.15 accepts.
 pub(crate) fn may_be_for_0_11(path: &Path, report: &FileReport, files: Files<'_>) -> bool {
     report.file_type.semantics() == Semantics::Terraform

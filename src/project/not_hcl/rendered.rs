@@ -1,4 +1,7 @@
 //! Files that Terraform, Terragrunt or Packer render as templates.
+//!
+//! The paths in calls such as `templatefile("${path.module}/${var.name}.hcl", {})` are turned into globs, and
+//! a file that matches one of the globs is a template.
 
 use crate::db::{Derived, Entry, Files, Listing, parent};
 use crate::languages::FileType;
@@ -12,7 +15,7 @@ use globset::{GlobBuilder, GlobSet};
 use std::path::{MAIN_SEPARATOR, Path};
 use std::sync::Arc;
 
-/// Expressions for the directory of the calling file, as far as a search for templates is concerned.
+/// Expressions that are assumed to be the directory of the calling file when they start a path.
 const OWN_DIRECTORY: [&str; 4] = ["path.module", "path.root", "path.cwd", "get_terragrunt_dir()"];
 
 /// Checks whether a file of the repository renders the file at `path`. Searches the repository.
@@ -22,7 +25,7 @@ pub(super) fn is_rendered(path: &Path, files: Files<'_>) -> bool {
 
 /// The templates of a repository.
 struct Templates {
-    /// The patterns of `paths`, which cannot be compared itself.
+    /// The patterns in `paths`, which are kept because a `GlobSet` cannot be compared.
     globs: Vec<String>,
     paths: GlobSet,
 }
@@ -66,33 +69,40 @@ impl Derived for RenderedFrom {
 
         // `template_file` and `templatestring` take the text of a template, which often passes through a
         // local value. So any call of `file` may read a template.
-        let renders = |code: &str| {
+        let has_text_renderer = |code: &str| {
             file_contains(code, "\"template_file\"") || file_contains(code, "templatestring")
         };
-        let renders_text =
-            texts.iter().any(|text| renders(text) && renders(&without_comments(text)));
+        let renders_text = texts
+            .iter()
+            .any(|text| has_text_renderer(text) && has_text_renderer(&without_comments(text)));
         let functions: &[&str] =
             if renders_text { &["templatefile", "file"] } else { &["templatefile"] };
         texts.retain(|text| functions.iter().any(|name| file_contains(text, name)));
 
-        let mut globs = Vec::new();
-        for text in &texts {
-            let mut tokens = lex(text);
-            tokens.retain(|token| !is_trivia(token.kind));
-            for at in 0..tokens.len() {
-                if let Some(path) = quoted_argument(text, &tokens[at..], functions) {
-                    globs.extend(glob(directory, text, path));
-                }
+        Self { globs: globs_of_calls(directory, &texts, functions) }
+    }
+}
+
+/// Returns globs for the paths that the files in `directory`, with these `texts`, pass to `functions`.
+fn globs_of_calls(directory: &Path, texts: &[Arc<str>], functions: &[&str]) -> Vec<String> {
+    let mut globs = Vec::new();
+    for text in texts {
+        let mut tokens = lex(text);
+        tokens.retain(|token| !is_trivia(token.kind));
+        for at in 0..tokens.len() {
+            if let Some(path) = quoted_argument(text, &tokens[at..], functions) {
+                globs.extend(glob(directory, text, path));
             }
         }
-        Self { globs }
     }
+    globs
 }
 
 /// Returns the tokens in the quotes of the first argument, if `tokens` start with a call of one of
 /// `functions`.
 fn quoted_argument<'t>(text: &str, tokens: &'t [Token], functions: &[&str]) -> Option<&'t [Token]> {
     let (name, rest) = tokens.split_first()?;
+    // The argument can be in further parentheses, as in `file(("a.hcl"))`.
     let parentheses = rest.iter().take_while(|token| token.kind == T::OpenParen).count();
     let argument = &rest[parentheses..];
 
@@ -104,7 +114,7 @@ fn quoted_argument<'t>(text: &str, tokens: &'t [Token], functions: &[&str]) -> O
 }
 
 /// Returns a glob for the absolute paths that the string with the tokens `parts` can evaluate to.
-/// Returns `None` if even their extension is not known.
+/// Returns `None` if the string does not end in a literal extension.
 fn glob(directory: &Path, text: &str, parts: &[Token]) -> Option<String> {
     let last = parts.last()?;
     if last.kind != T::QuotedText || !last.text(text).contains('.') {
@@ -112,7 +122,8 @@ fn glob(directory: &Path, text: &str, parts: &[Token]) -> Option<String> {
     }
     let pattern = relative_glob(text, parts)?;
 
-    // The directory is not known, so only an exact name is evidence.
+    // `${var.directory}/app.hcl` can be in any directory, and becomes `**/app.hcl`. This requires the rest of
+    // the path to be literal; otherwise the glob would match unrelated files.
     if pattern.starts_with("*/") && !pattern[1..].contains('*') {
         return Some(format!("*{pattern}"));
     }

@@ -66,7 +66,7 @@ pub(crate) struct ProviderBlock {
     pub(crate) version: Option<VersionText>,
     /// Whether it is an entry of `configuration_aliases`, which the caller passes.
     pub(crate) is_passed: bool,
-    /// Whether it sets anything but an alias and a version.
+    /// Whether it sets anything besides `alias` and `version`.
     pub(crate) has_settings: bool,
 }
 
@@ -90,6 +90,7 @@ pub(crate) struct Argument {
 /// The `providers` of a call.
 #[derive(Clone, Debug)]
 pub(crate) enum PassedProviders {
+    /// The value is not an object literal, or no entries could be read from it.
     Unknown,
     Listed(Vec<PassedProvider>),
 }
@@ -120,7 +121,8 @@ impl VersionText {
 }
 
 impl Call {
-    /// Checks whether it can pass the provider configuration with this name in the called module.
+    /// Checks whether `providers` may have an entry for `configuration`, which is a name in the called
+    /// module, such as `aws.source`.
     pub(crate) fn may_pass(&self, configuration: &str) -> bool {
         match &self.providers {
             None => false,
@@ -131,7 +133,7 @@ impl Call {
         }
     }
 
-    /// Returns the local names in the called module that get a provider with another name, such as
+    /// Returns the local names in the called module that get a provider with a different name, such as
     /// `google` in `google = google-beta`.
     pub(super) fn replaced_providers(&self) -> impl Iterator<Item = &str> {
         let listed = match &self.providers {

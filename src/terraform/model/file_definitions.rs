@@ -1,6 +1,7 @@
 //! Reads the definitions and version requirements of one file.
 //!
-//! Nearly all of them are in the outline, so that hardly any expression has to be parsed.
+//! Nearly all of them can be read from the outline of the file (its block headers and attribute names), so
+//! hardly any expression has to be parsed.
 
 use super::definition::PassedProvider;
 use super::{
@@ -38,7 +39,7 @@ pub(crate) struct FileDefinitions {
     pub(crate) backend: Option<Span>,
     /// The labels of the `check` blocks.
     pub(crate) checks: Vec<Place>,
-    /// Whether a variable has a type such as `"string"`.
+    /// Whether a variable has a type in quotes, as in `type = "string"`.
     pub(crate) has_quoted_type: bool,
     /// The text, if definitions may be missing because it cannot be read or has syntax errors.
     pub(crate) broken_text: Option<Arc<str>>,
@@ -55,7 +56,7 @@ pub(crate) struct RequiredProvider {
 /// The `source` in an entry of `required_providers`.
 #[derive(Default, PartialEq, Eq, Debug)]
 pub(crate) enum ProviderSource {
-    /// There is no `source`, so the name decides.
+    /// There is no `source`, so the local name implies it: `aws` means `hashicorp/aws`.
     Implied,
     Written(Box<str>),
     /// The entry or its `source` is not a constant.
@@ -64,7 +65,7 @@ pub(crate) enum ProviderSource {
 }
 
 impl RequiredProvider {
-    /// Creates an entry of which only the name is known, and whether it has a version.
+    /// Creates an entry whose source is unknown. If it `has_version`, the constraint is unknown too.
     pub(crate) fn named(name: Place, has_version: bool) -> Self {
         Self {
             name,
@@ -247,12 +248,13 @@ fn provider_source(entry: &Type) -> ProviderSource {
             Some(text) => ProviderSource::Written(text.into()),
             None => ProviderSource::Unknown,
         },
+        // An object without `source`, or the old form that is only a version, as in `aws = "~> 2.0"`.
         None if entry.fields().is_some() || entry.is_constant() => ProviderSource::Implied,
         None => ProviderSource::Unknown,
     }
 }
 
-/// Returns the number of labels of a top-level block, which JSON does not show.
+/// Returns the number of labels of a top-level block. JSON needs it to tell labels from the block's body.
 pub(super) fn label_count(block_type: &str) -> usize {
     match block_type {
         "action" | "data" | "ephemeral" | "list" | "resource" => 2,
@@ -292,6 +294,7 @@ fn repetition(block: Node<'_>) -> Option<Repetition> {
 /// Checks whether the value of a `description` is neither `""` nor a heredoc without lines.
 fn is_description(attribute: Node<'_>) -> bool {
     match attribute.value() {
+        // An empty string or heredoc consists of only its opening and its closing token.
         Some(ValueRef::Native(tokens)) => !matches!(
             trimmed(tokens),
             [_, last] if matches!(last.kind, TokenKind::CloseQuote | TokenKind::CloseHeredoc)
@@ -354,6 +357,7 @@ fn call(block: Node<'_>) -> Call {
 
 /// Reads the `providers` of a `module` block.
 fn passed_providers(attribute: Node<'_>) -> PassedProviders {
+    // `entries` is also empty for an object that the parser does not support.
     let Some(entries) = attribute.entries().filter(|entries| !entries.is_empty()) else {
         return PassedProviders::Unknown;
     };

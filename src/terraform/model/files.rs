@@ -15,10 +15,10 @@ const MAX_GENERATED: usize = 32;
 /// A file of a module, with what it defines.
 #[derive(Clone)]
 pub(crate) struct ModuleFile {
-    /// The path. For a generated file, it is that of the file that contains the text.
+    /// The path. A generated file has the path of the Terragrunt configuration that contains its text.
     pub(crate) path: PathBuf,
     pub(crate) origin: FileOrigin,
-    /// Whether it is a `*.tf` file in whose place OpenTofu reads a `*.tofu` file.
+    /// Whether OpenTofu skips it, as it skips `main.tf` if there is a `main.tofu`.
     pub(crate) is_replaced: bool,
     contents: Arc<FileDefinitions>,
 }
@@ -35,7 +35,7 @@ pub(crate) enum FileOrigin {
 /// The runs of a module that certainly read one of its files, from the fewest to the most.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Audience {
-    /// It depends on a Terragrunt unit, or OpenTofu reads another file in its place.
+    /// Only some runs: a Terragrunt unit adds the file, or OpenTofu reads a `*.tofu` file in its place.
     Some,
     /// All runs with OpenTofu.
     OpenTofu,
@@ -50,7 +50,7 @@ pub(crate) struct GeneratedFile {
     references: Arc<FileReferences>,
 }
 
-/// The files that were last generated from one configuration. Many units generate the same.
+/// The files that were last generated from one configuration. Many units generate identical files.
 #[derive(Default)]
 struct RecentlyGenerated(Mutex<VecDeque<Arc<GeneratedFile>>>);
 
@@ -157,7 +157,7 @@ impl ModuleFile {
         }
     }
 
-    /// Returns the gap that the file leaves in its module, if it is broken.
+    /// Returns a [`Gap`] for the definitions that may be missing, if this is a broken configuration file.
     pub(super) fn gap(&self) -> Option<Gap> {
         let text = self.broken_text.as_ref()?;
         if !self.role.is_configuration() {

@@ -1,6 +1,7 @@
 //! Gaps: parts of a module that cannot be read, such as templates, encrypted files and generated files.
 //!
-//! A name that seems to be undefined may be defined in one of them.
+//! A name that seems to be undefined may be defined in a gap. For example, `var.region` may be declared in
+//! the template `variables.tf.j2`, from which a build generates `variables.tf`.
 
 use super::Role;
 use crate::db::{Derived, Files, Listing, SMALL_FILE};
@@ -25,7 +26,7 @@ const ENCRYPTED_EXTENSIONS: [&str; 8] =
 pub(crate) struct Gap {
     /// The explanation for messages, such as "`main.tf.j2` is a template".
     pub(crate) reason: String,
-    /// The text that it is made from.
+    /// The text of the template or the broken file, if it can be read.
     pub(super) text: Option<Arc<str>>,
     pub(super) extent: Extent,
 }
@@ -33,21 +34,24 @@ pub(crate) struct Gap {
 /// The names that a gap can define besides those in its text.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Extent {
+    /// No further names.
     Nothing,
-    /// Anything, but the gap probably belongs to another module.
+    /// Any name, but the gap probably belongs to a different module.
     Doubtful,
+    /// Any name.
     Anything,
 }
 
 impl Gap {
-    /// Returns a part that can contain anything.
+    /// Returns a gap that can define any name.
     pub(crate) fn unknown(reason: impl Into<String>) -> Self {
         Self { reason: reason.into(), text: None, extent: Extent::Anything }
     }
 
     /// Returns the gap for a template. It only defines the names in its text, unless tags compute others.
     fn template(name: &str, text: Option<Arc<str>>) -> Self {
-        // A tag in a value cannot add a definition.
+        // A tag in a value, as in `region = "{{ region }}"`, cannot add a definition. A tag or a placeholder
+        // such as `$NAME` before the `=`, or on a line without `=`, can.
         let computes_items = |line: &str| {
             let before_value = line.split('=').next().unwrap_or(line);
             tags::has_opening(before_value) || before_value.contains(['$', '@', '%'])
@@ -58,7 +62,7 @@ impl Gap {
         Self { reason: format!("`{name}` is a template"), text, extent }
     }
 
-    /// Checks whether the module can count as complete in spite of it.
+    /// Checks whether the gap probably belongs to a different module, so that this module counts as complete.
     pub(super) fn is_doubtful(&self) -> bool {
         self.extent == Extent::Doubtful
     }
@@ -69,7 +73,7 @@ impl Gap {
     }
 }
 
-/// Returns the files that a build adds to the module in `directory`, and that are not there yet.
+/// Returns a gap for each file that a build adds to the module in `directory`, and that is not there yet.
 pub(super) fn missing_files(directory: &Path, files: Files<'_>) -> Vec<Gap> {
     let listing = files.get::<Listing>(directory);
 
@@ -127,8 +131,9 @@ fn can_define_names(name: &str) -> bool {
     matches!(Role::of_file(Path::new(name)), Role::Terraform | Role::OpenTofu)
 }
 
-/// Checks whether a pattern for names can be meant for generated files. Others, such as `*.local.tf`, are
-/// for personal settings, which no committed file needs.
+/// Checks whether a pattern in `.gitignore` can be meant for generated files: an exact name, or a pattern
+/// such as `_*.tf`, `*.gen.tf` or `*.tf.json`. Other patterns, such as `*.local.tf`, are for personal
+/// settings, which no committed file needs.
 fn may_be_generated(pattern: &str) -> bool {
     let mut words = pattern.split(|c: char| !c.is_alphabetic());
     !pattern.contains('*')
@@ -139,7 +144,7 @@ fn may_be_generated(pattern: &str) -> bool {
 /// A line of a `.gitignore` that names a file of a module.
 #[derive(Clone)]
 struct IgnoredFile {
-    /// The last part of the pattern.
+    /// The part of the pattern after the last `/`, such as `*.gen.tf`.
     name: Arc<str>,
     rule: Arc<Gitignore>,
     /// Whether the pattern names no directory.
@@ -151,6 +156,7 @@ impl IgnoredFile {
     /// generated file with definitions.
     fn parse(line: &str, directory: &Path) -> Option<Self> {
         let name = line.rsplit('/').next().unwrap_or(line);
+        // A file such as `backend.tf` is taken to only configure the backend, which defines no names.
         if !can_define_names(name)
             || !may_be_generated(name)
             || name.starts_with("backend.")
@@ -170,6 +176,7 @@ impl IgnoredFile {
     /// Returns a gap if the line applies to `directory`, and no file there matches it yet.
     fn gap(&self, directory: &Path, listing: &Listing) -> Option<Gap> {
         let is_ignored = |path: &Path| self.rule.matched(path, false).is_ignore();
+        // The rule can only be matched against a path, so make up a file that has a matching name.
         let example = directory.join(self.name.replace('*', "x"));
         if !is_ignored(&example) || listing.entries.iter().any(|entry| is_ignored(&entry.path)) {
             return None;

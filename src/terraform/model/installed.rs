@@ -50,7 +50,7 @@ struct Manifest {
     data_directory: PathBuf,
     /// The records by their keys, with absolute directories.
     records: HashMap<String, Record>,
-    /// The keys of the calls of each module.
+    /// For the directory of each module, the keys of the calls that lead to it.
     keys: HashMap<PathBuf, Vec<String>>,
 }
 
@@ -99,7 +99,7 @@ impl Derived for InstallingRoots {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let roots = match root_of_installed(directory, files) {
             Some(root) => vec![root],
-            // The first one is the module itself.
+            // All direct and indirect callers. `reachable` starts with the module itself, which is skipped.
             None => reachable(directory, |module| callers(module, files)).split_off(1),
         };
 

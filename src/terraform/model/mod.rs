@@ -1,8 +1,8 @@
 //! The model of a module.
 //!
-//! A [`Module`] has the declarations of a directory, with override files applied. It has no syntax, and
-//! is kept so that other modules can read it. Its [`Sources`] and its [`References`] are large, and are
-//! freed when the module is checked.
+//! A [`Module`] has the declarations of a directory, with override files applied. It holds no syntax trees,
+//! and is kept so that other modules can read it. Its [`Sources`] and its [`References`] are large, and are
+//! freed after the module is checked.
 
 mod absence;
 mod calls;

@@ -22,7 +22,7 @@ pub(crate) struct Module {
     pub(crate) directory: PathBuf,
     /// The files in the order of their paths, then the tests in `tests`, then those that Terragrunt adds.
     pub(crate) files: Vec<ModuleFile>,
-    /// One for each definition that does not override another, outside of tests.
+    /// The definitions outside of tests. An override is merged into the declaration that it changes.
     pub(crate) declarations: Vec<Declaration>,
     pub(crate) requirements: Arc<Requirements>,
     /// The parts that cannot be read.
@@ -46,7 +46,7 @@ pub(crate) struct Declaration {
     pub(crate) id: usize,
     /// The index of its file.
     pub(crate) file: usize,
-    /// The spans are those in its own file, except for the details that were overridden.
+    /// Its spans refer to `file`, except in details that come from an override file.
     definition: Arc<Definition>,
     pub(crate) overrides: Vec<Override>,
     /// The id of the first declaration of the address, which may be this one.
@@ -73,8 +73,8 @@ pub(crate) enum Flavor {
 }
 
 impl Flavor {
-    /// Returns the program as which a file is checked. If both read it, that is OpenTofu: a module with
-    /// `*.tofu` files is certainly run with it.
+    /// Returns the program whose view of the module applies to `file`. If both programs read the file, this
+    /// is OpenTofu: their views only differ if there are `*.tofu` files, and then OpenTofu is certainly used.
     pub(crate) fn of(file: &ModuleFile) -> Self {
         if file.is_replaced { Self::Terraform } else { Self::OpenTofu }
     }
@@ -150,6 +150,7 @@ impl Module {
             declarations: Vec::with_capacity(count),
             requirements: Arc::new(Requirements::new(&files)),
             gaps: Vec::new(),
+            // Without any configuration file, the definitions must be somewhere else.
             is_complete: files.iter().any(|file| file.role.is_configuration()),
             is_excerpt: false,
             is_deployed: false,
@@ -173,7 +174,7 @@ impl Module {
             }
         }
 
-        // An override can change a declaration in any other file, so all of those come first.
+        // An override can change a declaration in any other file, so overrides are applied last.
         for (index, file) in files.iter().enumerate() {
             if file.role == Role::Override {
                 for definition in &file.definitions {
@@ -186,7 +187,7 @@ impl Module {
         module
     }
 
-    /// Returns the gaps of the module in a directory that are not due to broken files.
+    /// Returns the gaps that stand for missing files, without the gaps of broken files.
     pub(crate) fn missing_files(&self) -> &[Gap] {
         let broken = self.files.iter().filter_map(ModuleFile::gap).count();
         &self.gaps[..self.gaps.len() - broken]
@@ -221,7 +222,8 @@ impl Module {
             return;
         }
 
-        // The first declaration stands for all, so it only demands what all of them demand.
+        // Lookups return the first declaration, so it must only require what all alternatives require. For
+        // example, a variable is optional if any of its declarations has a default.
         let first = &mut self.declarations[first];
         first.alternatives.push(id);
         match (&mut Arc::make_mut(&mut first.definition).details, &definition.details) {
@@ -242,7 +244,7 @@ impl Module {
             return self.declare(file, definition);
         };
 
-        // Without an error, Terraform and OpenTofu each read at most one declaration of an address.
+        // A valid module has at most two declarations of an address: one for Terraform and one for OpenTofu.
         let ids = [Some(first.id), first.alternatives.first().copied()];
         for id in ids.into_iter().flatten() {
             let declaration = &mut self.declarations[id];
@@ -255,12 +257,12 @@ impl Module {
         }
     }
 
-    /// Returns the first declaration with an address.
+    /// Returns the first declaration of `address`, such as `var.region`.
     pub(crate) fn symbol(&self, address: &str) -> Option<&Declaration> {
         Some(&self.declarations[*self.ids.get(address.as_bytes())?])
     }
 
-    /// Like [`Self::symbol`], for the names in an address: one, or the type and the name.
+    /// Like [`Self::symbol`], for an address in parts: `["region"]`, or `["aws_vpc", "main"]` for a resource.
     pub(crate) fn named(&self, kind: SymbolKind, names: &[&str]) -> Option<&Declaration> {
         let mut address = SmallVec::<[u8; 128]>::from_slice(kind.prefix().as_bytes());
         for name in names {
@@ -302,12 +304,12 @@ impl Module {
         }
     }
 
-    /// Checks whether a declaration is in an override file, and so has nothing to override.
+    /// Checks whether a declaration comes from an override file, and so found nothing to override.
     pub(crate) fn lacks_base(&self, declaration: &Declaration) -> bool {
         self.files[declaration.file].role == Role::Override
     }
 
-    /// Checks whether a declaration is certainly what it looks like: no syntax error can hide a part of it.
+    /// Checks whether all of a declaration is known: it has a base, and no syntax error can hide part of it.
     pub(crate) fn is_reliable(&self, declaration: &Declaration) -> bool {
         !self.lacks_base(declaration)
             && !self.files[declaration.file].is_broken()
@@ -350,7 +352,7 @@ impl Module {
             return false;
         }
 
-        // If the first file is a template, it may only have the definition under a condition.
+        // A broken file can be a template that only contains the first definition under a condition.
         first.file == declaration.file || !self.files[first.file].is_broken()
     }
 

@@ -78,7 +78,7 @@ impl ModuleSource {
                 Some(self.text.replace('\\', "/").into())
             }
             SourceKind::Local => Some(Cow::Borrowed(&self.text)),
-            // The grammar reports these, but it is clear what they mean.
+            // `.` and `..` without a slash are reported as invalid, but it is clear which directory is meant.
             _ => matches!(&*self.text, "." | "..").then_some(Cow::Borrowed(&self.text)),
         }
     }
@@ -110,7 +110,7 @@ impl ModuleSource {
         self.text.starts_with("hg::")
     }
 
-    /// Checks whether Terraform writes it as `recorded` when it installs the module.
+    /// Checks whether `recorded`, a source in the manifest `modules.json`, is a spelling of this source.
     pub(super) fn is_recorded_as(&self, recorded: &str) -> bool {
         NormalForm::of(&self.text) == NormalForm::of(recorded)
     }

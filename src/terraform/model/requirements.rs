@@ -15,11 +15,12 @@ pub(crate) struct Requirements {
     /// The addresses of the required providers by their local names. An unknown address is empty.
     pub(crate) declared: BTreeMap<String, String>,
     pub(crate) demands: Vec<Demand>,
-    /// Local names in called modules that get a provider with another name.
+    /// The local names in called modules to which a call passes a provider with a different name, such as
+    /// `google` in `providers = { google = google-beta }`.
     pub(crate) replaced: Vec<String>,
 }
 
-/// A constraint for the version of a provider, or with the address [`CORE`] for that of Terraform.
+/// A version constraint for a provider, or for Terraform itself if the address is [`CORE`].
 #[derive(Clone, PartialEq, Eq)]
 pub(crate) struct Demand {
     pub(crate) address: String,
@@ -45,13 +46,13 @@ struct LocalConstraint<'a> {
     file: &'a ModuleFile,
 }
 
-/// The constraints in the files that were read so far. An override file replaces earlier ones.
+/// The constraints in the files that were read so far. Override files replace earlier constraints.
 #[derive(Default)]
 struct LocalConstraints<'a> {
-    /// Those in `required_providers`, by local name.
+    /// The constraints in `required_providers`, by local name.
     required_providers: BTreeMap<&'a str, LocalConstraint<'a>>,
     required_versions: Vec<LocalConstraint<'a>>,
-    /// Those in `provider` blocks, each with the address of its block.
+    /// The constraints in `provider` blocks, each with the address of its block.
     provider_blocks: Vec<(&'a str, LocalConstraint<'a>)>,
 }
 
@@ -62,6 +63,7 @@ impl<'a> LocalConstraints<'a> {
             if let Some(version) = &provider.version {
                 self.required_providers.insert(name, LocalConstraint { name, version, file });
             } else {
+                // A later entry replaces the whole earlier entry, including its version.
                 self.required_providers.remove(name);
             }
         }
@@ -123,7 +125,7 @@ impl Requirements {
         requirements
     }
 
-    /// Adds the local names that a file declares, and those that its calls replace.
+    /// Adds the local names in a file to [`Self::declared`] and [`Self::replaced`].
     fn add_provider_names(&mut self, file: &ModuleFile) {
         for provider in &file.required_providers {
             let name = &*provider.name.name;

@@ -65,8 +65,8 @@ impl<'m> Sources<'m> {
         self.parsed[file].document()?.node(file, id?)
     }
 
-    /// Returns the block of a declaration followed by those that override it, or the same for the
-    /// attribute of a local value.
+    /// Returns the node of a declaration, followed by the nodes that override it. The node is a block, or an
+    /// attribute for a local value.
     pub(crate) fn nodes(&self, declaration: &Declaration) -> impl Iterator<Item = Node<'_>> {
         let overrides =
             declaration.overrides.iter().filter_map(|other| self.node(other.file, other.node));

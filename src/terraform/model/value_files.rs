@@ -43,6 +43,7 @@ impl Purpose {
     /// Returns the purpose of the file at `path`, which is in or below the directory of `module` and sets
     /// these `names`.
     pub(crate) fn of(path: &Path, names: &[&str], module: &Module) -> Self {
+        // Terraform uses such a file as inputs, whatever its name and its contents suggest.
         if is_loaded_automatically(path) && path.parent() == Some(&module.directory) {
             return Self::Inputs;
         }
@@ -61,8 +62,8 @@ impl Purpose {
     }
 }
 
-/// Checks whether most names are settings of a backend, and nothing shows that they are inputs. A name such
-/// as `region` can be both.
+/// Checks whether a file that sets `names` configures a backend: most names are backend settings, and nothing
+/// shows that they are inputs. A name such as `region` can be both a setting and a variable.
 fn are_backend_settings(names: &[&str], is_named_backend: bool, module: &Module) -> bool {
     let is_variable = |name: &&str| module.named(SymbolKind::Variable, &[name]).is_some();
     let (settings, others): (Vec<&str>, Vec<&str>) =
@@ -71,7 +72,8 @@ fn are_backend_settings(names: &[&str], is_named_backend: bool, module: &Module)
         return false;
     }
 
-    // Without a `backend` block, which can be generated, a single name may just be a stale input.
+    // Settings that are not variables are evidence for a backend. A module without a `backend` block can
+    // still get a generated one, but then two are needed: a single name may just be a stale input.
     let least_undeclared = if module.has_backend() { 1 } else { 2 };
     is_named_backend
         || settings.iter().filter(|name| !is_variable(name)).count() >= least_undeclared
@@ -104,6 +106,7 @@ pub(crate) fn is_placeholder(text: &str) -> bool {
         return true;
     }
 
+    // 16 characters are enough for the longest placeholder word.
     let letters = text.chars().filter(char::is_ascii_alphanumeric).take(16);
     let start: String = letters.map(|letter| letter.to_ascii_lowercase()).collect();
     PLACEHOLDER_WORDS.iter().any(|word| start.starts_with(word))

@@ -17,13 +17,22 @@ pub(crate) struct Analysis<'a> {
     pub(in crate::terraform) sources: &'a Sources<'a>,
     pub(in crate::terraform) files: Files<'a>,
     typing: OnceCell<Arc<Typing>>,
+    /// The values of the module in each scenario.
     plans: OnceCell<Arc<Plans>>,
+    /// The plans from which [`Self::possible_values_at`] proves that a fix is right.
     plans_for_proof: OnceCell<Plans>,
     pub(super) policies: OnceCell<Policies>,
-    /// The blocks of the declarations and of their overrides, by file and start: their ends and their ids.
-    blocks: OnceCell<BTreeMap<(usize, u32), (u32, usize)>>,
+    /// The blocks of the declarations and of their overrides, by the index of their file and their start.
+    blocks: OnceCell<BTreeMap<(usize, u32), IndexedBlock>>,
     /// The steps that are left for finding the causes of values.
     budget: StepBudget,
+}
+
+/// An entry of [`Analysis::blocks`].
+struct IndexedBlock {
+    end: u32,
+    /// The id of the declaration that the block defines or overrides.
+    declaration: usize,
 }
 
 impl<'a> Analysis<'a> {
@@ -65,14 +74,17 @@ impl<'a> Analysis<'a> {
             for declaration in &self.module.declarations {
                 let overrides = declaration.overrides.iter().map(|other| (other.file, other.span));
                 for (file, span) in overrides.chain([(declaration.file, declaration.span)]) {
-                    blocks.insert((file, span.start), (span.end, declaration.id));
+                    blocks.insert(
+                        (file, span.start),
+                        IndexedBlock { end: span.end, declaration: declaration.id },
+                    );
                 }
             }
             blocks
         });
 
-        let (_, &(end, id)) = blocks.range((file, 0)..=(file, span.start)).next_back()?;
-        (span.end <= end).then(|| &self.module.declarations[id])
+        let (_, block) = blocks.range((file, 0)..=(file, span.start)).next_back()?;
+        (span.end <= block.end).then(|| &self.module.declarations[block.declaration])
     }
 
     /// See [`ModuleContext::possible_values_at`](super::ModuleContext::possible_values_at).
@@ -81,27 +93,30 @@ impl<'a> Analysis<'a> {
         file: usize,
         span: Span,
     ) -> Option<Vec<Type>> {
-        let always = self.typing().types.get(file, span)?;
-        if always.is_constant() {
-            return Some(vec![always]);
+        let for_all_inputs = self.typing().types.get(file, span)?;
+        if for_all_inputs.is_constant() {
+            return Some(vec![for_all_inputs]);
         }
 
         let evaluate = || Plans::new(&self.module.directory, Purpose::Proof, self.files);
         let plans = self.plans_for_proof.get_or_init(evaluate);
+        // An input or an instance that was not evaluated could give the expression any other value.
         if !plans.is_exhaustive {
             return None;
         }
 
         let evaluations = plans.evaluations(self.declaration_at(file, span)?);
         let mut values = Vec::new();
-        // In the scenarios before its first evaluation, the declaration is as it is for all inputs.
+        // A declaration is only evaluated in the scenarios that change it. In the scenarios before its first
+        // evaluation, it has the value that holds for all inputs.
         if evaluations.first().is_none_or(|first| first.scenario > 0) {
-            values.push(always.clone());
+            values.push(for_all_inputs.clone());
         }
         for evaluation in evaluations {
             for instance in 0..evaluation.instance_count().unwrap_or(1) {
                 match &evaluation.values_at(instance, file, span)[..] {
-                    [] => values.push(always.clone()),
+                    // The scenario does not change this expression.
+                    [] => values.push(for_all_inputs.clone()),
                     planned => values.extend(planned.iter().copied().cloned()),
                 }
             }

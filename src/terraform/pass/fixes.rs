@@ -41,7 +41,9 @@ impl ModuleContext<'_> {
         }
     }
 
-    /// Checks whether a file is configuration in native syntax that people write for this module alone.
+    /// Checks whether fixes may edit a file: it is configuration in native syntax, and no program generates
+    /// it. It also must not be shared through a symlink or read as a template, since a fix is only known to
+    /// be right for this module.
     fn can_rewrite(&self, index: usize) -> bool {
         let files = self.files();
         let file = &self.module.files[index];
@@ -56,6 +58,7 @@ impl ModuleContext<'_> {
     }
 }
 
+/// Checks whether a document is in native syntax, and its first comments do not mark it as generated.
 fn is_written_by_hand(document: Document<'_>) -> bool {
     let Document::Native { text, tokens, .. } = document else { return false };
     let Some(first_code) = tokens.iter().find(|token| !is_trivia(token.kind)) else { return true };

@@ -1,4 +1,4 @@
-//! The pass of lints for Terraform modules, and everything that it can ask.
+//! The lint pass for Terraform modules, and the queries that its context offers to lints.
 //!
 //! Each answer is computed when a lint first needs it, and is then shared with the others.
 
@@ -25,7 +25,7 @@ use std::cell::{Cell, RefCell};
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// Maximum number of related places of a diagnostic that stands for several.
+/// Maximum number of related places that a diagnostic collects when duplicates are merged into it.
 const MAX_RELATED: usize = 10;
 
 /// Checks a module.
@@ -47,17 +47,17 @@ pub(crate) trait ModuleQueries {
     /// Returns the module that a call runs, if it is local or installed.
     fn called(&self, call: &Declaration) -> Option<Arc<Module>>;
 
-    /// Checks whether root modules run the module, directly or not, and all of them pass a `test`. A root
-    /// module runs itself. Searches the repository.
+    /// Checks whether at least one root module runs this module, directly or not, and all that do pass
+    /// `test`. A root module runs itself. Searches the repository.
     fn all_roots(&self, test: &dyn Fn(&Module) -> bool) -> bool;
 
     fn text(&self, file: usize) -> Arc<str>;
 
-    /// Returns a file, for a diagnostic in another one that refers to it.
+    /// Returns a file in the form in which diagnostics in other files refer to it.
     fn related(&self, file: usize) -> Arc<RelatedFile>;
 
-    /// Returns the severity of a mistake in a value. Terraform may never look at some, such as those
-    /// in a `dynamic` block without elements.
+    /// Returns the severity of a mistake in a value. It is lower for values that Terraform may never
+    /// evaluate, such as those in a `dynamic` block without elements.
     fn severity_at(&self, file: usize, span: Span) -> Severity;
 
     fn analysis(&self) -> &Analysis<'_>;
@@ -133,12 +133,12 @@ impl<'a> ModuleContext<'a> {
         &self.typing().interface
     }
 
-    /// Returns the definition of a resource by its provider, if that is known.
+    /// Returns the provider's schema for a resource, if it is known.
     pub(crate) fn schema(&self, resource: &Declaration) -> Option<&'a Member> {
         self.typing().schemas[resource.id].as_deref()
     }
 
-    /// Returns the definition of an argument by its provider, if that is known.
+    /// Returns the provider's schema for an argument, if it is known.
     pub(crate) fn schema_of_argument(&self, argument: Node<'_>) -> Option<&'a Member> {
         self.typing().argument(argument)
     }
@@ -175,8 +175,8 @@ impl<'a> ModuleContext<'a> {
         self.found.borrow_mut().push(FileDiagnostic { file, diagnostic });
     }
 
-    /// Has `fixer` called once all diagnostics of the lint are known, including those that the engine
-    /// reports. It only gets those in files that can be rewritten.
+    /// Registers `fixer`, which is called once all diagnostics of the lint are known, including any that the
+    /// engine reports. It only receives the diagnostics in files that can be rewritten.
     pub(crate) fn fix_with(&self, fixer: Fixer) {
         self.fixer.set(Some(fixer));
     }
@@ -186,10 +186,10 @@ impl<'a> ModuleContext<'a> {
         self.fixer.get()
     }
 
-    /// Returns the diagnostics, of which those with the same place and message are merged.
+    /// Returns the reported diagnostics. Duplicates, which have the same place and message, are merged.
     ///
-    /// A local value is checked for each resource that uses it, and the mistakes in one data file only
-    /// differ in their related places.
+    /// Duplicates arise because a local value is checked for each resource that uses it, and because several
+    /// mistakes in one data file only differ in their related places.
     pub(crate) fn into_diagnostics(self) -> Vec<FileDiagnostic> {
         let all = self.found.into_inner();
         if all.len() < 2 {

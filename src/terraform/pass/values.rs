@@ -1,4 +1,7 @@
 //! The values of arguments in each scenario and instance, and reports that show the inputs behind them.
+//!
+//! A *scenario* is one set of inputs that the repository gives the module, such as `prod.tfvars`. A value
+//! *for all inputs* is what is known without any scenario.
 
 use super::ModuleContext;
 use crate::diagnostic::Diagnostic;
@@ -68,8 +71,8 @@ impl Instance<'_> {
         planned.or_else(|| self.typing.types.get(file, span))
     }
 
-    /// Checks whether the scenario or the key of the instance can give an attribute another value than it has
-    /// for all inputs.
+    /// Checks whether the scenario or the key of the instance can give an attribute a value that differs from
+    /// its value for all inputs.
     pub(crate) fn changes(&self, attribute: Node<'_>) -> bool {
         !self.planned_values(attribute).is_empty()
     }
@@ -149,6 +152,7 @@ impl<'a> ModuleContext<'a> {
         };
 
         let mut values = vec![self.for_all_inputs(declaration).value_of(attribute)];
+        // No scenario can change a constant.
         if !values[0].is_constant() {
             for instance in self.planned_instances(declaration, self.plans()) {
                 values.extend(instance.planned_values(attribute));
@@ -157,8 +161,10 @@ impl<'a> ModuleContext<'a> {
         values
     }
 
-    /// Returns values that cover all that an expression can have with the inputs in the repository, or
-    /// `None` if there are too many. A fix asks this. It assumes that required variables are not `null`.
+    /// Returns every value that an expression can have with the inputs in the repository, or `None` if there
+    /// are too many to evaluate. Fixes use this to prove that they are right.
+    ///
+    /// The values can be partly unknown. Required variables are assumed not to be `null`.
     pub(crate) fn possible_values_at(&self, file: usize, span: Span) -> Option<Vec<Type>> {
         self.queries.analysis().possible_values_at(file, span)
     }
@@ -169,7 +175,7 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Like [`Self::report_value`], for values of one scenario that do not fit together. The diagnostic is in
-    /// the file of the first.
+    /// the file of the first value.
     pub(crate) fn report_values(&self, values: &[&Value], mut diagnostic: Diagnostic) {
         if values.iter().any(|value| value.is_secret()) {
             diagnostic.message = without_source(&diagnostic.message);
@@ -180,10 +186,10 @@ impl<'a> ModuleContext<'a> {
         self.report_because(values[0].instance, values[0].file, diagnostic, &places);
     }
 
-    /// Reports a mistake in an instance, unless another instance has one at the same place.
+    /// Reports a mistake in an instance, unless a mistake of another instance was reported at the same span.
     ///
-    /// A mistake that needs a scenario is a warning, and shows the inputs that cause it. It has no fix,
-    /// since other inputs may need the code as it is.
+    /// A mistake that only occurs in a scenario is a warning, and shows the inputs that cause it. It has no
+    /// fix, since other inputs may need the code as it is.
     pub(crate) fn report_in(&self, instance: InstanceId, file: usize, diagnostic: Diagnostic) {
         let span = diagnostic.span;
         self.report_because(instance, file, diagnostic, &[(file, span)]);
@@ -197,15 +203,19 @@ impl<'a> ModuleContext<'a> {
         mut diagnostic: Diagnostic,
         places: &[(usize, Span)],
     ) {
-        let first = *self.reporters.borrow_mut().entry((file, diagnostic.span)).or_insert(instance);
+        let first_reporter =
+            *self.reporters.borrow_mut().entry((file, diagnostic.span)).or_insert(instance);
+
+        // A mistake for all inputs is always reported, and has no inputs to show.
         let Some(scenario) = instance.scenario else { return self.report(file, diagnostic) };
-        if first != instance {
+        // Other scenarios and instances would only repeat the diagnostic at this span.
+        if first_reporter != instance {
             return;
         }
 
         for &(cause_file, span) in places {
             for mut cause in self.queries.analysis().causes(scenario, cause_file, span) {
-                // A cause without a file is in that of the place.
+                // A cause without a file is in `cause_file`, but would be shown in the diagnostic's file.
                 if cause.file.is_none() && cause_file != file {
                     cause.file = Some(self.related(cause_file));
                 }
@@ -215,6 +225,7 @@ impl<'a> ModuleContext<'a> {
             }
         }
 
+        // Other inputs may need the code as it is, so the fix becomes a help text.
         diagnostic.fix_in_words();
         self.report(file, diagnostic.warning());
     }

@@ -19,23 +19,24 @@ use reader::{DOCUMENT, Reader, defining_declaration};
 /// What a policy is attached to, which decides what its statements need.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Kind {
-    /// A user, a group or a role gets its permissions.
+    /// A policy that gives permissions to a user, a group or a role.
     Identity,
-    /// It says who may assume a role.
+    /// A policy that says who may assume a role.
     Trust,
-    /// It belongs to a bucket, a queue or the like.
+    /// A policy of a resource such as a bucket or a queue.
     Resource,
+    /// A policy that limits the permissions in the accounts of an organization.
     ServiceControl,
 }
 
 /// A limit for the size of a value.
 #[derive(Clone, Copy)]
 pub(crate) struct Limit {
-    /// The value with an article.
+    /// The name of the limited value in messages, such as "a managed policy".
     pub(crate) what: &'static str,
     pub(crate) unit: &'static str,
     pub(crate) max: usize,
-    /// Whether AWS does not raise it on request.
+    /// Whether it is a hard limit, as opposed to a quota that AWS raises on request.
     pub(crate) is_fixed: bool,
 }
 
@@ -44,7 +45,8 @@ const fn characters(what: &'static str, max: usize, is_fixed: bool) -> Option<Li
     Some(Limit { what, unit: "characters without white space", max, is_fixed })
 }
 
-/// The arguments that take a policy, each after the type of its resource.
+/// The arguments that take a policy: the resource type, the name of the argument, the kind of the policy and
+/// its size limit. Sorted by resource type.
 const ARGUMENTS: [(&str, &str, Kind, Option<Limit>); 17] = [
     ("aws_ecr_repository_policy", "policy", Kind::Resource, None),
     ("aws_efs_file_system_policy", "policy", Kind::Resource, None),
@@ -91,7 +93,8 @@ const WITH_USER_DATA: [&str; 3] =
 /// A policy in an argument, or an `aws_iam_policy_document` on its own, in one instance.
 pub(crate) struct Policy {
     pub(crate) document: Part,
-    /// It is not known for a document on its own. One that an argument uses is also a policy of that kind.
+    /// `None` for an `aws_iam_policy_document` on its own. If an argument uses that document, it is listed a
+    /// second time, with the kind of the argument.
     pub(crate) kind: Option<Kind>,
     pub(crate) instance: InstanceId,
 }
@@ -106,8 +109,8 @@ pub(crate) struct Size {
     pub(crate) instance: InstanceId,
 }
 
-/// The policies and sizes in a module. Each is there for all inputs, and then for each scenario and instance
-/// in which more is known of it.
+/// The policies and sizes in a module. Each is listed once with what is known for all inputs, and again for
+/// each scenario and instance in which more is known.
 #[derive(Default)]
 pub(crate) struct Policies {
     pub(crate) all: Vec<Policy>,
@@ -134,8 +137,8 @@ impl Policies {
         policies
     }
 
-    fn add_document<'a>(&mut self, source: &'a Declaration, context: &ModuleContext<'a>) {
-        for instance in context.instances(source) {
+    fn add_document<'a>(&mut self, data_source: &'a Declaration, context: &ModuleContext<'a>) {
+        for instance in context.instances(data_source) {
             let document = Reader { context, instance }.document();
             self.all.push(Policy { document, kind: None, instance: instance.id });
         }
@@ -190,7 +193,8 @@ impl Policies {
     }
 }
 
-/// Returns the instances of a resource in which the policy in an argument can differ.
+/// Returns `resource` as it is for all inputs, followed by the instances in which its `argument` can have a
+/// different policy.
 fn instances_with_policy<'a>(
     resource: &'a Declaration,
     argument: Node<'_>,
@@ -198,10 +202,12 @@ fn instances_with_policy<'a>(
 ) -> Vec<Instance<'a>> {
     let mut instances = vec![context.for_all_inputs(resource)];
 
-    // The text of a policy is mostly unknown, so the resource does not change with what it refers to.
+    // In `policy = data.aws_iam_policy_document.a.json`, the string usually stays unknown when a scenario
+    // changes the document. So the scenarios are those of the document or local value, not of the resource.
     if let Some(source) = defining_declaration(argument, context.module) {
-        let scenarios = context.scenarios_of(source).filter(|at| context.exists_in(resource, *at));
-        instances.extend(scenarios.map(|at| context.in_scenario(resource, Some(at))));
+        let scenarios =
+            context.scenarios_of(source).filter(|&scenario| context.exists_in(resource, scenario));
+        instances.extend(scenarios.map(|scenario| context.in_scenario(resource, Some(scenario))));
     } else {
         instances.extend(
             context.instances(resource).into_iter().filter(|instance| instance.changes(argument)),

@@ -25,8 +25,8 @@ impl Derived for HiddenFile {
 }
 
 impl ModuleContext<'_> {
-    /// Reports a mistake in the `text` of a policy. If the message cannot quote that because it is read from
-    /// a file, its position there is added.
+    /// Reports a mistake in the `text` of a policy. The message cannot quote a secret text, so if the text
+    /// comes from a file, the diagnostic points to its position in that file.
     pub(crate) fn report_in_policy(
         &self,
         policy: &Policy,
@@ -62,7 +62,8 @@ impl ModuleContext<'_> {
         None
     }
 
-    /// Returns the ids of the declaration around a place, and of the local values that it uses.
+    /// Returns the ids of the declarations that may have read the policy at `place` from a file: the
+    /// declaration around that place, and the local values that it uses, directly or not.
     fn readers(&self, place: Place) -> Vec<usize> {
         let is_around =
             |found: &&Declaration| found.file == place.file && found.span.covers(place.span);

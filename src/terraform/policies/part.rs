@@ -1,4 +1,8 @@
-//! A policy as a tree of JSON with places and unknown parts, however it is written.
+//! A policy document as a JSON tree with source spans. Parts of it may be unknown.
+//!
+//! A string can be known only in part. Its text then has a *gap* in place of each unknown part: the control
+//! character [`ANY`], or [`FIELD`] for one field of an ARN. For example, `"arn:aws:s3:::${var.bucket}/*"`
+//! becomes `arn:aws:s3:::`, then [`ANY`], then `/*`.
 
 use crate::span::Span;
 use crate::terraform::identifiers::FIELD;
@@ -7,8 +11,11 @@ use crate::types::{Field, Marks, Type, convert, known_parts};
 use foldhash::HashSet;
 use serde_json::Value as Json;
 
-/// The gap in a text for a part of which nothing is known.
+/// The gap that stands for any text.
 pub(crate) const ANY: char = '\0';
+
+/// The gaps that type inference uses for `path.module` and `path.root`.
+const DIRECTORY_GAPS: [char; 2] = ['\u{1}', '\u{2}'];
 
 /// A value in a policy, with the place at which its mistakes are reported.
 #[derive(Clone)]
@@ -17,19 +24,20 @@ pub(crate) struct Part {
     pub(crate) value: Value,
 }
 
+/// The position of a key or a value in the source.
 #[derive(Clone, Copy)]
 pub(crate) struct Place {
     pub(crate) file: usize,
     pub(crate) span: Span,
-    /// Whether what is there must not appear in a message.
+    /// Whether the value must not appear in a message.
     pub(crate) is_secret: bool,
-    /// Whether a `dynamic` block generates what is there, so that it may not exist.
+    /// Whether a `dynamic` block generates the value, so that it may not exist.
     is_generated: bool,
 }
 
 #[derive(Clone)]
 pub(crate) enum Value {
-    /// In a list, it stands for any number of elements.
+    /// A value of which nothing is known. In a list, it stands for any number of elements.
     Unknown,
     Null,
     /// A string with gaps, a number or a boolean.
@@ -54,7 +62,8 @@ impl Place {
         Self { span, ..self }
     }
 
-    /// Returns a text that is written here in backticks, for a message.
+    /// Returns `text` in backticks for a message, with `…` in place of each gap. If this place is secret,
+    /// the whole text is replaced with `…`.
     pub(crate) fn quote(self, text: &str) -> String {
         let parts: Vec<&str> = known_parts(text).collect();
         format!("`{}`", if self.is_secret { "…".to_owned() } else { spelled(&parts.join("…")) })
@@ -66,68 +75,52 @@ impl Part {
         Self { place, value: Value::Unknown }
     }
 
-    /// Returns what is known of a value. All its parts have the same `place`.
-    pub(super) fn of_type(of: &Type, mut place: Place) -> Self {
-        place.is_secret |= of.marks().has(Marks::SECRET);
+    /// Converts the result of type inference. The value and everything nested in it are reported at `place`.
+    pub(super) fn of_type(inferred: &Type, mut place: Place) -> Self {
+        place.is_secret |= inferred.marks().has(Marks::SECRET);
 
-        let value = if of.is_null() {
+        let value = if inferred.is_null() {
             Value::Null
-        } else if !of.is_present() {
+        } else if !inferred.is_present() {
             Value::Unknown
-        } else if let Some(fields) = of.fields() {
+        } else if let Some(fields) = inferred.fields() {
             let entry = |field: &Field| Entry {
                 key: field.name.to_string(),
                 place,
                 value: Self::of_type(&field.of, place),
             };
             Value::Object(fields.iter().map(entry).collect())
-        } else if let Some(items) = of.items() {
+        } else if let Some(items) = inferred.items() {
             Value::List(items.iter().map(|item| Self::of_type(item, place)).collect())
         } else {
-            text_with_gaps(of).map_or(Value::Unknown, Value::Text)
+            text_with_gaps(inferred).map_or(Value::Unknown, Value::Text)
         };
         Self { place, value }
     }
 
-    /// Parses a text with gaps, whose `source` is at `place`.
-    pub(super) fn of_json(text: &str, source: &str, place: Place) -> Self {
-        // A gap becomes an escape in a string, and elsewhere a string of its own.
-        let mut json = String::with_capacity(text.len());
-        let mut is_in_string = false;
-        let mut is_escaped = false;
-        for character in text.chars() {
-            match character {
-                ANY if is_in_string => json.push_str("\\u0000"),
-                FIELD if is_in_string => json.push_str("\\u0003"),
-                ANY | FIELD => json.push_str("\"\\u0000\""),
-                _ => json.push(character),
-            }
-            is_in_string ^= character == '"' && !is_escaped;
-            is_escaped = character == '\\' && !is_escaped;
-        }
-
-        let first_line = Span::new(0, source.find(['\r', '\n']).unwrap_or(source.len()));
-        let whole = place.at(first_line.shifted(place.span.start));
-        match serde_json::from_str(&json) {
-            Ok(json) => Self::of_parsed(&json, source, whole),
-            Err(_) => Self::unknown(place),
-        }
-    }
-
-    /// Converts parsed JSON. A string gets its own place if `source` has it exactly once. Everything else
-    /// gets `whole`, the first line of the source.
-    fn of_parsed(json: &Json, source: &str, whole: Place) -> Self {
-        let place_of = |text: &str| {
-            let start = known_parts(text).next().unwrap_or_default();
-            let closing = if start.len() == text.len() { "\"" } else { "" };
-            let quoted = ["\"", start, closing].concat();
-
-            let mut found = memchr::memmem::find_iter(source.as_bytes(), &quoted);
-            let (Some(at), None) = (found.next(), found.next()) else { return whole };
-            whole.at(Span::new(at, at + quoted.len()).shifted(whole.span.start))
+    /// Parses a policy that is given as a string. It is unknown if the string is not valid JSON.
+    ///
+    /// `evaluated` is the value of the string, which can have gaps. `hcl_source` is the expression as it is
+    /// written at `place`, such as a heredoc. It is only used to find the spans of keys and strings.
+    pub(super) fn of_json(evaluated: &str, hcl_source: &str, place: Place) -> Self {
+        let Ok(json) = serde_json::from_str(&escape_gaps(evaluated)) else {
+            return Self::unknown(place);
         };
 
-        let part = |json| Self::of_parsed(json, source, whole);
+        let line_length = hcl_source.find(['\r', '\n']).unwrap_or(hcl_source.len());
+        let first_line = place.at(Span::new(0, line_length).shifted(place.span.start));
+        Self::of_parsed(&json, hcl_source, first_line)
+    }
+
+    /// Converts parsed JSON. A key or a string gets its own place if `hcl_source` contains it exactly once.
+    /// Everything else is reported at the `first_line` of that source.
+    fn of_parsed(json: &Json, hcl_source: &str, first_line: Place) -> Self {
+        let place_of = |text: &str| match find_unique_string(hcl_source, text) {
+            Some(span) => first_line.at(span.shifted(first_line.span.start)),
+            None => first_line,
+        };
+        let part = |json| Self::of_parsed(json, hcl_source, first_line);
+
         let value = match json {
             Json::Null => Value::Null,
             Json::String(text) if text.chars().eq([ANY]) => Value::Unknown,
@@ -135,6 +128,7 @@ impl Part {
                 return Self { place: place_of(text), value: Value::Text(text.clone()) };
             }
             Json::Array(items) => Value::List(items.iter().map(part).collect()),
+            // A key with a gap could be any key, so no key is certainly missing.
             Json::Object(entries) if entries.keys().any(|key| key.contains(ANY)) => Value::Unknown,
             Json::Object(entries) => {
                 let entry = |(key, value): (&String, _)| Entry {
@@ -144,9 +138,9 @@ impl Part {
                 };
                 Value::Object(entries.iter().map(entry).collect())
             }
-            other => Value::Text(other.to_string()),
+            Json::Bool(_) | Json::Number(_) => Value::Text(json.to_string()),
         };
-        Self { place: whole, value }
+        Self { place: first_line, value }
     }
 
     pub(super) const fn generated_if(mut self, is_generated: bool) -> Self {
@@ -178,12 +172,12 @@ impl Part {
         if let Value::List(items) = &self.value { items } else { std::slice::from_ref(self) }
     }
 
-    /// Returns its text with gaps.
+    /// Returns the text of a primitive value, which can have gaps.
     pub(crate) fn text(&self) -> Option<&str> {
         if let Value::Text(text) = &self.value { Some(text) } else { None }
     }
 
-    /// Returns its text if that has no gaps.
+    /// Returns the text of a primitive value, unless it has gaps.
     pub(crate) fn constant(&self) -> Option<&str> {
         self.text().filter(|text| !text.contains([ANY, FIELD]))
     }
@@ -211,12 +205,50 @@ impl Part {
     }
 }
 
+/// Rewrites the gaps in `text` so that it can be parsed as JSON, which does not allow control characters.
+///
+/// A gap in a string becomes an escape sequence. Any other gap, as in `"Resource": ${local.arns}`, becomes a
+/// string that consists only of [`ANY`].
+fn escape_gaps(text: &str) -> String {
+    let mut json = String::with_capacity(text.len());
+    let mut is_in_string = false;
+    let mut is_escaped = false;
+
+    for character in text.chars() {
+        match character {
+            ANY if is_in_string => json.push_str("\\u0000"),
+            FIELD if is_in_string => json.push_str("\\u0003"),
+            ANY | FIELD => json.push_str("\"\\u0000\""),
+            _ => json.push(character),
+        }
+        is_in_string ^= character == '"' && !is_escaped;
+        is_escaped = character == '\\' && !is_escaped;
+    }
+    json
+}
+
+/// Returns the span of the JSON string with the value `text` in `hcl_source`, if it occurs exactly once.
+fn find_unique_string(hcl_source: &str, text: &str) -> Option<Span> {
+    // In place of a gap, the source has an interpolation whose spelling is not known here. A text with a gap
+    // is therefore only searched for up to that gap, without the closing quote.
+    let known_start = known_parts(text).next().unwrap_or_default();
+    let closing_quote = if known_start.len() == text.len() { "\"" } else { "" };
+    let quoted = ["\"", known_start, closing_quote].concat();
+
+    let mut occurrences = memchr::memmem::find_iter(hcl_source.as_bytes(), &quoted);
+    match (occurrences.next(), occurrences.next()) {
+        (Some(start), None) => Some(Span::new(start, start + quoted.len())),
+        _ => None,
+    }
+}
+
+/// Returns the number of characters of a string with its quotes, without white space and gaps.
 fn quoted_size(text: &str) -> usize {
     let is_counted = |c: &char| !c.is_whitespace() && ![ANY, FIELD].contains(c);
     2 + text.chars().filter(is_counted).count()
 }
 
-/// Returns the size of a list or an object from those of its elements. It is 0 if none has any.
+/// Returns the size of a list or an object from the `sizes` of its elements, or 0 if these are all 0.
 fn bracketed_size(sizes: impl Iterator<Item = usize>) -> usize {
     // Each element is followed by a comma or by the closing bracket.
     let after_opening: usize = sizes.filter(|size| *size > 0).map(|size| size + 1).sum();
@@ -226,8 +258,5 @@ fn bracketed_size(sizes: impl Iterator<Item = usize>) -> usize {
 /// Returns a primitive value as a text in which all gaps are [`ANY`] or [`FIELD`].
 fn text_with_gaps(value: &Type) -> Option<String> {
     let string = convert(value, &Type::STRING).ok()?;
-
-    // The gaps in between stand for directories, such as `path.module`.
-    let is_directory = |character: char| ANY < character && character < FIELD;
-    Some(string.text()?.replace(is_directory, ANY.encode_utf8(&mut [0])))
+    Some(string.text()?.replace(DIRECTORY_GAPS, ANY.encode_utf8(&mut [0])))
 }

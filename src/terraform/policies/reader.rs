@@ -1,7 +1,7 @@
 //! Reads policies from expressions, and from the blocks of `aws_iam_policy_document`.
 //!
-//! The values come from inference. Lists and objects that are written out are only followed to give each of
-//! their parts its own place.
+//! The values come from inference. The syntax of list and object literals is only walked so that each
+//! element gets its own span.
 
 use super::part::{Entry, Part, Place, Value};
 use crate::syntax::document::{Node, ValueTree};
@@ -12,6 +12,7 @@ use crate::terraform::pass::{Instance, ModuleContext};
 use crate::types::{NoScope, Type, infer};
 use hcl_edit::expr::Expression;
 
+/// The type of the data source that builds a policy from blocks.
 pub(super) const DOCUMENT: &str = "aws_iam_policy_document";
 
 /// The arguments of a `statement` block, each with its key in JSON.
@@ -24,7 +25,8 @@ const ARGUMENTS: [(&str, &str); 6] = [
     ("not_resources", "NotResource"),
 ];
 
-/// Returns the policy document or the local value that is the whole value of an argument.
+/// Returns the declaration that an argument refers to, if its whole value is `local.NAME` or the JSON of a
+/// policy document, such as `data.aws_iam_policy_document.NAME.json`.
 pub(super) fn defining_declaration<'m>(
     argument: Node<'_>,
     module: &'m Module,
@@ -36,7 +38,7 @@ pub(super) fn defining_declaration<'m>(
         ["data", DOCUMENT, name, "json" | "minified_json"] => {
             module.named(SymbolKind::Data, &[DOCUMENT, name])
         }
-        // The names do not include an index.
+        // `reference_names` skips indexes, so `local.a[0]` has the same names as `local.a`.
         ["local", name] if value.as_traversal()?.operators.len() == 1 => {
             module.named(SymbolKind::Local, &[name])
         }
@@ -57,7 +59,7 @@ pub(super) struct Reader<'c, 'a> {
 
 impl<'a> Reader<'_, 'a> {
     /// Returns the reader for another declaration in the same scenario.
-    fn of(self, declaration: &'a Declaration) -> Self {
+    fn for_declaration(self, declaration: &'a Declaration) -> Self {
         Self { instance: self.context.in_scenario(declaration, self.instance.id.scenario), ..self }
     }
 
@@ -65,13 +67,13 @@ impl<'a> Reader<'_, 'a> {
     pub(super) fn argument(self, argument: Node<'_>) -> Part {
         if let Some(source) = defining_declaration(argument, self.context.module) {
             if source.symbol.kind == SymbolKind::Data {
-                return self.of(source).document();
+                return self.for_declaration(source).document();
             }
             // Only one local value is followed, since they can form a cycle.
             if self.instance.declaration.symbol.kind != SymbolKind::Local
                 && let Some(local) = self.context.sources().nodes(source).last()
             {
-                return self.of(source).argument(local);
+                return self.for_declaration(source).argument(local);
             }
         }
 
@@ -83,6 +85,7 @@ impl<'a> Reader<'_, 'a> {
             return self.expression(&tree, encoded, argument.file);
         }
 
+        // Any other expression, such as a heredoc, is evaluated to a string and parsed as JSON.
         let span = argument.value_span();
         let value = self.attribute(argument);
         match value.text() {
@@ -91,6 +94,7 @@ impl<'a> Reader<'_, 'a> {
         }
     }
 
+    /// Reads the value of an attribute as it is. A string is not parsed as JSON.
     fn attribute(self, attribute: Node<'_>) -> Part {
         if let Some(tree) = native_tree(attribute) {
             return self.expression(&tree, tree.expression(), attribute.file);
@@ -108,6 +112,7 @@ impl<'a> Reader<'_, 'a> {
             Expression::Array(items) => {
                 Value::List(items.iter().map(|item| self.expression(tree, item, file)).collect())
             }
+            // `keys` skips computed keys, so this only matches objects whose keys are all literals.
             Expression::Object(object) if object.len() == keys(expression).count() => {
                 let entries = keys(expression).map(|key| Entry {
                     key: key.name.to_owned(),
@@ -121,12 +126,14 @@ impl<'a> Reader<'_, 'a> {
         Part { place, value }
     }
 
+    /// Returns the inferred value of the `expression` at `place`.
     fn value(self, tree: &ValueTree<'_>, expression: &Expression, place: Place) -> Type {
         // Inference skips attributes that only have literals.
         let constant =
             || infer(&mut NoScope, expression, tree.source(), &|span| tree.place(span)).of;
         let value = self.instance.value_at(place.file, place.span).unwrap_or_else(constant);
 
+        // An unknown reference such as `aws_s3_bucket.logs.arn` is still known to have the form of an ARN.
         match form_of(expression) {
             Some(form) if form.starts_with("arn:") && !value.is_present() => Type::partial(form),
             _ => value,
@@ -138,7 +145,7 @@ impl<'a> Reader<'_, 'a> {
         let source = self.instance.declaration;
         let place = Place::new(source.file, source.header);
         let items = self.context.sources().items(source);
-        // Another document can replace any statement.
+        // An argument such as `override_policy_documents` can replace any statement.
         if items.iter().any(|item| item.name().starts_with("override_")) {
             return Part::unknown(place);
         }
@@ -161,7 +168,7 @@ impl<'a> Reader<'_, 'a> {
 
         let mut entries = Vec::new();
         for (name, key) in ARGUMENTS {
-            entries.extend(self.set_argument(block, name).map(|value| entry(key, value)));
+            entries.extend(self.block_argument(block, name).map(|value| entry(key, value)));
         }
         // An argument that is `null` is not set.
         entries.retain(|entry| !matches!(entry.value.value, Value::Null));
@@ -179,7 +186,7 @@ impl<'a> Reader<'_, 'a> {
         // Only the operators of conditions are checked.
         let mut operators = Vec::new();
         for condition in blocks(&items, "condition") {
-            if let Some(test) = self.set_argument(condition.node, "test")
+            if let Some(test) = self.block_argument(condition.node, "test")
                 && let Some(operator) = test.constant()
             {
                 operators.push(entry(operator, Part::unknown(test.place)));
@@ -192,15 +199,15 @@ impl<'a> Reader<'_, 'a> {
 
     /// Reads `principals` blocks as an object with the identifiers of each type.
     fn principals(self, blocks: &[Block<'_>], place: Place) -> Part {
-        // There may be none at all.
+        // `dynamic` blocks can have no elements, so the statement may have no principals at all.
         if blocks.iter().all(|block| block.is_dynamic) {
             return Part::unknown(place);
         }
 
         let mut by_type = Vec::new();
         for &Block { node, is_dynamic } in blocks {
-            if let Some(identifiers) = self.set_argument(node, "identifiers")
-                && let Some(principal_type) = self.set_argument(node, "type")
+            if let Some(identifiers) = self.block_argument(node, "identifiers")
+                && let Some(principal_type) = self.block_argument(node, "type")
                 && let Some(principal_type) = principal_type.constant()
             {
                 by_type.push(entry(principal_type, identifiers.generated_if(is_dynamic)));
@@ -209,8 +216,8 @@ impl<'a> Reader<'_, 'a> {
         Part { place, value: Value::Object(by_type) }
     }
 
-    /// Reads an argument of a block in a policy document, in which all lists are sets.
-    fn set_argument(self, block: Node<'_>, name: &str) -> Option<Part> {
+    /// Reads an argument of a block in a policy document. Its lists are sets, so duplicates are removed.
+    fn block_argument(self, block: Node<'_>, name: &str) -> Option<Part> {
         Some(self.attribute(block.attribute(name)?).into_set())
     }
 }
@@ -225,6 +232,7 @@ struct Block<'t> {
     is_dynamic: bool,
 }
 
+/// Returns the blocks of a type among `items`, including those that `dynamic` blocks generate.
 fn blocks<'t>(items: &[Node<'t>], block_type: &str) -> Vec<Block<'t>> {
     let mut found = Vec::new();
     for item in items {

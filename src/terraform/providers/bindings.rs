@@ -58,7 +58,7 @@ impl Bound<'_> {
     }
 }
 
-/// The similar name that the fix of an unknown argument suggests.
+/// The member that the fix of an unknown argument suggests, such as `ami` for `amii`.
 #[derive(Clone)]
 pub(crate) struct Suggestion {
     pub(crate) member: Arc<Member>,
@@ -94,7 +94,7 @@ pub(crate) struct Bindings<'m> {
     pub(crate) found: Vec<FileDiagnostic>,
     /// For each file, the values of unknown arguments whose names are similar to those of sensitive ones.
     pub(crate) misspelled_secrets: Vec<Vec<Span>>,
-    /// Whether a reference was given a type that can differ in the version in use.
+    /// Whether any reference got its type from a schema that may not match the provider version in use.
     pub(crate) has_guessed: bool,
     pub(crate) omissions: Omissions,
     pub(crate) matches: Cow<'m, Matches>,
@@ -131,7 +131,7 @@ impl<'m> Bindings<'m> {
             if definition.provider_name().is_none() || !module.files[file].role.is_configuration() {
                 continue;
             }
-            // With an unreadable export, no provider has a schema, so this is reported only once.
+            // If an exported schema file cannot be read, no provider has a schema. Report that only once.
             if let Some(error) = &bindings.providers.catalog.error {
                 bindings.report(file, unresolved_schema::unreadable(definition.header, error));
                 break;
@@ -157,6 +157,8 @@ impl<'m> Bindings<'m> {
     /// Returns how certain a type error with `value` is. The type may come from the schema of another
     /// version of the provider than the one in use.
     pub(crate) fn certainty(&self, value: &Type) -> Certainty {
+        // The origin of a type is not tracked. After any guess, a type can come from a schema unless its
+        // value is known, or it is a collection that is not certainly a list, a set or a map.
         let is_guess = self.has_guessed
             && !value.is_present()
             && value.kind().is_none_or(Collection::is_exact);
@@ -196,10 +198,10 @@ impl<'m> Bindings<'m> {
         } else {
             Merging::None
         };
-        // Terraform only checks the configurations that it uses.
+        // Terraform checks every resource, but a `provider` block only if it is used.
         let is_checked =
             LazyCell::new(|| definition.provider().is_none() || is_used(definition, module, files));
-        let shown_name = match definition.symbol.type_name() {
+        let name_in_messages = match definition.symbol.type_name() {
             Some(type_name) if definition.resource().is_some() => type_name,
             _ => provider,
         };
@@ -216,7 +218,7 @@ impl<'m> Bindings<'m> {
             path: Vec::new(),
             severity: Severity::Error,
         };
-        checker.check_body(&block.to_block(), shown_name, &member);
+        checker.check_body(&block.to_block(), name_in_messages, &member);
     }
 
     /// Matches the `config` of an `action` or a `list` block with its schema.
@@ -234,7 +236,8 @@ impl<'m> Bindings<'m> {
         let origin = Origin { provider, kind, oldest: self.providers.oldest(local_name) };
 
         let Some(member) = origin.provider.get(kind, &label.text) else {
-            // Exports of older versions of Terraform do not have these types at all.
+            // Schemas that older versions of Terraform export have no action or list types at all. If the
+            // schema has none, the type may still exist, so it is not reported.
             let span = block.document().without_quotes(label.span);
             if let Some(diagnostic) = self.unknown_type(&origin, &label.text, span)
                 && !origin.provider.names(kind).is_empty()
@@ -269,7 +272,8 @@ impl<'m> Bindings<'m> {
         origins.len() - 1
     }
 
-    /// Returns the schema of the provider with a local name, or records that there is none.
+    /// Returns the schema of the provider with the local `name`. Records an omission if there is no schema,
+    /// or if it has no rules for values.
     fn find_origin(
         &mut self,
         block: Node<'_>,
@@ -290,8 +294,8 @@ impl<'m> Bindings<'m> {
             }
             Err(reason) => {
                 let address = self.module.requirements.address(name);
-                let shown = if address.is_empty() { name } else { &address };
-                self.omit(definition, &format!("{shown}: {reason}"));
+                let provider = if address.is_empty() { name } else { &address };
+                self.omit(definition, &format!("{provider}: {reason}"));
                 None
             }
         }
@@ -304,6 +308,7 @@ impl<'m> Bindings<'m> {
         definition: &Definition,
         origin: &Origin,
     ) -> Option<Arc<Member>> {
+        // A `provider` block has no type. Its schema is stored under the empty name.
         if origin.kind == Kind::Configuration {
             return origin.provider.get(origin.kind, "");
         }

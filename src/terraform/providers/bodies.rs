@@ -44,7 +44,7 @@ pub(crate) fn meta_arguments(kind: Kind) -> &'static [&'static str] {
     }
 }
 
-/// The part that a block has in the merging of override files.
+/// The way in which override files affect a block.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Merging {
     /// No override file has a block with its address.
@@ -67,7 +67,8 @@ pub(super) struct BodyChecker<'a, 'm> {
     pub(super) merging: Merging,
     /// Returns whether Terraform checks the block at all. If not, mistakes are only warnings.
     pub(super) is_checked: &'a dyn Fn() -> bool,
-    /// The names of the definition and of the blocks around the current body.
+    /// The resource type and the nested blocks that lead to the current body, such as
+    /// `["aws_instance", "root_block_device"]`.
     pub(super) path: Vec<&'a str>,
     /// The severity of mistakes in the current body.
     pub(super) severity: Severity,
@@ -92,6 +93,7 @@ pub(super) fn as_generated<'m>(dynamic: &Dynamic<'m>) -> Block<'m> {
 }
 
 impl<'a, 'm> BodyChecker<'a, 'm> {
+    /// Reports a diagnostic with at most the severity of the current body.
     pub(super) fn report(&mut self, diagnostic: Diagnostic) {
         let severity = self.severity.min(Severity::error_if((self.is_checked)()));
         self.bindings.report(self.file, diagnostic.at_most(severity));
@@ -143,7 +145,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             }
         }
 
-        // An override file can replace the nested blocks.
+        // An override file can replace the nested blocks, so mistakes in them are then only warnings.
         self.at_most(Severity::warning_if(self.merging == Merging::IsOverridden), |checker| {
             for (declared, block) in &matched.contents.blocks {
                 if let Some(member) = provider_member(&declared.block_type) {
@@ -164,12 +166,14 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         member: &Arc<Member>,
         matched: &MatchedBody<'_, 'm>,
     ) {
-        // In JSON, the same text can be an attribute and blocks, which have different rules.
+        // In JSON, a member that can be a block looks the same when it is written as an attribute. The two
+        // forms have different rules, so it is left unbound.
         if self.document.is_json() && member.is(flag::BLOCK) {
             return;
         }
 
-        // `RENAMED` leads to a fix. If that would be wrong here, bind a copy without the flag.
+        // The flag `RENAMED` causes a fix that renames the argument. If that fix would be wrong here, bind a
+        // copy without the flag.
         let mut member = Arc::clone(member);
         if member.new_name().is_some_and(|new_name| !self.can_rename_to(new_name, matched)) {
             Arc::make_mut(&mut member).clear(flag::RENAMED);
@@ -196,11 +200,16 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             && with_new_name.count() <= 1
     }
 
-    /// Reports a block whose type is read-only or deprecated. `severity` is that of a read-only one.
-    fn check_header(&mut self, block_type: &Name<'_>, member: &Member, severity: Severity) {
+    /// Reports a block whose type is read-only or deprecated.
+    fn check_header(
+        &mut self,
+        block_type: &Name<'_>,
+        member: &Member,
+        read_only_severity: Severity,
+    ) {
         if member.is(flag::READ_ONLY) {
             let diagnostic = unknown_attribute::read_only(block_type.span, &member.name);
-            self.report(self.origin.mistake(diagnostic).at_most(severity));
+            self.report(self.origin.mistake(diagnostic).at_most(read_only_severity));
         } else if member.is(flag::DEPRECATED) {
             let replacement = member.replacement.as_deref();
             let diagnostic =
@@ -217,9 +226,11 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             if !member.is(flag::BLOCK) {
                 continue;
             }
+            // The `for_each` may be empty, so a read-only block type is only a warning.
             self.check_header(&as_generated(dynamic).block_type, member, Severity::Warning);
 
-            // `validate` stops at the first block of a type whose `for_each` it does not know.
+            // For each block type, `terraform validate` stops at the first `dynamic` block whose `for_each`
+            // is unknown. It may never check the later blocks, so mistakes in them are only warnings.
             let is_first = seen.insert(&member.name);
             self.at_most(Severity::error_if(is_first), |checker| {
                 for content in dynamic.generated() {

@@ -7,7 +7,7 @@ use crate::providers::{Kind, Member, flag};
 use crate::span::Span;
 
 impl Origin {
-    /// Reports the use of a resource type if it is deprecated.
+    /// Returns the diagnostic for a resource type, if it is deprecated.
     pub(super) fn deprecated_type(
         &self,
         span: impl FnOnce() -> Span,
@@ -22,7 +22,8 @@ impl Origin {
         Some(self.named(deprecated_block::of_provider(span(), noun, &definition.name, replacement)))
     }
 
-    /// Reports an output with a whole resource that has deprecated attributes.
+    /// Returns the diagnostic for an output of a whole resource, as in `value = aws_instance.web`, if the
+    /// resource has deprecated attributes.
     pub(crate) fn exported(&self, span: Span, definition: &Member) -> Option<Diagnostic> {
         let deprecated = definition.members().iter().filter(|member| member.is(flag::DEPRECATED));
         let names: Vec<&str> = deprecated.map(|member| &*member.name).collect();
@@ -33,7 +34,7 @@ impl Origin {
         Some(self.named(deprecated_attribute::in_output(span, &names)))
     }
 
-    /// Reports the use of a deprecated attribute. Its new name is only a fix if `can_rename`.
+    /// Returns the diagnostic for a deprecated attribute. It only offers to rename it if `can_rename`.
     pub(crate) fn deprecated(&self, span: Span, member: &Member, can_rename: bool) -> Diagnostic {
         let replacement = member.replacement.as_deref();
         let new_name = if can_rename { member.new_name() } else { None };

@@ -33,7 +33,7 @@ struct SpecialBlocks {
 }
 
 impl<'m> BodyChecker<'_, 'm> {
-    /// Removes the faults that Terraform accepts, and adds those of the labels of `dynamic` blocks.
+    /// Removes the faults that Terraform accepts, and adds faults for invalid labels of `dynamic` blocks.
     pub(super) fn adjust_faults(&self, matched: &mut MatchedBody<'_, 'm>) {
         let special = self.accept_built_in_names(&mut matched.contents.faults);
         if special.has_dynamic {
@@ -42,7 +42,8 @@ impl<'m> BodyChecker<'_, 'm> {
         self.accept_counts(matched, &special);
     }
 
-    /// Removes the faults of meta-arguments and `dynamic` blocks, which no provider defines.
+    /// Removes the faults of meta-arguments and `dynamic` blocks, which no provider defines. Returns the
+    /// special blocks that it found among them.
     fn accept_built_in_names(&self, faults: &mut Vec<Fault<'m, '_>>) -> SpecialBlocks {
         let mut special = SpecialBlocks::default();
         faults.retain(|fault| {
@@ -83,10 +84,12 @@ impl<'m> BodyChecker<'_, 'm> {
         }
     }
 
-    /// Removes the faults of missing and surplus items where the body is not all that Terraform uses.
+    /// Removes the faults of missing and surplus items if other sources can add to the body or replace its
+    /// blocks: `dynamic` blocks, the escaping block `_`, or override files.
     fn accept_counts(&self, matched: &mut MatchedBody<'_, 'm>, special: &SpecialBlocks) {
         let declared = matched.contents.declared;
-        // A misspelled label is already reported, so the intended item is not also missing.
+        // A `dynamic` block with a misspelled label counts too. The label is already reported, so the
+        // intended item is not also reported as missing.
         let is_generated = |name: &str| {
             matched.dynamic_blocks.iter().any(|dynamic| {
                 let label = &*dynamic.label.text;
@@ -95,7 +98,8 @@ impl<'m> BodyChecker<'_, 'm> {
         };
 
         let is_merged = self.is_outermost() && self.merging != Merging::None;
-        // The arguments of a provider can also come from the environment or from a prompt.
+        // Required arguments can be set elsewhere: in the `_` block, in the block that this one overrides, or
+        // for a provider in the environment or at a prompt.
         let is_partial = special.has_escaping_block
             || (self.is_outermost() && self.merging == Merging::Overrides)
             || self.origin.kind == Kind::Configuration;
@@ -106,6 +110,7 @@ impl<'m> BodyChecker<'_, 'm> {
                 !is_merged && !is_partial && !is_generated(&block.block_type)
             }
             Fault::TooManyBlocks { .. } => !is_merged,
+            // In native syntax, the syntax check reports duplicate attributes.
             Fault::DuplicateAttribute { .. } => false,
             _ => true,
         });
@@ -116,9 +121,9 @@ impl<'m> BodyChecker<'_, 'm> {
             return;
         }
 
-        let full = matched.contents.full();
+        let taken_names = matched.contents.full();
         for fault in &matched.contents.faults {
-            let diagnostic = self.diagnostic(fault, matched, &full);
+            let diagnostic = self.diagnostic(fault, matched, &taken_names);
             if let Fault::UnknownAttribute(attribute) = fault {
                 self.note_misspelling(attribute, diagnostic.as_ref(), matched.member);
             }
@@ -131,7 +136,8 @@ impl<'m> BodyChecker<'_, 'm> {
         }
     }
 
-    /// Records which argument of `parent` an unknown one may be meant as.
+    /// Records the member of `parent` that the fix for an unknown `attribute` suggests. If the name is
+    /// similar to that of a sensitive member, also records the value as a secret.
     ///
     /// Call it just before `diagnostic` is reported, since it stores the index of the next diagnostic.
     fn note_misspelling(
@@ -161,19 +167,19 @@ impl<'m> BodyChecker<'_, 'm> {
         self.bindings.omissions.add(OmissionKind::Arguments, &self.origin.may_be_newer(), [path]);
     }
 
-    /// Returns the diagnostic for a fault, or `None` if it is not reported. `full` are the names that
-    /// must not be suggested.
+    /// Returns the diagnostic for a fault, or `None` if it is not reported. The `taken_names` must not be
+    /// suggested, for example because they are already set.
     fn diagnostic(
         &self,
         fault: &Fault<'m, '_>,
         matched: &MatchedBody<'_, 'm>,
-        full: &[&str],
+        taken_names: &[&str],
     ) -> Option<Diagnostic> {
-        let diagnostic = self.describe(fault, matched, full)?;
+        let diagnostic = self.describe(fault, matched, taken_names)?;
 
         match fault {
             Fault::UnknownAttribute(attribute) if self.belongs_in_lifecycle(&attribute.name) => {
-                // No version of a provider makes this right.
+                // This is wrong in every version of the provider, so the message does not name a schema.
                 let help = format!("move `{}` to a `lifecycle` block", attribute.name.text);
                 Some(Diagnostic { code: None, ..diagnostic }.help(help))
             }
@@ -183,7 +189,8 @@ impl<'m> BodyChecker<'_, 'm> {
             Fault::NotABlock(..) | Fault::NotAnAttribute(..) => {
                 Some(self.origin.wrong_shape(diagnostic))
             }
-            // A variant of the provider can require less, and allow more blocks.
+            // The schema is that of the original provider, but a variant of it is in use. The variant can
+            // require less, and allow more blocks.
             Fault::MissingAttribute(_) | Fault::TooFewBlocks(_) | Fault::TooManyBlocks { .. }
                 if self.origin.provider.is_of_variant =>
             {
@@ -198,7 +205,7 @@ impl<'m> BodyChecker<'_, 'm> {
         &self,
         fault: &Fault<'m, '_>,
         matched: &MatchedBody<'_, 'm>,
-        full: &[&str],
+        taken_names: &[&str],
     ) -> Option<Diagnostic> {
         let MatchedBody { block, schema, contents, .. } = matched;
         let block_type = Some(matched.name);
@@ -231,7 +238,7 @@ impl<'m> BodyChecker<'_, 'm> {
                 header: block.header,
                 body: contents.declared,
                 schema,
-                full,
+                full: taken_names,
                 quoted,
             })),
         }

@@ -31,6 +31,7 @@ pub(crate) fn check_call(
         return None;
     };
 
+    // The first member of a function describes its result.
     let (result, parameters) = function.members().split_first()?;
     // With `f(list...)`, the arguments cannot be matched with the parameters.
     if call.args.expand_final() {
@@ -45,10 +46,12 @@ pub(crate) fn check_call(
         return None;
     }
 
-    // In another version, an object can have other attributes.
+    // The version in use may return an object with different attributes, so its type is left unknown.
     if origin.is_uncertain() && result.body().is_some() {
         return None;
     }
+
+    // A deferred type makes mistakes with the result warnings.
     let is_deferred =
         origin.is_uncertain() || arguments.iter().any(|(value, _)| value.is_unknown());
     Some(result.value().marked(Marks::DEFERRED.when(is_deferred)))
@@ -62,7 +65,8 @@ fn static_problem(diagnostic: Diagnostic) -> Problem {
 /// Returns the diagnostic for a function that the provider lacks, unless a newer version may have it.
 fn unknown(origin: &Origin, name: &str, span: Span) -> Option<Diagnostic> {
     let known = origin.provider.names(Kind::Function);
-    // Older exports leave functions out, and with OpenTofu a configuration can add some.
+    // A schema without any functions does not prove that there are none: older exports leave them out, and
+    // with OpenTofu the configuration of a provider can add some.
     let severity = Severity::warning_if(known.is_empty());
     let diagnostic = unknown_function::unknown(span, name, similar_name(name, &known));
     origin.unknown(diagnostic.at_most(severity), &[name], &known)

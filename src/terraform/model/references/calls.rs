@@ -7,13 +7,13 @@ use crate::terraform::model::{Place, Symbol, SymbolKind, Usage};
 use hcl_edit::expr::{Expression, FuncCall};
 use hcl_edit::visit::Visit;
 
-/// Returns the only argument of a call of one of these functions.
+/// Returns the argument of `call`, if it calls one of the built-in `functions` with exactly one argument.
 pub(super) fn only_argument<'e>(call: &'e FuncCall, functions: &[&str]) -> Option<&'e Expression> {
     let is_wanted = call.name.namespace.is_empty() && functions.contains(&call.name.name.as_str());
     if is_wanted && call.args.len() == 1 { call.args.get(0) } else { None }
 }
 
-/// Returns the argument of a call of `function`, if `expression` is one.
+/// Returns the only argument of `expression`, if it is a call of `function`.
 fn argument_of<'e>(function: &str, expression: &'e Expression) -> Option<&'e Expression> {
     only_argument(expression.as_func_call()?, &[function])
 }
@@ -33,7 +33,7 @@ impl ExpressionVisitor<'_> {
         names.next().map(Word::place)
     }
 
-    /// Adds the module calls and the resource in an address such as `module.a.module.b.t.n`.
+    /// Adds the module calls and the resource in an address such as `module.a.module.b.aws_vpc.main`.
     fn add_address<'s>(&mut self, call: Word<'_>, mut names: impl Iterator<Item = Word<'s>>) {
         let mut calls = vec![call.text.into()];
         while let Some(first) = names.next() {
@@ -104,6 +104,7 @@ impl ExpressionVisitor<'_> {
 
         // Uses in the indexes of a traversal are recorded after that of the traversal itself.
         let used = self.found.call_uses.get_mut(first)?;
+        // A trailing splat, as in `module.app[*]`, already selects the elements.
         if !matches!(used.selectors.last(), Some(Selector::Splat)) {
             used.selectors.push(Selector::Element);
         }

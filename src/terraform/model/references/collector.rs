@@ -54,20 +54,21 @@ impl<'t> Collector<'t> {
 
     fn top_level_block(&mut self, block_type: &str, block: Node<'t>) {
         match block_type {
+            // The skipped arguments, here and in `terraform`, cannot contain references.
             "variable" => {
                 self.items_except(block, &["type", "default", "description", "deprecated"]);
             }
-            // In JSON, these are literal text and not templates.
+            // In JSON, the skipped arguments are literal text and not templates.
             "output" if block.is_json() => self.items_except(block, &["description", "deprecated"]),
             "terraform" => self.items_except(block, &["required_version", "required_providers"]),
             "locals" => block.items().iter().for_each(|local| self.content(local)),
             "module" | "resource" | "data" | "ephemeral" => {
-                self.repeated(block, "each", Level::Resource);
+                self.block_with_iterator(block, "each", Level::Resource);
             }
             "check" => self.check(block),
             "moved" | "removed" | "import" => self.refactoring(block_type, block),
             "action" => {
-                // The resource that triggers it.
+                // `caller` is the resource that triggers the action.
                 self.bindings.push(Binding::plain("caller"));
                 self.items(block, Level::Resource);
             }
@@ -89,8 +90,9 @@ impl<'t> Collector<'t> {
     }
 
     /// Visits a block in which `iterator` is the current element of its `for_each`.
-    fn repeated(&mut self, block: Node<'t>, iterator: &str, level: Level) {
-        // If `for_each` iterates over a module call, the iterator can select outputs of that call.
+    fn block_with_iterator(&mut self, block: Node<'t>, iterator: &str, level: Level) {
+        // With `for_each = module.app`, `each.value.id` uses the output `id` of that call. The search for
+        // `module` avoids parsing any other `for_each` here.
         let mut visited_for_each = false;
         let mut element = None;
         if let Some(for_each) = block.attribute("for_each")
@@ -115,7 +117,7 @@ impl<'t> Collector<'t> {
         for item in block.items().iter() {
             if item.is("data") && item.is_block() {
                 for data in item.blocks(label_count("data")) {
-                    self.repeated(data, "each", Level::Resource);
+                    self.block_with_iterator(data, "each", Level::Resource);
                 }
             } else {
                 self.item(item, Level::Plain);
@@ -146,6 +148,7 @@ impl<'t> Collector<'t> {
         let meaning = match (&*item.name(), level) {
             ("depends_on", Level::Plain | Level::Resource) => Meaning::Addresses(Usage::Value),
             ("provider" | "providers", Level::Resource) => Meaning::Providers,
+            // It lists attributes of the resource itself, which are not references.
             ("ignore_changes", Level::Lifecycle) => return,
             ("target" | "targets" | "replace", _) if self.role == Role::Test => {
                 Meaning::Addresses(Usage::Address)
@@ -172,7 +175,8 @@ impl<'t> Collector<'t> {
     /// Visits an item that is not a meta-argument.
     pub(super) fn content(&mut self, item: Node<'t>) {
         if item.is_json() {
-            // The name of a property is a template if the object is an expression.
+            // JSON does not show whether an object is a block or a value. In a value, a key is a template
+            // that can contain references.
             let name = JsonString { span: item.key().span, escaped: true };
             self.json_string(&name, Meaning::Expression);
         }
@@ -195,7 +199,7 @@ impl<'t> Collector<'t> {
         if !block.is_block() {
             self.attribute(block, Meaning::Expression);
         } else if let Some(dynamic) = Dynamic::new(block) {
-            self.repeated(block, &dynamic.iterator, Level::Nested);
+            self.block_with_iterator(block, &dynamic.iterator, Level::Nested);
         } else {
             self.items(block, Level::Nested);
         }
@@ -243,7 +247,7 @@ impl<'t> Collector<'t> {
         let ValueRef::Native(tokens) = value else { return };
         let tokens = trimmed(tokens);
 
-        // Every reference contains a dot, but the names of providers can be quoted.
+        // Every reference has a dot token, except for a quoted provider configuration such as `"aws.west"`.
         if meaning != Meaning::Providers && !tokens.iter().any(|token| token.kind == TokenKind::Dot)
         {
             return;

@@ -14,7 +14,7 @@ use smallvec::SmallVec;
 use std::mem;
 
 /// Checks whether the first name of a traversal is built in, like `path`, and so is not the type of a
-/// resource. Only tests can refer to some of these.
+/// resource. Some of these names, such as `run`, only exist in tests.
 fn is_built_in(root: &str) -> bool {
     matches!(
         root,
@@ -90,7 +90,7 @@ pub(super) struct Binding {
     pub(super) name: String,
     /// Whether the element is in its attribute `value`, as in `each.value`.
     pub(super) is_iterator: bool,
-    /// The element, if it is a part of the value of a module call.
+    /// The use that the name stands for, if it iterates over a module call, as `m` in `for m in module.app`.
     pub(super) element: Option<CallUse>,
 }
 
@@ -250,7 +250,7 @@ impl Visit for ExpressionVisitor<'_> {
             node.operators.iter().map(|operator| self.step(operator)).collect();
         match &node.expr {
             Expression::Variable(root) => self.add(self.word(root, root), steps.into_iter()),
-            // There is a provider with this name.
+            // In `provider = null.a`, `null` is the name of a provider, but is parsed as a literal.
             Expression::Null(null) if self.refers_to_providers => {
                 self.add(self.word("null", null), steps.into_iter());
             }
@@ -296,7 +296,7 @@ impl Visit for ExpressionVisitor<'_> {
             self.usage = Usage::Fallback;
         }
 
-        // These functions do not use the values of the elements.
+        // `keys(module.app)` and `length(module.app)` do not use the outputs of the instances.
         match only_argument(node, &["keys", "length"]) {
             Some(collection) => drop(self.elements_of(collection)),
             None => visit::visit_func_call(self, node),

@@ -24,7 +24,7 @@ use uses::{Mention, TestRun};
 pub(crate) struct FileReferences {
     pub(crate) references: Vec<Reference>,
     pub(crate) call_uses: Vec<CallUse>,
-    /// The names in addresses and tests that belong to other modules, or are not references.
+    /// The names of symbols that occur in addresses and tests, but are not references into this module.
     pub(crate) mentions: Vec<Mention>,
     /// The spans of the addresses in `moved` blocks.
     pub(crate) moved: Vec<Span>,
@@ -103,6 +103,7 @@ impl References {
                     && (symbol.kind == SymbolKind::Variable || test_symbols.contains(symbol))
             };
 
+            // An address, as in a `moved` block, can name a symbol that no longer exists.
             *usage != Usage::Address
                 && symbol.kind != SymbolKind::Provider
                 && module.symbol(&symbol.address).is_none()
@@ -115,6 +116,7 @@ impl References {
         &'a self,
         module: &'a Module,
     ) -> impl Iterator<Item = RequiredOutput<'a>> {
+        // An output in `try` or `can` may be missing, so only `Usage::Value` requires it.
         let direct =
             self.call_uses().filter(|(_, used)| used.is_direct && used.usage == Usage::Value);
         direct.filter_map(|(file, used)| match used.output(module)? {
@@ -128,8 +130,8 @@ impl References {
         })
     }
 
-    /// Returns the first use of a variable if there is neither a variable nor a `terraform` or
-    /// `provider` block. Such files may be parts of modules that other programs put together.
+    /// Returns the first use of a variable, if the module has no `variable`, `terraform` or `provider` block.
+    /// This suggests that the directory is a fragment, which another program combines with other files.
     pub(crate) fn sign_of_fragment(&self, module: &Module) -> Option<(usize, &Reference)> {
         let has_terraform_block = module.files.iter().any(|file| !file.settings.is_empty());
         let is_variable_or_provider = |declaration: &Declaration| {

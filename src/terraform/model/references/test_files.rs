@@ -30,7 +30,8 @@ impl<'t> Collector<'t> {
             }
         }
 
-        // The names that were found belong to the module at `source`, not to the one under test.
+        // With a `module` block, the names that were found belong to the module at `source`, not to the
+        // module under test. So they only count as mentions.
         let Some(source) = source else { return };
         self.found.call_uses.truncate(first_call_use);
         self.references_to_mentions(first_reference);

@@ -14,7 +14,8 @@ pub(crate) enum Selector {
     Splat,
 }
 
-/// A use of the value of a module call.
+/// A use of the value of a module call. In `module.app[0].id`, the call is `app`, and the selectors are `[0]`
+/// and `.id`.
 #[derive(Clone, Debug)]
 pub(crate) struct CallUse {
     /// The name of the call.
@@ -53,10 +54,11 @@ impl CallUse {
     }
 }
 
-/// A name of a symbol that can belong to another module.
+/// An occurrence of the name of a symbol that is not a reference in this module, such as `aws_vpc.main` in
+/// the address `module.network.aws_vpc.main`, or a variable that a test sets.
 #[derive(Debug)]
 pub(crate) struct Mention {
-    /// The source of the module of the `run` block around it.
+    /// In a `run` block of a test, the source of the module that the block runs.
     pub(crate) source: Option<Box<str>>,
     /// The module calls that lead to the symbol.
     pub(crate) calls: Vec<Box<str>>,

@@ -19,6 +19,7 @@ pub(crate) fn replacement(name: &str, edit: Edit) -> Fix {
 /// Returns a message such as "block `a` is deprecated: TEXT", which keeps the line breaks of `text`.
 pub(crate) fn deprecated(kind: &str, name: &str, text: &str) -> String {
     let text = text.trim();
+    // Messages have no final period, but a text of several lines keeps its punctuation.
     let text = if text.contains('\n') { text } else { text.trim_end_matches('.') };
     let colon = if text.is_empty() { "" } else { ": " };
 
@@ -32,8 +33,8 @@ pub(crate) fn advice(replacement: Option<&str>) -> String {
     replacement.map(|name| format!("use `{name}` instead")).unwrap_or_default()
 }
 
-/// Reports an attribute that a provider deprecates in favor of `successor`. `new_name` is set if only its
-/// name has to change.
+/// Reports an attribute that a provider deprecates in favor of `successor`. If renaming the attribute is
+/// enough, `new_name` is the name that the fix writes.
 pub(crate) fn of_provider(
     span: Span,
     name: &str,

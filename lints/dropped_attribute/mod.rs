@@ -58,7 +58,8 @@ fn check_module_calls(context: &ModuleContext<'_>) {
                 continue;
             }
 
-            // The object can be in a local value, unless another use of that could need the attribute.
+            // For `name = local.value`, check the object in the local value instead. This must be its only
+            // use, since a different use could need the attribute.
             let mut value = argument;
             if let Some(local) = referenced_local(context, argument)
                 && context.module.is_complete
@@ -165,7 +166,7 @@ impl Assignment<'_> {
         }
     }
 
-    /// Reports the dropped attribute `name`. `unset` has the attributes of the type that the object omits.
+    /// Reports the dropped attribute `name`. `unset` lists the attributes of the type that the object omits.
     fn report(&self, span: Span, name: &str, unset: &[&Field]) {
         let names: Vec<&str> = unset.iter().map(|field| &*field.name).collect();
 

@@ -1,4 +1,7 @@
 //! `duplicate-resource`: two resources that manage the same object in the cloud.
+//!
+//! A provider can define an identity for a resource type: the values that tell its objects apart, such as the
+//! `name` of a log group. Two resources with the same identity manage the same object.
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
@@ -22,8 +25,8 @@ declare_lint! {
     passes: [ModulePass(check)],
 }
 
-/// The optional parts of an identity that the configuration of the provider gives. Others, such as the
-/// destination of a route, tell objects apart too.
+/// The optional parts of an identity that come from the configuration of the provider. A type with any other
+/// optional part, such as the destination of a route, is not checked, since that part can differ.
 const SCOPES: [&str; 2] = ["account_id", "region"];
 
 /// A resource that always has exactly one instance, and whose provider says what identifies it.
@@ -69,6 +72,7 @@ fn check(context: &ModuleContext<'_>) {
             .flat_map(|candidate| context.scenarios_of(candidate.resource))
             .collect();
 
+        // Compare the values that hold for all inputs, and then those of each scenario (a set of inputs).
         compare(&candidates, None, context);
         for scenario in scenarios {
             compare(&candidates, Some(scenario), context);
@@ -76,6 +80,7 @@ fn check(context: &ModuleContext<'_>) {
     }
 }
 
+/// Returns a resource with the arguments that identify its object, or `None` if it cannot be compared.
 fn candidate<'a>(resource: &'a Declaration, context: &ModuleContext<'a>) -> Option<Candidate<'a>> {
     let identity =
         context.typing().identity(resource).filter(|found| found.contains(flag::REQUIRED))?;
@@ -89,6 +94,7 @@ fn candidate<'a>(resource: &'a Declaration, context: &ModuleContext<'a>) -> Opti
     let mut arguments = Vec::new();
     for part in identity.members() {
         if part.is(flag::REQUIRED) {
+            // The part must be in the schema of the resource, and the resource must set it.
             context.schema(resource)?.get(&part.name)?;
             arguments.push(*items.iter().find(|item| item.is(&part.name))?);
         } else if !SCOPES.contains(&&*part.name) {
@@ -100,12 +106,12 @@ fn candidate<'a>(resource: &'a Declaration, context: &ModuleContext<'a>) -> Opti
 
 /// Reports the resources of one type that have the identity of an earlier one in a scenario.
 fn compare<'a>(candidates: &[Candidate<'a>], scenario: Option<usize>, context: &ModuleContext<'a>) {
-    let mut first_ones: HashMap<Identity, &Candidate<'_>> = HashMap::default();
+    let mut first_by_identity: HashMap<Identity, &Candidate<'_>> = HashMap::default();
     for candidate in candidates {
         let instance = context.in_scenario(candidate.resource, scenario);
         let Some(identity) = identity(candidate, &instance, context) else { continue };
 
-        match first_ones.entry(identity) {
+        match first_by_identity.entry(identity) {
             Entry::Occupied(first) => report(candidate, first.get(), &instance, context),
             Entry::Vacant(entry) => {
                 entry.insert(candidate);
@@ -114,7 +120,8 @@ fn compare<'a>(candidates: &[Candidate<'a>], scenario: Option<usize>, context: &
     }
 }
 
-/// Returns `None` if an argument is `null` or empty, so that the cloud chooses a name.
+/// Returns the identity of a resource, or `None` if an identifying argument is `null` or empty. The cloud
+/// then chooses a name.
 fn identity(
     candidate: &Candidate<'_>,
     instance: &Instance<'_>,
@@ -129,6 +136,7 @@ fn identity(
     })
 }
 
+/// Returns the form in which an argument is compared, or `None` if it is `null` or empty.
 fn key(argument: Node<'_>, instance: &Instance<'_>) -> Option<Key> {
     let value = instance.value_of(argument);
     if value.is_null() || value.as_str() == Some("") {

@@ -41,7 +41,7 @@ fn check_comparison(
     let operand = tree.span_of(comparison.operand);
     let literal = tree.span_of(comparison.literal);
 
-    // As in `[var.zones] == []`.
+    // Both sides are written in brackets, as in `[var.zones] == []`, so their lengths are fixed.
     if unwrapped(comparison.operand).is_array() && unwrapped(comparison.literal).is_array() {
         let message = "this comparison with `[]` always has the same result";
         let help = "the length of `[…]` is fixed; to test a collection, write `length(…) == 0`";
@@ -59,7 +59,8 @@ fn check_comparison(
     let empty = if unwrapped(comparison.literal).is_array() { "[]" } else { "{}" };
     let mut diagnostic = never_equal(operand, value.noun(), literal, empty, can_fix);
 
-    // The configuration has always run with the wrong result. The right one can destroy what it has created.
+    // In `count` and `for_each`, a corrected comparison can destroy instances that were created with the
+    // wrong result. So the fix is only described in the help.
     if let Some(attribute) = context.attribute_at(file, operand)
         && (attribute.is("count") || attribute.is("for_each"))
     {
@@ -91,8 +92,8 @@ pub(crate) fn never_equal(
     diagnostic.fix(Fix::risky("compare the length with 0", edits))
 }
 
-/// Returns whether a text has `==` or `!=` next to a bracket of any kind or a comment. Other values cannot
-/// compare with `[]` or `{}`, and need not be parsed.
+/// Returns whether `source` has `==` or `!=` next to a bracket of any kind or a comment. Otherwise it cannot
+/// contain a comparison with `[]` or `{}`, and need not be parsed.
 pub(crate) fn may_compare(source: &str) -> bool {
     static OPERATORS: LazyLock<[Finder<'_>; 2]> = LazyLock::new(|| ["==", "!="].map(Finder::new));
 

@@ -22,6 +22,7 @@ fn check(context: &ModuleContext<'_>) {
             && let Some(revision) = source.revision()
             // A shallow clone needs the name of a tag or branch.
             && !looks_like_commit(revision)
+            // A branch such as `main` does not pin the module.
             && !BRANCHES.contains(&revision)
             && source.parameter("depth").is_none()
         {

@@ -152,7 +152,7 @@ fn suggest_name(service: &Service, name: &str) -> Option<&'static str> {
     // The name can have a further prefix, as in `s3:s3:GetObject`.
     let name = name.rsplit(':').next().unwrap_or(name).trim().to_ascii_lowercase();
 
-    // Wildcards are not misspelled, and a number is that of a new version.
+    // A name with a wildcard is a pattern. A final digit, as in `…V2`, may mark a new version of an action.
     if name.contains(['*', '?']) || name.ends_with(|last: char| last.is_ascii_digit()) {
         return None;
     }
@@ -172,6 +172,9 @@ fn suggest_name(service: &Service, name: &str) -> Option<&'static str> {
 fn is_out_of_scope(arn: &str, prefix: &str, scope: Scope) -> bool {
     let fields: Vec<&str> = arn.splitn(6, ':').collect();
     let ["arn", partition, service, region, _account, resource] = fields[..] else { return false };
+
+    // Nothing is certain if the scope or the service is unknown. Unknown text in the partition can contain
+    // `:`, which would shift the other fields.
     if scope == Scope::Any || Service::get(service).is_none() || partition.contains(ANY) {
         return false;
     }
@@ -180,13 +183,13 @@ fn is_out_of_scope(arn: &str, prefix: &str, scope: Scope) -> bool {
         return true;
     }
 
-    // Access points have a region.
+    // The rest tells S3 buckets from objects. Their ARNs have no region, unlike those of access points.
     if !region.is_empty() {
         return false;
     }
     match scope {
         Scope::Objects => !resource.contains(['/', '*', ANY]),
         Scope::Buckets => resource.contains('/'),
-        _ => false,
+        Scope::Any | Scope::OwnService => false,
     }
 }

@@ -25,7 +25,7 @@ declare_lint! {
 const LABEL: &str = "this always fails, so `try` never uses it";
 
 fn check(context: &ModuleContext<'_>) {
-    // An override file that is not there yet can change any type.
+    // A file that is missing or cannot be read could override any type.
     if !context.module.is_complete {
         return;
     }
@@ -56,7 +56,7 @@ impl<'e> Reference<'e> {
     }
 
     /// Returns whether both name the same attributes with a different number of indexes, as in
-    /// `try(module.dns[0].zone, module.dns.zone)`.
+    /// `try(module.dns[0].zone, module.dns.zone)`. Such a call is meant to work with and without `count`.
     fn is_other_spelling_of(&self, other: &Self) -> bool {
         self.root == other.root
             && self.name == other.name
@@ -86,6 +86,7 @@ impl TryCalls<'_> {
             let diagnostic = match reference.root {
                 "var" => self.check_variable(reference),
                 "module" => self.check_module_call(reference),
+                // With resources, `try` is how a module supports several versions of a provider.
                 _ => None,
             };
 
@@ -118,6 +119,7 @@ impl TryCalls<'_> {
                 {
                     &elements.of
                 }
+                // The type after any other step is not followed.
                 _ => return None,
             };
         }

@@ -14,7 +14,7 @@ pub(super) enum Place {
     Listed,
     /// Anywhere else.
     Other,
-    /// In a constant that the formatter replaces with a literal.
+    /// In a Rootform constant that the formatter evaluates and replaces with a literal.
     Computed,
 }
 
@@ -27,7 +27,8 @@ pub(super) fn innermost(mut tokens: &[Token]) -> &[Token] {
 }
 
 /// Returns the edits that remove the wrappers and keep their comments in place, as the formatter
-/// does. Returns `None` if that needs more than parentheses.
+/// does. Returns `None` for an expression that ends with a heredoc, and for line comments in a
+/// [`Place::Computed`].
 pub(super) fn unwrapping(text: &str, wrapper: &[Token], place: Place) -> Option<Vec<Edit>> {
     let expression = innermost(wrapper);
     if expression.last()?.kind == TokenKind::CloseHeredoc {
@@ -51,7 +52,8 @@ pub(super) fn unwrapping(text: &str, wrapper: &[Token], place: Place) -> Option<
         return None;
     }
 
-    // A line comment can stay at the end of the line if the value is there too. It gives up its line break.
+    // If the value ends its line, a single line comment after the expression can stay without parentheses.
+    // The line break of the comment is dropped, since the line has one already.
     let is_multiline = breaks_line(expression);
     let last = kept.last_mut()?;
     let has_trailing_comment =
@@ -61,6 +63,7 @@ pub(super) fn unwrapping(text: &str, wrapper: &[Token], place: Place) -> Option<
         last.end = last.start + length as u32;
     }
 
+    // Outside of brackets, a line break would end the value.
     let has_line_break = is_multiline || !line_comments.is_empty();
     let needs_parentheses = has_line_break && !has_trailing_comment && place != Place::Listed;
     let opening = match needs_parentheses {

@@ -1,4 +1,6 @@
 //! `interpolation-only`: a quoted template that only consists of one interpolation.
+//!
+//! Such a template is called a wrapper: `"${var.name}"` wraps the expression `var.name`.
 
 mod edits;
 
@@ -55,6 +57,7 @@ fn check_rootform_value(
     place: Place,
     out: &mut Vec<Diagnostic>,
 ) {
+    // If the value is a list: the schema of its items, and their ranges in `tokens`.
     let list = match expected {
         Value::Any => return,
         Value::List(item) | Value::OneOrList(item) => match elements(text, tokens) {
@@ -69,7 +72,7 @@ fn check_rootform_value(
     let layers = layers(tokens);
     if let Some(depth) = layers.iter().position(|layer| layer.is_wrapper) {
         let wrapper = &tokens[layers[depth].tokens.clone()];
-        // The formatter evaluates a constant before it could move a comment into parentheses.
+        // The formatter replaces a constant with its value, so it cannot keep a comment in parentheses there.
         let is_constant = matches!(expected, Value::Static | Value::Enum(_));
         let place = if is_constant && !is_string(innermost(wrapper)) {
             Place::Computed
@@ -89,7 +92,7 @@ fn check_rootform_value(
 
 /// Checks other HCL, where the meaning of a template depends on the program that reads the file.
 fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
-    // The other pass knows which parts of a Rootform source are expressions.
+    // `in_rootform` checks these files, since it knows which parts of them are expressions.
     if language.semantics == Semantics::Rootform {
         return;
     }
@@ -120,6 +123,7 @@ fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnosti
         }
 
         let expression = innermost(wrapper);
+        // The quotes are needed if another program replaces the `${…}`, as Nomad does for `${attr.cpu.arch}`.
         if (language.is_placeholder)(&text[span_of(expression).range()]) {
             continue;
         }
@@ -133,19 +137,21 @@ fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnosti
     }
 }
 
-/// Returns `Safe` if an expression means the same without its wrapper, which the tokens `after` follow.
+/// Returns `Safe` if an expression means the same without its wrapper. The tokens `after` follow the wrapper.
 fn fix_safety(expression: &[Token], after: &[Token], language: &Language) -> Safety {
     let keeps_value = match language.name {
-        // A bare name is unknown to Packer, so another program replaces it.
+        // Packer does not know a bare name as in `"${name}"`, so another program must be replacing it.
         "packer" => expression.len() > 1,
         "bake" => true,
         // `terraform fmt` removes these interpolations too.
         _ => language.semantics == Semantics::Terraform,
     };
+    // Other programs may convert the value of a wrapper to a string, which only leaves strings unchanged.
     if !keeps_value && !is_string(expression) {
         return Safety::Unsafe;
     }
 
+    // An index in an object key can make the key ambiguous, but not if it is a reference such as `var.name`.
     let is_reference = expression.get(1).is_some_and(|token| token.kind == T::Dot);
     if is_reference || !may_index_key(after) { Safety::Safe } else { Safety::Unsafe }
 }

@@ -11,7 +11,8 @@ pub(crate) fn expected(span: Span, expected: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, message)
 }
 
-/// Reports a value that is not written as a list. `is_element` says whether a list can contain it.
+/// Reports a value that is not written as a list. `is_element` says whether it would be a valid element,
+/// so that the fix can add brackets.
 pub(crate) fn not_a_list(span: Span, name: &str, is_element: bool) -> Diagnostic {
     let diagnostic = expected(span, &format!("a list in brackets for `{name}`"));
     if !is_element {
@@ -70,7 +71,7 @@ pub(crate) fn repeated(span: Span, block_type: &str, name: &str, first: Location
     Diagnostic::new(NAME, span, message).related_at(first, "first used here")
 }
 
-/// Reports an import without a resource.
+/// Reports an import into an undefined resource. This is a warning, since `plan` can generate the resource.
 pub(crate) fn undefined_import(span: Span, address: &str) -> Diagnostic {
     let message = format!("the imported resource `{address}` is not defined");
     Diagnostic::new(NAME, span, message)

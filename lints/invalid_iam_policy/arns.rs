@@ -18,7 +18,7 @@ pub(super) fn check_resource(text: &str, needs_arn: bool) -> Option<String> {
         return if needs_arn && !may_be_valid { Some(FORM.to_owned()) } else { None };
     }
 
-    // Text directly after an unknown partition means that the `:` between them is missing.
+    // Text directly after an unknown partition means that a `:` is missing, as in `arn:${…}s3:::logs`.
     let fields: Vec<&str> = text.splitn(6, ':').collect();
     let partition = fields[1];
     if partition.starts_with(FIELD) && partition.len() > 1 && !partition.contains(ANY) {

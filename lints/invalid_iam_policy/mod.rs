@@ -33,7 +33,7 @@ const STATEMENT_KEYS: [&str; 9] = [
 const VERSIONS: [&str; 2] = ["2012-10-17", "2008-10-17"];
 const EFFECTS: [&str; 2] = ["Allow", "Deny"];
 
-/// The operators of conditions, without the quantifier before them and `IfExists` after them.
+/// The operators of conditions, without a prefix such as `ForAllValues:` and without the suffix `IfExists`.
 const OPERATORS: [&str; 27] = [
     "ArnEquals",
     "ArnLike",
@@ -123,7 +123,7 @@ impl Checker<'_> {
             self.check_principals(statement);
             self.check_keys_for_kind(statement);
 
-            // Some services accept the same `Sid` twice.
+            // Only identity policies are checked, since some services accept the same `Sid` twice.
             if self.policy.kind == Some(Kind::Identity)
                 && let Some(sid) = statement.get("Sid")
                 && let Some(text) = sid.constant()
@@ -160,7 +160,7 @@ impl Checker<'_> {
 
         if let Some(effect) = statement.get("Effect")
             && let Some(text) = effect.constant()
-            && !self.is_effect_of_trust_policy(text)
+            && !self.is_effect_in_trust_policy(text)
         {
             self.expect_one_of(effect.place, "effect", text, &EFFECTS);
         }
@@ -177,9 +177,9 @@ impl Checker<'_> {
         }
     }
 
-    /// Returns whether this is a trust policy, in which IAM accepts `allow` for `Allow`, and `text` is an
-    /// effect in any case.
-    fn is_effect_of_trust_policy(&self, text: &str) -> bool {
+    /// Returns whether this is a trust policy and `text` is an effect, ignoring case. In trust policies, IAM
+    /// accepts `allow` for `Allow`.
+    fn is_effect_in_trust_policy(&self, text: &str) -> bool {
         self.policy.kind == Some(Kind::Trust)
             && EFFECTS.iter().any(|effect| effect.eq_ignore_ascii_case(text))
     }
@@ -232,7 +232,8 @@ impl Checker<'_> {
     /// Checks that a statement has the keys that its kind of policy requires, and none that it forbids.
     fn check_keys_for_kind(&self, statement: &Part) {
         let Some(kind) = self.policy.kind else { return };
-        // A misspelled key is reported by itself.
+
+        // An unknown key is already reported, and may be a misspelling of the key that is missing.
         if statement.entries().iter().any(|entry| !STATEMENT_KEYS.contains(&&*entry.key)) {
             return;
         }
@@ -248,6 +249,7 @@ impl Checker<'_> {
         }
 
         for key in forbidden {
+            // The key only counts if it certainly has a value: an unknown one could turn out to be empty.
             if let Some(part) = find(key)
                 && !matches!(part.value, Value::Unknown)
                 && !part.elements().is_empty()

@@ -12,7 +12,8 @@ pub(crate) fn not_indexable(span: Span, noun: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("cannot index {noun}"))
 }
 
-/// Reports an index on a set. `set` is its span for the fix, or `None` inside of a splat.
+/// Reports an index on a set. `set` is the span of the set, which the fix wraps in `tolist`. It is `None`
+/// inside of a splat.
 pub(crate) fn of_set(span: Span, set: Option<Span>) -> Diagnostic {
     let diagnostic = not_indexable(span, "a set").label("the elements of a set have no order");
     match set {
@@ -29,7 +30,7 @@ pub(crate) fn out_of_range(span: Span, length: Option<usize>) -> Diagnostic {
     })
 }
 
-/// Reports a key that is not one of `known`. It is `None` if it is sensitive.
+/// Reports a key that is not one of `known`. `key` is `None` if it is sensitive.
 pub(crate) fn unknown_key(span: Span, key: Option<&str>, known: &[&str]) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, format!("unknown {}", describe_key(key)));
     match key.and_then(|key| similar_name(key, known)) {
@@ -38,7 +39,7 @@ pub(crate) fn unknown_key(span: Span, key: Option<&str>, known: &[&str]) -> Diag
     }
 }
 
-/// Reports a key that a `for` expression produces twice. It is `None` if it is sensitive.
+/// Reports a key that a `for` expression produces twice. `key` is `None` if it is sensitive.
 pub(crate) fn duplicate_key(span: Span, key: Option<&str>) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("several elements have the same {}", describe_key(key)))
         .help("write `...` after the value to group them")

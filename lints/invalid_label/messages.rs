@@ -36,6 +36,7 @@ pub(crate) fn wrong_count(
     found: usize,
     correction: &Correction<'_>,
 ) -> Diagnostic {
+    // If the block takes no labels, the help is to remove "the label" and not "the last label".
     let position = if matches!(expected, Expected::Exactly(0)) { "" } else { "last " };
     let expected = match expected {
         Expected::Exactly(0) => "no labels".to_owned(),
@@ -43,6 +44,7 @@ pub(crate) fn wrong_count(
         Expected::AtMostOne => "at most 1 label".to_owned(),
     };
     let found = if found == 0 { "none".to_owned() } else { found.to_string() };
+
     let message = format!("expected {expected} for `{block_type}`, found {found}");
     Diagnostic::new(NAME, span, message).code(CODE).help(match correction {
         Correction::Write(example) => format!("write `{example}`"),
@@ -104,12 +106,13 @@ pub(crate) fn too_long(label: &Name<'_>, max: usize) -> Diagnostic {
     Diagnostic::new(NAME, label.span, message).code(CODE)
 }
 
-/// Reports the name of a `noun`, such as a variable.
+/// Reports an invalid name of a definition. `noun` is its kind, such as "variable".
 pub(crate) fn invalid_name(name: &Name<'_>, noun: &str, reason: &str) -> Diagnostic {
     Diagnostic::new(NAME, name.span, text::invalid(&format!("{noun} name"), &name.text, reason))
 }
 
-/// Reports a label that selects no known body. Without a similar one, it may be new.
+/// Reports a label that names an unknown type, as in `backend "s4"`. Without a similar name to suggest, this
+/// is only a warning, since the type may be newer than `rf`.
 pub(crate) fn unknown_type(
     name: &Name<'_>,
     block_type: &str,

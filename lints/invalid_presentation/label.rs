@@ -2,13 +2,14 @@
 
 use crate::rootform::value::MAX_LABEL;
 
-/// Returns why `text` is not a valid label.
+/// Returns why `text` is not a valid label, or `None` if it is valid.
 pub(super) fn fault(text: &str) -> Option<&'static str> {
     let controls_direction = |c: char| {
         matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}')
             || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
     };
     let is_link = |word: &str| word.contains("://") || word.starts_with("www.");
+
     if text.trim().is_empty() {
         Some("it must not be empty")
     } else if text.trim().len() < text.len() {

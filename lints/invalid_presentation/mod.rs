@@ -1,4 +1,7 @@
 //! `invalid-presentation`: errors in the `presentation.json` of a dialect.
+//!
+//! The file has a `format_version` and sections. A section maps resource types, rules or concepts to symbols
+//! such as `network/subnet`, or to labels: `"concept_labels": { "subnet": "Subnet" }`.
 
 mod label;
 
@@ -35,12 +38,14 @@ fn check(&Presentation { text, root, .. }: &Presentation<'_>, out: &mut Vec<Diag
         let message = format!("this file must have at most {max} bytes, found {found}");
         return out.push(Diagnostic::new(NAME, Span::at(0), message));
     }
+
     match parse(text) {
         Ok(document) => Checker { text, root, out }.check(&document.value),
         Err(errors) => out.extend(errors),
     }
 }
 
+/// A checker for one file. `root` is the dialect that the file belongs to.
 struct Checker<'a> {
     text: &'a str,
     root: &'a Root,
@@ -48,54 +53,62 @@ struct Checker<'a> {
 }
 
 impl Checker<'_> {
-    fn report(&mut self, span: Span, message: String) -> &mut Diagnostic {
+    fn report(&mut self, span: Span, message: String) {
         self.out.push(Diagnostic::new(NAME, span, message));
-        let last = self.out.len() - 1;
-        &mut self.out[last]
     }
 
     fn check(&mut self, file: &Value) {
-        let Some(properties) = self.object(file) else { return };
+        let Some(properties) = self.expect_object(file) else { return };
+
         let mut has_version = false;
         for property in properties {
             let name = property.name.value(self.text);
             if name == "format_version" {
                 has_version = true;
-                self.version(&property.value);
-            } else if let Some((_, names, content)) = SECTIONS.iter().find(|s| s.0 == name) {
-                self.section(&property.value, *names, *content);
+                self.check_version(&property.value);
+            } else if let Some((_, key_kind, content)) =
+                SECTIONS.iter().find(|(section, ..)| *section == name)
+            {
+                self.check_section(&property.value, *key_kind, *content);
             } else {
-                let sections = SECTIONS.map(|section| section.0);
+                let sections = SECTIONS.map(|(section, ..)| section);
                 let known = [&["format_version"], &sections[..]].concat();
-                let expected = format!("expected {}", quoted(&known));
+                let help = format!("expected {}", quoted(&known));
                 let message = format!("unknown name `{name}`");
-                self.unknown(&property.name, message, (&known, properties), expected);
+                self.report_unknown(&property.name, message, &known, properties, help);
             }
         }
+
         if !has_version {
-            self.missing_version(file, properties.first());
+            self.report_missing_version(file, properties.first());
         }
     }
 
-    /// Reports a file without a version, which has this `first` property.
-    fn missing_version(&mut self, file: &Value, first: Option<&Property>) {
+    /// Reports a file without a version. The fix adds the version before the `first` property.
+    fn report_missing_version(&mut self, file: &Value, first: Option<&Property>) {
         const VERSION: &str = r#""format_version": "1""#;
-        let inside = file.span.start as usize + 1;
+
+        let brace = file.span.start as usize;
+        let after_brace = brace + 1;
         let addition = match first {
-            Some(first) => format!("{}{VERSION},", &self.text[inside..first.span().start as usize]),
+            Some(first) => {
+                let whitespace = &self.text[after_brace..first.span().start as usize];
+                format!("{whitespace}{VERSION},")
+            }
             None => VERSION.to_owned(),
         };
-        let fix = Fix::risky(format!("add `{VERSION}`"), [Edit::insert(inside, addition)]);
-        self.report(Span::at(file.span.start as usize), "missing `format_version`".into()).fix =
-            Some(fix);
+
+        let fix = Fix::risky(format!("add `{VERSION}`"), [Edit::insert(after_brace, addition)]);
+        self.out.push(Diagnostic::new(NAME, Span::at(brace), "missing `format_version`").fix(fix));
     }
 
     /// Returns the properties of an object, and reports other values and repeated names.
-    fn object<'v>(&mut self, value: &'v Value) -> Option<&'v [Property]> {
+    fn expect_object<'v>(&mut self, value: &'v Value) -> Option<&'v [Property]> {
         let Some(properties) = value.as_object() else {
             self.report(value.span, format!("expected an object, found {}", value.noun()));
             return None;
         };
+
         let mut seen = HashMap::new();
         for property in properties {
             let name = property.name.value(self.text);
@@ -110,7 +123,7 @@ impl Checker<'_> {
         Some(properties)
     }
 
-    fn version(&mut self, value: &Value) {
+    fn check_version(&mut self, value: &Value) {
         let is_current = value.as_string().is_some_and(|text| text.value(self.text) == "1");
         if !is_current {
             let found = value.spelling(self.text);
@@ -118,55 +131,58 @@ impl Checker<'_> {
         }
     }
 
-    fn section(&mut self, value: &Value, names: Option<SymbolKind>, content: Content) {
-        let properties = self.object(value).unwrap_or_default();
+    /// Checks a section. Its keys are names of the kind `key_kind`, or resource types if that is `None`.
+    fn check_section(&mut self, section: &Value, key_kind: Option<SymbolKind>, content: Content) {
+        let properties = self.expect_object(section).unwrap_or_default();
         for property in properties {
-            match names {
-                Some(kind) => self.name(&property.name, kind, properties),
-                None => self.resource(&property.name),
+            match key_kind {
+                Some(kind) => self.check_name(&property.name, kind, properties),
+                None => self.check_resource_type(&property.name),
             }
-            let Some(string) = property.value.as_string() else {
-                let noun = property.value.noun();
-                self.report(property.value.span, format!("expected a string, found {noun}"));
-                continue;
-            };
-            let text = string.value(self.text);
-            let reason = match content {
-                Content::Symbol => {
-                    let is_symbol = text.split_once('/').is_some_and(|(family, name)| {
-                        [family, name].iter().all(|part| identifier_fault(part).is_none())
-                    });
-                    let expected = "expected a family and a name, such as `network/subnet`";
-                    (!is_symbol).then_some(("value", expected))
-                }
-                Content::Label => label::fault(&text).map(|reason| ("label", reason)),
-            };
-            if let Some((noun, reason)) = reason {
-                self.report(string.span, invalid(noun, &text, reason));
-            }
+            self.check_value(&property.value, content);
+        }
+    }
+
+    /// Checks that a value in a section is a valid symbol or label.
+    fn check_value(&mut self, value: &Value, content: Content) {
+        let Some(string) = value.as_string() else {
+            self.report(value.span, format!("expected a string, found {}", value.noun()));
+            return;
+        };
+
+        let text = string.value(self.text);
+        let (noun, fault) = match content {
+            Content::Symbol => ("value", symbol_fault(&text)),
+            Content::Label => ("label", label::fault(&text)),
+        };
+        if let Some(reason) = fault {
+            self.report(string.span, invalid(noun, &text, reason));
         }
     }
 
     /// Checks a name that the dialect must define. `siblings` are the properties of the same object.
-    fn name(&mut self, name: &JsonString, kind: SymbolKind, siblings: &[Property]) {
+    fn check_name(&mut self, name: &JsonString, kind: SymbolKind, siblings: &[Property]) {
         let text = name.value(self.text);
+        // In an incomplete dialect, the definition may be in a part that cannot be read.
         if self.root.incomplete || self.root.names.may_define(kind, &text) {
             return;
         }
+
         let known = self.root.names.of_kind(kind);
         let word = kind.word();
         let help = format!("use the name of a {word} of this dialect");
-        self.unknown(name, format!("unknown {word} `{text}`"), (&known, siblings), help);
+        self.report_unknown(name, format!("unknown {word} `{text}`"), &known, siblings, help);
     }
 
     /// Checks a key such as `resource/aws_subnet`.
-    fn resource(&mut self, name: &JsonString) {
+    fn check_resource_type(&mut self, name: &JsonString) {
         let text = name.value(self.text);
-        let (block, of_type) = text.split_once('/').unwrap_or((&text, ""));
-        let is_type = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
+        let (block, type_name) = text.split_once('/').unwrap_or((&text, ""));
+        let is_name_character = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
+
         let reason = if !BLOCKS.contains(&block) {
             format!("it must start with {}, followed by `/`", listed(&BLOCKS, "or"))
-        } else if of_type.is_empty() || !of_type.chars().all(is_type) {
+        } else if type_name.is_empty() || !type_name.chars().all(is_name_character) {
             "expected a resource type after `/`".to_owned()
         } else {
             return;
@@ -174,19 +190,21 @@ impl Checker<'_> {
         self.report(name.span, invalid("resource", &text, &reason));
     }
 
-    /// Reports an unknown name, with a similar one of the `known` names as the fix, unless one of the
-    /// `siblings` has it already.
-    fn unknown(
+    /// Reports an unknown name. The fix replaces it with a similar `known` name, unless one of the `siblings`
+    /// has that name already. Without a fix, `help` is shown.
+    fn report_unknown(
         &mut self,
         name: &JsonString,
         message: String,
-        (known, siblings): (&[&str], &[Property]),
+        known: &[&str],
+        siblings: &[Property],
         help: String,
     ) {
         let diagnostic = Diagnostic::new(NAME, name.span, message);
         let is_set = |name: &str| siblings.iter().any(|other| other.name.value(self.text) == name);
         let suggestion =
             similar_name(&name.value(self.text), known).filter(|suggestion| !is_set(suggestion));
+
         self.out.push(match suggestion {
             Some(suggestion) => {
                 let edit = Edit::replace(name.span, format!("\"{suggestion}\""));
@@ -195,4 +213,15 @@ impl Checker<'_> {
             None => diagnostic.help(help),
         });
     }
+}
+
+/// Returns why `text` is not a symbol such as `network/subnet`, or `None` if it is valid.
+fn symbol_fault(text: &str) -> Option<&'static str> {
+    if let Some((family, name)) = text.split_once('/')
+        && identifier_fault(family).is_none()
+        && identifier_fault(name).is_none()
+    {
+        return None;
+    }
+    Some("expected a family and a name, such as `network/subnet`")
 }

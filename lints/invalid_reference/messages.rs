@@ -9,7 +9,7 @@ use crate::span::{Name, Span};
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{invalid, listed};
 
-/// Rootform's code.
+/// The error code that Rootform itself gives these mistakes.
 pub(crate) const CODE: &str = "INVALID_REFERENCE";
 
 /// Reports an empty `by` list.
@@ -38,16 +38,17 @@ pub(crate) fn mismatch(span: Span, expected: &str, found: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("expected {expected}, found {found}")).code(CODE)
 }
 
-/// Reports a misspelled kind of symbol or start of a path. `sound` is true if the rest is valid.
+/// Reports a misspelled keyword in a reference or a path, such as `concpt` in `concpt.subnet`. There is
+/// only a fix if the rest of the reference is valid.
 pub(crate) fn misspelled(
     name: &Name<'_>,
     expected: &[&str],
     suggestion: &str,
-    sound: bool,
+    is_rest_valid: bool,
 ) -> Diagnostic {
     let found = format!("`{}`", name.text);
     let diagnostic = mismatch(name.span, &listed(expected, "or"), &found);
-    if sound {
+    if is_rest_valid {
         diagnostic.fix(Fix::rename(name.span, suggestion))
     } else {
         diagnostic.help(did_you_mean(suggestion))

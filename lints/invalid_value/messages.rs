@@ -1,14 +1,13 @@
-//! Messages of `invalid-value`. Other lints use those about lists and words too.
+//! Messages of `invalid-value`. Other lints also use the messages about lists and accepted words.
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
-
 use crate::text::{self, listed, shorten};
 use std::fmt::Arguments;
 
-/// Rootform's code.
+/// The error code that Rootform itself gives these mistakes.
 pub(crate) const CODE: &str = "INVALID_VALUE";
 
 fn error(span: Span, message: String) -> Diagnostic {
@@ -33,13 +32,12 @@ pub(crate) fn unknown_word(
     value: &str,
     accepted: Accepted<'_>,
 ) -> Diagnostic {
-    let diagnostic = error(
-        span,
-        match value {
-            "" => format!("`{name}` must not be empty"),
-            _ => format!("invalid value `{}` for `{name}`", shorten(value)),
-        },
-    );
+    let message = match value {
+        "" => format!("`{name}` must not be empty"),
+        _ => format!("invalid value `{}` for `{name}`", shorten(value)),
+    };
+
+    let diagnostic = error(span, message);
     match accepted {
         Accepted::Similar(suggestion, span) => diagnostic.fix(Fix::rename(span, suggestion)),
         Accepted::Words(words) => diagnostic.help(format!("use {}", listed(words, "or"))),
@@ -49,6 +47,7 @@ pub(crate) fn unknown_word(
 
 /// Reports a list without items.
 pub(crate) fn empty_list(span: Span, name: &str) -> Diagnostic {
+    // `attributes` is required in its block, so it cannot be removed alone.
     let parent = if name == "attributes" { "the block" } else { "the attribute" };
     error(span, format!("`{name}` must not be empty"))
         .help(format!("add an item or remove {parent}"))

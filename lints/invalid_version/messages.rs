@@ -27,7 +27,7 @@ pub(crate) fn prerelease(span: Span, clause: &str) -> Diagnostic {
     .help("name the release; its pre-releases are then accepted too")
 }
 
-/// Reports the `version` of a local or remote module.
+/// Reports the `version` of a module that does not come from a registry.
 pub(crate) fn without_registry(span: Span, source: Span) -> Diagnostic {
     let message = "only modules from a registry can have a `version`";
     Diagnostic::new(NAME, span, message)
@@ -41,7 +41,7 @@ pub(crate) fn not_exact(span: Span) -> Diagnostic {
         .help("remove this block, and run `terraform init`")
 }
 
-/// Reports two constraints that no version meets, for a `provider` or, without one, for Terraform.
+/// Reports two constraints that no version meets together. Without a `provider`, they are for Terraform.
 pub(crate) fn conflict(
     span: Span,
     provider: Option<&str>,
@@ -58,7 +58,8 @@ pub(crate) fn conflict(
         .help("change one of them; a module and all that it calls run with one version")
 }
 
-/// Reports a constraint that the version in the lock file does not meet.
+/// Reports a constraint that the version in the lock file does not meet. This is a warning, since
+/// `terraform init -upgrade` resolves it.
 pub(crate) fn excluded_lock(
     span: Span,
     provider: &str,

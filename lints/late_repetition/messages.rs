@@ -1,4 +1,4 @@
-//! Messages of `late-repetition`.
+//! Messages of `late-repetition`. They are warnings, since a plan works once the needed resource exists.
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
@@ -6,7 +6,7 @@ use crate::span::Span;
 
 const LABEL: &str = "a plan fails until the resource that this needs exists";
 
-/// Reports a `count` that needs a resource of the same plan.
+/// Reports a `count` that depends on a resource that the same plan creates.
 pub(crate) fn count(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "`count` is only known after apply")
         .label(LABEL)
@@ -14,7 +14,7 @@ pub(crate) fn count(span: Span) -> Diagnostic {
         .warning()
 }
 
-/// Reports a `for_each` whose keys need a resource of the same plan.
+/// Reports a `for_each` whose keys depend on a resource that the same plan creates.
 pub(crate) fn keys(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "the keys of `for_each` are only known after apply")
         .label(LABEL)

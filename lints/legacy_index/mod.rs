@@ -47,7 +47,7 @@ fn in_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
-    // The other pass knows which parts of a Rootform source are expressions.
+    // `in_rootform` checks these files, since it knows which parts of them are expressions.
     if language.semantics == Semantics::Rootform {
         return;
     }
@@ -62,7 +62,8 @@ fn in_native(text: &str, tokens: &[Token], language: &Language, out: &mut Vec<Di
     let mut found = Vec::new();
     in_tokens(text, tokens, &|span| span, &mut found);
 
-    // In a placeholder, `.0` is part of a name.
+    // A placeholder is a `${…}` that another program replaces, such as Nomad's `${meta.rack.0}`. There, `.0`
+    // is part of a name.
     let placeholders = LazyCell::new(|| placeholders(text, tokens, language));
     let is_in_placeholder = |span: Span| {
         placeholders.around(span).is_some()
@@ -79,11 +80,12 @@ fn in_native(text: &str, tokens: &[Token], language: &Language, out: &mut Vec<Di
     }
 }
 
-/// Checks the splat operator `.*` at `span`, which the tokens `after` follow.
+/// Checks the splat operator `.*` at `span`. `after` starts with the token after the `*`.
 fn check_splat(span: Span, after: &[Token]) -> Option<Diagnostic> {
     let diagnostic = Diagnostic::new(NAME, span, "legacy splat syntax `.*`");
 
-    // The two splats only differ in an index after their attributes.
+    // The two splats only differ if an index follows their attributes: `a.*.b[0]` indexes the resulting list,
+    // but `a[*].b[0]` indexes each `b`.
     let mut kinds = after.iter().map(|token| token.kind).filter(|kind| !is_trivia(*kind));
     loop {
         match (kinds.next(), kinds.next()) {
@@ -103,7 +105,7 @@ fn check_splat(span: Span, after: &[Token]) -> Option<Diagnostic> {
     }
 }
 
-/// Returns the names and indexes with dots up to the end of `span`, if they start with a variable.
+/// Returns the traversal that ends with the index at `span`, such as `meta.rack.0`, if it starts with a name.
 fn traversal_up_to<'t>(text: &'t str, tokens: &[Token], span: Span) -> Option<&'t str> {
     let mut dot = tokens.partition_point(|token| token.span.start < span.start);
     while dot >= 2 && tokens[dot - 2].kind == T::Dot {
@@ -158,30 +160,16 @@ fn in_tokens(
 ) {
     let mut at = 0;
     while let Some(skipped) = tokens[at..].iter().position(|token| token.kind == T::Dot) {
-        at += skipped;
-        let start = at;
-
-        // Adjacent indexes get one diagnostic.
-        let mut indexes = String::new();
-        let mut written = String::new();
-        let mut has_comment = false;
-        while let Some((number, is_commented)) = number_after_dot(tokens, at) {
-            // `.0.1` is lexed as a dot and the number `0.1`, which is a different error.
-            let digits = number.text(text);
-            if !digits.bytes().all(|b| b.is_ascii_digit()) {
-                break;
-            }
-            indexes.extend(["[", digits, "]"]);
-            written.extend([".", digits]);
-            has_comment |= is_commented;
-            at = tokens.partition_point(|token| token.span.end <= number.span.end);
-        }
-        if indexes.is_empty() {
-            at += 1;
+        let start = at + skipped;
+        let Some(Indexes { written, in_brackets, has_comment, end }) =
+            Indexes::at(text, tokens, start)
+        else {
+            at = start + 1;
             continue;
-        }
+        };
+        at = end;
 
-        let span = place(tokens[start].span.to(tokens[at - 1].span));
+        let span = place(tokens[start].span.to(tokens[end - 1].span));
         let message = format!("legacy index syntax `{written}`");
         let diagnostic = Diagnostic::new(NAME, span, message);
         out.push(if follows_splat(tokens, start) {
@@ -189,10 +177,50 @@ fn in_tokens(
         } else if has_comment {
             diagnostic.help("write the index in brackets and move the comment")
         } else {
-            let title = format!("replace it with `{indexes}`");
-            let edit = Edit::replace(place(with_leading_spaces(tokens, start, at)), indexes);
+            let title = format!("replace it with `{in_brackets}`");
+            let edit = Edit::replace(place(with_leading_spaces(tokens, start, end)), in_brackets);
             diagnostic.fix(Fix::safe(title, [edit]))
         });
+    }
+}
+
+/// Adjacent indexes in the old syntax, which get one diagnostic.
+struct Indexes {
+    /// The indexes without spaces and comments, such as `.0`.
+    written: String,
+    /// The replacement, such as `[0]`.
+    in_brackets: String,
+    /// Whether there is a comment between a dot and its number.
+    has_comment: bool,
+    /// The position of the token after the last index.
+    end: usize,
+}
+
+impl Indexes {
+    /// Reads the indexes that start with the token at `start`, if there are any.
+    fn at(text: &str, tokens: &[Token], start: usize) -> Option<Self> {
+        let mut written = String::new();
+        let mut in_brackets = String::new();
+        let mut has_comment = false;
+        let mut end = start;
+
+        while let Some((number, is_commented)) = number_after_dot(tokens, end) {
+            // `.0.1` is lexed as a dot and the number `0.1`, which is a different error.
+            let digits = number.text(text);
+            if !digits.bytes().all(|b| b.is_ascii_digit()) {
+                break;
+            }
+
+            written.extend([".", digits]);
+            in_brackets.extend(["[", digits, "]"]);
+            has_comment |= is_commented;
+            end = tokens.partition_point(|token| token.span.end <= number.span.end);
+        }
+
+        if written.is_empty() {
+            return None;
+        }
+        Some(Self { written, in_brackets, has_comment, end })
     }
 }
 

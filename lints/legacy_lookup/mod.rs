@@ -39,9 +39,9 @@ struct Lookups<'a, 'u> {
     context: &'a UnitContext<'u>,
     file: usize,
     tree: &'a ValueTree<'a>,
-    /// Whether this is in `try` or `can`, which turn errors into values.
+    /// Whether the visitor is inside of `try` or `can`, which turn errors into values.
     is_in_try: bool,
-    /// The offset of the object key that was visited last.
+    /// The offset of the object key that was visited last. A call at this offset starts the key.
     key_start: Option<usize>,
 }
 
@@ -97,7 +97,7 @@ impl Lookups<'_, '_> {
 
     /// Returns `Safe` if `map[key]` certainly behaves like `lookup(map, key)`.
     fn fix_safety(&self, map: &Expression, key: &Expression) -> Safety {
-        // For a map, an index equals `lookup` with any key.
+        // On a map, an index behaves like `lookup` for any key. A deferred type is only certain in a plan.
         let map_type = self.context.type_at(self.file, self.tree.span_of(map));
         let is_map =
             map_type.kind() == Some(Collection::Map) && !map_type.marks().has(Marks::DEFERRED);
@@ -123,6 +123,7 @@ impl Lookups<'_, '_> {
             return None;
         }
 
+        // The three delimiters become `(map)[key]`, `(map[key])` or `map[key]`.
         let replacements = if !can_be_indexed(map_expr) || source(&map).contains('\n') {
             ["(", ")[", "]"]
         } else if self.key_start == Some(call.start) {
@@ -169,8 +170,11 @@ fn can_be_indexed(expr: &Expression) -> bool {
     }
 }
 
-/// Returns whether a key is a literal string that is not a number. A number is a valid index of a
-/// list, on which `lookup` fails. Other keys may be sensitive, which the index of an object ignores.
+/// Returns whether a key is a literal string that is not a number.
+///
+/// With other keys, an index can differ from `lookup`. A number is a valid index of a list, on which `lookup`
+/// fails. A computed key may be sensitive, which makes the result of `lookup` sensitive, but not the
+/// attribute of an object.
 fn is_attribute_name(key: &Expression) -> bool {
     let may_start_number = |c: char| c.is_ascii_digit() || matches!(c, '+' | '-' | '.');
     key.as_str().is_some_and(|key| !key.starts_with(may_start_number))

@@ -22,6 +22,8 @@ fn check(context: &ModuleContext<'_>) {
     let used = LazyCell::new(|| {
         uses(context).into_iter().map(|used| used.provider).collect::<HashSet<_>>()
     });
+
+    // An entry in an override file replaces the entry with the same name, so only the former is checked.
     let overridden: HashSet<_> = module
         .files
         .iter()

@@ -22,14 +22,19 @@ declare_lint! {
 
 /// Checks the policies and the user data in a Terraform module.
 fn check_sizes(context: &ModuleContext<'_>) {
-    for &Size { file, name, least, limit, instance } in &context.policies().sizes {
-        if least <= limit.max {
+    for &Size { file, name, least: min_size, limit, instance } in &context.policies().sizes {
+        // Parts of the value may be unknown, so only its minimum size is known.
+        if min_size <= limit.max {
             continue;
         }
 
         let Limit { what, unit, max, is_fixed } = limit;
-        let message =
-            format!("{what} must have at most {} {unit}, found {}", grouped(max), grouped(least));
+        let message = format!(
+            "{what} must have at most {} {unit}, found {}",
+            grouped(max),
+            grouped(min_size)
+        );
+        // Exceeding a limit that AWS raises on request is only a warning.
         let diagnostic = Diagnostic::new(NAME, name, message).at_most(Severity::error_if(is_fixed));
         context.report_in(instance, file, diagnostic);
     }

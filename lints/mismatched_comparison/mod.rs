@@ -40,10 +40,12 @@ struct Comparisons<'a> {
 impl Comparisons<'_> {
     /// Returns the type of an operand, if it is certainly a bool, a number or a string.
     fn primitive_type(&self, operand: &Expression) -> Option<Type> {
-        let of = self.context.type_at(self.file, self.tree.span_of(operand));
+        let operand_type = self.context.type_at(self.file, self.tree.span_of(operand));
         // A deferred type, such as that of `each.value`, is only settled in a plan.
-        let is_certain = of.is_primitive() && !of.is_null() && !of.marks().has(Marks::DEFERRED);
-        is_certain.then_some(of)
+        let is_certain = operand_type.is_primitive()
+            && !operand_type.is_null()
+            && !operand_type.marks().has(Marks::DEFERRED);
+        is_certain.then_some(operand_type)
     }
 
     fn check(&self, comparison: &BinaryOp) -> Option<Diagnostic> {
@@ -54,6 +56,7 @@ impl Comparisons<'_> {
         };
 
         let BinaryOp { lhs_expr, rhs_expr, .. } = comparison;
+        // A value of any type can be compared with `null`.
         if lhs_expr.is_null() || rhs_expr.is_null() {
             return None;
         }

@@ -26,7 +26,8 @@ fn check(context: &ModuleContext<'_>) {
 
     for call in module.symbols(SymbolKind::Module) {
         let Some(called) = context.called(call) else { continue };
-        // A file that is not there yet can add variables, but only a broken one can hide a default.
+        // A file of the called module that cannot be read may give a variable a default. Files that are only
+        // generated later do not prevent the check, although they can add variables.
         if called.configuration().any(|(_, file)| file.is_broken()) {
             continue;
         }

@@ -25,10 +25,12 @@ pub(crate) fn addition(example: &str, edit: Edit) -> Fix {
 }
 
 /// Returns the help for a missing attribute of a Rootform block.
-pub(crate) fn rootform_help(block_type: &str, name: &str, json: bool) -> Option<String> {
+pub(crate) fn rootform_help(block_type: &str, name: &str, is_json: bool) -> Option<String> {
     let (value, meaning) = example(block_type, name)?;
-    let is_string = value.starts_with(['"', '[']);
-    Some(match (json, is_string) {
+
+    // Strings and lists are valid JSON. Any other expression has to be written as `"${…}"` there.
+    let is_valid_json = value.starts_with(['"', '[']);
+    Some(match (is_json, is_valid_json) {
         (false, _) => format!("add `{name} = {value}`, {meaning}"),
         (true, true) => format!("add `\"{name}\": {value}`, {meaning}"),
         (true, false) => format!("add `\"{name}\": \"${{{value}}}\"`, {meaning}"),

@@ -31,7 +31,7 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let schema = &STRUCTURE.schema;
     let file = schema.body(STRUCTURE.file);
 
-    // Checks the document, as the model does not contain invalid descriptions.
+    // This reads the document, since the model leaves out invalid descriptions, which would look missing.
     for item in source.document.items(source.document.root(), schema, file) {
         let Item::Block(block) = item else { continue };
         let Some(kind) = SymbolKind::from_word(&block.block_type.text) else { continue };

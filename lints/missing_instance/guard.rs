@@ -1,6 +1,9 @@
-//! Conditions as sets of the operands of `&&`, so that they can be compared.
+//! Guards: the conditions under which an instance exists, or under which an expression is evaluated.
 //!
-//! Local values are replaced by their expressions. Operands whose values are known are left out.
+//! A guard is a set of the operands of `&&`, so that two guards can be compared. For example, the guard of
+//! `count = var.public && !var.legacy ? 1 : 0` has the operands `var.public` and `!var.legacy`.
+//!
+//! Local values are replaced by their expressions. Operands that are known to hold are left out.
 
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
@@ -26,15 +29,17 @@ pub(super) struct Guard {
 /// A condition that is not split further.
 #[derive(Clone)]
 struct Operand {
-    /// Its expression. For `a == b`, that of `a`.
+    /// The expression without negations. For `a == b`, only `a`.
     term: Term,
     /// For `a == b`, the expression `b`.
     compared: Option<Term>,
+    /// `false` if the condition is negated, as in `!a` and `a != b`.
     holds: bool,
-    /// For `a || b`, the conditions `a` and `b`, each of which is enough for it.
+    /// For `a || b`, the conditions `a` and `b`, each of which implies this operand.
     alternatives: Vec<Guard>,
 }
 
+/// An expression that is compared by its fingerprint, and not by its source.
 #[derive(Clone)]
 struct Term {
     fingerprint: Fingerprint,
@@ -82,12 +87,13 @@ impl Guard {
     /// `condition ? 1 : 0`.
     pub(super) fn of_count(attribute: Node<'_>, context: &ModuleContext<'_>) -> Option<Self> {
         let tree = attribute.tree().filter(|_| !attribute.is_json())?;
-        let mut reader = Reader { guard: Self::default(), expansions: MAX_EXPANSIONS, context };
+        let mut reader =
+            Reader { guard: Self::default(), expansions_left: MAX_EXPANSIONS, context };
         reader.add_repetition(Source { file: attribute.file, tree: &tree }, tree.expression())?;
         Some(reader.guard)
     }
 
-    /// Returns it together with the condition that `condition` has the value `holds`.
+    /// Returns a copy of this guard that also requires `condition` to have the value `holds`.
     pub(super) fn and(
         &self,
         source: Source<'_>,
@@ -95,7 +101,7 @@ impl Guard {
         holds: bool,
         context: &ModuleContext<'_>,
     ) -> Self {
-        let mut reader = Reader { guard: self.clone(), expansions: MAX_EXPANSIONS, context };
+        let mut reader = Reader { guard: self.clone(), expansions_left: MAX_EXPANSIONS, context };
         reader.add_condition(source, condition, holds);
         reader.guard
     }
@@ -104,8 +110,10 @@ impl Guard {
         self.operands.extend(other.operands);
     }
 
-    /// Returns the operands that do not follow from `other`. Returns `None` if there are none, or if `other`
-    /// has an operand of its own, from which they could follow in a way that is not visible here.
+    /// Returns the operands that do not follow from `other`: `a && b` without `a` is `b`.
+    ///
+    /// Returns `None` if no operand remains. Also returns `None` if `other` has an operand that this guard
+    /// lacks, since that operand could imply the remaining ones in a way that is not visible here.
     pub(super) fn without(mut self, other: &Self) -> Option<Self> {
         if !other.operands.iter().all(|operand| self.operands.contains(operand)) {
             return None;
@@ -147,7 +155,7 @@ impl fmt::Display for Guard {
 struct Reader<'c, 'a> {
     guard: Guard,
     /// The number of local values that may still be expanded.
-    expansions: usize,
+    expansions_left: usize,
     context: &'c ModuleContext<'a>,
 }
 
@@ -156,14 +164,15 @@ impl<'a> Reader<'_, 'a> {
         self.context.type_at(source.file, source.span_of(expression))
     }
 
-    /// Returns the file and the tree of the local value that an expression consists of.
+    /// If an expression is just `local.NAME`, returns the file and the tree of that local value. This counts
+    /// against [`MAX_EXPANSIONS`].
     fn expand(&mut self, expression: &Expression) -> Option<(usize, ValueTree<'a>)> {
         let ["local", name] = reference_names(expression)?[..] else { return None };
         if expression.as_traversal()?.operators.len() != 1 {
             return None;
         }
 
-        self.expansions = self.expansions.checked_sub(1)?;
+        self.expansions_left = self.expansions_left.checked_sub(1)?;
         let local = self.context.module.named(SymbolKind::Local, &[name])?;
         let attribute =
             self.context.sources().nodes(local).last().filter(|node| !node.is_json())?;
@@ -171,7 +180,7 @@ impl<'a> Reader<'_, 'a> {
     }
 
     /// Returns whether a value of `count` or `for_each` gives no instances, if that is known.
-    fn is_empty(&self, source: Source<'_>, repetition: &Expression) -> Option<bool> {
+    fn gives_no_instances(&self, source: Source<'_>, repetition: &Expression) -> Option<bool> {
         let value = self.value(source, repetition);
         match value.as_number() {
             Some(count) => Some(count.is_zero()),
@@ -189,11 +198,14 @@ impl<'a> Reader<'_, 'a> {
         }
 
         let Expression::Conditional(choice) = value else {
-            return if self.is_empty(source, value)? { None } else { Some(()) };
+            // A value that always gives instances needs no condition.
+            return if self.gives_no_instances(source, value)? { None } else { Some(()) };
         };
-        let (holds, taken) = if self.is_empty(source, &choice.false_expr) == Some(true) {
+
+        // Instances only exist if the branch that is not empty is taken.
+        let (holds, taken) = if self.gives_no_instances(source, &choice.false_expr) == Some(true) {
             (true, &choice.true_expr)
-        } else if self.is_empty(source, &choice.true_expr) == Some(true) {
+        } else if self.gives_no_instances(source, &choice.true_expr) == Some(true) {
             (false, &choice.false_expr)
         } else {
             return None;
@@ -203,7 +215,7 @@ impl<'a> Reader<'_, 'a> {
         self.add_repetition(source, taken)
     }
 
-    /// Adds that `condition` has the value `holds`.
+    /// Adds the requirement that `condition` has the value `holds`.
     fn add_condition(&mut self, source: Source<'_>, condition: &Expression, holds: bool) {
         let condition = unwrapped(condition);
         if self.value(source, condition).as_bool() == Some(holds) {
@@ -239,6 +251,7 @@ impl<'a> Reader<'_, 'a> {
             (operator @ (BinaryOperator::Eq | BinaryOperator::NotEq), _) => {
                 let is_equal = holds == (operator == BinaryOperator::Eq);
                 match self.value(source, right).as_bool() {
+                    // `a == true` is `a`, and `a == false` is `!a`.
                     Some(value) => self.add_condition(source, left, is_equal == value),
                     None => self.add(Operand {
                         term: source.term(left),
@@ -253,7 +266,8 @@ impl<'a> Reader<'_, 'a> {
         true
     }
 
-    /// Adds the parts of `a ? b : false`, which is `a && b`. Returns `false` unless a branch rules itself out.
+    /// Adds the parts of a conditional such as `a ? b : false`, which is `a && b`. This needs a branch whose
+    /// value is known to be the opposite of `holds`. Returns `false` if there is none.
     fn add_conditional(&mut self, source: Source<'_>, choice: &Conditional, holds: bool) -> bool {
         let branches = [
             (true, &choice.true_expr, &choice.false_expr),
@@ -269,7 +283,8 @@ impl<'a> Reader<'_, 'a> {
         false
     }
 
-    /// Returns the conditions that are each enough for a disjunction.
+    /// Returns the guards of `a` and `b` for `a || b`, or of `!a` and `!b` for `!(a && b)`. The other forms
+    /// of these operators do not get here, since [`Self::add_operation`] splits them.
     fn alternatives(
         &mut self,
         source: Source<'_>,

@@ -1,5 +1,7 @@
-//! `missing-instance`: an instance such as `x[0]` that may not exist. The engine reports those that do
-//! not exist in a scenario, with the function in `messages.rs`.
+//! `missing-instance`: an instance such as `x[0]` that may not exist.
+//!
+//! This pass compares the condition in the `count` of `x` with the conditions around each use of `x[0]`.
+//! Instances that do not exist in a scenario are reported by the engine, with the function in `messages.rs`.
 
 mod guard;
 pub(crate) mod messages;
@@ -25,7 +27,7 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     let module = context.module;
-    // An override file that is not there yet can change any `count`.
+    // A file that is missing or cannot be read could override any `count`.
     if !module.is_complete {
         return;
     }
@@ -54,7 +56,8 @@ fn check_use(
     let address = &used.symbol.address;
     let count = context.sources().items(used).into_iter().find(|item| item.is("count"))?;
 
-    // A constant `count`: only an unconditional use beyond it certainly fails.
+    // With a constant `count`, a larger index certainly fails, unless the use is conditional or Terraform
+    // only learns the `count` when it has all inputs.
     let value = context.value_of(count);
     if let Some(count) = value.as_number().and_then(Number::as_index) {
         let is_certain = found.guard.is_empty() && !value.marks().has(Marks::DEFERRED);
@@ -64,13 +67,15 @@ fn check_use(
         return None;
     }
 
-    // A condition only tells whether the first instance exists. A failure in a scenario is already reported.
+    // A condition only tells whether the first instance exists, so other indexes are skipped. So is a use
+    // that is already reported for a scenario, or whose instance exists in all scenarios that evaluate it.
     let scenarios = context.scenarios();
     if index > 0 || scenarios.fail_at(file, span) || scenarios.always_provide(used, user) {
         return None;
     }
 
-    // A `count` such as `condition ? 1 : 0`: the use needs the same condition.
+    // With `count = condition ? 1 : 0`, the use needs the same condition. This is only a warning, since the
+    // condition may be true for all real inputs.
     let missing = Guard::of_count(count, context)?.without(&found.guard)?;
     let count_location = context.location(count.file, count.value_span(), file);
     let diagnostic = Diagnostic::new(NAME, span, format!("`{address}` may have no instance here"))

@@ -18,7 +18,7 @@ const ADDRESS_LISTS: [&str; 3] = ["depends_on", "replace_triggered_by", "ignore_
 
 /// A reference to one instance by a constant index, such as `aws_vpc.main[0]`.
 pub(super) struct Use<'a> {
-    /// A resource or a call with `count`.
+    /// A resource or a module call with `count`.
     pub(super) used: &'a Declaration,
     pub(super) index: u64,
     pub(super) file: usize,
@@ -26,16 +26,6 @@ pub(super) struct Use<'a> {
     pub(super) span: Span,
     /// The conditions under which the reference is evaluated.
     pub(super) guard: Guard,
-}
-
-/// Checks, without parsing an item, whether it may have a constant index: a number after `[` or `.`.
-fn may_have_index(item: Node<'_>) -> bool {
-    let text = item.text(item.extent());
-    memchr::memchr2_iter(b'[', b'.', text.as_bytes()).any(|at| {
-        // A comment can come first.
-        let after = text[at + 1..].trim_start_matches([' ', '\t', '\r', '\n', '(']);
-        after.starts_with(|next: char| next.is_ascii_digit() || next == '/' || next == '#')
-    })
 }
 
 /// Returns the uses in a declaration, except for those whose conditions cannot be compared.
@@ -55,6 +45,16 @@ pub(super) fn uses_in<'a>(user: &Declaration, context: &'a ModuleContext<'a>) ->
         search.visit_optional_block(&context.sources().items(user), &unconditional, 0);
     }
     search.found
+}
+
+/// Checks, without parsing an item, whether it may have a constant index: a number after `[` or `.`.
+fn may_have_index(item: Node<'_>) -> bool {
+    let text = item.text(item.extent());
+    memchr::memchr2_iter(b'[', b'.', text.as_bytes()).any(|at| {
+        let after = text[at + 1..].trim_start_matches([' ', '\t', '\r', '\n', '(']);
+        // `/` and `#` start a comment, which a number could follow.
+        after.starts_with(|next: char| next.is_ascii_digit() || next == '/' || next == '#')
+    })
 }
 
 /// The search for uses in the blocks and attributes of one declaration.
@@ -137,13 +137,15 @@ impl ValueSearch<'_, '_> {
         self.guard = outer;
     }
 
-    /// Records a traversal if it selects an instance of a resource or a call with `count` by a constant index.
+    /// Records a traversal if it selects an instance of a block with `count` by a constant index.
     fn add_use(&mut self, traversal: &Traversal) -> Option<()> {
         let module = self.search.context.module;
         let name = |step: usize| match traversal.operators.get(step)?.value() {
             TraversalOperator::GetAttr(name) => Some(name.as_str()),
             _ => None,
         };
+
+        // `address_steps` is the number of names between the root and the index.
         let (used, address_steps) = match traversal.expr.as_variable()?.as_str() {
             "module" => (module.named(SymbolKind::Module, &[name(0)?]), 1),
             "data" => (module.named(SymbolKind::Data, &[name(0)?, name(1)?]), 2),
@@ -158,6 +160,7 @@ impl ValueSearch<'_, '_> {
         };
 
         let used = used?;
+        // If the address is defined several times, a different definition may apply.
         if used.repetition != Some(Repetition::Count) || !used.alternatives.is_empty() {
             return None;
         }
@@ -188,7 +191,8 @@ impl Visit for ValueSearch<'_, '_> {
                     BinaryOperator::And | BinaryOperator::Or
                 ) =>
             {
-                // An operand that decides the result hides a failure of the other.
+                // In `a && b`, a failure of either operand is ignored if the other one is false. In `a || b`,
+                // it is ignored if the other one is true.
                 let holds = *operation.operator.value() == BinaryOperator::And;
                 self.visit_if(&operation.lhs_expr, &operation.rhs_expr, holds);
                 self.visit_if(&operation.rhs_expr, &operation.lhs_expr, holds);

@@ -27,11 +27,13 @@ fn check(context: &ModuleContext<'_>) {
     let place = if checks_all { tflint_places.first().copied() } else { first_root_block(module) };
     let Some((file, span)) = place else { return };
 
-    // A called module can have a `provider` block too.
+    // A module with a `provider` block can still be a called module. It then needs no constraint if all root
+    // modules that reach it have one.
     if !checks_all && context.all_roots(&has_constraint) {
         return;
     }
 
+    // A `tflint-ignore` comment is where `tflint` reports the problem, which can differ from `span`.
     let texts = |file| context.related(file);
     let mut comments = TflintComments::new(&texts);
     if tflint_places.iter().any(|(file, span)| comments.suppress(NAME, *file, *span)) {

@@ -31,28 +31,75 @@ declare_lint! {
         default: OptionDefault::Integer { value: 80, within: 1..=100 },
         about: "percentage of a limit from which values are reported",
     }],
-    passes: [SourcePass(check), RootPass(check_root), PresentationPass(check_presentation), ModulePass(check_sizes)],
+    passes: [
+        SourcePass(check_source),
+        RootPass(check_root),
+        PresentationPass(check_presentation),
+        ModulePass(check_sizes),
+    ],
 }
 
-fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
-    let mut limits = Limits { text: source.document.text(), percent: percent(source.options), out };
+/// Checks the texts, expressions and lists in a Rootform file.
+fn check_source(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
+    let mut checker =
+        Checker { text: source.document.text(), percent: percent(source.options), out };
+
     for definition in &source.file.definitions {
         if let Some(field) = &definition.description {
-            let value = &field.value;
-            limits.bytes(value.span, "this description", value.value.len(), MAX_TEXT);
+            let text = &field.value;
+            checker.check_bytes(text.span, "this description", text.value.len(), MAX_TEXT);
         }
     }
     for manifest in &source.file.packs {
         if let Some(field) = &manifest.version {
-            let value = &field.value;
-            limits.bytes(value.span, "this string", value.value.len(), MAX_STRING);
+            let version = &field.value;
+            checker.check_bytes(version.span, "this string", version.value.len(), MAX_STRING);
         }
     }
+
     for rule in &source.file.rules {
-        limits.rule(rule);
+        checker.check_rule(rule);
     }
     for policy in &source.file.policies {
-        limits.policy(policy);
+        checker.check_policy(policy);
+    }
+}
+
+/// Checks the totals over all files of a policy pack, and reports them at its manifest.
+fn check_root(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
+    let Some((file, span)) = root.manifest() else { return };
+    if root.kind != root::RootKind::Pack {
+        return;
+    }
+
+    for total in root.totals() {
+        if is_near(total.count, total.limit, percent(context.options)) {
+            let message = message("this policy pack", total.count, total.limit, total.what);
+            let diagnostic =
+                Diagnostic::new(NAME, span, message).help("split it into several policy packs");
+            out.push(FileDiagnostic { file, diagnostic });
+        }
+    }
+}
+
+/// Checks the size of a `presentation.json` and of its labels.
+fn check_presentation(file: &Presentation<'_>, out: &mut Vec<Diagnostic>) {
+    let text = file.text;
+    let mut checker = Checker { text, percent: percent(file.options), out };
+    checker.check_bytes(Span::at(0), "this file", text.len(), MAX_PRESENTATION);
+
+    // `invalid-presentation` reports a file that is malformed or too large.
+    let Ok(document) = json::parse(text) else { return };
+    if text.len() > MAX_PRESENTATION {
+        return;
+    }
+
+    let sections = document.value.as_object().unwrap_or_default().iter();
+    for section in sections.filter(|section| section.name.value(text).ends_with("_labels")) {
+        let entries = section.value.as_object().unwrap_or_default().iter();
+        for label in entries.filter_map(|entry| entry.value.as_string()) {
+            checker.check_bytes(label.span, "this label", label.value(text).len(), MAX_LABEL);
+        }
     }
 }
 
@@ -67,6 +114,7 @@ fn check_sizes(context: &ModuleContext<'_>) {
     }
 }
 
+/// Returns the percentage of a limit from which values are reported.
 fn percent(options: &Options) -> usize {
     usize::try_from(DECLARATION.options_in(options).integer("percent")).unwrap_or(100)
 }
@@ -76,19 +124,20 @@ fn is_near(count: usize, limit: usize, percent: usize) -> bool {
     count <= limit && count * 100 >= limit * percent
 }
 
-struct Limits<'o> {
+/// A checker for one file of a Rootform source root.
+struct Checker<'o> {
     text: &'o str,
     percent: usize,
     out: &'o mut Vec<Diagnostic>,
 }
 
-impl Limits<'_> {
-    fn bytes(&mut self, span: Span, what: &str, count: usize, limit: usize) {
-        self.count(span, what, count, limit, "bytes");
+impl Checker<'_> {
+    fn check_bytes(&mut self, span: Span, what: &str, count: usize, limit: usize) {
+        self.check_count(span, what, count, limit, "bytes");
     }
 
     /// Adds a diagnostic if the `count` of `what` at `span` is close to `limit`.
-    fn count(&mut self, span: Span, what: &str, count: usize, limit: usize, unit: &str) {
+    fn check_count(&mut self, span: Span, what: &str, count: usize, limit: usize, unit: &str) {
         if is_near(count, limit, self.percent) {
             let message = message(what, count, limit, unit);
             self.out.push(Diagnostic::new(NAME, span, message));
@@ -96,84 +145,58 @@ impl Limits<'_> {
     }
 
     /// Checks an expression, and its `size` if that is known.
-    fn expression(&mut self, parsed: &ParsedExpr, size: Option<Size>) {
+    fn check_expression(&mut self, parsed: &ParsedExpr, size: Option<Size>) {
         let span = parsed.expr.unwrapped().span;
-        self.bytes(span, "this expression", parsed.bytes, MAX_BYTES);
-        if let Some(Size { depth, nodes }) = size {
-            if is_near(depth, MAX_DEPTH, self.percent) {
-                let message = message("this expression", depth, MAX_DEPTH, Measure::Depth.unit());
-                let is_low = |depth| depth <= MAX_DEPTH && !is_near(depth, MAX_DEPTH, self.percent);
-                let fix = regrouping(self.text, parsed, is_low);
-                self.out.push(Diagnostic::new(NAME, span, message).fix_if_any(fix));
-            }
-            self.count(span, "this expression", nodes, MAX_NODES, Measure::Nodes.unit());
+        self.check_bytes(span, "this expression", parsed.bytes, MAX_BYTES);
+
+        let Some(Size { depth, nodes }) = size else { return };
+        if is_near(depth, MAX_DEPTH, self.percent) {
+            let message = message("this expression", depth, MAX_DEPTH, Measure::Depth.unit());
+            // The fix adds parentheses to a long chain of `&&` or `||`, if that lowers the depth enough.
+            let is_low = |depth| depth <= MAX_DEPTH && !is_near(depth, MAX_DEPTH, self.percent);
+            let fix = regrouping(self.text, parsed, is_low);
+            self.out.push(Diagnostic::new(NAME, span, message).fix_if_any(fix));
         }
+        self.check_count(span, "this expression", nodes, MAX_NODES, Measure::Nodes.unit());
     }
 
-    fn rule(&mut self, rule: &Rule) {
+    fn check_rule(&mut self, rule: &Rule) {
         let members = rule.composition.iter().flat_map(|composition| &composition.members);
+
+        // The predicates in the `match` blocks of the rule and of its members.
         let matches = members.clone().map(|member| &member.matching);
         for matching in std::iter::once(&rule.matching).chain(matches).flatten() {
             if let Some(field) = &matching.predicate {
-                self.expression(&field.value.parsed, field.value.size);
+                self.check_expression(&field.value.parsed, field.value.size);
             }
         }
+
+        // The paths in `via` and `by`. Emissions are the `context`, `relation` and `contribution` blocks.
         let emissions = rule.emissions.iter();
         let by = emissions.clone().filter_map(|emission| emission.matching.as_ref()?.by.as_ref());
         let via = emissions.map(|emission| &emission.via).chain(members.map(|member| &member.via));
         let paths = via.flatten().map(|field| &field.value).chain(by.flat_map(|by| &by.value));
         for path in paths {
-            self.expression(&path.parsed, None);
+            self.check_expression(&path.parsed, None);
         }
     }
 
-    fn policy(&mut self, policy: &Policy) {
+    fn check_policy(&mut self, policy: &Policy) {
         if let Some(field) = &policy.message {
             let value = &field.value;
-            self.bytes(value.span, "this message", value.value.len(), MAX_TEXT);
+            self.check_bytes(value.span, "this message", value.value.len(), MAX_TEXT);
         }
         if let Some(field) = &policy.assertion {
             let (parsed, assertion) = &field.value;
-            self.expression(parsed, assertion.size);
+            self.check_expression(parsed, assertion.size);
         }
+
         let Some(target) = &policy.target else { return };
         if let Some(field) = &target.rules {
-            self.count(field.name, "this list", field.value.len(), MAX_ITEMS, "rules");
+            self.check_count(field.name, "this list", field.value.len(), MAX_ITEMS, "rules");
         }
         if let Some(field) = &target.dialects {
-            self.count(field.name, "this list", field.value.len(), MAX_ITEMS, "dialects");
-        }
-    }
-}
-
-fn check_presentation(file: &Presentation<'_>, out: &mut Vec<Diagnostic>) {
-    let text = file.text;
-    let mut limits = Limits { text, percent: percent(file.options), out };
-    limits.bytes(Span::at(0), "this file", text.len(), MAX_PRESENTATION);
-    let Some(document) = json::parse(text).ok().filter(|_| text.len() <= MAX_PRESENTATION) else {
-        return;
-    };
-    let sections = document.value.as_object().unwrap_or_default().iter();
-    for section in sections.filter(|section| section.name.value(text).ends_with("_labels")) {
-        let entries = section.value.as_object().unwrap_or_default().iter();
-        for label in entries.filter_map(|entry| entry.value.as_string()) {
-            limits.bytes(label.span, "this label", label.value(text).len(), MAX_LABEL);
-        }
-    }
-}
-
-fn check_root(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
-    let Some((file, span)) = root.manifest().filter(|_| root.kind == root::RootKind::Pack) else {
-        return;
-    };
-    for total in root.totals() {
-        if is_near(total.count, total.limit, percent(context.options)) {
-            let message = message("this policy pack", total.count, total.limit, total.what);
-            let diagnostic = Diagnostic::new(NAME, span, message);
-            out.push(FileDiagnostic {
-                file,
-                diagnostic: diagnostic.help("split it into several policy packs"),
-            });
+            self.check_count(field.name, "this list", field.value.len(), MAX_ITEMS, "dialects");
         }
     }
 }

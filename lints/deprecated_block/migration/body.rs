@@ -1,5 +1,5 @@
-//! Builds the text that a migration turns a setting into, with all its comments. The formatter indents it
-//! afterwards.
+//! Rewrites a setting, which is a deprecated argument or block of a resource, as its migration describes.
+//! All comments are kept. The new text is not indented, since it is formatted afterwards.
 
 use super::conversion::converted;
 use super::end_with_comments;
@@ -15,7 +15,7 @@ use crate::terraform::pass::ModuleContext;
 #[derive(Clone, Default)]
 pub(super) struct Fragment {
     text: String,
-    /// The new blocks around it, outermost first, as in `filter.and`.
+    /// The new blocks to nest the text in: `filter.and` stands for `filter { and { … } }`.
     parents: &'static str,
     is_block: bool,
     follows_blank_line: bool,
@@ -26,7 +26,7 @@ impl Fragment {
         Self { text: text.to_owned(), ..Self::default() }
     }
 
-    /// Returns a block that contains `fragments`. Those with the same parent go into one nested block.
+    /// Returns a block that contains `fragments`. Fragments with the same parent share one nested block.
     pub(super) fn block(header: &str, mut fragments: Vec<Self>, line_break: &str) -> Self {
         let mut text = format!("{header} {{");
         let mut is_first = true;
@@ -121,13 +121,14 @@ impl Rewriter<'_> {
         Some(format!("{name}{separator}{value}"))
     }
 
-    /// Rewrites an item, and keeps the comments after it and those from the offset `start` up to it.
+    /// Rewrites an item with its comments. The comments before the item begin at the offset `start`.
     fn item(&self, node: Node<'_>, rule: &Item, start: usize) -> Option<Vec<Fragment>> {
         let mut fragments = self.item_without_comments(node, rule)?;
         if let Some((parents, _)) = rule.path.rsplit_once('.') {
             fragments[0].parents = parents;
         }
 
+        // The comments and a blank line before the item go to its first fragment.
         let extent = node.extent().range();
         let before = &self.text[start..extent.start];
         let leading_comments = before.trim_start();
@@ -147,7 +148,7 @@ impl Rewriter<'_> {
     fn item_without_comments(&self, node: Node<'_>, rule: &Item) -> Option<Vec<Fragment>> {
         match rule.content {
             Content::Value(_) => Some(vec![Fragment::line(&self.argument(node, rule)?)]),
-            // The item is left out. The empty fragment takes its comments.
+            // This value has no effect, so the item is left out. The empty fragment carries its comments.
             Content::Neutral(literal) if node.word() == literal => Some(vec![Fragment::default()]),
             Content::Neutral(_) => None,
             // The contents of the block take its place.
@@ -159,6 +160,7 @@ impl Rewriter<'_> {
         }
     }
 
+    /// Returns the offset at which an item and the comments after it end.
     fn end_of(&self, node: Node<'_>) -> usize {
         end_with_comments(self.text, self.tokens, node.extent())
     }
@@ -178,7 +180,7 @@ impl Rewriter<'_> {
             return None;
         }
 
-        // The first variant that fits applies.
+        // Variants are alternative lists of further rules. The first one that covers the block applies.
         let start = brace.span.end as usize;
         let mut fragments = if body.variants.is_empty() {
             self.items(block, body.items, start)?
@@ -188,6 +190,7 @@ impl Rewriter<'_> {
                 .find_map(|variant| self.items(block, &[body.items, variant].concat(), start))?
         };
 
+        // A default is source text, such as `filter {}`, that is added if the new block lacks this item.
         for default in body.defaults {
             let name = default.split(' ').next()?;
             if !produces_item(block, body, name) {

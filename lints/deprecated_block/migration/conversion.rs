@@ -1,4 +1,4 @@
-//! The source that an argument gets in a migration, if its values can be carried over.
+//! Converts the value of a deprecated argument to the form that its replacement expects.
 
 use crate::eval::Number;
 use crate::providers::migrations::Conversion;
@@ -8,13 +8,13 @@ use crate::terraform::pass::ModuleContext;
 use crate::types::Type;
 use hcl_edit::expr::Expression;
 
-/// Returns the new source of the value of an argument.
+/// Returns the source text of the new value, or `None` if the conversion does not cover the old value.
 pub(super) fn converted(
     argument: Node<'_>,
     conversion: Conversion,
     context: &ModuleContext<'_>,
 ) -> Option<String> {
-    let is_kept = match conversion {
+    let can_copy = match conversion {
         Conversion::Any => true,
         Conversion::NotNull => is_always(argument, Type::is_never_null, context),
         Conversion::NotEmpty => is_always(argument, is_set, context),
@@ -30,21 +30,22 @@ pub(super) fn converted(
         Conversion::Date => return timestamp(argument),
         Conversion::Url { scheme } => return url(argument, scheme),
     };
-    is_kept.then(|| argument.text(argument.value_span()).to_owned())
+    can_copy.then(|| argument.text(argument.value_span()).to_owned())
 }
 
 /// Checks whether all values that an argument can have pass a test.
 fn is_always(argument: Node<'_>, test: fn(&Type) -> bool, context: &ModuleContext<'_>) -> bool {
-    let always = context.value_of(argument);
-    if always.is_constant() {
-        return test(&always);
+    let value = context.value_of(argument);
+    if value.is_constant() {
+        return test(&value);
     }
 
     let possible = context.possible_values_at(argument.file, argument.value_span());
     possible.is_some_and(|values| values.iter().all(test))
 }
 
-/// Checks for a value other than those that the old arguments treat as not set: `null`, `""`, 0 and `false`.
+/// Returns `false` for the values that the old arguments treat as not set: `null`, `""`, 0 and `false`.
+/// It also returns `false` for `true`.
 fn is_set(value: &Type) -> bool {
     value.is_never_null()
         && !matches!(value.as_str(), Some("" | "0"))
@@ -52,12 +53,14 @@ fn is_set(value: &Type) -> bool {
         && value.as_bool().is_none()
 }
 
-/// Turns a boolean into one of the strings `on` and `off`.
+/// Turns a boolean into one of the strings `on` and `off`. For example, `var.enabled` becomes
+/// `var.enabled ? "Enabled" : "Disabled"`.
 fn switch(argument: Node<'_>, on: &str, off: &str) -> Option<String> {
     let written = argument.text(argument.value_span());
     let condition = match (argument.word(), argument.tree()?.expression()) {
         ("true", _) => return Some(format!("\"{on}\"")),
         ("false", _) => return Some(format!("\"{off}\"")),
+        // A heredoc must be followed by a line break, so the `?` cannot be appended.
         (_, Expression::HeredocTemplate(_)) => return None,
         (_, Expression::Conditional(_)) => format!("({written})"),
         _ => written.to_owned(),
@@ -73,9 +76,9 @@ fn timestamp(argument: Node<'_>) -> Option<String> {
     is_date.then(|| format!("\"{date}T00:00:00Z\""))
 }
 
-/// Returns the source of a URL without its scheme, followed by a line that sets the argument `name`
-/// to that.
-fn url(argument: Node<'_>, name: &str) -> Option<String> {
+/// Moves the scheme of a URL to a separate argument. For example, `"https://example.com"` becomes
+/// `"example.com"`, followed by the line `protocol = "https"` if `scheme_argument` is `protocol`.
+fn url(argument: Node<'_>, scheme_argument: &str) -> Option<String> {
     let written = argument.text(argument.value_span());
     if !matches!(
         argument.tree()?.expression(),
@@ -87,11 +90,11 @@ fn url(argument: Node<'_>, name: &str) -> Option<String> {
     for scheme in ["https", "http"] {
         if let Some(rest) = written.strip_prefix(&format!("\"{scheme}://")) {
             let line_break = line_break(argument.document().text());
-            return Some(format!("\"{rest}{line_break}{name} = \"{scheme}\""));
+            return Some(format!("\"{rest}{line_break}{scheme_argument} = \"{scheme}\""));
         }
     }
 
-    // An interpolation could add a scheme.
+    // A host without a scheme stays as it is. It must be a literal, as an interpolation could add a scheme.
     let host = argument.literal()?.text;
     (!host.is_empty() && !host.contains(':')).then(|| written.to_owned())
 }

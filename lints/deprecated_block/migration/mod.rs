@@ -31,10 +31,10 @@ use obstacles::Obstacles;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// Maximum number of blocks that move together. Each has a diagnostic with the whole fix.
+/// Maximum number of blocks that one fix moves. The diagnostic of each block holds a copy of the whole fix.
 const MAX_BLOCKS: usize = 100;
 
-/// The arguments that a new resource copies, before its link to the old one.
+/// The meta-arguments that a companion copies from the old resource.
 const META_ARGUMENTS: [&str; 3] = ["count", "for_each", "provider"];
 
 /// Adds the fixes of migrations to the diagnostics of a lint, once the engine has reported them.
@@ -94,12 +94,13 @@ impl<'a> Setting<'a> {
     fn fix(&self, context: &ModuleContext<'_>) -> Option<Fix> {
         let name = self.migration.setting.name;
         let items: Vec<_> = self.block.items().iter().filter(|item| item.is(name)).collect();
-        // The blocks can only move together.
+        // The blocks can only move together, so a suppression on one of them withholds the fix for all.
         if items.len() > MAX_BLOCKS || items.iter().any(|item| self.is_suppressed(*item)) {
             return None;
         }
 
-        // Whatever the destination is, this checks that the migration covers each item.
+        // Only a new resource needs the fragments, but rewriting also checks that the migration covers
+        // each item.
         let rewriter = Rewriter { context, text: self.text, tokens: self.tokens };
         let mut fragments = Vec::new();
         for item in &items {
@@ -124,6 +125,7 @@ impl<'a> Setting<'a> {
                 let address = self.companion_address(companion);
                 Some(Fix::risky(format!("move it to the new resource `{address}`"), edits))
             }
+            // An edit in place and a removal only handle a setting that is written once.
             _ => None,
         }
     }
@@ -169,7 +171,8 @@ impl<'a> Setting<'a> {
     fn new_resource(&self, companion: Companion, setting: Vec<Fragment>) -> String {
         let copy = |item: Node<'_>| Fragment::line(item.text(item.extent()));
 
-        // Such as `bucket = aws_s3_bucket.logs[count.index].id`.
+        // The link is the argument that refers to the old resource, such as
+        // `bucket = aws_s3_bucket.logs[count.index].id`.
         let key = match self.resource.repetition {
             Some(Repetition::Count) => "[count.index]",
             Some(Repetition::ForEach) => "[each.key]",

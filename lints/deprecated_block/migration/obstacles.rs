@@ -1,5 +1,8 @@
 //! Finds reasons to withhold the fix of a migration: other code that could behave differently afterwards,
 //! such as an expression that reads the old setting.
+//!
+//! A setting often moves to a new resource, its companion, such as `aws_s3_bucket_versioning`. The link of
+//! a companion is the argument that names the resource it belongs to: `bucket = aws_s3_bucket.logs.id`.
 
 use super::Setting;
 use super::order::Dependents;
@@ -29,7 +32,7 @@ pub(super) struct Obstacles<'a> {
     context: &'a ModuleContext<'a>,
     /// The references to resources by their addresses, each with the index of its file.
     references: HashMap<&'a str, Vec<(usize, &'a Reference)>>,
-    /// For each resource type, the resources that those of this type are linked to.
+    /// For each resource type, the values of the links in all resources of that type.
     links: HashMap<&'static str, Links>,
     /// For each name of an attribute, the result of [`is_selected_nearby`].
     selected: HashMap<&'static str, bool>,
@@ -62,6 +65,7 @@ impl<'a> Obstacles<'a> {
         let Setting { migration, resource, block, .. } = *setting;
         let name = migration.setting.name;
 
+        // The fix only edits one block, so no other block may override or redefine the resource.
         !resource.overrides.is_empty()
             || !resource.alternatives.is_empty()
             // A part of the module that cannot be read mentions the resource.
@@ -110,8 +114,8 @@ impl<'a> Obstacles<'a> {
         })
     }
 
-    /// Returns whether a resource that needs the setting may belong to this resource. Unlike [`Dependents`],
-    /// this also finds one that has no reference to it, but `bucket = "logs"`.
+    /// Returns whether a resource that needs the setting may be linked to the old resource. Unlike
+    /// [`Dependents`], this also finds links by name, such as `bucket = "logs"`, which contain no reference.
     fn may_be_needed_by_link(&mut self, setting: &Setting<'_>) -> bool {
         let (NeededBy::Some { types, .. }, Destination::Resource(companion)) =
             (setting.migration.needed_by, setting.migration.destination)
@@ -133,6 +137,7 @@ impl<'a> Obstacles<'a> {
 
     /// Returns whether an expression may read the attribute `name` of the resource.
     fn may_be_read(&mut self, setting: &Setting<'_>, name: &'static str) -> bool {
+        // Inside of its own block, the resource is called `self`.
         let own_code = setting.block.text(setting.block.extent());
         let own_selections = selections(own_code, &lex(own_code));
         if own_selections.iter().any(|found| found.after == "self" && found.name == name) {
@@ -170,7 +175,8 @@ fn has_conflicting_item(setting: &Setting<'_>) -> bool {
         || migration.not_beside.iter().any(|name| block.items().find(name).is_some())
 }
 
-/// Returns the oldest major version of a provider that a module or any of its callers asks for.
+/// Returns the oldest major version of a provider that a module locks or allows. If the module does neither,
+/// returns the oldest one among its direct and indirect callers.
 fn oldest_major(module: &Module, address: &str, files: Files<'_>) -> Option<u64> {
     let asked_by = |user: &Module| {
         let locks = files.get::<Locks>(&user.directory);
@@ -209,6 +215,7 @@ fn selected_attribute<'t>(
     let Document::Native { text, tokens, .. } = document else { return None };
     let mut rest = &tokens[tokens.partition_point(|token| token.span.start < reference.span.end)..];
 
+    // With `count` or `for_each`, an index or a splat comes before the attribute.
     if resource.repetition.is_some() {
         match rest {
             [open, ..] if open.kind == TokenKind::OpenBracket => rest = &rest[group(rest)?..],
@@ -302,7 +309,8 @@ impl Links {
         }
     }
 
-    /// Returns whether a link may point to the resource of `setting`, whose name is in its argument `link`.
+    /// Returns whether a link may point to the resource of `setting`, which has its own name in an argument
+    /// that is called `link` too: `bucket = "logs"`.
     fn may_include(&self, setting: &Setting<'_>, link: &str) -> bool {
         let has_name = match setting.block.attribute(link).and_then(Node::literal) {
             Some(name) => self.names.contains(&*name.text),

@@ -15,7 +15,7 @@ use foldhash::HashSet;
 /// The dependency graph of a module, from each declaration to those that depend on it.
 pub(super) struct Dependents<'a> {
     context: &'a ModuleContext<'a>,
-    /// For the ID of each declaration, those that refer to it, also in `depends_on`.
+    /// For the ID of each declaration, the declarations that refer to it, including through `depends_on`.
     direct: Vec<Vec<&'a Declaration>>,
 }
 
@@ -36,6 +36,8 @@ impl<'a> Dependents<'a> {
         if matches!(setting.migration.needed_by, NeededBy::Nothing) {
             return false;
         }
+
+        // A provisioner of the old resource would run before the new resource exists.
         if has_block(setting.block, "provisioner") {
             return true;
         }

@@ -5,7 +5,7 @@ use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
 use crate::span::Span;
 
-/// Reports a single name that is not defined.
+/// Reports a single name that is not defined. `is_interpolated` says whether it directly follows `${`.
 pub(crate) fn bare_name(
     span: Span,
     name: &str,
@@ -20,7 +20,8 @@ pub(crate) fn bare_name(
     }
 }
 
-/// Reports a word such as `var` without the names that must follow it.
+/// Reports a word such as `var` without the names that must follow it. `has_type` is for words such as
+/// `data`, which a type follows before the name.
 pub(crate) fn incomplete(span: Span, root: &str, has_type: bool) -> Diagnostic {
     let names = if has_type { "TYPE.NAME" } else { "NAME" };
     Diagnostic::new(NAME, span, format!("incomplete reference: expected `{root}.{names}`"))

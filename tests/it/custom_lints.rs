@@ -211,7 +211,7 @@ fn a_lint_whose_blocks_can_match_nothing_is_listed() {
         let dir = with_lint(blocks, "self.a == 1", &[("main.tf", UNTAGGED), (other, "")]);
         dir.rf(&["lint", "--format", "json", "main.tf", other]).out.contains("\"custom-lint\"")
     };
-    for blocks in ["aws_vpc", "resources.aws_vpc", "variable.*.validations"] {
+    for blocks in ["aws_vpc", "resources.aws_vpc", "output.*.preconditions"] {
         assert!(is_listed(blocks, "a.tfvars"), "{blocks}");
         assert!(!is_listed(blocks, "any.hcl"), "{blocks}");
     }

@@ -172,7 +172,7 @@ impl Plans {
         }
 
         // If inference has already used up the budget, it has recorded an omission itself.
-        let is_cut_short = !found.are_all || planner.budget().is_exhausted();
+        let is_cut_short = !found.is_complete || planner.budget().is_exhausted();
         if is_cut_short && typing.is_complete() {
             let reason = "the repository has more inputs for the module than are evaluated";
             results.omissions.add(OmissionKind::Values, reason, None);

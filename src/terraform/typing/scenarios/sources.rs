@@ -38,7 +38,7 @@ pub(super) struct FoundScenarios {
     /// There is at least one.
     pub(super) scenarios: Vec<Scenario>,
     /// Whether the list is complete. It is `false` if a limit has left out a scenario.
-    pub(super) are_all: bool,
+    pub(super) is_complete: bool,
     pub(super) omissions: Omissions,
 }
 
@@ -49,7 +49,7 @@ impl FoundScenarios {
         }
 
         if self.scenarios.len() == MAX_EVALUATIONS {
-            self.are_all = false;
+            self.is_complete = false;
         } else {
             self.scenarios.push(scenario.clone());
         }
@@ -60,19 +60,19 @@ impl FoundScenarios {
         for scenario in scenarios.by_ref().take(MAX_VALUE_FILES) {
             self.add(&scenario);
         }
-        self.are_all &= scenarios.next().is_none();
+        self.is_complete &= scenarios.next().is_none();
     }
 
     /// Adds the scenarios that `module` blocks pass to `module`. This evaluates the calling modules.
     fn add_calls(&mut self, module: &Module, purpose: Purpose, files: Files<'_>) {
-        self.are_all &= callers(&module.directory, files).len() <= MAX_EVALUATIONS;
+        self.is_complete &= callers(&module.directory, files).len() <= MAX_EVALUATIONS;
 
         for caller in evaluated_callers(module, files) {
             let caller_scenarios = match purpose {
                 Purpose::Mistakes => Scenarios::of(&caller, files),
                 Purpose::Proof => {
                     let for_proof = files.get::<ForProof>(&caller);
-                    self.are_all &= for_proof.is_exhaustive;
+                    self.is_complete &= for_proof.is_exhaustive;
                     Arc::clone(&for_proof.scenarios)
                 }
             };
@@ -106,8 +106,11 @@ impl Derived for ForProof {
 pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) -> FoundScenarios {
     let module = &*typing.interface.module;
     let directory = &module.directory;
-    let mut found =
-        FoundScenarios { scenarios: Vec::new(), are_all: true, omissions: Omissions::default() };
+    let mut found = FoundScenarios {
+        scenarios: Vec::new(),
+        is_complete: true,
+        omissions: Omissions::default(),
+    };
 
     // A caller in another repository may leave all variables at their defaults.
     if purpose == Purpose::Proof || !module.has_variables() {

@@ -57,7 +57,7 @@ impl<'e> Reference<'e> {
 
     /// Returns whether both name the same attributes with a different number of indexes, as in
     /// `try(module.dns[0].zone, module.dns.zone)`. Such a call is meant to work with and without `count`.
-    fn is_other_spelling_of(&self, other: &Self) -> bool {
+    fn differs_only_in_indexes(&self, other: &Self) -> bool {
         self.root == other.root
             && self.name == other.name
             && self.steps.len() != other.steps.len()
@@ -91,7 +91,7 @@ impl TryCalls<'_> {
             };
 
             if let Some(diagnostic) = diagnostic
-                && !references.iter().any(|other| reference.is_other_spelling_of(other))
+                && !references.iter().any(|other| reference.differs_only_in_indexes(other))
             {
                 self.context.report(self.file, diagnostic.label(LABEL));
             }

@@ -22,7 +22,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
 
     for (file, definition) in module.definitions() {
         let symbol = &definition.symbol;
-        if !can_be_unused(definition) || used.contains(symbol) || unread.contains(symbol.name()) {
+        if !needs_reference(definition) || used.contains(symbol) || unread.contains(symbol.name()) {
             continue;
         }
 
@@ -61,7 +61,7 @@ fn used_symbols<'m>(module: &'m Module, references: &'m References) -> Option<Ha
 }
 
 /// Checks whether a definition has no effect if nothing refers to it.
-fn can_be_unused(definition: &Definition) -> bool {
+fn needs_reference(definition: &Definition) -> bool {
     match &definition.details {
         Details::Variable(_) | Details::Local => true,
         Details::Resource(resource) => {

@@ -55,7 +55,7 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
 
     /// Returns the units that get their inputs from a unit, such as the modules that it calls. A change of
     /// the unit can cause diagnostics in them.
-    fn recipients(&self, _unit: &Path, _files: Files<'_>) -> Vec<PathBuf> {
+    fn units_with_inputs_from(&self, _unit: &Path, _files: Files<'_>) -> Vec<PathBuf> {
         Vec::new()
     }
 

@@ -24,7 +24,7 @@ pub(crate) fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf>
 
     let mut units = graph.transitive_dependents(graph.directly_affected(changed, files));
     for path in changed {
-        units.extend(graph.recipients(path, files));
+        units.extend(graph.units_with_inputs_from(path, files));
     }
     units.into_iter().flat_map(|unit| unit.members.iter().cloned()).collect()
 }
@@ -124,11 +124,11 @@ impl Graph {
     }
 
     /// Returns the units that get values from the unit of the file at `path`.
-    fn recipients(&self, path: &Path, files: Files<'_>) -> Vec<&Unit> {
+    fn units_with_inputs_from(&self, path: &Path, files: Files<'_>) -> Vec<&Unit> {
         let Some(analyzer) = analyzers::of(path, files) else { return Vec::new() };
         let Some(sender) = analyzer.unit_of(path, files) else { return Vec::new() };
 
-        let recipients = analyzer.recipients(&sender, files);
+        let recipients = analyzer.units_with_inputs_from(&sender, files);
         self.units.iter().filter(|unit| recipients.contains(&unit.path)).collect()
     }
 

@@ -5,7 +5,7 @@ use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{non_constant_value, unknown_symbol};
 use crate::span::Span;
-use crate::types::Reading;
+use crate::types::FileRequest;
 use crate::types::{
     Access, Certainty, Field, File, Functions, Problem, Reference, Scope, StepBudget, Type,
 };
@@ -62,7 +62,7 @@ pub(crate) fn fits_step(of: &Type, reference: &Reference<'_>, index: usize) -> b
 
 /// Returns a problem that `try` catches.
 pub(crate) fn failure(diagnostic: Diagnostic) -> Problem {
-    Problem { diagnostic, certainty: Certainty::Always, is_static: false }
+    Problem { diagnostic, certainty: Certainty::Always, is_reported_in_try: false }
 }
 
 /// Returns the type of an object whose attributes all have the type `of`.
@@ -119,7 +119,7 @@ impl Scope for AttributeScope<'_, '_> {
         Some(&self.checker.tool.functions)
     }
 
-    fn takes_call(
+    fn intercept_call(
         &mut self,
         expression: &FuncCall,
         span: Span,
@@ -129,7 +129,7 @@ impl Scope for AttributeScope<'_, '_> {
         self.checker.tool.rules.call(self.checker, call, problems)
     }
 
-    fn file(&mut self, path: &Type, reading: Reading) -> File {
+    fn file(&mut self, path: &Type, request: FileRequest) -> File {
         let files = self.checker.files;
         let path = path.as_str().filter(|path| !path.starts_with('~'));
         let Some((path, base)) = path.zip(self.checker.tool.rules.base(self.attribute)) else {
@@ -138,7 +138,7 @@ impl Scope for AttributeScope<'_, '_> {
         match files.locate(base, path.as_ref()) {
             None if files.is_build_product(base, path.as_ref()) => File::Unknown,
             None => File::Missing,
-            Some((path, EntryKind::File)) if reading == Reading::Template => {
+            Some((path, EntryKind::File)) if request == FileRequest::Template => {
                 File::Template(files.get(&path))
             }
             Some(_) => File::Unknown,

@@ -47,20 +47,24 @@ impl Analyzer for Terragrunt {
 
     fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
         let own_directory = parent(unit);
-        let mut all: Vec<_> =
-            files.get::<Reads>(own_directory).known.iter().map(|read| read.file.clone()).collect();
-        all.extend(copied_configurations(unit, files).into_iter().flatten());
+        let reads = files.get::<Reads>(own_directory);
+        let mut paths: Vec<_> = reads.known.iter().map(|read| read.file.clone()).collect();
 
+        // A stack depends on the configurations that it copies.
+        paths.extend(copied_configurations(unit, files).into_iter().flatten());
+
+        // The outputs of a dependency come from its module, so the files of the dependency count like the
+        // unit's own.
         let dependencies = files.get::<Dependencies>(own_directory);
         let directories = dependencies.all.iter().map(|dependency| &*dependency.directory);
         for directory in directories.chain([own_directory]) {
-            let unit = files.get::<Unit>(directory);
-            all.extend(unit.configs.iter().chain(&unit.modules).chain(&unit.templates).cloned());
+            let used = files.get::<Unit>(directory);
+            paths.extend(used.configs.iter().chain(&used.modules).chain(&used.templates).cloned());
         }
-        all
+        paths
     }
 
-    fn recipients(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    fn units_with_inputs_from(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
         let modules = &files.get::<Unit>(parent(unit)).modules;
         modules.iter().flat_map(|module| modules_with_inputs(module, files)).collect()
     }
@@ -84,7 +88,8 @@ impl Analyzer for Terragrunt {
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
         let mut report = TableAnalyzer.check(unit, files);
 
-        if copied_configurations(unit, files).contains(&None) {
+        let has_unresolved_source = copied_configurations(unit, files).contains(&None);
+        if has_unresolved_source {
             let reason = "a source of the stack is not in the repository";
             report.omissions.add(OmissionKind::ModuleCall, reason, None);
         }

@@ -74,7 +74,7 @@ impl<'a> Inference<'a> {
                 return taken.clone().marked(marks);
             }
             // A string stays a string, whatever type the other branch has after an apply.
-            if self.scope.is_applied() && taken.text().is_some() {
+            if self.scope.is_after_apply() && taken.text().is_some() {
                 return taken.clone().marked(marks);
             }
             return convert_taken_branch(taken, unified).with_guarantee_of(&[taken]).marked(marks);

@@ -111,13 +111,13 @@ impl<'a> Inference<'a> {
 
     /// Records that an expression fails, and returns the unknown type as its result.
     pub(super) fn fail(&mut self, certainty: Certainty, diagnostic: Diagnostic) -> Type {
-        self.problems.push(Problem { diagnostic, certainty, is_static: false });
+        self.problems.push(Problem { diagnostic, certainty, is_reported_in_try: false });
         Type::UNKNOWN
     }
 
     /// Records a mistake that is reported even where failures are intended, such as in `try`.
     pub(super) fn report(&mut self, certainty: Certainty, diagnostic: Diagnostic) {
-        self.problems.push(Problem { diagnostic, certainty, is_static: true });
+        self.problems.push(Problem { diagnostic, certainty, is_reported_in_try: true });
     }
 
     /// Downgrades the problems from index `start` on, unless their code is always evaluated. They
@@ -128,7 +128,7 @@ impl<'a> Inference<'a> {
         }
 
         for problem in self.problems.split_off(start) {
-            if problem.is_static || reach == Reach::Sometimes {
+            if problem.is_reported_in_try || reach == Reach::Sometimes {
                 self.problems.push(Problem { certainty: Certainty::Possible, ..problem });
             }
         }

@@ -38,7 +38,7 @@ pub(crate) use functions::{Functions, STANDARD_FUNCTIONS, STANDARD_TABLE, Signat
 pub(crate) use marks::Marks;
 pub(crate) use partial::{known_parts, may_equal};
 pub(crate) use scope::{
-    Access, Certainty, File, NoScope, Problem, Reading, Reference, Scope, Step,
+    Access, Certainty, File, FileRequest, NoScope, Problem, Reference, Scope, Step,
 };
 pub(crate) use source::{
     Inferred, infer, infer_attribute, infer_constant, infer_tree, infer_value,

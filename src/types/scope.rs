@@ -13,6 +13,9 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 /// Names, functions and files that an expression can use.
+///
+/// Each call goes to [`Self::intercept_call`] first. Then a function that is not in the table goes to
+/// [`Self::check_unknown_call`], and any other to [`Self::evaluate_call`] before its built-in rule runs.
 pub(crate) trait Scope {
     /// Returns the type of the symbol that a reference starts with, and the number of steps that belong to
     /// the name of that symbol: 1 for `var.zones[0]`.
@@ -21,7 +24,8 @@ pub(crate) trait Scope {
     /// The scope reports invalid names itself, and adds failures that `try` can catch to `problems`.
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize);
 
-    /// Returns the budget of the unit, if values can depend on each other.
+    /// Returns the budget that limits the work for all values of the unit together. Without one, each value is
+    /// only limited on its own.
     fn budget(&self) -> Option<Rc<StepBudget>> {
         None
     }
@@ -32,10 +36,11 @@ pub(crate) trait Scope {
     }
 
     /// Checks a call of a function that is not in [`Self::functions`], and returns its type if it is
-    /// known. The span is that of the name.
-    fn call(
+    /// known.
+    fn check_unknown_call(
         &mut self,
-        _call: (&FuncCall, Span),
+        _call: &FuncCall,
+        _name_span: Span,
         _arguments: &[(Type, Span)],
         _problems: &mut Vec<Problem>,
     ) -> Option<Type> {
@@ -44,12 +49,17 @@ pub(crate) trait Scope {
 
     /// Lets the scope check a call itself. Returns `true` if it did, in which case the table of
     /// functions is not used and the result is unknown.
-    fn takes_call(&mut self, _call: &FuncCall, _span: Span, _problems: &mut Vec<Problem>) -> bool {
+    fn intercept_call(
+        &mut self,
+        _call: &FuncCall,
+        _span: Span,
+        _problems: &mut Vec<Problem>,
+    ) -> bool {
         false
     }
 
     /// Returns the result of a call of a function in the table, if only the scope can compute it.
-    fn apply(&mut self, _call: &FuncCall, _arguments: &[Type]) -> Option<Type> {
+    fn evaluate_call(&mut self, _call: &FuncCall, _arguments: &[Type]) -> Option<Type> {
         None
     }
 
@@ -66,15 +76,15 @@ pub(crate) trait Scope {
 
     /// Returns the form that an unknown expression in a template certainly has, as a text with
     /// [gaps](super::partial) for the unknown parts. For example, the ARN of a bucket starts with `arn:`.
-    fn form_of_text(&self, _expression: &Expression) -> Option<&'static str> {
+    fn known_string_pattern(&self, _expression: &Expression) -> Option<&'static str> {
         None
     }
 
     /// Receives the reason why the content of a data file stays unknown.
-    fn skip_file(&mut self, _reason: &'static str) {}
+    fn record_skipped_file(&mut self, _reason: &'static str) {}
 
     /// Looks for the file that `path` [names](Type::as_path).
-    fn file(&mut self, _path: &Type, _reading: Reading) -> File {
+    fn file(&mut self, _path: &Type, _request: FileRequest) -> File {
         File::Unknown
     }
 
@@ -86,13 +96,13 @@ pub(crate) trait Scope {
 
     /// Returns whether the scope asks for the final values after an apply. Inference can then compute results
     /// that the tool leaves unknown during a plan.
-    fn is_applied(&self) -> bool {
+    fn is_after_apply(&self) -> bool {
         false
     }
 
     /// Receives the type of each expression, and of each traversal up to one of its steps. In a
     /// loop, a span can have several types.
-    fn observe(&mut self, _span: Span, _of: &Type) {}
+    fn observe(&mut self, _span: Span, _value: &Type) {}
 }
 
 /// Scope in which all names and functions are unknown.
@@ -106,9 +116,9 @@ impl Scope for NoScope {
 
 /// The form in which the content of a file is needed.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Reading {
+pub(crate) enum FileRequest {
     /// The file only has to exist.
-    Nothing,
+    Existence,
     /// The text of a data file.
     Text,
     /// The parsed template.
@@ -202,15 +212,15 @@ impl Certainty {
 pub(crate) struct Problem {
     pub(crate) diagnostic: Diagnostic,
     pub(crate) certainty: Certainty,
-    /// Whether it is a mistake even where failures are intended, such as in `try`.
-    pub(crate) is_static: bool,
+    /// Whether it is reported even where failures are intended, as an unknown function is in `try`.
+    pub(crate) is_reported_in_try: bool,
 }
 
 impl Problem {
     /// Returns the diagnostic, which is a warning unless the tool certainly fails. `is_evaluated`
     /// says whether the tool evaluates the value for all inputs.
     pub(crate) fn into_diagnostic(self, is_evaluated: bool) -> Diagnostic {
-        let least = if is_evaluated { Certainty::Evaluated } else { Certainty::Always };
-        if self.certainty >= least { self.diagnostic } else { self.diagnostic.warning() }
+        let needed = if is_evaluated { Certainty::Evaluated } else { Certainty::Always };
+        if self.certainty >= needed { self.diagnostic } else { self.diagnostic.warning() }
     }
 }

@@ -90,7 +90,7 @@ impl<'a> Inference<'a> {
     fn interpolation(&mut self, expr: &'a Expression) -> Type {
         let value = self.converted(expr, &Type::STRING, &"an interpolation", Certainty::Evaluated);
         if value.text().is_none()
-            && let Some(form) = self.scope.form_of_text(expr)
+            && let Some(form) = self.scope.known_string_pattern(expr)
         {
             return Type::partial(form).marked(value.marks());
         }

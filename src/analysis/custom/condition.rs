@@ -140,7 +140,7 @@ impl Scope for OneBlock<'_, '_> {
         true
     }
 
-    fn is_applied(&self) -> bool {
+    fn is_after_apply(&self) -> bool {
         true
     }
 }
@@ -153,7 +153,7 @@ struct AnyBlock {
 }
 
 const fn mistake(diagnostic: Diagnostic) -> Problem {
-    Problem { diagnostic, certainty: Certainty::Always, is_static: true }
+    Problem { diagnostic, certainty: Certainty::Always, is_reported_in_try: true }
 }
 
 impl Scope for AnyBlock {
@@ -174,7 +174,7 @@ impl Scope for AnyBlock {
         Some(self.functions)
     }
 
-    fn takes_call(&mut self, call: &FuncCall, span: Span, problems: &mut Vec<Problem>) -> bool {
+    fn intercept_call(&mut self, call: &FuncCall, span: Span, problems: &mut Vec<Problem>) -> bool {
         let name = call.name.name.as_str();
         let is_never_known = !call.name.namespace.is_empty()
             || self.functions.get(name).is_some_and(|found| !found.is_evaluated());

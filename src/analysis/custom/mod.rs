@@ -115,7 +115,7 @@ pub(crate) trait Values<'a> {
 
     /// Checks whether the items that a condition reads can have values that have not been checked yet. This
     /// lets a language that checks a block for several inputs skip the conditions that they do not affect.
-    fn are_new(&mut self, _items: &mut dyn Iterator<Item = Node<'a>>) -> bool {
+    fn may_have_new_values(&mut self, _items: &mut dyn Iterator<Item = Node<'a>>) -> bool {
         true
     }
 }
@@ -256,7 +256,7 @@ fn check_block<'a>(
 
     for Candidate { lint, .. } in here {
         let mut read = block.items.iter().copied().filter(|item| lint.condition.reads(*item));
-        if values.are_new(&mut read)
+        if values.may_have_new_values(&mut read)
             && let Some(violation) = lint.condition.violation(block, &labels, values, budget)
         {
             report(violation_diagnostic(lint, block.node, violation));

@@ -63,7 +63,7 @@ impl Analyzer for Terraform {
         local_calls(unit, files).to_vec()
     }
 
-    fn recipients(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    fn units_with_inputs_from(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
         let owner = module_paths(unit, files).first().and_then(|path| owning_module(path, files));
         let Some(owner) = owner else { return Vec::new() };
         modules_with_inputs(&owner, files)

@@ -4,7 +4,7 @@
 //! the schema that defines it. Type inference looks the bindings up to check values and references.
 
 use super::bodies::{BodyChecker, Merging};
-use super::{Origin, Providers, is_used};
+use super::{Providers, SchemaFit, is_used};
 use crate::db::Files;
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Severity};
 use crate::messages::{unknown_block, unresolved_schema};
@@ -37,24 +37,24 @@ impl NamePosition {
 #[derive(Clone)]
 pub(super) struct Binding {
     pub(super) member: Arc<Member>,
-    /// The index in [`Matches::origins`].
-    pub(super) origin: usize,
+    /// The index in [`Matches::schema_fits`].
+    pub(super) schema_fit: usize,
 }
 
-/// A [`Binding`] with its origin.
+/// A [`Binding`] with its [`SchemaFit`].
 #[derive(Clone, Copy)]
 pub(crate) struct Bound<'a> {
-    pub(crate) origin: &'a Origin,
+    pub(crate) schema_fit: &'a SchemaFit,
     pub(crate) member: &'a Arc<Member>,
 }
 
 impl Bound<'_> {
     /// Returns the schema of the identity of a managed resource, if its type has one.
     pub(crate) fn identity(self) -> Option<Arc<Member>> {
-        if self.origin.kind != Kind::Resource {
+        if self.schema_fit.kind != Kind::Resource {
             return None;
         }
-        self.origin.provider.get(Kind::Identity, &self.member.name)
+        self.schema_fit.provider.get(Kind::Identity, &self.member.name)
     }
 }
 
@@ -70,13 +70,13 @@ pub(crate) struct Suggestion {
 #[derive(Clone, Default)]
 pub(crate) struct Matches {
     pub(super) names: HashMap<NamePosition, Binding>,
-    origins: Vec<Origin>,
+    schema_fits: Vec<SchemaFit>,
 }
 
 impl Matches {
     fn get(&self, file: usize, name: Span) -> Option<Bound<'_>> {
         let binding = self.names.get(&NamePosition::new(file, name))?;
-        Some(Bound { origin: &self.origins[binding.origin], member: &binding.member })
+        Some(Bound { schema_fit: &self.schema_fits[binding.schema_fit], member: &binding.member })
     }
 
     pub(crate) fn of_resource(&self, resource: &Declaration) -> Option<Bound<'_>> {
@@ -182,13 +182,13 @@ impl<'m> Bindings<'m> {
             None => definition.provider_name(),
         };
         let Some(provider) = provider else { return };
-        let Some(origin) = self.find_origin(block, definition, provider) else { return };
-        let Some(member) = self.find_type(block, definition, &origin) else { return };
+        let Some(schema_fit) = self.find_schema_fit(block, definition, provider) else { return };
+        let Some(member) = self.find_type(block, definition, &schema_fit) else { return };
 
-        let origin_index = self.add_origin(&origin);
+        let fit_index = self.add_schema_fit(&schema_fit);
         self.matches.to_mut().names.insert(
             NamePosition::new(block.file, definition.name),
-            Binding { member: Arc::clone(&member), origin: origin_index },
+            Binding { member: Arc::clone(&member), schema_fit: fit_index },
         );
 
         let merging = if module.files[block.file].role == Role::Override {
@@ -210,8 +210,8 @@ impl<'m> Bindings<'m> {
             bindings: self,
             file: block.file,
             document: block.document(),
-            origin: &origin,
-            origin_index,
+            schema_fit: &schema_fit,
+            fit_index,
             address: &definition.symbol.address,
             merging,
             is_checked: &|| *is_checked,
@@ -233,27 +233,27 @@ impl<'m> Bindings<'m> {
         };
         let Some(local_name) = local_name else { return };
         let Some(provider) = self.providers.get(local_name) else { return };
-        let origin = Origin { provider, kind, oldest: self.providers.oldest(local_name) };
+        let schema_fit = SchemaFit { provider, kind, oldest: self.providers.oldest(local_name) };
 
-        let Some(member) = origin.provider.get(kind, &label.text) else {
+        let Some(member) = schema_fit.provider.get(kind, &label.text) else {
             // Schemas that older versions of Terraform export have no action or list types at all. If the
             // schema has none, the type may still exist, so it is not reported.
             let span = block.document().without_quotes(label.span);
-            if let Some(diagnostic) = self.unknown_type(&origin, &label.text, span)
-                && !origin.provider.names(kind).is_empty()
+            if let Some(diagnostic) = self.unknown_type(&schema_fit, &label.text, span)
+                && !schema_fit.provider.names(kind).is_empty()
             {
                 self.report(block.file, diagnostic);
             }
             return;
         };
 
-        let origin_index = self.add_origin(&origin);
+        let fit_index = self.add_schema_fit(&schema_fit);
         let mut checker = BodyChecker {
             bindings: self,
             file: block.file,
             document: block.document(),
-            origin: &origin,
-            origin_index,
+            schema_fit: &schema_fit,
+            fit_index,
             address: &label.text,
             merging: Merging::None,
             is_checked: &|| true,
@@ -265,21 +265,21 @@ impl<'m> Bindings<'m> {
         }
     }
 
-    /// Stores an origin, and returns its index for [`Binding::origin`].
-    fn add_origin(&mut self, origin: &Origin) -> usize {
-        let origins = &mut self.matches.to_mut().origins;
-        origins.push(origin.clone());
-        origins.len() - 1
+    /// Stores a [`SchemaFit`], and returns its index for [`Binding::schema_fit`].
+    fn add_schema_fit(&mut self, schema_fit: &SchemaFit) -> usize {
+        let schema_fits = &mut self.matches.to_mut().schema_fits;
+        schema_fits.push(schema_fit.clone());
+        schema_fits.len() - 1
     }
 
     /// Returns the schema of the provider with the local `name`. Records an omission if there is no schema,
     /// or if it has no rules for values.
-    fn find_origin(
+    fn find_schema_fit(
         &mut self,
         block: Node<'_>,
         definition: &Definition,
         name: &str,
-    ) -> Option<Origin> {
+    ) -> Option<SchemaFit> {
         let kind = Kind::of_block(&block.name())?;
         match self.providers.schema(name) {
             Ok(provider) => {
@@ -290,7 +290,7 @@ impl<'m> Bindings<'m> {
                     );
                     self.omissions.add(OmissionKind::Values, &reason, None);
                 }
-                Some(Origin { provider, kind, oldest: self.providers.oldest(name) })
+                Some(SchemaFit { provider, kind, oldest: self.providers.oldest(name) })
             }
             Err(reason) => {
                 let address = self.module.requirements.address(name);
@@ -306,11 +306,11 @@ impl<'m> Bindings<'m> {
         &mut self,
         block: Node<'_>,
         definition: &Definition,
-        origin: &Origin,
+        schema_fit: &SchemaFit,
     ) -> Option<Arc<Member>> {
         // A `provider` block has no type. Its schema is stored under the empty name.
-        if origin.kind == Kind::Configuration {
-            return origin.provider.get(origin.kind, "");
+        if schema_fit.kind == Kind::Configuration {
+            return schema_fit.provider.get(schema_fit.kind, "");
         }
 
         let type_name = definition.symbol.type_name()?;
@@ -318,15 +318,15 @@ impl<'m> Bindings<'m> {
             Some(label) => block.document().without_quotes(label.span),
             None => definition.header,
         };
-        let Some(member) = origin.provider.get(origin.kind, type_name) else {
-            match self.unknown_type(origin, type_name, span()) {
+        let Some(member) = schema_fit.provider.get(schema_fit.kind, type_name) else {
+            match self.unknown_type(schema_fit, type_name, span()) {
                 Some(diagnostic) => self.report(block.file, diagnostic),
-                None => self.omit(definition, &origin.may_be_newer()),
+                None => self.omit(definition, &schema_fit.unchecked_reason()),
             }
             return None;
         };
 
-        if let Some(diagnostic) = origin.deprecated_type(span, &member) {
+        if let Some(diagnostic) = schema_fit.deprecated_type(span, &member) {
             self.report(block.file, diagnostic);
         }
         Some(member)
@@ -344,8 +344,13 @@ impl<'m> Bindings<'m> {
     }
 
     /// Returns the diagnostic for a type that the provider lacks, unless a newer version may have it.
-    fn unknown_type(&mut self, origin: &Origin, name: &str, span: Span) -> Option<Diagnostic> {
-        let Origin { provider, kind, .. } = origin;
+    fn unknown_type(
+        &mut self,
+        schema_fit: &SchemaFit,
+        name: &str,
+        span: Span,
+    ) -> Option<Diagnostic> {
+        let SchemaFit { provider, kind, .. } = schema_fit;
         let similar =
             if self.searches.spend() { provider.similar(*kind, name) } else { Vec::new() };
 
@@ -362,6 +367,6 @@ impl<'m> Bindings<'m> {
             similar_name(name, &similar),
             other_block,
         );
-        origin.unknown(diagnostic, &[name], &similar)
+        schema_fit.adjust_unknown_name(diagnostic, &[name], &similar)
     }
 }

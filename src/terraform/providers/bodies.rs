@@ -2,7 +2,7 @@
 //!
 //! Values are not checked here. Unknown, missing and repeated items are reported in [`super::faults`].
 
-use super::Origin;
+use super::SchemaFit;
 use super::bindings::{Binding, Bindings, NamePosition};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{deprecated_block, unknown_attribute};
@@ -60,8 +60,8 @@ pub(super) struct BodyChecker<'a, 'm> {
     pub(super) bindings: &'a mut Bindings<'m>,
     pub(super) file: usize,
     pub(super) document: Document<'m>,
-    pub(super) origin: &'a Origin,
-    pub(super) origin_index: usize,
+    pub(super) schema_fit: &'a SchemaFit,
+    pub(super) fit_index: usize,
     /// The address of the block, for the list of arguments that are not checked.
     pub(super) address: &'a str,
     pub(super) merging: Merging,
@@ -114,7 +114,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
 
     /// Returns the names that the language defines in the current body.
     pub(super) fn meta_arguments(&self) -> &'static [&'static str] {
-        if self.is_outermost() { meta_arguments(self.origin.kind) } else { &[] }
+        if self.is_outermost() { meta_arguments(self.schema_fit.kind) } else { &[] }
     }
 
     pub(super) fn position(&self, name: &Name<'_>) -> NamePosition {
@@ -180,7 +180,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         }
 
         let position = self.position(&attribute.name);
-        let binding = Binding { member, origin: self.origin_index };
+        let binding = Binding { member, schema_fit: self.fit_index };
         self.bindings.matches.to_mut().names.insert(position, binding);
     }
 
@@ -195,7 +195,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             written.filter(|member| member.new_name().unwrap_or(&member.name) == new_name);
 
         self.merging == Merging::None
-            && self.origin.is_in_all_versions(&self.path, new_name)
+            && self.schema_fit.is_in_all_versions(&self.path, new_name)
             && parent.get(new_name).is_some_and(|member| !member.is(flag::READ_ONLY))
             && with_new_name.count() <= 1
     }
@@ -209,12 +209,12 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     ) {
         if member.is(flag::READ_ONLY) {
             let diagnostic = unknown_attribute::read_only(block_type.span, &member.name);
-            self.report(self.origin.mistake(diagnostic).at_most(read_only_severity));
+            self.report(self.schema_fit.adjust_error(diagnostic).at_most(read_only_severity));
         } else if member.is(flag::DEPRECATED) {
             let replacement = member.replacement.as_deref();
             let diagnostic =
                 deprecated_block::of_provider(block_type.span, "block", &member.name, replacement);
-            self.report(self.origin.named(diagnostic));
+            self.report(self.schema_fit.with_newest_schema(diagnostic));
         }
     }
 

@@ -102,7 +102,7 @@ impl<'m> BodyChecker<'_, 'm> {
         // for a provider in the environment or at a prompt.
         let is_partial = special.has_escaping_block
             || (self.is_outermost() && self.merging == Merging::Overrides)
-            || self.origin.kind == Kind::Configuration;
+            || self.schema_fit.kind == Kind::Configuration;
 
         matched.contents.faults.retain(|fault| match fault {
             Fault::MissingAttribute(attribute) => !is_partial && !is_generated(&attribute.name),
@@ -164,7 +164,11 @@ impl<'m> BodyChecker<'_, 'm> {
     /// Records an unknown name that is not reported.
     fn omit(&mut self, name: &Name<'_>) {
         let path = [&[self.address], &self.path[1..], &[&*name.text]].concat().join(".");
-        self.bindings.omissions.add(OmissionKind::Arguments, &self.origin.may_be_newer(), [path]);
+        self.bindings.omissions.add(
+            OmissionKind::Arguments,
+            &self.schema_fit.unchecked_reason(),
+            [path],
+        );
     }
 
     /// Returns the diagnostic for a fault, or `None` if it is not reported. The `taken_names` must not be
@@ -187,16 +191,16 @@ impl<'m> BodyChecker<'_, 'm> {
                 self.unknown_name(diagnostic, fault, matched)
             }
             Fault::NotABlock(..) | Fault::NotAnAttribute(..) => {
-                Some(self.origin.wrong_shape(diagnostic))
+                Some(self.schema_fit.adjust_shape_error(diagnostic))
             }
             // The schema is that of the original provider, but a variant of it is in use. The variant can
             // require less, and allow more blocks.
             Fault::MissingAttribute(_) | Fault::TooFewBlocks(_) | Fault::TooManyBlocks { .. }
-                if self.origin.provider.is_of_variant =>
+                if self.schema_fit.provider.is_of_variant =>
             {
                 None
             }
-            _ => Some(self.origin.mistake(diagnostic)),
+            _ => Some(self.schema_fit.adjust_error(diagnostic)),
         }
     }
 
@@ -247,7 +251,7 @@ impl<'m> BodyChecker<'_, 'm> {
     /// Checks whether an argument of the current body should be in the `lifecycle` of the resource.
     fn belongs_in_lifecycle(&self, name: &Name<'_>) -> bool {
         self.is_outermost()
-            && self.origin.kind == Kind::Resource
+            && self.schema_fit.kind == Kind::Resource
             && LIFECYCLE.contains(&&*name.text)
     }
 
@@ -272,7 +276,7 @@ impl<'m> BodyChecker<'_, 'm> {
         let mut known: Vec<&str> = members.iter().map(|member| &*member.name).collect();
         known.extend(self.meta_arguments());
         let path = [&self.path[..], &[written]].concat();
-        self.origin.unknown(diagnostic, &path, &known)
+        self.schema_fit.adjust_unknown_name(diagnostic, &path, &known)
     }
 
     /// Suggests a similar meta-argument for an unknown name, or else `members` that contain the name.

@@ -1,6 +1,6 @@
 //! Checks calls of the functions of providers, such as `provider::aws::arn_parse(arn)`.
 
-use super::{Origin, Providers};
+use super::{Providers, SchemaFit};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{invalid_call, unknown_function, wrong_type};
 use crate::providers::{Kind, Member, flag};
@@ -23,11 +23,11 @@ pub(crate) fn check_call(
         return None;
     }
 
-    let origin =
-        Origin { provider: providers.get(local_name)?, kind: Kind::Function, oldest: None };
+    let schema_fit =
+        SchemaFit { provider: providers.get(local_name)?, kind: Kind::Function, oldest: None };
     let name = call.name.name.as_str();
-    let Some(function) = origin.provider.get(Kind::Function, name) else {
-        problems.extend(unknown(&origin, name, span).map(static_problem));
+    let Some(function) = schema_fit.provider.get(Kind::Function, name) else {
+        problems.extend(unknown(&schema_fit, name, span).map(static_problem));
         return None;
     };
 
@@ -38,7 +38,7 @@ pub(crate) fn check_call(
         return None;
     }
 
-    let signature = Signature { origin: &origin, name, parameters };
+    let signature = Signature { schema_fit: &schema_fit, name, parameters };
     if let Some(problem) =
         signature.check_count(arguments.len(), span).or_else(|| signature.check_types(arguments))
     {
@@ -47,34 +47,34 @@ pub(crate) fn check_call(
     }
 
     // The version in use may return an object with different attributes, so its type is left unknown.
-    if origin.is_uncertain() && result.body().is_some() {
+    if schema_fit.is_uncertain() && result.body().is_some() {
         return None;
     }
 
     // A deferred type makes mistakes with the result warnings.
     let is_deferred =
-        origin.is_uncertain() || arguments.iter().any(|(value, _)| value.is_unknown());
+        schema_fit.is_uncertain() || arguments.iter().any(|(value, _)| value.is_unknown());
     Some(result.value().marked(Marks::DEFERRED.when(is_deferred)))
 }
 
 /// Returns a problem that is reported even where failures are intended, such as in `try`.
 fn static_problem(diagnostic: Diagnostic) -> Problem {
-    Problem { diagnostic, certainty: Certainty::Always, is_static: true }
+    Problem { diagnostic, certainty: Certainty::Always, is_reported_in_try: true }
 }
 
 /// Returns the diagnostic for a function that the provider lacks, unless a newer version may have it.
-fn unknown(origin: &Origin, name: &str, span: Span) -> Option<Diagnostic> {
-    let known = origin.provider.names(Kind::Function);
+fn unknown(schema_fit: &SchemaFit, name: &str, span: Span) -> Option<Diagnostic> {
+    let known = schema_fit.provider.names(Kind::Function);
     // A schema without any functions does not prove that there are none: older exports leave them out, and
     // with OpenTofu the configuration of a provider can add some.
     let severity = Severity::warning_if(known.is_empty());
     let diagnostic = unknown_function::unknown(span, name, similar_name(name, &known));
-    origin.unknown(diagnostic.at_most(severity), &[name], &known)
+    schema_fit.adjust_unknown_name(diagnostic.at_most(severity), &[name], &known)
 }
 
 /// The parameters of a function of a provider.
 struct Signature<'a> {
-    origin: &'a Origin,
+    schema_fit: &'a SchemaFit,
     name: &'a str,
     parameters: &'a [Arc<Member>],
 }
@@ -96,7 +96,7 @@ impl Signature<'_> {
         let label = format!("{}({}{ellipsis})", self.name, names.join(", "));
         let max = if is_variadic { None } else { Some(min) };
         let diagnostic = invalid_call::argument_count(span, self.name, &label, (min, max), found);
-        Some(static_problem(self.origin.mistake(diagnostic)))
+        Some(static_problem(self.schema_fit.adjust_error(diagnostic)))
     }
 
     /// Returns the problem with the first argument that cannot be converted to its parameter.
@@ -106,11 +106,14 @@ impl Signature<'_> {
             let mismatch = convert(value, &parameter.constraint()).err()?.swap_remove(0);
 
             let subject = format!("argument `{}` of `{}`", parameter.name, self.name);
-            let diagnostic =
-                self.origin.mistake(wrong_type::in_expression(*span, &subject, &mismatch.reason));
+            let diagnostic = self.schema_fit.adjust_error(wrong_type::in_expression(
+                *span,
+                &subject,
+                &mismatch.reason,
+            ));
             let certainty =
                 if mismatch.is_certain { Certainty::Always } else { Certainty::Possible };
-            Some(Problem { diagnostic, certainty, is_static: false })
+            Some(Problem { diagnostic, certainty, is_reported_in_try: false })
         })
     }
 }

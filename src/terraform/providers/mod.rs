@@ -9,8 +9,8 @@ mod deprecations;
 mod faults;
 mod functions;
 mod lock_file;
-mod origin;
 mod paths;
+mod schema_fit;
 mod usage;
 mod versions;
 
@@ -18,6 +18,6 @@ pub(super) use bindings::{Bindings, Bound, Matches};
 pub(crate) use bodies::meta_arguments;
 pub(super) use functions::check_call;
 pub(crate) use lock_file::{LOCK_FILE, Locks};
-pub(super) use origin::Origin;
+pub(super) use schema_fit::SchemaFit;
 pub(super) use usage::is_used;
 pub(super) use versions::{Providers, usage};

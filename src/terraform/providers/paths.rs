@@ -2,7 +2,7 @@
 //!
 //! In `aws_instance.web.root_block_device[0].iops`, the path is `.root_block_device[0].iops`.
 
-use super::Origin;
+use super::SchemaFit;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_index, unknown_attribute};
 use crate::providers::{Body, Leaf, Member, flag};
@@ -44,7 +44,7 @@ enum Key {
 
 /// A position in the schema of a resource.
 struct SchemaCursor<'a> {
-    origin: &'a Origin,
+    schema_fit: &'a SchemaFit,
     member: &'a Member,
     /// The collections around the member from which no element is selected yet, the outermost first.
     layers: &'a [Collection],
@@ -60,7 +60,7 @@ struct SchemaCursor<'a> {
     result: Followed,
 }
 
-impl Origin {
+impl SchemaFit {
     /// Follows `steps` through the schema `definition` of a resource. If the resource is repeated,
     /// `instances` is the kind of collection that holds its instances. `address` is the span of the address
     /// of the resource, if a fix can wrap it in a call.
@@ -73,7 +73,7 @@ impl Origin {
     ) -> Followed {
         let deprecation = address.and_then(|span| self.deprecated_type(|| span, definition));
         let mut cursor = SchemaCursor {
-            origin: self,
+            schema_fit: self,
             member: definition,
             layers: instances.as_slice(),
             path: smallvec![&*definition.name],
@@ -146,7 +146,7 @@ impl<'a> SchemaCursor<'a> {
     }
 
     fn invalid(&self, diagnostic: Diagnostic) -> Outcome {
-        Outcome::Invalid(Some(self.origin.mistake(diagnostic)))
+        Outcome::Invalid(Some(self.schema_fit.adjust_error(diagnostic)))
     }
 
     /// Follows `.name`, which selects a member of an object or an element of a map.
@@ -173,14 +173,16 @@ impl<'a> SchemaCursor<'a> {
             let known: Vec<&str> = body.members.iter().map(|member| &*member.name).collect();
             let diagnostic = unknown_attribute::of_named(span, &self.member.name, name, &known);
             let path = [&self.path[..], &[name]].concat();
-            return Outcome::Invalid(self.origin.unknown(diagnostic, &path, &known));
+            return Outcome::Invalid(
+                self.schema_fit.adjust_unknown_name(diagnostic, &path, &known),
+            );
         };
 
         if member.is(flag::DEPRECATED) && self.result.deprecation.is_none() {
             let can_rename = member
                 .new_name()
-                .is_some_and(|new| self.origin.is_in_all_versions(&self.path, new));
-            self.result.deprecation = Some(self.origin.deprecated(span, member, can_rename));
+                .is_some_and(|new| self.schema_fit.is_in_all_versions(&self.path, new));
+            self.result.deprecation = Some(self.schema_fit.deprecated(span, member, can_rename));
         }
 
         self.path.push(name);

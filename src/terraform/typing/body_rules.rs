@@ -11,7 +11,7 @@ use crate::providers::{Kind, Member, Rules, flag};
 use crate::span::Span;
 use crate::syntax::document::{Dynamic, Node};
 use crate::terraform::model::{Declaration, callers};
-use crate::terraform::providers::{Origin, meta_arguments};
+use crate::terraform::providers::{SchemaFit, meta_arguments};
 use crate::types::{Certainty, Scope, infer_constant};
 use std::sync::Arc;
 
@@ -41,7 +41,7 @@ struct Body<'a, 'm> {
     dynamic: &'a [Dynamic<'m>],
     /// The schema of the block.
     member: &'a Member,
-    origin: &'a Origin,
+    schema_fit: &'a SchemaFit,
     file: usize,
     header: Span,
     /// Whether it is in a `dynamic` block, whose iterator is not in scope.
@@ -105,12 +105,12 @@ impl<'m> Checker<'m> {
         }
 
         let member = Arc::clone(bound.member);
-        let origin = bound.origin.clone();
+        let schema_fit = bound.schema_fit.clone();
         self.check_body(&Body {
             items,
             dynamic: &dynamic_blocks(items),
             member: &member,
-            origin: &origin,
+            schema_fit: &schema_fit,
             file: resource.file,
             header: resource.header,
             is_generated: false,
@@ -337,6 +337,6 @@ impl<'m> Checker<'m> {
         diagnostic: Diagnostic,
     ) {
         self.file = body.file;
-        self.fail(certainty, body.origin.broken_rule(diagnostic));
+        self.fail(certainty, body.schema_fit.adjust_rule_violation(diagnostic));
     }
 }

@@ -377,12 +377,16 @@ impl<'m> Checker<'m> {
 
     /// Reports that the current value fails when it is evaluated.
     pub(super) fn fail(&mut self, certainty: Certainty, diagnostic: Diagnostic) {
-        self.report_problem(Problem { diagnostic, certainty, is_static: false });
+        self.report_problem(Problem { diagnostic, certainty, is_reported_in_try: false });
     }
 
     /// Reports a mistake that Terraform finds without evaluating the current value.
     pub(super) fn report(&mut self, diagnostic: Diagnostic) {
-        self.report_problem(Problem { diagnostic, certainty: Certainty::Always, is_static: true });
+        self.report_problem(Problem {
+            diagnostic,
+            certainty: Certainty::Always,
+            is_reported_in_try: true,
+        });
     }
 
     /// Reports a problem in the current value. Drops it, or makes it a warning, if Terraform may not
@@ -424,13 +428,13 @@ impl<'m> Checker<'m> {
             Evaluation::Guarded => true,
             _ => false,
         };
-        if is_guarded && !problem.is_static {
+        if is_guarded && !problem.is_reported_in_try {
             return false;
         }
 
         // A scenario only reports what makes its plan fail. Other problems were reported without the
         // scenario, or may not happen in it.
-        let fails_in_plan = !problem.is_static
+        let fails_in_plan = !problem.is_reported_in_try
             && problem.certainty >= Certainty::Evaluated
             && evaluation <= Evaluation::Validated;
         !self.is_planning() || fails_in_plan

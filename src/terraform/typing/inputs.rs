@@ -84,7 +84,11 @@ pub(super) fn conversion(attribute: Node<'_>, value: &Type, target: &Type) -> Co
             &suggestion,
             key.is_some(),
         );
-        problems.push(Problem { diagnostic, certainty: Certainty::Always, is_static: true });
+        problems.push(Problem {
+            diagnostic,
+            certainty: Certainty::Always,
+            is_reported_in_try: true,
+        });
     }
 
     let mismatches = match convert(value, target) {
@@ -96,7 +100,7 @@ pub(super) fn conversion(attribute: Node<'_>, value: &Type, target: &Type) -> Co
         let diagnostic =
             wrong_type::mismatch(span_of(path), &name_of(path), &mismatch.reason, None);
         let certainty = if mismatch.is_certain { Certainty::Always } else { Certainty::Possible };
-        problems.push(Problem { diagnostic, certainty, is_static: false });
+        problems.push(Problem { diagnostic, certainty, is_reported_in_try: false });
     }
     Conversion { value: None, problems }
 }

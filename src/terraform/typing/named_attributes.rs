@@ -20,12 +20,12 @@ impl<'m> Checker<'m> {
         let bound = self.bindings.matches.of_resource(resource)?;
         let instances = resource.repetition.map(collection_of);
         let steps = &reference.steps[address_steps..];
-        let diagnostic = bound.origin.follow(bound.member, instances, None, steps).mistake?;
+        let diagnostic = bound.schema_fit.follow(bound.member, instances, None, steps).mistake?;
         if diagnostic.lint != unknown_attribute::NAME {
             return None;
         }
 
-        Some(Problem { diagnostic, certainty: Certainty::Possible, is_static: false })
+        Some(Problem { diagnostic, certainty: Certainty::Possible, is_reported_in_try: false })
     }
 
     /// Checks the attributes in `replace_triggered_by`. Only recent versions of OpenTofu reject unknown ones.

@@ -11,7 +11,7 @@ use crate::providers::{Leaf, Member, flag};
 use crate::syntax::document::Node;
 use crate::terraform::address::Address;
 use crate::terraform::model::{Declaration, Repetition, SymbolKind, callers};
-use crate::terraform::providers::{Bound, Origin};
+use crate::terraform::providers::{Bound, SchemaFit};
 use crate::types::{
     Access, Certainty, Collection, Marks, Problem, Reference, Scope, Step, Type, convert,
     infer_tree,
@@ -93,18 +93,18 @@ impl<'m> Checker<'m> {
     /// Reports the problems in the inferred value of an argument, and the use of a deprecated argument.
     fn check_provided_value(&mut self, argument: Node<'m>, value: &Type) {
         let Some(bound) = self.bindings.matches.of_argument(argument) else { return };
-        let Bound { origin, member } = bound;
+        let Bound { schema_fit, member } = bound;
         if is_plainly_valid(member, value) {
             return;
         }
 
         let mut problems = self.schema_problems(argument, value, bound);
         if problems.is_empty() {
-            problems = broken_rules(argument, value, member, origin);
+            problems = broken_rules(argument, value, member, schema_fit);
         }
         let deprecation = if member.is(flag::DEPRECATED) && !value.is_null() {
             let can_rename = true;
-            Some(origin.deprecated(argument.name_span(), member, can_rename))
+            Some(schema_fit.deprecated(argument.name_span(), member, can_rename))
         } else {
             None
         };
@@ -120,11 +120,11 @@ impl<'m> Checker<'m> {
     /// Returns the [`Self::value_problems`] of an argument, adjusted to how certain it is that the schema
     /// is that of the provider version in use.
     fn schema_problems(&self, argument: Node<'_>, value: &Type, bound: Bound<'_>) -> Vec<Problem> {
-        let Bound { origin, member } = bound;
+        let Bound { schema_fit, member } = bound;
 
         // The argument may be settable in the version in use. A module that supports several versions can
         // pass it a variable that is `null` by default.
-        if member.is(flag::READ_ONLY) && !value.is_present() && origin.is_uncertain() {
+        if member.is(flag::READ_ONLY) && !value.is_present() && schema_fit.is_uncertain() {
             return Vec::new();
         }
 
@@ -135,10 +135,11 @@ impl<'m> Checker<'m> {
         let has_wrong_shape = !problems.is_empty()
             && !member.is(flag::READ_ONLY)
             && differs_in_shape(value, &member.constraint());
-        let adapt = if has_wrong_shape { Origin::wrong_shape } else { Origin::mistake };
+        let adapt =
+            if has_wrong_shape { SchemaFit::adjust_shape_error } else { SchemaFit::adjust_error };
         problems
             .into_iter()
-            .map(|problem| Problem { diagnostic: adapt(origin, problem.diagnostic), ..problem })
+            .map(|problem| Problem { diagnostic: adapt(schema_fit, problem.diagnostic), ..problem })
             .collect()
     }
 
@@ -148,8 +149,9 @@ impl<'m> Checker<'m> {
         // Providers only look into nested blocks once all their values are known.
         let limit = if self.context.depth == 0 { Certainty::Always } else { Certainty::Evaluated };
         let certainty = Certainty::of(value).min(limit);
-        let failure =
-            |certainty, diagnostic| vec![Problem { diagnostic, certainty, is_static: false }];
+        let failure = |certainty, diagnostic| {
+            vec![Problem { diagnostic, certainty, is_reported_in_try: false }]
+        };
         let owner = self.context.owner.map(|owner| owner.symbol.kind);
 
         if value.is_null() {
@@ -194,11 +196,11 @@ impl<'m> Checker<'m> {
         let to = Address::of(import.document().text(), import.attribute("to")?.value()?)?;
         let declaration = self.module.symbol(&to.symbol()?)?;
         let resource = self.bindings.matches.of_resource(declaration)?;
-        let origin = resource.origin.clone();
+        let schema_fit = resource.schema_fit.clone();
         let identity = resource.identity()?;
 
         for problem in conversion(attribute, &value, &identity.constraint()).problems {
-            let diagnostic = origin.mistake(problem.diagnostic);
+            let diagnostic = schema_fit.adjust_error(problem.diagnostic);
             self.report_problem(Problem { diagnostic, ..problem });
         }
         Some(())
@@ -228,20 +230,20 @@ impl<'m> Checker<'m> {
         problems: &mut Vec<Problem>,
     ) -> Type {
         let marks = Marks::EPHEMERAL.when(resource.symbol.kind == SymbolKind::Ephemeral);
-        let Some(Bound { origin, member }) = self.bindings.matches.of_resource(resource) else {
+        let Some(Bound { schema_fit, member }) = self.bindings.matches.of_resource(resource) else {
             return open_object().marked(marks);
         };
 
         let instances = resource.repetition.filter(|_| address_steps > 0).map(collection_of);
         let steps = &reference.steps[address_steps..];
         let address = reference.span_to(address_steps);
-        let mut followed = origin.follow(member, instances, Some(address), steps);
+        let mut followed = schema_fit.follow(member, instances, Some(address), steps);
 
         // An output with the whole resource also exports its deprecated attributes.
         let is_exported_whole =
             instances.is_none() && steps.is_empty() && self.context.exported == Some(address);
         if is_exported_whole && followed.deprecation.is_none() {
-            followed.deprecation = origin.exported(address, member);
+            followed.deprecation = schema_fit.exported(address, member);
         }
 
         // Editors also offer the attributes of a version that may not be the one in use.
@@ -249,7 +251,7 @@ impl<'m> Checker<'m> {
         if instance.is_none() && self.query.is_some() {
             instance = Some(member.value());
         }
-        self.bindings.has_guessed |= origin.is_uncertain() && instance.is_some();
+        self.bindings.has_guessed |= schema_fit.is_uncertain() && instance.is_some();
 
         if let Some(diagnostic) = followed.deprecation {
             self.report(diagnostic);
@@ -259,7 +261,7 @@ impl<'m> Checker<'m> {
             Some(diagnostic) if followed.is_computed => problems.push(Problem {
                 diagnostic,
                 certainty: Certainty::Possible,
-                is_static: false,
+                is_reported_in_try: false,
             }),
             Some(diagnostic) => self.report(diagnostic),
             None => {}
@@ -314,8 +316,8 @@ impl Scope for ResourceScope<'_> {
     fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
         let first = Step { access: Access::Attribute(reference.root), span: reference.span };
         let steps = [&[first], reference.steps].concat();
-        let Bound { origin, member } = self.resource;
-        self.found.extend(origin.follow(member, None, None, &steps).mistake);
+        let Bound { schema_fit, member } = self.resource;
+        self.found.extend(schema_fit.follow(member, None, None, &steps).mistake);
         (Type::UNKNOWN, reference.steps.len())
     }
 }

@@ -6,13 +6,13 @@ use super::context::Section;
 use super::references::{MODULE, ROOT};
 use crate::db::{EntryKind, SMALL_FILE};
 use crate::terraform::model::{Module, callers, reachable};
-use crate::types::{File, Reading, Scope, Type};
+use crate::types::{File, FileRequest, Scope, Type};
 use std::path::{Path, PathBuf};
 
 impl Checker<'_> {
     /// Returns the file that a function such as `file` or `templatefile` reads from `path`, or `None` if
     /// nothing is known about it. Records the files that it reads in [`Checker::read_files`].
-    pub(super) fn find_file(&mut self, path: &Type, reading: Reading) -> Option<File> {
+    pub(super) fn find_file(&mut self, path: &Type, request: FileRequest) -> Option<File> {
         let (base, relative) = split_path(path)?;
         if self.context.section == Section::Test {
             return None;
@@ -40,20 +40,20 @@ impl Checker<'_> {
         };
 
         let (path, EntryKind::File) = located else { return None };
-        match reading {
-            Reading::Text => {
+        match request {
+            FileRequest::Text => {
                 self.add_read_file(&path);
                 let text = self.files.text_up_to(&path, File::MAX_TEXT_SIZE);
                 if text.is_none() {
-                    self.skip_file("a data file is too large, or cannot be read");
+                    self.record_skipped_file("a data file is too large, or cannot be read");
                 }
                 text.map(File::Text)
             }
-            Reading::Template => {
+            FileRequest::Template => {
                 self.add_read_file(&path);
                 Some(File::Template(self.files.get(&path)))
             }
-            Reading::Nothing => None,
+            FileRequest::Existence => None,
         }
     }
 

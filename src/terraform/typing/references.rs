@@ -13,7 +13,7 @@ use crate::terraform::identifiers;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::providers;
 use crate::types::{
-    File, Functions, Marks, Problem, Reading, Reference, Scope, Step, StepBudget, Type,
+    File, FileRequest, Functions, Marks, Problem, Reference, Scope, Step, StepBudget, Type,
 };
 use hcl_edit::expr::{Expression, FuncCall};
 use std::rc::Rc;
@@ -71,18 +71,18 @@ impl Scope for Checker<'_> {
         Some(&FUNCTIONS)
     }
 
-    fn call(
+    fn check_unknown_call(
         &mut self,
-        call: (&FuncCall, Span),
+        call: &FuncCall,
+        name: Span,
         arguments: &[(Type, Span)],
         problems: &mut Vec<Problem>,
     ) -> Option<Type> {
-        let (call, name) = call;
         providers::check_call(&mut self.bindings.providers, call, name, arguments, problems)
     }
 
-    fn file(&mut self, path: &Type, reading: Reading) -> File {
-        let file = self.find_file(path, reading).unwrap_or(File::Unknown);
+    fn file(&mut self, path: &Type, request: FileRequest) -> File {
+        let file = self.find_file(path, request).unwrap_or(File::Unknown);
         if matches!(&file, File::Template(template) if template.is_unread()) {
             self.omissions.add(
                 OmissionKind::Values,
@@ -93,7 +93,7 @@ impl Scope for Checker<'_> {
         file
     }
 
-    fn skip_file(&mut self, reason: &'static str) {
+    fn record_skipped_file(&mut self, reason: &'static str) {
         self.omissions.add(OmissionKind::Values, reason, None);
     }
 
@@ -101,7 +101,7 @@ impl Scope for Checker<'_> {
         identifiers::is_always_set(root, steps)
     }
 
-    fn form_of_text(&self, expression: &Expression) -> Option<&'static str> {
+    fn known_string_pattern(&self, expression: &Expression) -> Option<&'static str> {
         identifiers::form_of(expression)
     }
 

@@ -204,7 +204,11 @@ impl<'m> Checker<'m> {
             && let Some(diagnostic) =
                 index_beyond_count(declaration, planned, reference, address_steps)
         {
-            problems.push(Problem { diagnostic, certainty: Certainty::Always, is_static: false });
+            problems.push(Problem {
+                diagnostic,
+                certainty: Certainty::Always,
+                is_reported_in_try: false,
+            });
             return Type::UNKNOWN;
         }
 
@@ -281,7 +285,7 @@ fn wrong_key(
     let access = rest.first()?.access;
     let span = || reference.span_to(address_steps + 1);
     let failure = |certainty, diagnostic: Diagnostic| {
-        Some(Problem { diagnostic, certainty, is_static: false })
+        Some(Problem { diagnostic, certainty, is_reported_in_try: false })
     };
 
     let Some(repetition) = declaration.repetition else {

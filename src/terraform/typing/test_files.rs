@@ -41,6 +41,6 @@ impl Checker<'_> {
         let labels: Vec<&str> = labels.iter().map(AsRef::as_ref).collect();
         let diagnostic =
             unknown_symbol::run(reference.steps[0].span, name, similar_name(name, &labels));
-        Some(Problem { diagnostic, certainty: Certainty::Possible, is_static: false })
+        Some(Problem { diagnostic, certainty: Certainty::Possible, is_reported_in_try: false })
     }
 }

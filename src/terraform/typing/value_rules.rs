@@ -14,7 +14,7 @@ use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
 use crate::terraform::policies::USER_DATA;
-use crate::terraform::providers::Origin;
+use crate::terraform::providers::SchemaFit;
 use crate::text::spelled;
 use crate::types::{Certainty, Key, Marks, Problem, Shape, Type, convert, known_parts, may_equal};
 use std::sync::Arc;
@@ -27,9 +27,9 @@ pub(super) fn broken_rules(
     argument: Node<'_>,
     value: &Type,
     member: &Member,
-    origin: &Origin,
+    schema_fit: &SchemaFit,
 ) -> Vec<Problem> {
-    let mut checker = RuleChecker { argument, origin, path: Vec::new(), problems: Vec::new() };
+    let mut checker = RuleChecker { argument, schema_fit, path: Vec::new(), problems: Vec::new() };
     checker.visit(value, member, 0);
     checker.problems
 }
@@ -37,7 +37,7 @@ pub(super) fn broken_rules(
 /// A visitor for the parts of the value of one argument.
 struct RuleChecker<'a> {
     argument: Node<'a>,
-    origin: &'a Origin,
+    schema_fit: &'a SchemaFit,
     /// The keys that lead from the value of the argument to the current part.
     path: Vec<Key>,
     problems: Vec<Problem>,
@@ -110,7 +110,7 @@ impl RuleChecker<'_> {
     /// Records a diagnostic at the current part, whose value is `value`.
     fn report(&mut self, diagnostic: Diagnostic, value: &Type) {
         let mut diagnostic =
-            self.origin.broken_rule(Diagnostic { span: self.span(), ..diagnostic });
+            self.schema_fit.adjust_rule_violation(Diagnostic { span: self.span(), ..diagnostic });
         let mut certainty = Certainty::of(value);
 
         // The provider only checks a string once all of it is known, which can be after the plan. So a
@@ -120,7 +120,7 @@ impl RuleChecker<'_> {
             certainty = Certainty::Evaluated;
         }
 
-        self.problems.push(Problem { diagnostic, certainty, is_static: false });
+        self.problems.push(Problem { diagnostic, certainty, is_reported_in_try: false });
     }
 
     /// Returns the diagnostic for the first rule that a string or a number breaks.
@@ -156,7 +156,7 @@ impl RuleChecker<'_> {
 
         // Patterns change between versions more often than the other rules, so a pattern is only checked if
         // it is known to hold for the version in use.
-        if diagnostic.is_none() && self.origin.has_certain_rules() {
+        if diagnostic.is_none() && self.schema_fit.has_certain_rules() {
             return primitive.check_pattern();
         }
         diagnostic
@@ -185,7 +185,7 @@ impl RuleChecker<'_> {
         let is_typo = !text.contains(|c: char| c.is_ascii_digit())
             && words.iter().any(|known| is_misspelled(text, known));
         let is_near_miss = primitive.is_constant && (respelled.is_some() || is_typo);
-        if self.origin.is_uncertain() && !is_near_miss {
+        if self.schema_fit.is_uncertain() && !is_near_miss {
             return None;
         }
 

@@ -47,7 +47,7 @@ fn severity_of_missing_path(attribute: Item<'_>, files: Files<'_>) -> Severity {
         return Severity::Warning;
     }
 
-    // Only `include.path` and `dependencies.paths` can be errors.
+    // These are only needed for a run: `terragrunt hcl validate` accepts a missing `config_path`.
     if matches!(attribute.name(), "config_path" | "source") {
         return Severity::Warning;
     }

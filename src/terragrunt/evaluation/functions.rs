@@ -78,17 +78,18 @@ impl ConfigScope<'_, '_> {
     /// Returns the result of a function that names a directory. `label` is that of an `include` block.
     fn directory(&self, function: &str, label: Option<&str>) -> Option<PathBuf> {
         let Config { files, unit, file, .. } = self.config;
-        let including = || parent(self.included(label).as_deref().unwrap_or(file)).to_owned();
+        let included_directory =
+            || parent(self.included(label).as_deref().unwrap_or(file)).to_owned();
 
         Some(match function {
             "get_terragrunt_dir" => unit.to_owned(),
             "get_original_terragrunt_dir" if !self.run.is_in_read_config => unit.to_owned(),
-            "get_parent_terragrunt_dir" => including(),
+            "get_parent_terragrunt_dir" => included_directory(),
             "get_repo_root" => files.repository(unit),
             "get_path_from_repo_root" => relative_path(&files.repository(unit), unit),
             "get_path_to_repo_root" => relative_path(unit, &files.repository(unit)),
-            "path_relative_to_include" => relative_path(&including(), unit),
-            "path_relative_from_include" => relative_path(unit, &including()),
+            "path_relative_to_include" => relative_path(&included_directory(), unit),
+            "path_relative_from_include" => relative_path(unit, &included_directory()),
             _ => return None,
         })
     }

@@ -208,7 +208,7 @@ impl Scope for ConfigScope<'_, '_> {
         Some(&TERRAGRUNT.functions)
     }
 
-    fn apply(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
+    fn evaluate_call(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
         self.call_function(call, arguments)
     }
 
@@ -220,7 +220,7 @@ impl Scope for ConfigScope<'_, '_> {
         true
     }
 
-    fn is_applied(&self) -> bool {
+    fn is_after_apply(&self) -> bool {
         true
     }
 }

@@ -86,7 +86,7 @@ fn result_for_unknown_arguments(signature: &Signature) -> Type {
 
 impl<'a> Inference<'a> {
     pub(in crate::types) fn call(&mut self, call: &'a FuncCall, span: Span) -> Type {
-        if self.scope.takes_call(call, span, &mut self.problems) {
+        if self.scope.intercept_call(call, span, &mut self.problems) {
             for argument in &call.args {
                 self.expression(argument);
             }
@@ -119,7 +119,9 @@ impl<'a> Inference<'a> {
         }
 
         let name_span = self.span(&call.name.name);
-        self.scope.call((call, name_span), &arguments, &mut self.problems).unwrap_or(Type::UNKNOWN)
+        self.scope
+            .check_unknown_call(call, name_span, &arguments, &mut self.problems)
+            .unwrap_or(Type::UNKNOWN)
     }
 
     /// Infers the arguments of a call, expands `...`, checks their number, and applies the function.
@@ -237,7 +239,7 @@ impl<'a> Inference<'a> {
         // The rule of `lookup` gives no value for a partly known map, since the tool does not during a plan.
         // After an apply, the tool knows the whole map, so the element can be returned.
         if let ("lookup", [map, key, default @ ..]) = (signature.rule, arguments)
-            && self.scope.is_applied()
+            && self.scope.is_after_apply()
             && map.is_present()
             && map.fields().is_some()
             && let Some(name) = key.as_str()
@@ -246,7 +248,7 @@ impl<'a> Inference<'a> {
             return found.clone();
         }
 
-        if let Some(result) = self.scope.apply(call, arguments) {
+        if let Some(result) = self.scope.evaluate_call(call, arguments) {
             return result;
         }
 
@@ -255,7 +257,7 @@ impl<'a> Inference<'a> {
             Err(failure) => return self.fail_call(signature, call, arguments, &failure),
         };
         if result.is_none() && signature.rule == "yamldecode" && is_file_text(&arguments[0]) {
-            self.scope.skip_file("a YAML file has syntax that `rf` cannot decode");
+            self.scope.record_skipped_file("a YAML file has syntax that `rf` cannot decode");
         }
 
         let result = result
@@ -310,7 +312,7 @@ impl<'a> Inference<'a> {
             // All its subexpressions are constant, so none can fail unnoticed.
             None if self.unknowns == unknowns => Some(true),
             // If only final values matter, a constant result counts as a success.
-            None if self.scope.is_applied() && value.is_constant() => Some(true),
+            None if self.scope.is_after_apply() && value.is_constant() => Some(true),
             _ => None,
         };
 

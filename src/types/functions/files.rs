@@ -8,7 +8,7 @@ use crate::span::Span;
 use crate::types::StepBudget;
 use crate::types::infer::Inference;
 use crate::types::marks::Marks;
-use crate::types::scope::{Certainty, File, Problem, Reading, Reference, Scope};
+use crate::types::scope::{Certainty, File, FileRequest, Problem, Reference, Scope};
 use crate::types::source::infer;
 use crate::types::template_file::TemplateFile;
 use crate::types::value::Type;
@@ -90,13 +90,13 @@ impl Inference<'_> {
         let display_name = if path.marks().has(Marks::HIDDEN) { "…" } else { name };
 
         // The name decides, since functions such as `filemd5` share the rule of `file` but return a hash.
-        let reading = match signature.name {
-            "file" if is_data_file(name) => Reading::Text,
-            _ if values.is_some() && self.fuel > 0 => Reading::Template,
-            _ => Reading::Nothing,
+        let request = match signature.name {
+            "file" if is_data_file(name) => FileRequest::Text,
+            _ if values.is_some() && self.fuel > 0 => FileRequest::Template,
+            _ => FileRequest::Existence,
         };
 
-        match self.scope.file(path, reading) {
+        match self.scope.file(path, request) {
             File::Unknown => None,
             File::Missing => {
                 // A build step can still create the file. So this is only an error in a plan, and only for a
@@ -125,7 +125,7 @@ impl Inference<'_> {
     /// Returns the result of `fileexists`. It is only known for a data file whose text can be read.
     fn file_exists(&mut self, path: &Type) -> Type {
         let is_read = path.as_path().is_some_and(is_data_file)
-            && matches!(self.scope.file(path, Reading::Text), File::Text(_));
+            && matches!(self.scope.file(path, FileRequest::Text), File::Text(_));
         if is_read {
             Type::bool(true).marked(Marks::DEFERRED)
         } else {

@@ -1,6 +1,6 @@
 //! Rules of `format` and `formatlist`, which check the verbs of the format against the values.
 
-use super::rule::{Failure, Outcome, invalid, whole};
+use super::rule::{Failure, Outcome, expect_integer, invalid};
 use crate::text::counted;
 use crate::types::convert::convert;
 use crate::types::partial::Concatenation;
@@ -87,10 +87,10 @@ fn render(format: &str, values: &[Type], is_list: bool) -> Outcome {
 
         if is_list && value.is_sequence() {
             for item in value.parts() {
-                formatted(verb.letter, position, item)?;
+                format_value(verb.letter, position, item)?;
             }
         } else {
-            let part = formatted(verb.letter, position, value)?;
+            let part = format_value(verb.letter, position, value)?;
             // Options such as a width are not evaluated, so they make this part of the text unknown.
             text.push(&if verb.has_options { Type::STRING } else { part });
         }
@@ -106,7 +106,7 @@ fn render(format: &str, values: &[Type], is_list: bool) -> Outcome {
 }
 
 /// Returns the text for the argument `at` and a verb without options.
-fn formatted(verb: char, at: usize, value: &Type) -> Result<Type, Failure> {
+fn format_value(verb: char, at: usize, value: &Type) -> Result<Type, Failure> {
     let target = match verb {
         'v' => return Ok(value.as_str().map_or(Type::STRING, Type::string)),
         't' => Type::BOOL,
@@ -118,7 +118,7 @@ fn formatted(verb: char, at: usize, value: &Type) -> Result<Type, Failure> {
         _ => return invalid(at, &value.instead_of(&format!("{} for `%{verb}`", target.noun()))),
     };
 
-    let integer = if INTEGER_VERBS.contains(verb) { whole(at, &converted)? } else { None };
+    let integer = if INTEGER_VERBS.contains(verb) { expect_integer(at, &converted)? } else { None };
     Ok(match (verb, integer) {
         ('s', _) => converted,
         ('d', Some(integer)) => Type::string(integer.to_string()),

@@ -1,6 +1,6 @@
 //! Rules of the functions on IP networks.
 
-use super::rule::{Failure, Outcome, invalid, whole};
+use super::rule::{Failure, Outcome, expect_integer, invalid};
 use crate::types::value::Type;
 use std::net::{Ipv4Addr, Ipv6Addr};
 
@@ -69,9 +69,9 @@ const TOO_LONG: &str = "the prefix becomes longer than an address";
 
 pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
     match (rule, arguments) {
-        ("cidrhost", [prefix, number]) => host(Network::of(prefix)?, whole(1, number)?),
+        ("cidrhost", [prefix, number]) => host(Network::of(prefix)?, expect_integer(1, number)?),
         ("cidrsubnet", [prefix, new_bits, number]) => {
-            subnet(Network::of(prefix)?, whole(1, new_bits)?, whole(2, number)?)
+            subnet(Network::of(prefix)?, expect_integer(1, new_bits)?, expect_integer(2, number)?)
         }
         ("cidrsubnets", [prefix, sizes @ ..]) => check_subnets(Network::of(prefix)?, sizes),
         ("cidrnetmask", [prefix]) => netmask(Network::of(prefix)?),
@@ -128,7 +128,7 @@ fn check_subnets(network: Option<Network>, sizes: &[Type]) -> Outcome {
 
     let mut used = 0_u64;
     for (size, at) in sizes.iter().zip(1..) {
-        match whole(at, size)? {
+        match expect_integer(at, size)? {
             Some(..1) => return invalid(at, "expected at least one new bit"),
             Some(new_bits) if network.is_some_and(|network| new_bits > network.host_bits) => {
                 return invalid(at, TOO_LONG);

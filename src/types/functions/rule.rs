@@ -45,7 +45,7 @@ pub(super) fn list(of: Type, items: impl IntoIterator<Item = Type>) -> Type {
 }
 
 /// Returns the value of a constant integer.
-pub(super) fn integer(value: &Type) -> Option<i64> {
+pub(super) fn as_integer(value: &Type) -> Option<i64> {
     let number = value.as_number()?;
     if number.is_negative() {
         return i64::try_from(number.clone().negated().as_index()?).ok().map(|size| -size);
@@ -53,11 +53,11 @@ pub(super) fn integer(value: &Type) -> Option<i64> {
     number.as_index()?.try_into().ok()
 }
 
-/// Returns the value of the argument `at` like [`integer`], but fails if it is a fraction.
-pub(super) fn whole(at: usize, value: &Type) -> Result<Option<i64>, Failure> {
+/// Returns the value of the argument `at` like [`as_integer`], but fails if it is a fraction.
+pub(super) fn expect_integer(at: usize, value: &Type) -> Result<Option<i64>, Failure> {
     match value.as_number() {
         Some(number) if !number.is_whole() => invalid(at, "expected a whole number"),
-        _ => Ok(integer(value)),
+        _ => Ok(as_integer(value)),
     }
 }
 

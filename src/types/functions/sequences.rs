@@ -1,6 +1,6 @@
 //! Rules of the functions on lists, tuples and sets.
 
-use super::rule::{Failure, Outcome, expect, invalid, list, whole};
+use super::rule::{Failure, Outcome, expect, expect_integer, invalid, list};
 use super::strings::has_one_byte_per_character;
 use crate::types::constant::{compare, equals};
 use crate::types::convert::convert;
@@ -25,7 +25,9 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
     match (rule, arguments) {
         ("length", [value]) => length(value),
         ("element", [items, index]) => element(items, index),
-        ("slice", [items, start, end]) => slice(items, whole(1, start)?, whole(2, end)?),
+        ("slice", [items, start, end]) => {
+            slice(items, expect_integer(1, start)?, expect_integer(2, end)?)
+        }
         ("concat", _) => concat(arguments),
         ("coalesce", _) => coalesce(arguments),
         ("coalescelist", _) => coalesce_list(arguments),
@@ -97,7 +99,7 @@ fn all_or_any(rule: &str, items: &Type) -> Option<Type> {
 }
 
 fn chunk_list(items: &Type, size: &Type) -> Outcome {
-    match whole(1, size)? {
+    match expect_integer(1, size)? {
         Some(..0) => invalid(1, "expected a size of at least 0"),
         _ => Ok(Some(Type::collection(Collection::List, items.erased()))),
     }
@@ -211,7 +213,7 @@ fn combine_sets(rule: &str, sets: &[Type], of: &Type) -> Option<Type> {
 fn element(items: &Type, index: &Type) -> Outcome {
     expect(0, items, is_list, "a list")?;
     // A negative index is treated as unknown. One that is too large wraps around.
-    let index = whole(1, index)?.and_then(|at| usize::try_from(at).ok());
+    let index = expect_integer(1, index)?.and_then(|at| usize::try_from(at).ok());
 
     match (items.items(), index) {
         (Some([]), _) => invalid(0, "the list is empty"),

@@ -1,7 +1,7 @@
 //! Rules of the functions on strings.
 
 use super::patterns::{GroupNames, Pattern};
-use super::rule::{Failure, Outcome, invalid, list, whole};
+use super::rule::{Failure, Outcome, expect_integer, invalid, list};
 use crate::types::partial::{MAX_LENGTH, known_parts};
 use crate::types::value::{Collection, Field, Type};
 use foldhash::HashSet;
@@ -18,9 +18,10 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
         ("regex" | "regexall", [pattern, text]) => regex(rule, pattern, text),
         ("join", [separator, lists @ ..]) => join(separator, lists),
         ("substr", [text, offset, length]) => {
-            Ok(substring(text, whole(1, offset)?, whole(2, length)?).map(Type::string))
+            Ok(substring(text, expect_integer(1, offset)?, expect_integer(2, length)?)
+                .map(Type::string))
         }
-        ("indent", [spaces, _]) => whole(0, spaces).map(|_| None),
+        ("indent", [spaces, _]) => expect_integer(0, spaces).map(|_| None),
         ("replace", [_, search, _])
             if search.as_str().is_some_and(|text| text.starts_with('/')) =>
         {

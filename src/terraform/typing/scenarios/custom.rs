@@ -71,7 +71,7 @@ struct InScenario<'c, 'm> {
     checker: &'c mut Checker<'m>,
     /// Whether the checker knows which items the scenario affects. Otherwise all of them are checked.
     has_focus: bool,
-    /// The span of the first affected item that the current condition reads. `are_new` sets it.
+    /// The span of the first affected item that the current condition reads. `may_have_new_values` sets it.
     cause: &'c Cell<Option<Span>>,
     /// The values so far, by their files and spans. Several lints often read the same one.
     known: HashMap<(usize, Span), Type>,
@@ -90,7 +90,7 @@ impl<'m> Values<'m> for InScenario<'_, 'm> {
         self.known.entry((attribute.file, attribute.value_span())).or_insert_with(infer).clone()
     }
 
-    fn are_new(&mut self, items: &mut dyn Iterator<Item = Node<'m>>) -> bool {
+    fn may_have_new_values(&mut self, items: &mut dyn Iterator<Item = Node<'m>>) -> bool {
         let mut new = items.filter(|item| !self.has_focus || self.checker.is_in_focus(*item));
         self.cause.set(new.next().map(Node::extent));
         self.cause.get().is_some()

@@ -12,16 +12,16 @@ use std::sync::Arc;
 /// The paths of the members that Terraform added to its own provider after the built-in schema was made.
 const NEWER_IN_CORE: [&[&str]; 1] = [&["terraform_data", "store"]];
 
-/// The provider and the kind of a definition, which determine how mistakes with it are reported.
+/// The schema of a resource or a provider block, with what is known about the provider version in use.
 #[derive(Clone)]
-pub(crate) struct Origin {
+pub(crate) struct SchemaFit {
     pub(super) provider: Arc<Provider>,
     pub(super) kind: Kind,
     /// The oldest version that the constraints of the module itself allow, if they have a lower bound.
     pub(super) oldest: Option<Version>,
 }
 
-impl Origin {
+impl SchemaFit {
     /// Checks whether the version in use can accept what the schema rejects. This is never so for Terraform's
     /// own provider, since Terraform promises to only add names to it.
     pub(crate) fn is_uncertain(&self) -> bool {
@@ -37,26 +37,26 @@ impl Origin {
     }
 
     /// Returns the reason that is shown when an unknown name is left unchecked.
-    pub(super) fn may_be_newer(&self) -> String {
+    pub(super) fn unchecked_reason(&self) -> String {
         let label = self.provider.label.replace(CORE, "Terraform");
         format!("it is not in {label}, but a newer version may be in use")
     }
 
     /// Appends the name of the newest schema to a diagnostic that may not apply to older versions.
-    pub(super) fn named(&self, diagnostic: Diagnostic) -> Diagnostic {
+    pub(super) fn with_newest_schema(&self, diagnostic: Diagnostic) -> Diagnostic {
         with_schema(diagnostic, &self.provider.newest_label())
     }
 
     /// Appends the name of the schema to a diagnostic. Makes it a warning if the version is uncertain.
-    pub(crate) fn mistake(&self, diagnostic: Diagnostic) -> Diagnostic {
+    pub(crate) fn adjust_error(&self, diagnostic: Diagnostic) -> Diagnostic {
         with_schema(diagnostic, &self.provider.label)
             .at_most(Severity::warning_if(self.is_uncertain()))
     }
 
-    /// Like [`Self::mistake`], for a list in place of a string, a block in place of an attribute and the
+    /// Like [`Self::adjust_error`], for a list in place of a string, a block in place of an attribute and the
     /// like. Providers only change these with a major version, so it stays an error even if the version is
     /// uncertain. It is a warning if the provider in use is only a variant of the one in the schema.
-    pub(crate) fn wrong_shape(&self, diagnostic: Diagnostic) -> Diagnostic {
+    pub(crate) fn adjust_shape_error(&self, diagnostic: Diagnostic) -> Diagnostic {
         with_schema(diagnostic, &self.provider.label)
             .at_most(Severity::warning_if(self.provider.is_of_variant))
     }
@@ -67,46 +67,48 @@ impl Origin {
         self.provider.fit <= Fit::Between
     }
 
-    /// Like [`Self::mistake`], for a violated rule. It is a warning unless the rules are certain.
-    pub(crate) fn broken_rule(&self, diagnostic: Diagnostic) -> Diagnostic {
+    /// Like [`Self::adjust_error`], for a violated rule. It is a warning unless the rules are certain.
+    pub(crate) fn adjust_rule_violation(&self, diagnostic: Diagnostic) -> Diagnostic {
         with_schema(diagnostic, &self.provider.label)
-            .at_most(Severity::error_if(self.has_certain_rules()))
+            .at_most(Severity::warning_if(!self.has_certain_rules()))
     }
 
-    /// Completes the diagnostic of the last name in `path`, which is not one of `known`. Returns
-    /// `None` if a newer version has probably added it.
-    pub(super) fn unknown(
+    /// Adjusts the diagnostic for an unknown attribute or block, which is the last name in `path` and not one
+    /// of `known`. Returns `None` if a newer version has probably added the name.
+    pub(super) fn adjust_unknown_name(
         &self,
-        mut diagnostic: Diagnostic,
+        diagnostic: Diagnostic,
         path: &[&str],
         known: &[&str],
     ) -> Option<Diagnostic> {
         let name = path.last()?;
-        if self.provider.address() == CORE && NEWER_IN_CORE.contains(&path) {
-            return None;
-        }
-        if self.is_uncertain() && self.provider.is_in_next_major(self.kind, path) {
+        let is_core = self.provider.address() == CORE;
+
+        // A later version is known to have the name, and may be the one in use.
+        if (is_core && NEWER_IN_CORE.contains(&path))
+            || (self.is_uncertain() && self.provider.is_in_next_major(self.kind, path))
+        {
             return None;
         }
 
         if let Some((major, former)) = self.provider.removed(self.kind, path) {
-            diagnostic =
+            let removed =
                 unknown_attribute::removed(diagnostic, major, former.replacement.as_deref());
-        } else if self.provider.fit == Fit::Uncertain
-            && !known.iter().any(|known| is_misspelled(name, known))
-        {
-            // The name is not a typo, so it may be new. It is only reported for Terraform's own provider.
-            if self.provider.address() != CORE {
-                return None;
-            }
-            return Some(self.named(diagnostic).warning());
+            return Some(self.adjust_error(removed));
         }
 
-        Some(self.mistake(diagnostic))
+        let may_be_newer_version = self.provider.fit == Fit::Uncertain;
+        if !may_be_newer_version || known.iter().any(|known| is_misspelled(name, known)) {
+            return Some(self.adjust_error(diagnostic));
+        }
+
+        // The name is not a typo, so it may be new. Only Terraform's own provider gets a warning for that.
+        if is_core { Some(self.with_newest_schema(diagnostic).warning()) } else { None }
     }
 }
 
-/// Appends the `label` of a schema to the message, in parentheses.
+/// Appends the `label` of a schema to the message, in parentheses. Removes the error code, since the shared
+/// messages have the codes of Rootform.
 fn with_schema(diagnostic: Diagnostic, label: &str) -> Diagnostic {
     let label = crate::text::on_one_line(label.replace(CORE, "Terraform"));
     Diagnostic { message: format!("{} ({label})", diagnostic.message), code: None, ..diagnostic }

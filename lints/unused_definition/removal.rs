@@ -10,7 +10,7 @@ use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::ModuleContext;
-use crate::terraform::scripts::{CopiedNames, Scripts};
+use crate::terraform::scripts::{Scripts, is_in_copied_file};
 use crate::terraform::variable_setters::VariableSetters;
 use foldhash::HashMap;
 use std::cell::LazyCell;
@@ -27,7 +27,6 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut FileDiagn
 
     let setters = LazyCell::new(|| VariableSetters::of(&module.directory, files));
     let scripts = Scripts::around(&module.directory, files);
-    let copied = CopiedNames::around(&module.directory, files);
     let by_header: HashMap<_, _> = module
         .declarations
         .iter()
@@ -40,7 +39,9 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut FileDiagn
         let Some(node) = sources.nodes(declaration).next() else { continue };
         let symbol = &declaration.symbol;
         // A script, or a file that a script copies into the module, may refer to the definition.
-        if scripts.mentions(&symbol.address) || copied.contains(&symbol.address) {
+        if scripts.mentions(&symbol.address)
+            || is_in_copied_file(&symbol.address, &module.files[*file].path, files)
+        {
             continue;
         }
 

@@ -2,13 +2,12 @@
 //! `cp ../shared/*.tf .`.
 
 use super::Scripts;
-use crate::db::{Derived, Files, parent};
+use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
 use crate::terraform::model::{FileDefinitions, FileReferences};
 use crate::types::may_equal;
 use foldhash::HashSet;
-use std::path::Path;
-use std::sync::Arc;
+use std::path::{Path, PathBuf};
 
 /// Maximum number of paths in scripts that are compared with the files. With more, all files may be copied.
 const MAX_SOURCES: usize = 1_000;
@@ -16,11 +15,20 @@ const MAX_SOURCES: usize = 1_000;
 /// The placeholder for a wildcard or a variable in a name, which matches any text; see [`may_equal`].
 const ANY: &str = "\0";
 
-/// The addresses that the copied files of a repository define or use.
-#[derive(PartialEq, Eq)]
-pub(crate) struct CopiedNames(HashSet<Box<str>>);
+/// Checks whether a file that a script may copy defines or uses `address`, which the file at `path` defines.
+/// Searches the repository.
+pub(crate) fn is_in_copied_file(address: &str, path: &Path, files: Files<'_>) -> bool {
+    let root = files.repository(parent(path));
+    // A path such as `$DIR/*.tf` matches all files, which then need not be parsed.
+    files.get::<CopiedFiles>(&root).0.contains(path)
+        || files.get::<CopiedNames>(&root).0.contains(address)
+}
 
-impl Derived for CopiedNames {
+/// The Terraform files of a repository that its scripts may copy.
+#[derive(PartialEq, Eq)]
+struct CopiedFiles(HashSet<PathBuf>);
+
+impl Derived for CopiedFiles {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
@@ -34,32 +42,41 @@ impl Derived for CopiedNames {
             sources.len() > MAX_SOURCES || sources.iter().any(|source| source.matches(path))
         };
 
-        let mut addresses = HashSet::default();
+        let mut paths = HashSet::default();
         for entry in files.tree(root).files() {
             let is_terraform =
                 entry.file_type.map(FileType::semantics) == Some(Semantics::Terraform);
-            if !is_terraform || !is_copied(&entry.path) {
-                continue;
+            if is_terraform && is_copied(&entry.path) {
+                paths.insert(entry.path.clone());
             }
-
-            let defined = &files.get::<FileDefinitions>(&entry.path).definitions;
-            addresses.extend(defined.iter().map(|definition| definition.symbol.address.clone()));
-
-            let used = &files.get::<FileReferences>(&entry.path).references;
-            addresses.extend(used.iter().map(|reference| reference.symbol.address.clone()));
         }
-        Self(addresses)
+        Self(paths)
     }
 }
 
-impl CopiedNames {
-    /// Searches the repository that contains `directory`.
-    pub(crate) fn around(directory: &Path, files: Files<'_>) -> Arc<Self> {
-        files.get(&files.repository(directory))
-    }
+/// The addresses that the [`CopiedFiles`] of a repository define or use.
+#[derive(PartialEq, Eq)]
+struct CopiedNames(HashSet<Box<str>>);
 
-    pub(crate) fn contains(&self, address: &str) -> bool {
-        self.0.contains(address)
+impl Derived for CopiedNames {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let mut addresses = HashSet::default();
+        for path in &files.get::<CopiedFiles>(root).0 {
+            let Some(text) = files.text(path) else { continue };
+
+            // The syntax is not cached, since the check that would free it may be over.
+            ParsedFile::read_once(text, FileType::of(path), |file| {
+                let defined = FileDefinitions::new(file.document(), path).definitions;
+                addresses
+                    .extend(defined.iter().map(|definition| definition.symbol.address.clone()));
+
+                let used = FileReferences::new(file.document(), path).references;
+                addresses.extend(used.iter().map(|reference| reference.symbol.address.clone()));
+            });
+        }
+        Self(addresses)
     }
 }
 

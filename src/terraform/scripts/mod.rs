@@ -6,7 +6,7 @@
 mod copies;
 mod script;
 
-pub(crate) use copies::CopiedNames;
+pub(crate) use copies::is_in_copied_file;
 
 use crate::db::{Derived, Files, parent};
 use script::{Names, Script};

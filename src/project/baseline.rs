@@ -36,11 +36,11 @@ struct FileBaseline<'a> {
 
 impl Baselines {
     /// Returns the entries of a file in the nearest baseline above it.
-    fn of(&self, file: &File) -> Option<FileBaseline<'_>> {
+    fn for_file(&self, file: &File) -> Option<FileBaseline<'_>> {
         // A directory is sorted before its subdirectories, so the reverse order finds the nearest root first.
         for (root, baseline) in self.by_root.iter().rev() {
-            let Ok(below) = file.key.strip_prefix(root) else { continue };
-            let name = below.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
+            let Ok(relative) = file.key.strip_prefix(root) else { continue };
+            let name = relative.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
             let entries = baseline.0.get(&name).map(Vec::as_slice).unwrap_or_default();
             return Some(FileBaseline { root, name, entries });
         }
@@ -49,12 +49,12 @@ impl Baselines {
 
     /// Removes the diagnostics of a file that have an entry.
     pub(super) fn hide(&self, file: &File, found: &mut FileDiagnostics<'_>) {
-        let Some(FileBaseline { entries, .. }) = self.of(file) else { return };
+        let Some(FileBaseline { entries, .. }) = self.for_file(file) else { return };
         if entries.is_empty() {
             return;
         }
 
-        let found_keys = keys(file, found, found.sensitive);
+        let found_keys = compute_keys(file, found, found.sensitive);
         let (is_known, _) = match_entries(entries, &found_keys, file, found);
         let mut is_known = is_known.into_iter();
         found.diagnostics.retain(|_| is_known.next() != Some(true));
@@ -76,23 +76,23 @@ fn match_entries<'k>(
 
     // A key only hashes the source up to the first secret. An entry that was recorded before the value
     // became secret has the hash of the whole source, so the unpaired diagnostics are tried again with that.
-    let mut whole_keys = keys(file, found, &[]);
-    for (key, is_known) in whole_keys.iter_mut().zip(&is_known) {
+    let mut keys_with_secrets = compute_keys(file, found, &[]);
+    for (key, is_known) in keys_with_secrets.iter_mut().zip(&is_known) {
         if *is_known {
             *key = None;
         }
     }
 
-    let (was_known, remaining) = pair(remaining, &whole_keys);
-    for (is_known, was_known) in is_known.iter_mut().zip(was_known) {
-        *is_known |= was_known;
+    let (is_known_with_secrets, remaining) = pair(remaining, &keys_with_secrets);
+    for (is_known, is_known_with_secrets) in is_known.iter_mut().zip(is_known_with_secrets) {
+        *is_known |= is_known_with_secrets;
     }
     (is_known, remaining)
 }
 
 /// Returns the key of each diagnostic, without the `secrets`. A syntax error has none.
-fn keys(file: &File, found: &FileDiagnostics<'_>, secrets: &[Span]) -> Vec<Option<Key>> {
-    let keys = |document: Option<Document<'_>>| {
+fn compute_keys(file: &File, found: &FileDiagnostics<'_>, secrets: &[Span]) -> Vec<Option<Key>> {
+    let keys_with = |document: Option<Document<'_>>| {
         Key::all(&found.diagnostics, found.text, document, secrets)
     };
 
@@ -103,16 +103,16 @@ fn keys(file: &File, found: &FileDiagnostics<'_>, secrets: &[Span]) -> Vec<Optio
     {
         let FileReport { text, file_type, .. } = &*checked.linted.report;
         return ParsedFile::read_once(Arc::clone(text), *file_type, |parsed| {
-            keys(parsed.document())
+            keys_with(parsed.document())
         });
     }
-    keys(None)
+    keys_with(None)
 }
 
 /// The result of comparing the last check of one file with its entries.
 struct FileComparison<'a> {
     /// The keys of its diagnostics; `None` for a syntax error.
-    found: Vec<Option<Key>>,
+    found_keys: Vec<Option<Key>>,
     /// The entries without a diagnostic.
     unmatched: Vec<&'a Key>,
 }
@@ -137,7 +137,7 @@ impl Project {
             let path = root.join(FILE_NAME);
             files.watch(&path);
 
-            let read = match path.symlink_metadata() {
+            let parsed = match path.symlink_metadata() {
                 Ok(metadata) if metadata.is_file() => Source::read(files.shown(&path))
                     .map_err(|error| error.to_string())
                     .and_then(|source| Baseline::parse(&source.text)),
@@ -146,7 +146,7 @@ impl Project {
                 Err(_) => continue,
             };
 
-            match read {
+            match parsed {
                 Ok(baseline) => {
                     baselines.by_root.insert(root, baseline);
                 }
@@ -190,19 +190,19 @@ impl Project {
             return Comparison::default();
         }
 
-        let mut result = self.drop_removed_files();
+        let mut result = self.start_comparison();
         let comparisons = self.map(&self.files, |file| self.compare_file(file));
 
         // A diagnostic without a key is a syntax error, which stops some checks in the whole unit.
         let mut broken_units = BTreeSet::new();
         for (file, comparison) in self.files.iter().zip(&comparisons) {
-            if comparison.found.contains(&None) {
+            if comparison.found_keys.contains(&None) {
                 broken_units.insert(file.unit().unwrap_or(&file.key));
             }
         }
 
-        for (file, FileComparison { found, unmatched }) in self.files.iter().zip(comparisons) {
-            let Some(baseline) = self.baselines.of(file) else { continue };
+        for (file, FileComparison { found_keys, unmatched }) in self.files.iter().zip(comparisons) {
+            let Some(baseline) = self.baselines.for_file(file) else { continue };
             let is_skipped = matches!(file.state, State::Skipped(_));
             if file.checked().is_none() && !is_skipped {
                 continue;
@@ -214,7 +214,7 @@ impl Project {
                 && !broken_units.contains(file.unit().unwrap_or(&file.key));
             let settings = Settings::of(&file.key, &file.entry.config, self.workspace.files());
 
-            let mut entries: Vec<Key> = found.into_iter().flatten().collect();
+            let mut entries: Vec<Key> = found_keys.into_iter().flatten().collect();
             for key in unmatched {
                 if is_fully_checked && settings.reports(&key.lint) {
                     result.fixed += 1;
@@ -239,7 +239,7 @@ impl Project {
 
     /// Starts a comparison with copies of the baselines. The entries of files that were removed from a
     /// searched directory are left out, and count as fixed.
-    fn drop_removed_files(&self) -> Comparison {
+    fn start_comparison(&self) -> Comparison {
         let mut result = Comparison::default();
         for (root, baseline) in &self.baselines.by_root {
             let updated = result.updated.entry(root.clone()).or_default();
@@ -258,20 +258,21 @@ impl Project {
     }
 
     fn compare_file(&self, file: &File) -> FileComparison<'_> {
-        let entries = self.baselines.of(file).map(|baseline| baseline.entries).unwrap_or_default();
+        let entries =
+            self.baselines.for_file(file).map(|baseline| baseline.entries).unwrap_or_default();
         let Some(diagnostics) = self.redacted_diagnostics(file) else {
-            return FileComparison { found: Vec::new(), unmatched: Vec::from_iter(entries) };
+            return FileComparison { found_keys: Vec::new(), unmatched: Vec::from_iter(entries) };
         };
 
-        let found = keys(file, &diagnostics, diagnostics.sensitive);
-        let (_, unmatched) = match_entries(entries, &found, file, &diagnostics);
-        FileComparison { found, unmatched }
+        let found_keys = compute_keys(file, &diagnostics, diagnostics.sensitive);
+        let (_, unmatched) = match_entries(entries, &found_keys, file, &diagnostics);
+        FileComparison { found_keys, unmatched }
     }
 
     /// Writes the diagnostics of the last check to the baselines, and reads these again. Returns the written
     /// path or the error for each baseline.
     pub(crate) fn write_baselines(&mut self) -> Vec<Result<PathBuf, String>> {
-        let write = |(root, baseline): (PathBuf, Baseline)| {
+        let write = |root: &Path, baseline: Baseline| {
             let path = root.join(FILE_NAME);
             let shown_path = self.workspace.files().shown(&path);
             match write_whole(&path, true, |file| file.write_all(baseline.into_text().as_bytes())) {
@@ -282,7 +283,8 @@ impl Project {
             }
         };
 
-        let results = self.compare_baselines().updated.into_iter().map(write).collect();
+        let updated = self.compare_baselines().updated;
+        let results = updated.into_iter().map(|(root, baseline)| write(&root, baseline)).collect();
         self.read_baselines(false);
         results
     }

@@ -7,7 +7,7 @@ use super::checked::CheckedFile;
 use super::discover::{FileEntry, LeavesOut, by_path, discover};
 use super::file::{File, FileDiagnostics, Purpose, State};
 use super::schedule::Outcome;
-use super::secrets::{Redactor, Secrets, seen_from};
+use super::secrets::{Redactor, Secrets, spans_to_hide};
 use super::{Problem, Project, analyzers};
 use crate::analysis::UnitReport;
 use crate::db::{Storage, Text, parent};
@@ -24,7 +24,7 @@ impl Project {
     pub fn diagnostics(&self) -> impl Iterator<Item = FileDiagnostics<'_>> {
         let files: Vec<&File> =
             self.files.iter().filter(|file| file.may_have_diagnostics()).collect();
-        let results = self.map(&files, |file| self.new_diagnostics(file));
+        let results = self.map(&files, |file| self.reported_diagnostics(file));
 
         let mut seen = HashSet::default();
         let mut reported = Vec::new();
@@ -36,9 +36,10 @@ impl Project {
             if file.entry.is_shared || !file.is_requested() {
                 let real = self.workspace.files().real_path(&file.key);
                 let unit_errors: HashSet<_> = file.unit_errors().map(|error| error.span).collect();
-                found.diagnostics.retain(|(_, found)| {
-                    let is_first = seen.insert((real.clone(), found.span, found.message.clone()));
-                    is_first || file.is_requested() || unit_errors.contains(&found.span)
+                found.diagnostics.retain(|(_, diagnostic)| {
+                    let span = diagnostic.span;
+                    let is_first = seen.insert((real.clone(), span, diagnostic.message.clone()));
+                    is_first || file.is_requested() || unit_errors.contains(&span)
                 });
             }
 
@@ -52,10 +53,12 @@ impl Project {
     }
 
     /// Returns the diagnostics of a file that are not in a baseline.
-    pub(super) fn new_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
+    pub(super) fn reported_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
         let mut found = self.redacted_diagnostics(file)?;
         self.baselines.hide(file, &mut found);
-        found.diagnostics.extend(file.unformatted().map(|found| (Level::Deny, found.clone())));
+        found
+            .diagnostics
+            .extend(file.unformatted().map(|diagnostic| (Level::Deny, diagnostic.clone())));
         Some(found)
     }
 
@@ -78,12 +81,12 @@ impl Project {
     /// Returns the spans of the secrets in `text`, the content of the file at `path`, for quoting it in
     /// output about the file at `subject`.
     pub(crate) fn secrets_seen_from(&self, subject: &Path, path: &Path, text: &str) -> Vec<Span> {
-        seen_from(&self.key(subject), &self.key(path), text, self.workspace.files())
+        spans_to_hide(&self.key(subject), &self.key(path), text, self.workspace.files())
     }
 
     /// Checks the files that the changes since the last check affect.
     pub fn check(&mut self) {
-        self.apply_changes();
+        self.mark_outdated_files();
 
         // The check of a unit can add further files: its attachments.
         while !self.unchecked.is_empty() {
@@ -122,7 +125,7 @@ impl Project {
     }
 
     /// Marks the files whose results are outdated.
-    pub(super) fn apply_changes(&mut self) {
+    pub(super) fn mark_outdated_files(&mut self) {
         for key in self.workspace.apply_changes::<CheckedFile>() {
             if let Some(&at) = self.positions.get(&key)
                 && !matches!(self.files[at].state, State::Unchecked)
@@ -142,17 +145,17 @@ impl Project {
             }
 
             let searched = self.searched.iter().find_map(|directory| {
-                let below = path.strip_prefix(&directory.real).ok()?;
-                Some(directory.given.join(below))
+                let relative = path.strip_prefix(&directory.real).ok()?;
+                Some(directory.given.join(relative))
             });
             let (shown_path, purpose) = match searched {
-                Some(as_given) => (super::walk::shown(&as_given), Purpose::Requested),
+                Some(as_given) => (super::walk::without_leading_dot(&as_given), Purpose::Requested),
                 None if self.changed.is_some() => {
                     (self.workspace.files().shown(path).to_owned(), Purpose::Affected)
                 }
                 None => continue,
             };
-            self.add(FileEntry { named: false, ..self.entry(shown_path) }, purpose);
+            self.add(FileEntry { named: false, ..self.named_entry(shown_path) }, purpose);
         }
     }
 
@@ -165,7 +168,7 @@ impl Project {
         for path in &report.unread {
             let mut known = self.problems.iter().chain(&self.root_problems);
             if !known.any(|problem| self.is_about(problem, path))
-                && let Some(problem) = self.why_unreadable(path, &report.unit)
+                && let Some(problem) = self.find_read_problem(path, &report.unit)
             {
                 self.root_problems.push(problem);
             }
@@ -174,7 +177,7 @@ impl Project {
 
     /// Returns why the file or directory at `path`, which `unit` needs, could not be read. Encryption
     /// with git-crypt is not a problem.
-    fn why_unreadable(&self, path: &Path, unit: &Path) -> Option<Problem> {
+    fn find_read_problem(&self, path: &Path, unit: &Path) -> Option<Problem> {
         let files = self.workspace.files();
         if path.is_file() && files.get::<Text>(path).is_git_crypt {
             return None;
@@ -218,18 +221,21 @@ impl Project {
         if roots.is_empty() || !self.is_on_disk() {
             return;
         }
-        let (found, links) = self.discover(&roots);
-        let found: HashSet<_> =
-            found.files.into_iter().chain(links).map(|entry| entry.path).collect();
+        let (discovered, links) = self.discover(&roots);
+        let discovered_paths: HashSet<_> =
+            discovered.files.into_iter().chain(links).map(|entry| entry.path).collect();
 
         let is_attachment = |path: &Path| {
             analyzers::of(path, files).is_some_and(|analyzer| analyzer.is_attachment(path))
         };
         let wanted = affected.iter().filter(|path| {
-            found.contains(*path) || (is_attachment(path) && !files.is_excluded(path))
+            discovered_paths.contains(*path) || (is_attachment(path) && !files.is_excluded(path))
         });
         let entries: Vec<_> = wanted
-            .map(|path| FileEntry { named: false, ..self.entry(files.shown(path).to_owned()) })
+            .map(|path| FileEntry {
+                named: false,
+                ..self.named_entry(files.shown(path).to_owned())
+            })
             .collect();
         for entry in entries {
             self.add(entry, Purpose::Affected);

@@ -3,7 +3,7 @@
 //! A unit is a set of files that are checked together, such as a Terraform module.
 
 use super::RunOptions;
-use super::format::unformatted;
+use super::format::check_formatting;
 use super::not_hcl::{Candidate, Cause, may_be_for_0_11};
 use super::secrets::Secrets;
 use crate::analysis::custom::{BlockSchema, CustomCheck, Recorded};
@@ -102,13 +102,13 @@ impl SingleCheck {
             && let Some(document) = parsed.valid_document()
         {
             let grammar = analyzer.and_then(|analyzer| analyzer.grammar(path, files));
-            report.diagnostics.extend(check_literals(&custom, document, &subject, grammar));
+            report.diagnostics.extend(run_custom_lints(&custom, document, &subject, grammar));
             custom.add_omission(&mut omissions);
         }
 
         let checks_format = files.option::<RunOptions>().is_some_and(|run| run.checks_format);
         let unformatted = if checks_format && !is_attachment {
-            unformatted(path, parsed, config.style(), files)
+            check_formatting(path, parsed, config.style(), files)
         } else {
             None
         };
@@ -129,7 +129,7 @@ impl SingleCheck {
 
 /// Runs custom lints on a file whose expressions are not evaluated, so that only literal values are known.
 /// If the file has its own schema, that schema takes precedence over the `grammar` of its language.
-fn check_literals(
+fn run_custom_lints(
     custom: &CustomCheck<'_>,
     document: Document<'_>,
     subject: &Subject<'_>,
@@ -201,7 +201,7 @@ impl Derived for CheckedFile {
 
         let is_shared =
             unit.is_some() && !linted.directives.is_empty() && files.aliases(path).len() > 1;
-        let skip_cause = skip_cause(path, &linted.report, &from_unit, files);
+        let skip_cause = find_skip_cause(path, &linted.report, &from_unit, files);
 
         let has_fix =
             linted.report.diagnostics.iter().chain(&from_unit).any(|found| found.fix.is_some());
@@ -221,7 +221,7 @@ impl Derived for CheckedFile {
 }
 
 /// Returns why a file should be skipped, given all of its diagnostics.
-fn skip_cause(
+fn find_skip_cause(
     path: &Path,
     report: &FileReport,
     from_unit: &[Diagnostic],
@@ -232,16 +232,16 @@ fn skip_cause(
         return Some(Cause::GIT_CRYPT);
     }
 
-    let all = || report.diagnostics.iter().chain(from_unit);
-    let errors: Vec<&Diagnostic> = all().filter(|found| is_error(found)).collect();
+    let diagnostics = || report.diagnostics.iter().chain(from_unit);
+    let errors: Vec<&Diagnostic> = diagnostics().filter(|found| is_error(found)).collect();
 
     // A file with errors can always be skipped. This decides whether its warnings are a reason too.
     let has_suspect_interpolations = match file_type.semantics() {
         // References are not checked here, so a template may have only warnings.
-        Semantics::Unknown => all().next().is_some(),
+        Semantics::Unknown => diagnostics().next().is_some(),
         // The variables of a template cause errors here. But a module for Terraform 0.11 may have only
         // warnings, whose fixes would break it.
-        Semantics::Terraform => all().any(|found| found.fix.is_some()),
+        Semantics::Terraform => diagnostics().any(|found| found.fix.is_some()),
         // Files of the other languages need an error.
         _ => false,
     };

@@ -178,10 +178,10 @@ struct Search<'a> {
     /// The directories in the list of paths.
     roots: Vec<Root>,
     /// The files in the list of paths, with their canonical paths.
-    named: Vec<(FileEntry, PathBuf)>,
+    named_files: Vec<(FileEntry, PathBuf)>,
     problems: Vec<Problem>,
-    /// The canonical paths of the directories of the `named` files.
-    directories: HashMap<PathBuf, PathBuf>,
+    /// The canonical paths of the directories of the `named_files`.
+    canonical_directories: HashMap<PathBuf, PathBuf>,
     /// Whether one of the given paths is excluded.
     excluded: bool,
 }
@@ -191,22 +191,22 @@ impl<'a> Search<'a> {
         Self {
             options,
             roots: Vec::new(),
-            named: Vec::new(),
+            named_files: Vec::new(),
             problems: Vec::new(),
-            directories: HashMap::new(),
+            canonical_directories: HashMap::new(),
             excluded: false,
         }
     }
 
     fn add_argument(&mut self, argument: usize, given: &Path) {
-        let path = clean(given);
+        let path = clean_path(given);
         if let Err(kind) = self.try_add_argument(argument, given, &path) {
             self.problems.push(Problem { path, kind });
         }
     }
 
     /// Records the path with the index `argument` as a root or a named file. `path` is the
-    /// [clean] form of `given`.
+    /// [cleaned](clean_path) form of `given`.
     fn try_add_argument(
         &mut self,
         argument: usize,
@@ -241,7 +241,7 @@ impl<'a> Search<'a> {
         let canonical = if is_link {
             fs::canonicalize(path).map_err(ProblemKind::Unreadable)?
         } else {
-            self.resolve(path).map_err(ProblemKind::Unreadable)?
+            self.canonicalize_file(path).map_err(ProblemKind::Unreadable)?
         };
         let entry = FileEntry {
             path: path.to_owned(),
@@ -252,23 +252,23 @@ impl<'a> Search<'a> {
             target: is_link.then(|| canonical.clone()),
             is_shared: false,
         };
-        self.named.push((entry, canonical));
+        self.named_files.push((entry, canonical));
         Ok(())
     }
 
     /// Returns the canonical path of the file at `path`, which is not a symlink. Each directory is
     /// only resolved once.
-    fn resolve(&mut self, path: &Path) -> io::Result<PathBuf> {
+    fn canonicalize_file(&mut self, path: &Path) -> io::Result<PathBuf> {
         let parent = path.parent().unwrap_or(Path::new(""));
         let name = path.file_name().unwrap_or_default();
-        if let Some(directory) = self.directories.get(parent) {
+        if let Some(directory) = self.canonical_directories.get(parent) {
             return Ok(directory.join(name));
         }
 
         let parent_path = if parent.as_os_str().is_empty() { Path::new(".") } else { parent };
         let directory = fs::canonicalize(parent_path)?;
         let canonical = directory.join(name);
-        self.directories.insert(parent.to_owned(), directory);
+        self.canonical_directories.insert(parent.to_owned(), directory);
         Ok(canonical)
     }
 
@@ -286,23 +286,23 @@ impl<'a> Search<'a> {
         });
 
         // A single directory without symlinks contains each file once, so no canonical paths are needed.
-        let may_have_duplicates = !self.named.is_empty()
+        let may_have_duplicates = !self.named_files.is_empty()
             || self.roots.len() != 1
             || walked.files.iter().any(|file| file.target.is_some());
-        let mut links = Vec::new();
+        let mut duplicates = Vec::new();
         let mut files: Vec<FileEntry> = if may_have_duplicates {
             let found = walked.files.into_iter().map(|found| {
                 let canonical = canonical_path(&found, &self.roots);
                 (into_entry(found, &self.roots), canonical)
             });
-            deduplicate(self.named.into_iter().chain(found), &mut links)
+            deduplicate(self.named_files.into_iter().chain(found), &mut duplicates)
         } else {
             walked.files.into_iter().map(|found| into_entry(found, &self.roots)).collect()
         };
 
         files.sort_unstable_by(|a, b| by_path(&a.path, &b.path));
-        links.sort_unstable_by(|a, b| by_path(&a.path, &b.path));
-        (Discovered { files, problems, excluded: walked.excluded || self.excluded }, links)
+        duplicates.sort_unstable_by(|a, b| by_path(&a.path, &b.path));
+        (Discovered { files, problems, excluded: walked.excluded || self.excluded }, duplicates)
     }
 }
 
@@ -334,8 +334,8 @@ fn canonical_path(found: &FoundFile, roots: &[Root]) -> PathBuf {
         return target.clone();
     }
     let root = &roots[found.root];
-    let below = found.path.strip_prefix(&root.path).unwrap_or(&found.path);
-    root.canonical.join(below)
+    let relative = found.path.strip_prefix(&root.path).unwrap_or(&found.path);
+    root.canonical.join(relative)
 }
 
 /// Keeps the best entry for each canonical path, and adds the rest to `duplicates`.
@@ -382,19 +382,19 @@ fn outside_root_problems(files: Vec<OutsideFile>, roots: &[Root]) -> Vec<Problem
         let first = files.into_iter().min_by(|a, b| by_path(&a.file, &b.file))?;
 
         // If `link/a/main.tf` resolves to `/other/a/main.tf`, removing two components gives `/other`.
-        let depth = first.file.strip_prefix(clean(&link)).ok()?.components().count();
+        let depth = first.file.strip_prefix(clean_path(&link)).ok()?.components().count();
         let target = first.target.ancestors().nth(depth)?.to_owned();
 
         let root = roots[first.root].path.clone();
         let kind = ProblemKind::OutsideRoot { root, target, first: Some(first.file), more };
-        Some(Problem { path: clean(&link), kind })
+        Some(Problem { path: clean_path(&link), kind })
     };
     by_link.into_iter().filter_map(problem).collect()
 }
 
 /// Returns `path` for display, without `.` components and repeated slashes; `.` if nothing remains.
 /// `..` is kept, because it cannot be resolved by name after a symlink.
-fn clean(path: &Path) -> PathBuf {
+fn clean_path(path: &Path) -> PathBuf {
     let parts = path.components().filter(|part| !matches!(part, Component::CurDir));
     let path: PathBuf = parts.collect();
     if path.as_os_str() == OsStr::new("") { PathBuf::from(".") } else { path }
@@ -422,7 +422,10 @@ mod tests {
     #[test]
     fn paths_are_shown_without_redundant_parts() {
         let shown = |path: &str| {
-            clean(Path::new(path)).display().to_string().replace(std::path::MAIN_SEPARATOR, "/")
+            clean_path(Path::new(path))
+                .display()
+                .to_string()
+                .replace(std::path::MAIN_SEPARATOR, "/")
         };
         assert_eq!(shown("./a//b/./c/"), "a/b/c");
         assert_eq!(shown("../a/../b"), "../a/../b");

@@ -39,7 +39,7 @@ impl Project {
             return true;
         }
 
-        let entry = self.entry(path);
+        let entry = self.named_entry(path);
         let FileEntry { path, file_type, config, .. } = &entry;
         let is_included = || config.takes(config.for_globs(path));
         let is_known = || {
@@ -52,7 +52,7 @@ impl Project {
         }
 
         self.add(entry, Purpose::Requested);
-        self.apply_changes();
+        self.mark_outdated_files();
         true
     }
 
@@ -62,15 +62,15 @@ impl Project {
         let mut project = Self::empty(&[path.to_owned()], overrides.into());
         project.workspace.boundaries = vec![directory_of(path.to_owned())];
         project.workspace.stamps = Some(Stamps::default());
-        project.search();
-        project.watch();
+        project.search_paths();
+        project.watch_inputs();
         project.read_baselines(false);
         project
     }
 
     /// Makes the workspace watch the searched directories and all configuration files, so that new files and
     /// changed configurations are detected from now on.
-    fn watch(&self) {
+    fn watch_inputs(&self) {
         let files = self.workspace.files();
         // Reading the tree of a directory is enough to have it watched.
         for directory in &self.searched {
@@ -124,11 +124,11 @@ impl Project {
     /// If a configuration has errors, they are returned and the project stays as it is.
     pub fn reload(&mut self, changed: &[PathBuf]) -> Result<(), Vec<ConfigError>> {
         // A trial search with a new finder reads all configurations without changing the project.
-        let new = self.new_finder();
-        let old = mem::replace(&mut self.workspace.finder, new);
+        let trial_finder = self.new_finder();
+        let original_finder = mem::replace(&mut self.workspace.finder, trial_finder);
         self.discover(&self.paths);
         let result = self.check_config();
-        self.workspace.finder = old;
+        self.workspace.finder = original_finder;
         result?;
 
         self.refresh(changed);
@@ -160,13 +160,13 @@ impl Project {
 
         // The search reads from the workspace, so outdated values are dropped before it. Adding the files
         // that it finds changes the workspace again.
-        self.apply_changes();
-        self.search();
-        self.apply_changes();
+        self.mark_outdated_files();
+        self.search_paths();
+        self.mark_outdated_files();
 
         // Only a project from `open_folder` has stamps, and watches the disk.
         if self.workspace.stamps.is_some() {
-            self.watch();
+            self.watch_inputs();
             self.read_baselines(false);
         }
     }
@@ -182,7 +182,7 @@ impl Project {
     /// Returns the diagnostics of the last check of the file at `path`, if there are any.
     pub fn file_diagnostics(&self, path: &Path) -> Option<FileDiagnostics<'_>> {
         let file = &self.files[self.position(path)?];
-        self.new_diagnostics(file)
+        self.reported_diagnostics(file)
     }
 
     /// Returns the formatted `text`, which is all or a part of the text of the file at `path`.

@@ -185,7 +185,7 @@ impl File {
 
     /// Returns the errors that the file has on its own, at any level. Fixes must not increase their
     /// number.
-    pub(super) fn errors(&self) -> impl Iterator<Item = &Diagnostic> {
+    pub(super) fn single_file_errors(&self) -> impl Iterator<Item = &Diagnostic> {
         self.checked().into_iter().flat_map(|checked| {
             let found = checked.linted.report.diagnostics.iter();
             found.filter(|found| is_error(found) && !found.assumptions.meet(checked.refuted))
@@ -194,8 +194,8 @@ impl File {
 
     /// Returns the name of the lint for each warning about types. These warnings report values that are only
     /// wrong for some inputs or versions.
-    pub(super) fn type_warnings(&self) -> impl Iterator<Item = &'static str> {
-        const LINTS: [&str; 4] = [
+    pub(super) fn type_warning_lints(&self) -> impl Iterator<Item = &'static str> {
+        const TYPE_LINTS: [&str; 4] = [
             invalid_index::NAME,
             invalid_repetition::NAME,
             unknown_attribute::NAME,
@@ -204,7 +204,7 @@ impl File {
 
         let found = self.checked().into_iter().flat_map(|checked| &checked.from_unit);
         let warnings = found.filter(|found| found.severity() == Severity::Warning);
-        warnings.map(|found| found.lint).filter(|lint| LINTS.contains(lint))
+        warnings.map(|found| found.lint).filter(|lint| TYPE_LINTS.contains(lint))
     }
 
     /// Returns the errors that the check of its unit has found in this file.

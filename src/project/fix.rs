@@ -63,7 +63,7 @@ pub(super) struct FixSelection<'a> {
 type FixCounts = BTreeMap<(&'static str, Safety), usize>;
 
 /// The fixes of one round in a file.
-struct FileFix {
+struct PendingFix {
     /// The index of the file.
     file: usize,
     before: Text,
@@ -75,7 +75,7 @@ struct FileFix {
 struct FixedFile {
     /// The text before the first fix.
     original: Text,
-    fixes: usize,
+    fix_count: usize,
 }
 
 impl Project {
@@ -95,7 +95,7 @@ impl Project {
         let mut fixed: BTreeMap<usize, FixedFile> = BTreeMap::new();
         let mut undone: BTreeMap<PathBuf, BTreeSet<&'static str>> = BTreeMap::new();
         for _ in 0..MAX_ROUNDS {
-            let round = self.next_round(selection);
+            let round = self.compute_next_round(selection);
             if round.is_empty() {
                 break;
             }
@@ -110,7 +110,7 @@ impl Project {
 
             let mut has_undone = false;
             for (fix, causes_errors) in round.into_iter().zip(causes_errors) {
-                let FileFix { file, before, counts, .. } = fix;
+                let PendingFix { file, before, counts, .. } = fix;
                 if causes_errors && !selection.is_migration {
                     self.set_file_text(file, &before.text);
                     let lints = lints_to_reject(&counts);
@@ -119,8 +119,8 @@ impl Project {
                     has_undone = true;
                 } else {
                     let entry =
-                        fixed.entry(file).or_insert(FixedFile { original: before, fixes: 0 });
-                    entry.fixes += counts.values().sum::<usize>();
+                        fixed.entry(file).or_insert(FixedFile { original: before, fix_count: 0 });
+                    entry.fix_count += counts.values().sum::<usize>();
                 }
             }
             if has_undone {
@@ -134,7 +134,7 @@ impl Project {
     }
 
     /// Sets the new texts and checks them. Returns for each file whether its fixes may have caused errors.
-    fn apply_round(&mut self, round: &[FileFix]) -> Vec<bool> {
+    fn apply_round(&mut self, round: &[PendingFix]) -> Vec<bool> {
         let before = ErrorCounts::of(&self.files);
         for fix in round {
             self.set_file_text(fix.file, &fix.after);
@@ -142,7 +142,7 @@ impl Project {
         self.check();
 
         let regressions = Regressions::between(&before, &ErrorCounts::of(&self.files));
-        let causes_errors = |fix: &FileFix| {
+        let causes_errors = |fix: &PendingFix| {
             let has_unsafe_fix = fix.counts.keys().any(|(_, safety)| *safety == Safety::Unsafe);
             let file = &self.files[fix.file];
 
@@ -161,7 +161,7 @@ impl Project {
         if after.text == fixed.original.text {
             return None;
         }
-        Some(Change { path, fixes: fixed.fixes, before: fixed.original, after })
+        Some(Change { path, fixes: fixed.fix_count, before: fixed.original, after })
     }
 
     /// Makes checks look for errors even if their lints are off, so that errors caused by fixes are noticed.
@@ -178,7 +178,7 @@ impl Project {
     }
 
     /// Returns the files in which fixes can be applied, with their new texts.
-    fn next_round(&self, selection: FixSelection<'_>) -> Vec<FileFix> {
+    fn compute_next_round(&self, selection: FixSelection<'_>) -> Vec<PendingFix> {
         let indexes: Vec<usize> = match selection.file {
             Some(only) => vec![only],
             None => (0..self.files.len()).collect(),
@@ -192,7 +192,7 @@ impl Project {
     }
 
     /// Computes one round of fixes for the file with the index `at`. Returns `None` if nothing changes.
-    fn fix_file(&self, at: usize, selection: FixSelection<'_>) -> Option<FileFix> {
+    fn fix_file(&self, at: usize, selection: FixSelection<'_>) -> Option<PendingFix> {
         let file = &self.files[at];
         let found = file.diagnostics(self.has_whole_units())?;
         let text = file.text()?;
@@ -209,7 +209,7 @@ impl Project {
         if after == text {
             return None;
         }
-        Some(FileFix { file: at, before, after, counts: fixed.lints })
+        Some(PendingFix { file: at, before, after, counts: fixed.lints })
     }
 }
 

@@ -178,7 +178,7 @@ impl Project {
 
     /// Returns why `file` should be left alone, given the `result` of formatting its `text`.
     pub(super) fn skip_cause(&self, file: &File, text: &str, result: &Formatted) -> Option<Cause> {
-        skip_cause(&file.key, file.entry.file_type, text, result, self.workspace.files())
+        find_skip_cause(&file.key, file.entry.file_type, text, result, self.workspace.files())
     }
 
     /// Writes the new `text` of a file, or only describes the change, depending on `mode`.
@@ -206,7 +206,7 @@ impl Project {
             },
             FormatMode::Diff => {
                 let with_spans =
-                    |text: String| Text { sensitive: self.sensitive_by_schema(file, &text), text };
+                    |text: String| Text { sensitive: self.find_schema_secrets(file, &text), text };
                 let before = with_spans(source.text.clone());
                 let after = with_spans(text);
                 FormatOutcome::Diff(Change { path, fixes: 0, before, after })
@@ -232,7 +232,7 @@ impl Project {
 
     /// Returns the spans of the values in `text` that the schema of `file` marks as sensitive. A diff hides
     /// no other secrets, so that it can be applied as a patch, like the output of `terraform fmt -diff`.
-    fn sensitive_by_schema(&self, file: &File, text: &str) -> Vec<Span> {
+    fn find_schema_secrets(&self, file: &File, text: &str) -> Vec<Span> {
         let subject = file.subject(&self.workspace.schemas);
         let parsed = ParsedFile::new(text.into(), subject.file_type);
         let (report, _) =
@@ -242,7 +242,7 @@ impl Project {
 }
 
 /// Returns why a file with `text` should be left alone, given the `result` of formatting it.
-fn skip_cause(
+fn find_skip_cause(
     path: &Path,
     file_type: FileType,
     text: &str,
@@ -256,15 +256,15 @@ fn skip_cause(
 
     // For Terraform, the formatter turns `"${var.a}"` into `var.a` and `type = "string"` into
     // `type = string`. This would break a template or a module for Terraform 0.11.
-    let quotes = |text: &str| memchr::memchr_iter(b'"', text.as_bytes()).count();
+    let count_quotes = |text: &str| memchr::memchr_iter(b'"', text.as_bytes()).count();
     let removes_quotes = file_type.language.form == Form::Terraform
-        && matches!(result, Formatted::Changed(new) if quotes(new) != quotes(text));
+        && matches!(result, Formatted::Changed(new) if count_quotes(new) != count_quotes(text));
     Candidate { path, file_type, text, errors: &errors, has_suspect_interpolations: removes_quotes }
         .cause(files)
 }
 
 /// Returns the diagnostic for a file that `rf fmt` would change, or could not format although it is valid.
-pub(super) fn unformatted(
+pub(super) fn check_formatting(
     path: &Path,
     file: &ParsedFile,
     style: Style,
@@ -277,8 +277,8 @@ pub(super) fn unformatted(
     let file_type = FileType::of(path);
     let text = &*file.text;
     let result = FORMATTER.with_borrow_mut(|formatter| match &file.native {
-        Some(read) if file.diagnostics.is_empty() => {
-            formatter.format_read(text, read, file_type.language.form, style)
+        Some(native) if file.diagnostics.is_empty() => {
+            formatter.format_read(text, native, file_type.language.form, style)
         }
         _ => formatter.format_in_style(text, file_type, style),
     });
@@ -290,7 +290,8 @@ pub(super) fn unformatted(
     };
 
     // A file that cannot be parsed, or that `rf fmt` would skip, is not reported as unformatted.
-    if file.document().is_none() || skip_cause(path, file_type, text, &result, files).is_some() {
+    if file.document().is_none() || find_skip_cause(path, file_type, text, &result, files).is_some()
+    {
         return None;
     }
     Some(Box::new(diagnostic))

@@ -1,7 +1,7 @@
 //! Checks of ignore files before the `ignore` crate opens them, because it would block on a pipe.
 
 use super::discovery_error::{Problem, ProblemKind};
-use super::walk::shown;
+use super::walk::without_leading_dot;
 use ignore::WalkBuilder;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -48,8 +48,10 @@ impl IgnoreFiles {
     }
 
     fn add_problem(&self, directory: &Path, file: &Path) {
-        let problem =
-            Problem { path: shown(directory), kind: ProblemKind::IgnoreFile(shown(file)) };
+        let problem = Problem {
+            path: without_leading_dot(directory),
+            kind: ProblemKind::IgnoreFile(without_leading_dot(file)),
+        };
         self.problems.lock().unwrap_or_else(PoisonError::into_inner).push(problem);
     }
 

@@ -117,7 +117,7 @@ impl Project {
     /// Sets the text of the file at `path`; `None` restores the file on the disk.
     pub fn set_text(&mut self, path: &Path, text: Option<&str>) {
         self.set_document(path, text);
-        self.apply_changes();
+        self.mark_outdated_files();
     }
 
     /// Like [`Project::set_text`], but does not mark the outdated results yet.
@@ -211,12 +211,12 @@ impl Project {
         work: impl Fn(&mut B, &I) -> T + Sync,
     ) -> Vec<T> {
         let threads = self.options.overrides.threads;
-        let build =
+        let build_pool =
             || ThreadPoolBuilder::new().num_threads(threads).stack_size(STACK_SIZE).build().ok();
 
         if items.len() > MAX_SEQUENTIAL_ITEMS
             && threads != 1
-            && let Some(pool) = self.threads.get_or_init(build)
+            && let Some(pool) = self.threads.get_or_init(build_pool)
         {
             return pool.install(|| {
                 items

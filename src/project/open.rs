@@ -26,7 +26,7 @@ impl Project {
         options: RunOptions,
     ) -> Result<Self, Vec<ConfigError>> {
         let mut project = Self::empty(paths, options);
-        project.search();
+        project.search_paths();
         project.check_config()?;
         Ok(project)
     }
@@ -39,7 +39,7 @@ impl Project {
     ) -> Result<Self, Vec<ConfigError>> {
         let mut project = Self::empty(paths, options);
         project.changed = Some(Vec::new());
-        project.search();
+        project.search_paths();
         project.check_config()?;
         Ok(project)
     }
@@ -77,7 +77,7 @@ impl Project {
                 || discover::selected_type_with(path, &config, || Some((*text).to_owned()))
                     .is_some();
             if is_source && !is_hidden && !finder.excludes(&absolute) {
-                let entry = FileEntry { named: false, ..project.entry(path.clone()) };
+                let entry = FileEntry { named: false, ..project.named_entry(path.clone()) };
                 project.add(entry, Purpose::Requested);
             }
         }
@@ -147,7 +147,7 @@ impl Project {
         }
 
         for (path, _) in texts.into_iter().filter(|(path, _)| !path.ends_with(config::FILE_NAME)) {
-            self.add(self.entry(path), Purpose::Requested);
+            self.add(self.named_entry(path), Purpose::Requested);
         }
         self.check_config()?;
         Ok(self)
@@ -164,7 +164,7 @@ impl Project {
             overrides.strict_schemas,
             Arc::clone(&documents),
         );
-        let boundaries = boundaries(paths, &finder);
+        let boundaries = find_boundaries(paths, &finder);
 
         let mut workspace = Workspace::new(documents, finder, schemas);
         workspace.boundaries = boundaries;
@@ -194,7 +194,7 @@ impl Project {
     }
 
     /// Replaces the files of the project with those that its paths refer to.
-    pub(super) fn search(&mut self) {
+    pub(super) fn search_paths(&mut self) {
         self.searched = self.directories_to_search();
         if !self.paths.is_empty() {
             self.workspace.named_directories =
@@ -246,7 +246,8 @@ impl Project {
         let roots = self.searched.iter();
         let roots_have_no_symlinks =
             roots.clone().all(|root| self.workspace.finder.absolute(&root.given) == root.real);
-        let writable: Vec<_> = roots.filter_map(|root| root.given.canonicalize().ok()).collect();
+        let writable_roots: Vec<_> =
+            roots.filter_map(|root| root.given.canonicalize().ok()).collect();
 
         for entry in entries {
             if has_config_errors && self.has_invalid_config(&entry) {
@@ -264,7 +265,7 @@ impl Project {
 
             match &entry.target {
                 // A symlink that leads out of all searched directories is checked, but not written.
-                Some(target) if !writable.iter().any(|root| target.starts_with(root)) => {
+                Some(target) if !writable_roots.iter().any(|root| target.starts_with(root)) => {
                     self.add(entry, Purpose::ReadOnly);
                 }
                 // There is no symlink to resolve, so the absolute path is the key.
@@ -301,7 +302,7 @@ impl Project {
     }
 
     /// Creates the entry of the file at `path`, as if it was given by name.
-    pub(super) fn entry(&self, path: PathBuf) -> FileEntry {
+    pub(super) fn named_entry(&self, path: PathBuf) -> FileEntry {
         let file_type = FileType::of(&path);
         let config = self.workspace.finder.for_file(&path);
         FileEntry {
@@ -377,7 +378,7 @@ impl Project {
 
 /// Returns the directories that are treated as the root for files that are not in a repository: the current
 /// directory, and the directory of each of the `paths` that is outside of it.
-fn boundaries(paths: &[PathBuf], finder: &ConfigFinder) -> Vec<PathBuf> {
+fn find_boundaries(paths: &[PathBuf], finder: &ConfigFinder) -> Vec<PathBuf> {
     let current = finder.absolute(Path::new("."));
     // The root of the file system is not a project.
     let is_current_a_boundary = current.parent().is_some();

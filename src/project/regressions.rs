@@ -24,7 +24,7 @@ impl ErrorCounts {
         let mut type_warnings = HashMap::new();
         for file in files {
             if let Some(unit) = file.unit() {
-                for lint in file.type_warnings() {
+                for lint in file.type_warning_lints() {
                     *type_warnings.entry((unit.to_owned(), lint)).or_default() += 1;
                 }
             }
@@ -35,7 +35,7 @@ impl ErrorCounts {
             }
         }
 
-        let files = files.iter().map(|file| file.errors().count()).collect();
+        let files = files.iter().map(|file| file.single_file_errors().count()).collect();
         Self { files, units, type_warnings }
     }
 }

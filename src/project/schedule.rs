@@ -40,7 +40,7 @@ struct Batch {
     /// The positions of the batches that the check of this batch reads, such as those of called modules.
     prerequisites: Vec<usize>,
     /// The number of unfinished checks that need the syntax of this batch, including its own check.
-    readers: AtomicUsize,
+    pending_readers: AtomicUsize,
 }
 
 /// The result of looking for the unit of a file.
@@ -91,7 +91,7 @@ impl Project {
                             unit,
                             files: Vec::new(),
                             prerequisites: Vec::new(),
-                            readers: AtomicUsize::new(1),
+                            pending_readers: AtomicUsize::new(1),
                         });
                     }
                     batches[position].files.push(file);
@@ -122,27 +122,27 @@ impl Project {
         let files = self.workspace.files();
         let positions: HashMap<&Path, usize> =
             batches.iter().map(|batch| &*batch.unit.path).zip(0..).collect();
-        let all: Vec<Vec<usize>> = self.map(batches, |Batch { unit, .. }| {
+        let by_batch: Vec<Vec<usize>> = self.map(batches, |Batch { unit, .. }| {
             let needed = ignoring_panic(|| unit.analyzer.prerequisites(&unit.path, files))
                 .unwrap_or_default();
             needed.iter().filter_map(|path| positions.get(path.as_path()).copied()).collect()
         });
 
-        for (position, prerequisites) in all.into_iter().enumerate() {
+        for (position, prerequisites) in by_batch.into_iter().enumerate() {
             for needed in &prerequisites {
-                *batches[*needed].readers.get_mut() += 1;
+                *batches[*needed].pending_readers.get_mut() += 1;
             }
             batches[position].prerequisites = prerequisites;
         }
     }
 
-    /// Checks the files of `batch`, and frees the units that no unfinished batch in `all` needs.
-    fn check_batch(&self, batch: &Batch, all: &[Batch]) -> Vec<Outcome> {
+    /// Checks the files of `batch`, and frees the units that no unfinished batch in `batches` needs.
+    fn check_batch(&self, batch: &Batch, batches: &[Batch]) -> Vec<Outcome> {
         let files = self.workspace.files();
 
         // If there are only a few batches, they run in sequence, which leaves the threads free to read
         // the files of this batch in parallel.
-        if all.len() <= MAX_SEQUENTIAL_ITEMS || batch.files.len() > LARGE_UNIT {
+        if batches.len() <= MAX_SEQUENTIAL_ITEMS || batch.files.len() > LARGE_UNIT {
             self.map(&batch.files, |file| {
                 let path = &self.files[*file].key;
                 ignoring_panic(|| {
@@ -155,7 +155,7 @@ impl Project {
         let outcomes = batch.files.iter().map(|file| self.check_file(*file)).collect();
 
         for &position in &batch.prerequisites {
-            self.finish_reading(&all[position]);
+            self.finish_reading(&batches[position]);
         }
         self.finish_reading(batch);
         outcomes
@@ -164,7 +164,7 @@ impl Project {
     /// Removes one reader of a batch, and frees its syntax after the last one.
     fn finish_reading(&self, batch: &Batch) {
         let files = self.workspace.files();
-        let was_last_reader = batch.readers.fetch_sub(1, Ordering::Relaxed) == 1;
+        let was_last_reader = batch.pending_readers.fetch_sub(1, Ordering::Relaxed) == 1;
         if !was_last_reader || !files.frees_units() {
             return;
         }
@@ -214,7 +214,7 @@ impl Project {
 fn in_dependency_order(batches: &[Batch]) -> Vec<&Batch> {
     // Starting at the batches that no other one needs keeps prerequisites next to their readers.
     let mut starts: Vec<usize> = (0..batches.len()).collect();
-    let is_prerequisite = |batch: &Batch| batch.readers.load(Ordering::Relaxed) > 1;
+    let is_prerequisite = |batch: &Batch| batch.pending_readers.load(Ordering::Relaxed) > 1;
     starts.sort_by_key(|position| is_prerequisite(&batches[*position]));
 
     let mut is_visited = vec![false; batches.len()];

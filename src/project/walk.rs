@@ -64,7 +64,7 @@ pub(super) struct OutsideFile {
 }
 
 /// A file with a symlink in its path.
-struct Symlinked {
+struct SymlinkedFile {
     /// The nearest symlink, which may be the file itself.
     link: PathBuf,
     /// The absolute path of the file, without symlinks.
@@ -75,15 +75,15 @@ struct Symlinked {
 pub(super) fn walk(roots: &[Root], options: &Options<'_>, may_leave: MayLeave<'_>) -> WalkResult {
     let uses_ignore_files = options.leaves_out == LeavesOut::IgnoredAndExcluded;
     let ignore_files = IgnoreFiles::default();
-    let mut walked = roots
+    let mut walked_roots = roots
         .iter()
         .filter(|root| !uses_ignore_files || ignore_files.check_root(&root.path, &root.absolute));
-    let Some(first) = walked.next() else {
+    let Some(first) = walked_roots.next() else {
         return WalkResult { problems: ignore_files.take_problems(), ..WalkResult::default() };
     };
 
     let mut builder = WalkBuilder::new(&first.path);
-    for root in walked {
+    for root in walked_roots {
         builder.add(&root.path);
     }
     if uses_ignore_files {
@@ -99,11 +99,11 @@ pub(super) fn walk(roots: &[Root], options: &Options<'_>, may_leave: MayLeave<'_
         .git_exclude(uses_ignore_files)
         .git_global(uses_ignore_files);
 
-    let by_path =
+    let root_indexes =
         roots.iter().enumerate().map(|(index, root)| (root.path.as_path(), index)).collect();
-    let shared = Shared {
+    let shared = SharedState {
         roots,
-        by_path,
+        root_indexes,
         options,
         may_leave,
         has_links: AtomicBool::new(false),
@@ -118,10 +118,10 @@ pub(super) fn walk(roots: &[Root], options: &Options<'_>, may_leave: MayLeave<'_
 }
 
 /// State that is shared by the threads of a search.
-struct Shared<'a> {
+struct SharedState<'a> {
     roots: &'a [Root],
     /// The indexes of the roots by their paths.
-    by_path: HashMap<&'a Path, usize>,
+    root_indexes: HashMap<&'a Path, usize>,
     options: &'a Options<'a>,
     may_leave: MayLeave<'a>,
     /// Whether `links` is not empty. Avoids locking it if there are no symlinks.
@@ -132,16 +132,16 @@ struct Shared<'a> {
     result: Mutex<WalkResult>,
 }
 
-impl<'s, 'a: 's> ParallelVisitorBuilder<'s> for &'s Shared<'a> {
+impl<'s, 'a: 's> ParallelVisitorBuilder<'s> for &'s SharedState<'a> {
     fn build(&mut self) -> Box<dyn ParallelVisitor + 's> {
-        Box::new(Visitor { shared: self, directory: None, result: WalkResult::default() })
+        Box::new(Visitor { shared: self, last_directory: None, result: WalkResult::default() })
     }
 }
 
 /// One thread of a search.
 struct Visitor<'s, 'a> {
-    shared: &'s Shared<'a>,
-    directory: Option<Directory>,
+    shared: &'s SharedState<'a>,
+    last_directory: Option<Directory>,
     result: WalkResult,
 }
 
@@ -160,8 +160,8 @@ impl Directory {
     /// search.
     fn is_parent_of(&self, path: &Path) -> bool {
         let directory = self.path.as_os_str().as_encoded_bytes();
-        let below = path.as_os_str().as_encoded_bytes().strip_prefix(directory);
-        let Some([b'/', name @ ..]) = below else { return false };
+        let relative = path.as_os_str().as_encoded_bytes().strip_prefix(directory);
+        let Some([b'/', name @ ..]) = relative else { return false };
         !name.is_empty() && memchr(b'/', name).is_none()
     }
 
@@ -180,12 +180,12 @@ impl Directory {
 /// Merges the result of a thread into the shared result when the thread is done.
 impl Drop for Visitor<'_, '_> {
     fn drop(&mut self) {
-        let mut all = self.shared.result.lock().unwrap_or_else(PoisonError::into_inner);
-        let own = mem::take(&mut self.result);
-        all.files.extend(own.files);
-        all.problems.extend(own.problems);
-        all.outside.extend(own.outside);
-        all.excluded |= own.excluded;
+        let mut merged = self.shared.result.lock().unwrap_or_else(PoisonError::into_inner);
+        let from_thread = mem::take(&mut self.result);
+        merged.files.extend(from_thread.files);
+        merged.problems.extend(from_thread.problems);
+        merged.outside.extend(from_thread.outside);
+        merged.excluded |= from_thread.excluded;
     }
 }
 
@@ -217,9 +217,9 @@ impl Visitor<'_, '_> {
 
         if kind.is_dir() {
             if entry.path_is_symlink() {
-                self.add_link(entry.path());
+                self.add_directory_link(entry.path());
             }
-        } else if let Some(file_type) = self.file_type(root, entry.path()) {
+        } else if let Some(file_type) = self.source_type(root, entry.path()) {
             if kind.is_file() {
                 self.add_file(root, entry, file_type);
             } else {
@@ -230,7 +230,7 @@ impl Visitor<'_, '_> {
     }
 
     /// Returns the type of the file at `path`, or `None` if it is not a source.
-    fn file_type(&mut self, root: usize, path: &Path) -> Option<FileType> {
+    fn source_type(&mut self, root: usize, path: &Path) -> Option<FileType> {
         let directory = self.directory_of(root, path);
         if let Some(file_type) = selected_type(path, &directory.config) {
             return Some(file_type);
@@ -245,10 +245,10 @@ impl Visitor<'_, '_> {
             Err(error) => return self.add_problem(entry.path(), ProblemKind::Unreadable(error)),
         };
 
-        let path = shown(entry.path());
+        let path = without_leading_dot(entry.path());
 
         // A source that a symlink leads to outside of the root is skipped, unless `may_leave` allows it.
-        if let Some(Symlinked { link, target }) = &symlinked
+        if let Some(SymlinkedFile { link, target }) = &symlinked
             && !target.starts_with(&self.shared.roots[root].canonical)
             && !(self.shared.may_leave)(&path, file_type)
         {
@@ -271,14 +271,17 @@ impl Visitor<'_, '_> {
     }
 
     fn add_problem(&mut self, path: &Path, kind: ProblemKind) {
-        self.result.problems.push(Problem { path: shown(path), kind });
+        self.result.problems.push(Problem { path: without_leading_dot(path), kind });
     }
 
     /// Resolves the nearest symlink in the path of `entry`. Returns `None` if there is none.
-    fn resolve_symlink(&self, entry: &DirEntry) -> io::Result<Option<Symlinked>> {
+    fn resolve_symlink(&self, entry: &DirEntry) -> io::Result<Option<SymlinkedFile>> {
         let path = entry.path();
         if entry.path_is_symlink() {
-            return Ok(Some(Symlinked { link: path.to_owned(), target: fs::canonicalize(path)? }));
+            return Ok(Some(SymlinkedFile {
+                link: path.to_owned(),
+                target: fs::canonicalize(path)?,
+            }));
         }
         if !self.shared.has_links.load(Ordering::Acquire) {
             return Ok(None);
@@ -287,16 +290,19 @@ impl Visitor<'_, '_> {
         let links = self.shared.links.read().unwrap_or_else(PoisonError::into_inner);
         for link in path.ancestors().skip(1).take(entry.depth()) {
             if let Some(target) = links.get(link)
-                && let Ok(below) = path.strip_prefix(link)
+                && let Ok(relative) = path.strip_prefix(link)
             {
-                return Ok(Some(Symlinked { link: link.to_owned(), target: target.join(below) }));
+                return Ok(Some(SymlinkedFile {
+                    link: link.to_owned(),
+                    target: target.join(relative),
+                }));
             }
         }
         Ok(None)
     }
 
     /// Records the target of the symlink at `path`.
-    fn add_link(&mut self, path: &Path) {
+    fn add_directory_link(&mut self, path: &Path) {
         match fs::canonicalize(path) {
             Ok(target) => {
                 let mut links = self.shared.links.write().unwrap_or_else(PoisonError::into_inner);
@@ -312,7 +318,7 @@ impl Visitor<'_, '_> {
     fn visit_error(&mut self, error: ignore::Error) {
         let depth = error.depth();
         let Some((path, error)) = into_io_error(error) else { return };
-        if depth == Some(0) || self.shared.by_path.contains_key(path.as_path()) {
+        if depth == Some(0) || self.shared.root_indexes.contains_key(path.as_path()) {
             self.add_problem(&path, ProblemKind::RootUnreadable(error));
             return;
         }
@@ -333,7 +339,7 @@ impl Visitor<'_, '_> {
         };
         let directory = self.directory_of(root, &path);
         let excluded = path.file_name().is_some_and(|name| directory.excludes(name));
-        if !excluded && self.file_type(root, &path).is_some() {
+        if !excluded && self.source_type(root, &path).is_some() {
             let kind = match error.kind() {
                 io::ErrorKind::PermissionDenied => ProblemKind::Unreadable(error),
                 _ => ProblemKind::Dangling,
@@ -347,23 +353,23 @@ impl Visitor<'_, '_> {
         if self.shared.roots.len() == 1 {
             return 0;
         }
-        let root = path.ancestors().nth(depth).and_then(|path| self.shared.by_path.get(path));
+        let root = path.ancestors().nth(depth).and_then(|path| self.shared.root_indexes.get(path));
         root.copied().unwrap_or_default()
     }
 
     /// Returns the directory of the entry at `path`, and caches it for the next entry.
     fn directory_of(&mut self, root: usize, path: &Path) -> &Directory {
-        let cached = self.directory.take().filter(|directory| directory.is_parent_of(path));
+        let cached = self.last_directory.take().filter(|directory| directory.is_parent_of(path));
         let directory = cached.unwrap_or_else(|| {
             let parent = path.parent().unwrap_or(path);
             let root = &self.shared.roots[root];
-            let below = parent.strip_prefix(&root.path).unwrap_or(Path::new(""));
-            let absolute = root.absolute.join(below);
+            let relative = parent.strip_prefix(&root.path).unwrap_or(Path::new(""));
+            let absolute = root.absolute.join(relative);
             let config = self.shared.options.finder.for_directory(&absolute);
             let glob_path = config.for_globs(&absolute).to_owned();
             Directory { path: parent.to_owned(), glob_path, config }
         });
-        self.directory.insert(directory)
+        self.last_directory.insert(directory)
     }
 }
 
@@ -387,12 +393,12 @@ fn into_io_error(mut error: ignore::Error) -> Option<(PathBuf, io::Error)> {
 }
 
 /// Returns `path` for display, without a leading `./`.
-pub(super) fn shown(path: &Path) -> PathBuf {
+pub(super) fn without_leading_dot(path: &Path) -> PathBuf {
     if !path.as_os_str().as_encoded_bytes().starts_with(b".") {
         return path.to_owned();
     }
     match path.strip_prefix(".") {
-        Ok(below) if !below.as_os_str().is_empty() => below.to_owned(),
+        Ok(relative) if !relative.as_os_str().is_empty() => relative.to_owned(),
         _ => path.to_owned(),
     }
 }

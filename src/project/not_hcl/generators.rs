@@ -52,20 +52,21 @@ const GENERATORS: [Generator; 5] = [
 
 /// Recognizes a file with a tag in its path, such as `{{cookiecutter.name}}/main.tf`. A generator can
 /// leave out or rename any of these files, so even those without tags are not a module yet.
-pub(super) fn by_path(path: &Path, files: Files<'_>) -> Option<Cause> {
+pub(super) fn detect_by_path(path: &Path, files: Files<'_>) -> Option<Cause> {
+    // Fast path: avoids looking for the repository if the path cannot contain a tag.
     if !path.as_os_str().as_encoded_bytes().contains(&b'{') {
         return None;
     }
 
-    let below = path.strip_prefix(files.repository(parent(path))).ok()?.to_string_lossy();
-    let (_, after_opening) = below.split_once("{{")?;
+    let relative = path.strip_prefix(files.repository(parent(path))).ok()?.to_string_lossy();
+    let (_, after_opening) = relative.split_once("{{")?;
     let (tag, _) = after_opening.split_once("}}")?;
     let generator = if tag.contains("cookiecutter") { "Cookiecutter" } else { "a generator" };
     Some(Cause::RenderedBy(generator))
 }
 
 /// Recognizes a file that contains tags of a generator whose settings are in a directory above it.
-pub(super) fn by_settings(path: &Path, text: &str, files: Files<'_>) -> Option<Cause> {
+pub(super) fn detect_by_settings(path: &Path, text: &str, files: Files<'_>) -> Option<Cause> {
     let root = files.repository(parent(path));
     for generator in &GENERATORS {
         let has_tags = generator.openings.iter().any(|opening| text.contains(opening));

@@ -113,7 +113,7 @@ impl Candidate<'_> {
             return Some(Cause::TemplateName);
         }
         if let Some(cause) =
-            self.encrypted_or_lfs().or_else(|| generators::by_path(self.path, files))
+            self.detect_encryption_or_lfs().or_else(|| generators::detect_by_path(self.path, files))
         {
             return Some(cause);
         }
@@ -139,11 +139,12 @@ impl Candidate<'_> {
         if !has_errors {
             return None;
         }
-        generators::by_settings(self.path, self.text, files).or_else(|| self.by_syntax(files))
+        generators::detect_by_settings(self.path, self.text, files)
+            .or_else(|| self.guess_from_syntax(files))
     }
 
     /// Recognizes a file whose real content is encrypted or stored elsewhere.
-    fn encrypted_or_lfs(&self) -> Option<Cause> {
+    fn detect_encryption_or_lfs(&self) -> Option<Cause> {
         if let Some((_, cause)) = HEADERS.iter().find(|(start, _)| self.text.starts_with(start)) {
             return Some(*cause);
         }
@@ -170,21 +171,21 @@ impl Candidate<'_> {
             && text.lines().any(is_metadata)
     }
 
-    fn syntax_errors(&self) -> Vec<Span> {
+    fn syntax_error_spans(&self) -> Vec<Span> {
         let errors = self.errors.iter().filter(|error| error.lint == syntax_error::NAME);
         errors.map(|error| error.span).collect()
     }
 
     /// Checks whether the file is in a module for Terraform 0.11, and HCL 1 explains its syntax errors.
     fn is_old_terraform(&self, files: Files<'_>) -> bool {
-        let errors = self.syntax_errors();
+        let errors = self.syntax_error_spans();
         self.file_type.semantics() == Semantics::Terraform
             && (errors.is_empty() || hcl1::explains(self.text, &errors))
             && files.get::<IsForOldTerraform>(parent(self.path)).0
     }
 
     /// Guesses from the errors whether the file is a template or HCL 1.
-    fn by_syntax(&self, files: Files<'_>) -> Option<Cause> {
+    fn guess_from_syntax(&self, files: Files<'_>) -> Option<Cause> {
         if self.has_errors_from_tags() {
             return Some(Cause::Tags);
         }
@@ -194,7 +195,7 @@ impl Candidate<'_> {
             return None;
         }
 
-        let errors = self.syntax_errors();
+        let errors = self.syntax_error_spans();
         let cause = if tags::are_hcl_sequences(self.text, &errors) {
             Cause::Tags
         } else if hcl1::explains(self.text, &errors) {
@@ -221,7 +222,7 @@ impl Candidate<'_> {
 
     /// Checks whether a tag causes an error. Returns `None` if that is ambiguous.
     fn is_caused_by_tag(&self, error: &Diagnostic) -> Option<bool> {
-        const CAUSED_BY_TAGS: [&str; 4] =
+        const LINTS_THAT_TAGS_EXPLAIN: [&str; 4] =
             [syntax_error::NAME, invalid_label::NAME, invalid_source::NAME, invalid_version::NAME];
 
         let Some(tag) = tags::at_error(self.text, error.span) else { return Some(false) };
@@ -234,7 +235,7 @@ impl Candidate<'_> {
                 if self.file_type == FileType::HCL { Some(true) } else { None }
             }
             // Other tags can be meant as text in a string, so they only explain the errors of a few lints.
-            (lint, _) => Some(CAUSED_BY_TAGS.contains(&lint)),
+            (lint, _) => Some(LINTS_THAT_TAGS_EXPLAIN.contains(&lint)),
         }
     }
 

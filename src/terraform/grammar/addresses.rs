@@ -28,12 +28,12 @@ pub(super) enum Quotes {
 
 impl<'t> Rules<'_, 't> {
     /// Returns the source text of a value.
-    fn written(&self, value: ValueRef<'_>) -> &'t str {
+    fn source_text(&self, value: ValueRef<'_>) -> &'t str {
         &self.document.text()[value.span().range()]
     }
 
     /// Returns the content of a string in native syntax.
-    fn quoted(&self, value: ValueRef<'_>) -> Option<Name<'t>> {
+    fn native_string(&self, value: ValueRef<'_>) -> Option<Name<'t>> {
         if self.document.is_json() { None } else { value.string(self.document.text()) }
     }
 
@@ -41,7 +41,7 @@ impl<'t> Rules<'_, 't> {
     pub(super) fn expect_list(&mut self, name: &str, value: ValueRef<'t>) -> Vec<ValueRef<'t>> {
         let text = self.document.text();
         if let Some(elements) = value.elements(text)
-            && self.written(value).starts_with('[')
+            && self.source_text(value).starts_with('[')
         {
             return elements;
         }
@@ -67,7 +67,7 @@ impl<'t> Rules<'_, 't> {
             return None;
         };
 
-        if let Some(string) = self.quoted(value) {
+        if let Some(string) = self.native_string(value) {
             self.out.push(match quotes {
                 Quotes::Deprecated => quoted_reference::quoted(&string),
                 Quotes::Rejected => message::quoted(&string),
@@ -82,7 +82,7 @@ impl<'t> Rules<'_, 't> {
         let string = value.string(self.document.text());
         let word = match &string {
             Some(string) => &string.text,
-            None => self.written(value),
+            None => self.source_text(value),
         };
 
         if words.contains(&word) {
@@ -120,15 +120,15 @@ impl<'t> Rules<'_, 't> {
     }
 
     pub(super) fn check_ignore_changes(&mut self, Attribute { name, value, .. }: &Attribute<'t>) {
-        if matches!(self.written(*value), "all" | "\"all\"") {
-            if let Some(string) = self.quoted(*value) {
+        if matches!(self.source_text(*value), "all" | "\"all\"") {
+            if let Some(string) = self.native_string(*value) {
                 self.out.push(message::quoted(&string));
             }
             return;
         }
 
         for element in self.expect_list(&name.text, *value) {
-            if self.written(element) == "\"*\"" {
+            if self.source_text(element) == "\"*\"" {
                 self.out.push(message::wildcard(element.span()));
                 continue;
             }
@@ -158,9 +158,9 @@ impl<'t> Rules<'_, 't> {
     }
 
     /// Checks a reference to a configuration of a provider.
-    pub(super) fn check_provider(&mut self, value: ValueRef<'t>) {
+    pub(super) fn check_provider_reference(&mut self, value: ValueRef<'t>) {
         // In JSON, OpenTofu also accepts a template that computes the key of a provider instance.
-        if self.document.is_json() && self.written(value).contains("${") {
+        if self.document.is_json() && self.source_text(value).contains("${") {
             return;
         }
 
@@ -175,7 +175,7 @@ impl<'t> Rules<'_, 't> {
     }
 
     /// Checks the `providers` map of a `module` or `run` block.
-    pub(super) fn check_providers(&mut self, Attribute { value, .. }: &Attribute<'t>) {
+    pub(super) fn check_providers_argument(&mut self, Attribute { value, .. }: &Attribute<'t>) {
         let Some(entries) = self.document.entries(*value) else {
             let expected = "a map of providers, such as `{ aws = aws.west }`";
             self.out.push(message::expected(value.span(), expected));
@@ -183,7 +183,7 @@ impl<'t> Rules<'_, 't> {
         };
 
         for (_, value) in entries {
-            self.check_provider(value);
+            self.check_provider_reference(value);
         }
     }
 
@@ -201,7 +201,7 @@ impl<'t> Rules<'_, 't> {
             }),
             // The other blocks are overrides in tests. Newer versions of OpenTofu accept `[*]` in their
             // target, to override all instances.
-            _ if without_comments(self.written(value)).contains('*') => return,
+            _ if without_comments(self.source_text(value)).contains('*') => return,
             _ => ("the address of a resource or module", |address| address.kind().is_some()),
         };
         self.expect_address(value, Quotes::Rejected, expected, is_valid);

@@ -147,21 +147,21 @@ impl<'t> Rules<'_, 't> {
             }
             ["resource" | "data" | "ephemeral"] => {
                 self.check_reserved_names(block, &[], &["locals"]);
-                self.check_enabled(body);
+                self.check_enabled_conflict(body);
             }
             [.., "module"] => {
                 // The block `_` sets variables that have the name of a meta-argument.
                 self.check_only_attributes(block.body, &["_", "lifecycle", "providers"]);
                 self.check_module_source(body.contents);
-                self.check_enabled(body);
+                self.check_enabled_conflict(body);
             }
             [_, "dynamic"] => self.check_dynamic_label(block),
             ["terraform", "backend" | "cloud", ..] => {
-                self.check_by_label(block);
+                self.check_against_label_schema(block);
                 self.check_init_body(block.body);
             }
             [outer, "provisioner"] => {
-                self.check_by_label(block);
+                self.check_against_label_schema(block);
                 self.check_provisioner_source(block);
                 // A provisioner of a removed resource can only run when the resource is destroyed.
                 if *outer == "removed" && !body.contents.stands("when") {
@@ -211,8 +211,8 @@ impl<'t> Rules<'_, 't> {
                     self.check_no_prerelease(attribute.value);
                 }
             }
-            (_, "provider") => self.check_provider(attribute.value),
-            (_, "providers") => self.check_providers(attribute),
+            (_, "provider") => self.check_provider_reference(attribute.value),
+            (_, "providers") => self.check_providers_argument(attribute),
             (_, "ignore_changes") => self.check_ignore_changes(attribute),
             (_, "replace_triggered_by") => self.check_replace_triggered_by(attribute),
             (_, "expect_failures") | ("plan_options", "target" | "replace") => {
@@ -282,15 +282,16 @@ impl<'t> Rules<'_, 't> {
     }
 
     /// Reports `enabled` in the `lifecycle` of a block with `count` or `for_each`.
-    fn check_enabled(&mut self, Visited { contents, .. }: &Visited<'_, 't>) {
-        let Some(repeated) = contents.attribute("count").or(contents.attribute("for_each")) else {
+    fn check_enabled_conflict(&mut self, Visited { contents, .. }: &Visited<'_, 't>) {
+        let Some(repetition) = contents.attribute("count").or(contents.attribute("for_each"))
+        else {
             return;
         };
 
         for lifecycle in contents.blocks("lifecycle") {
             for item in self.document.plain_items(lifecycle.body) {
                 if item.name().text == "enabled" {
-                    self.out.push(conflicting_attributes::conflict(&repeated.name, item.name()));
+                    self.out.push(conflicting_attributes::conflict(&repetition.name, item.name()));
                 }
             }
         }
@@ -318,14 +319,14 @@ impl<'t> Rules<'_, 't> {
     }
 
     /// Checks a backend or a provisioner against the schema that its label selects.
-    fn check_by_label(&mut self, block: &Block<'t>) {
+    fn check_against_label_schema(&mut self, block: &Block<'t>) {
         let block_type = &*block.block_type.text;
-        let (Some(bodies), [label]) = (by_label(block_type), &block.labels[..]) else { return };
-        if let Some(found) = bodies.check_as(&label.text, self.document, block) {
+        let (Some(schemas), [label]) = (by_label(block_type), &block.labels[..]) else { return };
+        if let Some(found) = schemas.check_as(&label.text, self.document, block) {
             return self.out.extend(found);
         }
 
-        let suggestion = similar_name(&label.text, &bodies.names());
+        let suggestion = similar_name(&label.text, &schemas.names());
         if REMOVED_PROVISIONERS.contains(&&*label.text) {
             self.out.push(invalid_label::invalid_name(
                 label,

@@ -27,7 +27,8 @@ impl Module {
     /// Returns how certain it is that `name` does not occur in the parts of the module that cannot be read.
     /// Callers ask this for a name that the readable files do not define, or do not use.
     pub(crate) fn absence(&self, name: &str) -> Absence {
-        // No gap says why the module is incomplete, as when it has no configuration files.
+        // A module can be incomplete without a gap that explains it, for example if it has no configuration
+        // files. Then there is no text to search, and any name may be defined elsewhere.
         let is_unexplained = !self.is_complete && self.gaps.iter().all(Gap::is_doubtful);
         if self.is_excerpt || is_unexplained || self.gaps.iter().any(|gap| gap.mentions(name)) {
             return Absence::Unlikely;

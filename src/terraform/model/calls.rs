@@ -45,8 +45,8 @@ impl Module {
             return Some(called);
         }
 
-        let read = called.files.iter().filter(|file| !file.is_replaced).cloned().collect();
-        Some(Arc::new(called.with_files(read)))
+        let kept_files = called.files.iter().filter(|file| !file.is_replaced).cloned().collect();
+        Some(Arc::new(called.with_files(kept_files)))
     }
 }
 
@@ -132,28 +132,28 @@ impl Derived for CallGraph {
 
 /// Returns `start`, followed by the directories that `next` leads to from it, in breadth-first order.
 pub(crate) fn reachable(start: &Path, next: impl Fn(&Path) -> Directories) -> Vec<PathBuf> {
-    let mut all = vec![start.to_owned()];
+    let mut reached = vec![start.to_owned()];
     let mut seen = HashSet::from_iter([start.to_owned()]);
 
-    // `all` is also the queue.
-    let mut visited = 0;
-    while let Some(directory) = all.get(visited) {
+    // `reached` is also the queue.
+    let mut position = 0;
+    while let Some(directory) = reached.get(position) {
         for neighbor in next(directory).iter() {
             if seen.insert(neighbor.clone()) {
-                all.push(neighbor.clone());
+                reached.push(neighbor.clone());
             }
         }
-        visited += 1;
+        position += 1;
     }
-    all
+    reached
 }
 
 /// Returns the modules that have variables, among the one in `directory` and the local modules that it
 /// calls, directly or not.
 pub(crate) fn modules_with_inputs(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
-    let mut all = reachable(directory, |caller| local_calls(caller, files));
-    all.retain(|module| files.get::<Module>(module).has_variables());
-    all
+    let mut modules = reachable(directory, |caller| local_calls(caller, files));
+    modules.retain(|module| files.get::<Module>(module).has_variables());
+    modules
 }
 
 /// The local and installed modules that a module calls.

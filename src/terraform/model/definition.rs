@@ -127,8 +127,8 @@ impl Call {
         match &self.providers {
             None => false,
             Some(PassedProviders::Unknown) => true,
-            Some(PassedProviders::Listed(all)) => {
-                all.iter().any(|provider| provider.in_module == configuration)
+            Some(PassedProviders::Listed(entries)) => {
+                entries.iter().any(|provider| provider.in_module == configuration)
             }
         }
     }
@@ -137,7 +137,7 @@ impl Call {
     /// `google` in `google = google-beta`.
     pub(super) fn replaced_providers(&self) -> impl Iterator<Item = &str> {
         let listed = match &self.providers {
-            Some(PassedProviders::Listed(all)) => &all[..],
+            Some(PassedProviders::Listed(entries)) => &entries[..],
             Some(PassedProviders::Unknown) | None => &[],
         };
         listed.iter().filter_map(|provider| {
@@ -188,18 +188,18 @@ impl Definition {
     pub(super) fn apply_override(&mut self, other: &Self) {
         self.repetition = other.repetition.or(self.repetition);
         match (&mut self.details, &other.details) {
-            (Details::Variable(own), Details::Variable(other)) => own.combine(*other),
+            (Details::Variable(base), Details::Variable(other)) => base.combine(*other),
             (Details::Output { has_description }, Details::Output { has_description: other }) => {
                 *has_description |= other;
             }
-            (Details::Resource(own), Details::Resource(other)) => {
-                own.provider = other.provider.clone().or(own.provider.take());
+            (Details::Resource(base), Details::Resource(other)) => {
+                base.provider = other.provider.clone().or(base.provider.take());
             }
-            (Details::Call(own), Details::Call(other)) => {
-                own.source = other.source.clone().or(own.source.take());
-                own.version = other.version.clone().or(own.version.take());
-                own.providers = other.providers.clone().or(own.providers.take());
-                own.arguments.extend_from_slice(&other.arguments);
+            (Details::Call(base), Details::Call(other)) => {
+                base.source = other.source.clone().or(base.source.take());
+                base.version = other.version.clone().or(base.version.take());
+                base.providers = other.providers.clone().or(base.providers.take());
+                base.arguments.extend_from_slice(&other.arguments);
             }
             _ => {}
         }

@@ -18,7 +18,7 @@ use smallvec::SmallVec;
 use std::path::Path;
 use std::sync::Arc;
 
-/// Arguments of a `module` block that are not passed to the module.
+/// Names in a `module` block that do not set a variable, other than `source`, `version` and `providers`.
 const META_ARGUMENTS: [&str; 6] =
     ["count", "depends_on", "for_each", "ignore_nested_deprecations", "lifecycle", "locals"];
 
@@ -65,7 +65,7 @@ pub(crate) enum ProviderSource {
 }
 
 impl RequiredProvider {
-    /// Creates an entry whose source is unknown. If it `has_version`, the constraint is unknown too.
+    /// Creates an entry with an unknown source. With `has_version`, it has a version whose text is unknown.
     pub(crate) fn named(name: Place, has_version: bool) -> Self {
         Self {
             name,
@@ -107,7 +107,7 @@ impl FileDefinitions {
 
         for item in document.iter().flat_map(|document| document.top_level().iter()) {
             if role == Role::Values {
-                file.values.push(argument(item));
+                file.values.push(read_argument(item));
                 continue;
             }
 
@@ -126,31 +126,22 @@ impl FileDefinitions {
 
     fn add_block(&mut self, block_type: &str, block: Node<'_>) {
         match block_type {
-            "variable" => {
-                let is_quoted =
-                    |attribute: Node<'_>| !attribute.is_json() && attribute.literal().is_some();
-                self.has_quoted_type |= block.attribute("type").is_some_and(is_quoted);
-                self.define(SymbolKind::Variable, block, Details::Variable(variable(block)));
-            }
+            "variable" => self.add_variable(block),
             "output" => {
-                let has_description = block.attribute("description").is_some_and(is_description);
+                let has_description = block.attribute("description").is_some_and(is_non_empty_text);
                 self.define(SymbolKind::Output, block, Details::Output { has_description });
             }
-            "locals" => self.definitions.extend(block.items().iter().map(local).map(Arc::new)),
+            "locals" => self.definitions.extend(block.items().iter().map(read_local).map(Arc::new)),
             "module" => {
-                self.define(SymbolKind::Module, block, Details::Call(Box::new(call(block))));
+                let call = Box::new(read_module_call(block));
+                self.define(SymbolKind::Module, block, Details::Call(call));
             }
             "resource" => self.add_resource(SymbolKind::Resource, block, None),
             "data" => self.add_resource(SymbolKind::Data, block, None),
             "ephemeral" => self.add_resource(SymbolKind::Ephemeral, block, None),
-            "provider" => self.definitions.extend(provider(block).map(Arc::new)),
-            "terraform" => self.add_settings(block),
-            "check" => {
-                self.checks.extend(block.label().map(|label| place(block, &label)));
-                for data in block.items().blocks("data", 2) {
-                    self.add_resource(SymbolKind::Data, data, Some(block.extent()));
-                }
-            }
+            "provider" => self.definitions.extend(read_provider_block(block).map(Arc::new)),
+            "terraform" => self.add_terraform_block(block),
+            "check" => self.add_check(block),
             _ => {}
         }
     }
@@ -172,9 +163,23 @@ impl FileDefinitions {
             header: block.header(),
             span: block.extent(),
             node: Some(block.id()),
-            repetition: if can_repeat { repetition(block) } else { None },
+            repetition: if can_repeat { read_repetition(block) } else { None },
             details,
         }));
+    }
+
+    fn add_variable(&mut self, block: Node<'_>) {
+        let is_quoted = |attribute: Node<'_>| !attribute.is_json() && attribute.literal().is_some();
+        self.has_quoted_type |= block.attribute("type").is_some_and(is_quoted);
+        self.define(SymbolKind::Variable, block, Details::Variable(read_variable(block)));
+    }
+
+    /// Adds the label of a `check` block, and the data sources in it.
+    fn add_check(&mut self, block: Node<'_>) {
+        self.checks.extend(block.label().map(|label| place(block, &label)));
+        for data in block.items().blocks("data", 2) {
+            self.add_resource(SymbolKind::Data, data, Some(block.extent()));
+        }
     }
 
     fn add_resource(&mut self, kind: SymbolKind, block: Node<'_>, check_block: Option<Span>) {
@@ -192,12 +197,11 @@ impl FileDefinitions {
         self.define(kind, block, Details::Resource(resource));
     }
 
-    /// Adds a `terraform` block.
-    fn add_settings(&mut self, block: Node<'_>) {
+    fn add_terraform_block(&mut self, block: Node<'_>) {
         self.settings.push(block.header());
         for item in block.items().iter() {
             match &*item.name() {
-                "required_version" => self.required_versions.push(version_text(item)),
+                "required_version" => self.required_versions.push(read_version(item)),
                 "required_providers" => {
                     for entry in item.items().iter() {
                         self.add_required_provider(entry);
@@ -220,7 +224,7 @@ impl FileDefinitions {
         let source = provider_source(&value);
 
         // The old form is only a version, as in `aws = "~> 2.0"`.
-        let mut version = value.is_primitive().then(|| version_text(entry));
+        let mut version = value.is_primitive().then(|| read_version(entry));
         for (key, written) in entry.entries().unwrap_or_default() {
             if key.text == "version" {
                 let text = value.field("version").and_then(constant_text);
@@ -228,7 +232,9 @@ impl FileDefinitions {
             } else if key.text == "configuration_aliases" {
                 let aliases = written.elements(document.text()).into_iter().flatten();
                 self.definitions.extend(
-                    aliases.filter_map(|alias| passed_provider(document, alias)).map(Arc::new),
+                    aliases
+                        .filter_map(|alias| read_configuration_alias(document, alias))
+                        .map(Arc::new),
                 );
             }
         }
@@ -267,7 +273,8 @@ pub(super) fn place(item: Node<'_>, name: &Name<'_>) -> Place {
     Place { name: name.text.as_ref().into(), span: item.document().without_quotes(name.span) }
 }
 
-fn argument(item: Node<'_>) -> Argument {
+/// Reads an attribute that sets a variable, in a `module` block or a `*.tfvars` file.
+fn read_argument(item: Node<'_>) -> Argument {
     Argument { name: place(item, &item.key()) }
 }
 
@@ -277,13 +284,14 @@ fn constant_text(value: &Type) -> Option<Box<str>> {
 }
 
 /// Reads a version constraint, such as the value of `required_version`.
-fn version_text(attribute: Node<'_>) -> VersionText {
+fn read_version(attribute: Node<'_>) -> VersionText {
+    // `infer_constant` returns a JSON string such as `"${var.version}"` as text, but it is not a constraint.
     let text = constant_text(&infer_constant(attribute).of).filter(|text| !text.contains("${"));
     VersionText { text, span: attribute.document().without_quotes(attribute.value_span()) }
 }
 
 /// Returns `count` or `for_each`, whichever a block sets first.
-fn repetition(block: Node<'_>) -> Option<Repetition> {
+fn read_repetition(block: Node<'_>) -> Option<Repetition> {
     block.items().iter().find_map(|item| {
         [Repetition::Count, Repetition::ForEach]
             .into_iter()
@@ -292,7 +300,7 @@ fn repetition(block: Node<'_>) -> Option<Repetition> {
 }
 
 /// Checks whether the value of a `description` is neither `""` nor a heredoc without lines.
-fn is_description(attribute: Node<'_>) -> bool {
+fn is_non_empty_text(attribute: Node<'_>) -> bool {
     match attribute.value() {
         // An empty string or heredoc consists of only its opening and its closing token.
         Some(ValueRef::Native(tokens)) => !matches!(
@@ -304,7 +312,8 @@ fn is_description(attribute: Node<'_>) -> bool {
     }
 }
 
-fn variable(block: Node<'_>) -> Variable {
+/// Reads a `variable` block.
+fn read_variable(block: Node<'_>) -> Variable {
     let mut variable = Variable::default();
     for item in block.items().iter() {
         match &*item.name() {
@@ -317,14 +326,15 @@ fn variable(block: Node<'_>) -> Variable {
                     ["list", "set", "map"].into_iter().find(|known| word == Some(known));
             }
             "default" => variable.has_default = true,
-            "description" => variable.has_description = is_description(item),
+            "description" => variable.has_description = is_non_empty_text(item),
             _ => {}
         }
     }
     variable
 }
 
-fn local(item: Node<'_>) -> Definition {
+/// Reads an attribute of a `locals` block.
+fn read_local(item: Node<'_>) -> Definition {
     Definition {
         symbol: Symbol::new(SymbolKind::Local, &[&item.name()]),
         name: item.name_span(),
@@ -337,31 +347,32 @@ fn local(item: Node<'_>) -> Definition {
 }
 
 /// Reads a `module` block.
-fn call(block: Node<'_>) -> Call {
+fn read_module_call(block: Node<'_>) -> Call {
     let mut call = Call::default();
     for item in block.items().iter() {
         match &*item.name() {
             "source" => {
                 call.source = item.literal().map(|source| ModuleSource::new(place(item, &source)));
             }
-            "version" => call.version = Some(version_text(item)),
-            "providers" => call.providers = Some(passed_providers(item)),
+            "version" => call.version = Some(read_version(item)),
+            "providers" => call.providers = Some(read_providers_argument(item)),
             // The escaping block `_` sets variables that have the name of a meta-argument.
-            "_" if item.is_block() => call.arguments.extend(item.items().iter().map(argument)),
+            "_" if item.is_block() => call.arguments.extend(item.items().iter().map(read_argument)),
             name if META_ARGUMENTS.contains(&name) || item.value().is_none() => {}
-            _ => call.arguments.push(argument(item)),
+            _ => call.arguments.push(read_argument(item)),
         }
     }
     call
 }
 
 /// Reads the `providers` of a `module` block.
-fn passed_providers(attribute: Node<'_>) -> PassedProviders {
+fn read_providers_argument(attribute: Node<'_>) -> PassedProviders {
     // `entries` is also empty for an object that the parser does not support.
     let Some(entries) = attribute.entries().filter(|entries| !entries.is_empty()) else {
         return PassedProviders::Unknown;
     };
 
+    // The names come from the source text, which can have spaces (`aws . west`) and, in a value, quotes.
     let passed = entries.into_iter().map(|(key, value)| PassedProvider {
         in_module: key.text.replace(' ', ""),
         in_caller: attribute.text(value.span()).replace([' ', '"'], ""),
@@ -370,20 +381,23 @@ fn passed_providers(attribute: Node<'_>) -> PassedProviders {
 }
 
 /// Reads a `provider` block. Its name is `aws`, or `aws.west` if it has an alias.
-fn provider(block: Node<'_>) -> Option<Definition> {
+fn read_provider_block(block: Node<'_>) -> Option<Definition> {
     let label = block.label()?;
     let alias = block.attribute("alias").and_then(Node::literal);
-    let names: Vec<&str> = [&label].into_iter().chain(&alias).map(|name| &*name.text).collect();
+    let symbol = match &alias {
+        Some(alias) => Symbol::new(SymbolKind::Provider, &[&*label.text, &*alias.text]),
+        None => Symbol::new(SymbolKind::Provider, &[&*label.text]),
+    };
 
     Some(Definition {
-        symbol: Symbol::new(SymbolKind::Provider, &names),
+        symbol,
         name: block.document().without_quotes(alias.as_ref().unwrap_or(&label).span),
         header: block.header(),
         span: block.extent(),
         node: Some(block.id()),
         repetition: None,
         details: Details::Provider(ProviderBlock {
-            version: block.attribute("version").map(version_text),
+            version: block.attribute("version").map(read_version),
             is_passed: false,
             has_settings: block.items().iter().any(|item| !item.is("alias") && !item.is("version")),
         }),
@@ -391,7 +405,7 @@ fn provider(block: Node<'_>) -> Option<Definition> {
 }
 
 /// Reads an entry of `configuration_aliases`, such as `aws.west`.
-fn passed_provider(document: Document<'_>, entry: ValueRef<'_>) -> Option<Definition> {
+fn read_configuration_alias(document: Document<'_>, entry: ValueRef<'_>) -> Option<Definition> {
     let span = document.without_quotes(entry.span());
     let (provider, alias) = document.text()[span.range()].split_once('.')?;
     let alias = alias.trim_start();

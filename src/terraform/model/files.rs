@@ -62,7 +62,7 @@ impl Derived for RecentlyGenerated {
 
 impl RecentlyGenerated {
     /// Returns the parsed form of a generated file, from the cache if possible.
-    fn get(&self, Generated { name, text, .. }: &Generated) -> Arc<GeneratedFile> {
+    fn get_or_parse(&self, Generated { name, text, .. }: &Generated) -> Arc<GeneratedFile> {
         let mut recent = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(file) =
             recent.iter().find(|file| file.name == *name && file.parsed.text == *text)
@@ -98,7 +98,7 @@ impl ModuleFile {
     }
 
     pub(crate) fn generated(generated: &Generated, files: Files<'_>) -> Self {
-        let file = files.get::<RecentlyGenerated>(&generated.origin).get(generated);
+        let file = files.get::<RecentlyGenerated>(&generated.origin).get_or_parse(generated);
         let contents = Arc::clone(&file.definitions);
         Self {
             origin: FileOrigin::Generated(file),
@@ -192,8 +192,8 @@ pub(crate) fn module_directory(path: &Path) -> &Path {
 
 /// Returns the paths of the files of the module in `directory`, without reading them.
 pub(crate) fn module_paths(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
-    let own = files.get::<Listing>(directory);
-    let tests = match own.entry(&directory.join("tests")) {
+    let listing = files.get::<Listing>(directory);
+    let tests = match listing.entry(&directory.join("tests")) {
         Some(entry) if entry.kind == EntryKind::Directory => {
             Some(files.get::<Listing>(&entry.path))
         }
@@ -201,7 +201,7 @@ pub(crate) fn module_paths(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
     };
 
     // `tests` can be a module too: only its tests belong to the module above it.
-    let paths = [&own].into_iter().chain(&tests).flat_map(|listing| terraform_files(listing));
+    let paths = [&listing].into_iter().chain(&tests).flat_map(|listing| terraform_files(listing));
     paths
         .filter(|path| module_directory(path).as_os_str() == directory.as_os_str())
         .map(Path::to_owned)

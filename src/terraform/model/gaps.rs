@@ -77,16 +77,16 @@ impl Gap {
 pub(super) fn missing_files(directory: &Path, files: Files<'_>) -> Vec<Gap> {
     let listing = files.get::<Listing>(directory);
 
-    let mut gaps = templates_and_encrypted_files(directory, &listing, files);
+    let mut gaps = find_templates_and_encrypted_files(directory, &listing, files);
     for ignored in &files.get::<IgnoredFiles>(directory).0 {
         gaps.extend(ignored.gap(directory, &listing));
     }
-    gaps.extend(added_by_terraspace(directory, files).into_iter().flatten());
+    gaps.extend(find_terraspace_templates(directory, files).into_iter().flatten());
     gaps
 }
 
 /// Returns a gap for each file such as `main.tf.j2` or `main.tf.enc` that has no `main.tf` next to it.
-fn templates_and_encrypted_files(
+fn find_templates_and_encrypted_files(
     directory: &Path,
     listing: &Listing,
     files: Files<'_>,
@@ -94,8 +94,8 @@ fn templates_and_encrypted_files(
     let mut gaps = Vec::new();
     for entry in listing.entries.iter().filter(|entry| entry.is_derived_name()) {
         let name = entry.path.file_name().unwrap_or_default().to_string_lossy();
-        let Some((result, extension)) = name.rsplit_once('.') else { continue };
-        if !can_define_names(result) || listing.entry(&directory.join(result)).is_some() {
+        let Some((target_name, extension)) = name.rsplit_once('.') else { continue };
+        if !can_define_names(target_name) || listing.entry(&directory.join(target_name)).is_some() {
             continue;
         }
 
@@ -108,8 +108,8 @@ fn templates_and_encrypted_files(
     gaps
 }
 
-/// Returns the files that Terraspace renders into the directory, if it is one of its stacks.
-fn added_by_terraspace(directory: &Path, files: Files<'_>) -> Option<Vec<Gap>> {
+/// Returns a gap for each file that Terraspace renders into the directory, if it is one of its stacks.
+fn find_terraspace_templates(directory: &Path, files: Files<'_>) -> Option<Vec<Gap>> {
     // A stack is `app/stacks/NAME` in a project that has `config/app.rb`.
     let is_stack = directory.parent()?.ends_with("app/stacks")
         && files.file(directory, "../../../config/app.rb").is_some();

@@ -189,8 +189,8 @@ impl Module {
 
     /// Returns the gaps that stand for missing files, without the gaps of broken files.
     pub(crate) fn missing_files(&self) -> &[Gap] {
-        let broken = self.files.iter().filter_map(ModuleFile::gap).count();
-        &self.gaps[..self.gaps.len() - broken]
+        let broken_count = self.files.iter().filter_map(ModuleFile::gap).count();
+        &self.gaps[..self.gaps.len() - broken_count]
     }
 
     /// Returns a module with the same directory and missing files that consists of `files`.
@@ -209,22 +209,22 @@ impl Module {
 
     fn declare(&mut self, file: usize, definition: &Arc<Definition>) {
         let id = self.declarations.len();
-        let first = *self.ids.entry(ByAddress(Arc::clone(definition))).or_insert(id);
+        let first_id = *self.ids.entry(ByAddress(Arc::clone(definition))).or_insert(id);
         self.declarations.push(Declaration {
             id,
             file,
             definition: Arc::clone(definition),
             overrides: Vec::new(),
-            first,
+            first: first_id,
             alternatives: Vec::new(),
         });
-        if first == id {
+        if first_id == id {
             return;
         }
 
         // Lookups return the first declaration, so it must only require what all alternatives require. For
         // example, a variable is optional if any of its declarations has a default.
-        let first = &mut self.declarations[first];
+        let first = &mut self.declarations[first_id];
         first.alternatives.push(id);
         match (&mut Arc::make_mut(&mut first.definition).details, &definition.details) {
             (Details::Variable(variable), Details::Variable(other)) => variable.combine(*other),
@@ -295,10 +295,10 @@ impl Module {
         }
 
         let ids = [&first.id].into_iter().chain(&first.alternatives);
-        let mut read = ids
+        let mut candidates = ids
             .map(|id| &self.declarations[*id])
             .filter(|declaration| flavor.reads(&self.files[declaration.file]));
-        match (read.next(), read.next()) {
+        match (candidates.next(), candidates.next()) {
             (Some(only), None) => Some(only),
             _ => None,
         }

@@ -30,30 +30,31 @@ const COPY_COMMANDS: [&str; 14] = [
 ];
 
 /// The ends of the paths of files that can define or use names.
-const MODULE_FILES: [&str; 5] = [".tf", ".tf*", ".tf.json", ".tofu", ".tofu.json"];
+const MODULE_FILE_SUFFIXES: [&str; 5] = [".tf", ".tf*", ".tf.json", ".tofu", ".tofu.json"];
 
 /// The ends of paths that stand for all files of a directory.
-const ALL_FILES: [&str; 4] = ["/", "/.", "/*", "/*.*"];
+const WHOLE_DIRECTORY_SUFFIXES: [&str; 4] = ["/", "/.", "/*", "/*.*"];
 
 /// Compiles a regular expression in which classes such as `\w` only match ASCII.
-fn pattern(source: &str) -> Regex {
+fn ascii_regex(source: &str) -> Regex {
     Regex::new(&format!("(?-u){source}")).expect("the pattern is valid")
 }
 
 /// `TF_VAR_name`, and what follows if the name is computed, as in `TF_VAR_$key` or `"TF_VAR_" + key`.
 static ENVIRONMENT: LazyLock<Regex> =
-    LazyLock::new(|| pattern(r#"TF_VAR_(?:([\w-]+)([${])?|([${%\\"']))"#));
+    LazyLock::new(|| ascii_regex(r#"TF_VAR_(?:([\w-]+)([${])?|([${%\\"']))"#));
 
 /// `-var name=`, with any quotes in between, or the start of a computed name.
-static ARGUMENT: LazyLock<Regex> =
-    LazyLock::new(|| pattern(r#"\B-var[\s=,\\"']+(?:f["'])?(?:([\w-]+)\\?["']?=|[\w-]*([${%]))"#));
+static ARGUMENT: LazyLock<Regex> = LazyLock::new(|| {
+    ascii_regex(r#"\B-var[\s=,\\"']+(?:f["'])?(?:([\w-]+)\\?["']?=|[\w-]*([${%]))"#)
+});
 
 /// The name in `name = …`, `name: …` or `["name"] = …`.
-static ASSIGNMENT: LazyLock<Regex> = LazyLock::new(|| pattern(r#"([\w-]+)[\\"'\] \t]*[=:]"#));
+static ASSIGNMENT: LazyLock<Regex> = LazyLock::new(|| ascii_regex(r#"([\w-]+)[\\"'\] \t]*[=:]"#));
 
 /// `var.name`, `local.name` or `data.type.name`.
 static ADDRESS: LazyLock<Regex> =
-    LazyLock::new(|| pattern(r"\b(?:var|local|data\.[\w-]+)\.[\w-]+"));
+    LazyLock::new(|| ascii_regex(r"\b(?:var|local|data\.[\w-]+)\.[\w-]+"));
 
 /// The names in scripts that can be those of symbols.
 #[derive(Default, PartialEq, Eq)]
@@ -156,16 +157,20 @@ fn copied_paths(text: &str) -> Vec<String> {
 
         // A loop or a variable can name the file on a different line than the command.
         let files = words.iter().map(|word| without_call(word));
-        let files = files.filter(|word| MODULE_FILES.iter().any(|end| word.ends_with(end)));
+        let files = files.filter(|word| MODULE_FILE_SUFFIXES.iter().any(|end| word.ends_with(end)));
         paths.extend(files.map(str::to_owned));
 
-        let Some(command) = words.iter().position(|word| is_copy_command(word)) else { continue };
+        let Some(command_index) = words.iter().position(|word| is_copy_command(word)) else {
+            continue;
+        };
         has_command = true;
 
         // The last argument is the destination.
-        let [sources @ .., _] = &words[command + 1..] else { continue };
+        let [sources @ .., _] = &words[command_index + 1..] else { continue };
         for source in sources {
-            if let Some(directory) = ALL_FILES.iter().find_map(|end| source.strip_suffix(end)) {
+            if let Some(directory) =
+                WHOLE_DIRECTORY_SUFFIXES.iter().find_map(|end| source.strip_suffix(end))
+            {
                 paths.push(format!("{directory}/*.tf"));
             }
         }

@@ -94,7 +94,7 @@ impl ExpressionVisitor<'_> {
 
     /// Visits a collection of which only the elements or keys are used. If it is part of the value of a
     /// module call, as in `for m in module.app`, returns the use that stands for one element.
-    pub(super) fn elements_of(&mut self, collection: &Expression) -> Option<CallUse> {
+    pub(super) fn visit_collection(&mut self, collection: &Expression) -> Option<CallUse> {
         let collection = argument_of("values", collection).unwrap_or(collection);
         let first = self.found.call_uses.len();
         self.visit_expr(collection);
@@ -126,7 +126,7 @@ impl ExpressionVisitor<'_> {
     }
 
     /// Visits the start of a traversal that is not a name, as in `values(module.m)[*].id`.
-    pub(super) fn select_from(&mut self, start: &Expression, steps: &[Step<'_>]) {
+    pub(super) fn visit_traversal_start(&mut self, start: &Expression, steps: &[Step<'_>]) {
         let (collection, steps) = if let Some(collection) = argument_of("one", start) {
             (collection, steps)
         } else if let Some(collection) = argument_of("values", start) {
@@ -136,7 +136,7 @@ impl ExpressionVisitor<'_> {
             return self.visit_expr(start);
         };
 
-        if let Some(mut element) = self.elements_of(collection) {
+        if let Some(mut element) = self.visit_collection(collection) {
             element.selectors.extend(steps.iter().map(|step| step.selector()));
             self.found.call_uses.push(element);
         }

@@ -40,57 +40,63 @@ impl<'t> Collector<'t> {
 
         for item in document.top_level().iter() {
             if !item.is_block() {
-                collector.attribute(item, Meaning::Expression);
+                collector.visit_attribute(item, Meaning::Expression);
             }
 
             let block_type = item.name();
             for block in item.blocks(label_count(&block_type)) {
-                collector.top_level_block(&block_type, block);
+                collector.visit_top_level_block(&block_type, block);
                 collector.bindings.clear();
             }
         }
         collector.found
     }
 
-    fn top_level_block(&mut self, block_type: &str, block: Node<'t>) {
+    fn visit_top_level_block(&mut self, block_type: &str, block: Node<'t>) {
         match block_type {
             // The skipped arguments, here and in `terraform`, cannot contain references.
             "variable" => {
-                self.items_except(block, &["type", "default", "description", "deprecated"]);
+                self.visit_items_except(block, &["type", "default", "description", "deprecated"]);
             }
             // In JSON, the skipped arguments are literal text and not templates.
-            "output" if block.is_json() => self.items_except(block, &["description", "deprecated"]),
-            "terraform" => self.items_except(block, &["required_version", "required_providers"]),
-            "locals" => block.items().iter().for_each(|local| self.content(local)),
-            "module" | "resource" | "data" | "ephemeral" => {
-                self.block_with_iterator(block, "each", Level::Resource);
+            "output" if block.is_json() => {
+                self.visit_items_except(block, &["description", "deprecated"]);
             }
-            "check" => self.check(block),
-            "moved" | "removed" | "import" => self.refactoring(block_type, block),
+            "terraform" => {
+                self.visit_items_except(block, &["required_version", "required_providers"]);
+            }
+            "locals" => block.items().iter().for_each(|local| self.visit_ordinary_item(local)),
+            "module" | "resource" | "data" | "ephemeral" => {
+                self.visit_block_with_iterator(block, "each", Level::Resource);
+            }
+            "check" => self.visit_check(block),
+            "moved" | "removed" | "import" => self.visit_refactoring(block_type, block),
             "action" => {
                 // `caller` is the resource that triggers the action.
                 self.bindings.push(Binding::plain("caller"));
-                self.items(block, Level::Resource);
+                self.visit_items(block, Level::Resource);
             }
-            "list" => self.items(block, Level::Resource),
-            "run" if self.role == Role::Test => self.run(block),
-            "variables" | "override_module" if self.role == Role::Test => self.test_block(block),
-            _ => self.items(block, Level::Plain),
+            "list" => self.visit_items(block, Level::Resource),
+            "run" if self.role == Role::Test => self.visit_run(block),
+            "variables" | "override_module" if self.role == Role::Test => {
+                self.visit_test_block(block);
+            }
+            _ => self.visit_items(block, Level::Plain),
         }
     }
 
-    fn items(&mut self, block: Node<'t>, level: Level) {
-        block.items().iter().for_each(|item| self.item(item, level));
+    fn visit_items(&mut self, block: Node<'t>, level: Level) {
+        block.items().iter().for_each(|item| self.visit_item(item, level));
     }
 
-    fn items_except(&mut self, block: Node<'t>, skipped: &[&str]) {
+    fn visit_items_except(&mut self, block: Node<'t>, skipped: &[&str]) {
         for item in block.items().iter().filter(|item| !skipped.iter().any(|name| item.is(name))) {
-            self.item(item, Level::Plain);
+            self.visit_item(item, Level::Plain);
         }
     }
 
     /// Visits a block in which `iterator` is the current element of its `for_each`.
-    fn block_with_iterator(&mut self, block: Node<'t>, iterator: &str, level: Level) {
+    fn visit_block_with_iterator(&mut self, block: Node<'t>, iterator: &str, level: Level) {
         // With `for_each = module.app`, `each.value.id` uses the output `id` of that call. The search for
         // `module` avoids parsing any other `for_each` here.
         let mut visited_for_each = false;
@@ -100,37 +106,38 @@ impl<'t> Collector<'t> {
             && for_each.has_name_in_code("module")
             && let Some(tree) = for_each.tree()
         {
-            element = self.visitor(Some(&tree), Meaning::Expression).elements_of(tree.expression());
+            element =
+                self.visitor(Some(&tree), Meaning::Expression).visit_collection(tree.expression());
             visited_for_each = true;
         }
 
-        let outside = self.bindings.len();
+        let outer_count = self.bindings.len();
         self.bindings.push(Binding { name: iterator.to_owned(), is_iterator: true, element });
         for item in block.items().iter().filter(|item| !visited_for_each || !item.is("for_each")) {
-            self.item(item, level);
+            self.visit_item(item, level);
         }
-        self.bindings.truncate(outside);
+        self.bindings.truncate(outer_count);
     }
 
     /// Visits a `check` block, which can contain data sources.
-    fn check(&mut self, block: Node<'t>) {
+    fn visit_check(&mut self, block: Node<'t>) {
         for item in block.items().iter() {
             if item.is("data") && item.is_block() {
                 for data in item.blocks(label_count("data")) {
-                    self.block_with_iterator(data, "each", Level::Resource);
+                    self.visit_block_with_iterator(data, "each", Level::Resource);
                 }
             } else {
-                self.item(item, Level::Plain);
+                self.visit_item(item, Level::Plain);
             }
         }
     }
 
     /// Visits a `moved`, `removed` or `import` block. Its `from` and `to` are addresses, which need not
     /// exist in this module.
-    fn refactoring(&mut self, block_type: &str, block: Node<'t>) {
+    fn visit_refactoring(&mut self, block_type: &str, block: Node<'t>) {
         for item in block.items().iter() {
             if item.is_block() || !(item.is("from") || item.is("to")) {
-                self.item(item, Level::Resource);
+                self.visit_item(item, Level::Resource);
                 continue;
             }
 
@@ -139,12 +146,12 @@ impl<'t> Collector<'t> {
                 "removed" => self.found.removed.push(item.extent()),
                 _ => {}
             }
-            self.attribute(item, Meaning::Addresses(Usage::Address));
+            self.visit_attribute(item, Meaning::Addresses(Usage::Address));
         }
     }
 
     /// Visits an attribute or a block, which may be a meta-argument such as `depends_on`.
-    pub(super) fn item(&mut self, item: Node<'t>, level: Level) {
+    pub(super) fn visit_item(&mut self, item: Node<'t>, level: Level) {
         let meaning = match (&*item.name(), level) {
             ("depends_on", Level::Plain | Level::Resource) => Meaning::Addresses(Usage::Value),
             ("provider" | "providers", Level::Resource) => Meaning::Providers,
@@ -153,19 +160,19 @@ impl<'t> Collector<'t> {
             ("target" | "targets" | "replace", _) if self.role == Role::Test => {
                 Meaning::Addresses(Usage::Address)
             }
-            _ => return self.content(item),
+            _ => return self.visit_ordinary_item(item),
         };
 
         if item.is_block() {
             for entry in item.items().iter() {
-                self.attribute(entry, meaning);
+                self.visit_attribute(entry, meaning);
             }
             return;
         }
 
         // A meta-argument only names a module call, and does not use the values of its outputs.
         let first = self.found.call_uses.len();
-        self.attribute(item, meaning);
+        self.visit_attribute(item, meaning);
         for used in &mut self.found.call_uses[first..] {
             used.escapes = false;
             used.is_dependency = item.is("depends_on");
@@ -173,54 +180,54 @@ impl<'t> Collector<'t> {
     }
 
     /// Visits an item that is not a meta-argument.
-    pub(super) fn content(&mut self, item: Node<'t>) {
+    pub(super) fn visit_ordinary_item(&mut self, item: Node<'t>) {
         if item.is_json() {
             // JSON does not show whether an object is a block or a value. In a value, a key is a template
             // that can contain references.
             let name = JsonString { span: item.key().span, escaped: true };
-            self.json_string(&name, Meaning::Expression);
+            self.visit_json_string(&name, Meaning::Expression);
         }
 
         if !item.is_block() {
-            self.attribute(item, Meaning::Expression);
+            self.visit_attribute(item, Meaning::Expression);
         } else if item.is("dynamic") {
             for block in item.blocks(1) {
-                self.dynamic(block);
+                self.visit_dynamic(block);
             }
         } else if item.is("lifecycle") {
-            self.items(item, Level::Lifecycle);
+            self.visit_items(item, Level::Lifecycle);
         } else {
-            self.items(item, Level::Nested);
+            self.visit_items(item, Level::Nested);
         }
     }
 
     /// Visits a `dynamic` block with its iterator in scope.
-    fn dynamic(&mut self, block: Node<'t>) {
+    fn visit_dynamic(&mut self, block: Node<'t>) {
         if !block.is_block() {
-            self.attribute(block, Meaning::Expression);
+            self.visit_attribute(block, Meaning::Expression);
         } else if let Some(dynamic) = Dynamic::new(block) {
-            self.block_with_iterator(block, &dynamic.iterator, Level::Nested);
+            self.visit_block_with_iterator(block, &dynamic.iterator, Level::Nested);
         } else {
-            self.items(block, Level::Nested);
+            self.visit_items(block, Level::Nested);
         }
     }
 
-    fn attribute(&mut self, attribute: Node<'t>, meaning: Meaning) {
+    fn visit_attribute(&mut self, attribute: Node<'t>, meaning: Meaning) {
         match attribute.value() {
             Some(ValueRef::Json(value)) => {
                 for string in strings(self.document.text(), value) {
                     match string {
-                        StringIn::Key(key) => self.json_string(key, Meaning::Expression),
-                        StringIn::Value(string) => self.json_string(string, meaning),
+                        StringIn::Key(key) => self.visit_json_string(key, Meaning::Expression),
+                        StringIn::Value(string) => self.visit_json_string(string, meaning),
                     }
                 }
             }
             Some(value) if meaning == Meaning::Expression => {
-                self.native_value(value, meaning, || attribute.tree());
+                self.visit_native_value(value, meaning, || attribute.tree());
             }
             Some(value) => {
                 for address in attribute.elements().unwrap_or_else(|| vec![value]) {
-                    self.address(address, meaning);
+                    self.visit_address(address, meaning);
                 }
             }
             None => {}
@@ -228,17 +235,17 @@ impl<'t> Collector<'t> {
     }
 
     /// Visits an address or a provider configuration in native syntax, which can be quoted.
-    fn address(&mut self, address: ValueRef<'t>, meaning: Meaning) {
+    fn visit_address(&mut self, address: ValueRef<'t>, meaning: Meaning) {
         let document = self.document;
         if address.string(document.text()).is_none() {
-            self.native_value(address, meaning, || document.tree(address));
+            self.visit_native_value(address, meaning, || document.tree(address));
         } else if let Some(tree) = document.unquoted_tree(address) {
-            self.visit(&tree, meaning);
+            self.visit_tree(&tree, meaning);
         }
     }
 
     /// Visits a value in native syntax. `tree` is only called if the tokens are not enough.
-    fn native_value(
+    fn visit_native_value(
         &mut self,
         value: ValueRef<'t>,
         meaning: Meaning,
@@ -254,32 +261,32 @@ impl<'t> Collector<'t> {
         }
 
         let text = self.document.text();
-        if !self.visitor(None, meaning).add_plain(text, tokens) {
+        if !self.visitor(None, meaning).try_add_plain_traversal(text, tokens) {
             self.visit_or_mark_unread(tree(), value.span(), meaning);
         }
     }
 
     /// Visits a JSON string, which is a template or an address.
-    fn json_string(&mut self, string: &JsonString, meaning: Meaning) {
+    fn visit_json_string(&mut self, string: &JsonString, meaning: Meaning) {
         let text = self.document.text();
         if is_template(&string.value(text)) {
             self.visit_or_mark_unread(ValueTree::of_template(text, string), string.span, meaning);
         } else if meaning != Meaning::Expression
             && let Some(tree) = ValueTree::of_json_string(text, string)
         {
-            self.visit(&tree, meaning);
+            self.visit_tree(&tree, meaning);
         }
     }
 
     /// Visits the tree of the value at `span`, or records that it has none.
     fn visit_or_mark_unread(&mut self, tree: Option<ValueTree<'_>>, span: Span, meaning: Meaning) {
         match tree {
-            Some(tree) => self.visit(&tree, meaning),
+            Some(tree) => self.visit_tree(&tree, meaning),
             None => self.found.unread.push(span),
         }
     }
 
-    fn visit(&mut self, tree: &ValueTree<'_>, meaning: Meaning) {
+    fn visit_tree(&mut self, tree: &ValueTree<'_>, meaning: Meaning) {
         self.visitor(Some(tree), meaning).visit_expr(tree.expression());
     }
 

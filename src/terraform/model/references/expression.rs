@@ -103,7 +103,7 @@ impl Binding {
 
 /// A visitor that collects the references in an expression.
 pub(super) struct ExpressionVisitor<'a> {
-    /// The tree that is visited. It is `None` for [`Self::add_plain`], which reads tokens.
+    /// The tree that is visited. It is `None` for [`Self::try_add_plain_traversal`], which reads tokens.
     pub(super) tree: Option<&'a ValueTree<'a>>,
     /// The iterators of the blocks around the expression, followed by the variables of `for` expressions.
     pub(super) bindings: &'a mut Vec<Binding>,
@@ -121,7 +121,7 @@ impl ExpressionVisitor<'_> {
     }
 
     /// Adds the reference in a traversal, if it has one.
-    fn add<'s>(&mut self, root: Word<'s>, mut steps: impl Iterator<Item = Step<'s>>) {
+    fn add_traversal<'s>(&mut self, root: Word<'s>, mut steps: impl Iterator<Item = Step<'s>>) {
         if self.refers_to_providers {
             return self.add_reference(SymbolKind::Provider, root, steps);
         }
@@ -188,7 +188,7 @@ impl ExpressionVisitor<'_> {
 
     /// Adds the reference in `tokens` if they are a traversal that consists only of names, and
     /// returns whether they are. Many values are of this form, and parsing them takes much longer.
-    pub(super) fn add_plain(&mut self, text: &str, tokens: &[Token]) -> bool {
+    pub(super) fn try_add_plain_traversal(&mut self, text: &str, tokens: &[Token]) -> bool {
         let Some((root, rest)) = tokens.split_first() else { return true };
         let is_step = |pair: &[Token]| match pair {
             [dot, name] => dot.kind == TokenKind::Dot && name.kind == TokenKind::Identifier,
@@ -200,7 +200,7 @@ impl ExpressionVisitor<'_> {
 
         let word = |token: &Token| Word { text: token.text(text), span: token.span };
         let names = rest.iter().skip(1).step_by(2).map(word);
-        self.add(word(root), names.map(Step::Attribute));
+        self.add_traversal(word(root), names.map(Step::Attribute));
         true
     }
 
@@ -208,7 +208,7 @@ impl ExpressionVisitor<'_> {
         Word { text, span: self.tree.map(|tree| tree.span_of(node)).unwrap_or_default() }
     }
 
-    fn step<'e>(&self, operator: &'e TraversalOperator) -> Step<'e> {
+    fn read_step<'e>(&self, operator: &'e TraversalOperator) -> Step<'e> {
         match operator {
             TraversalOperator::GetAttr(name) => Step::Attribute(self.word(name, name)),
             TraversalOperator::Index(Expression::String(key)) => {
@@ -227,34 +227,36 @@ impl ExpressionVisitor<'_> {
     }
 
     /// Visits the collection of a `for`, and then its body with the names of the key and the value.
-    fn iterate(
+    fn visit_iteration(
         &mut self,
         key: Option<&Ident>,
         value: &Ident,
         collection: &Expression,
         visit_body: impl FnOnce(&mut Self),
     ) {
-        let element = self.elements_of(collection);
+        let element = self.visit_collection(collection);
 
-        let outside = self.bindings.len();
+        let outer_count = self.bindings.len();
         self.bindings.extend(key.map(|key| Binding::plain(key)));
         self.bindings.push(Binding { element, ..Binding::plain(value) });
         visit_body(self);
-        self.bindings.truncate(outside);
+        self.bindings.truncate(outer_count);
     }
 }
 
 impl Visit for ExpressionVisitor<'_> {
     fn visit_traversal(&mut self, node: &Traversal) {
         let steps: SmallVec<[Step<'_>; 4]> =
-            node.operators.iter().map(|operator| self.step(operator)).collect();
+            node.operators.iter().map(|operator| self.read_step(operator)).collect();
         match &node.expr {
-            Expression::Variable(root) => self.add(self.word(root, root), steps.into_iter()),
+            Expression::Variable(root) => {
+                self.add_traversal(self.word(root, root), steps.into_iter());
+            }
             // In `provider = null.a`, `null` is the name of a provider, but is parsed as a literal.
             Expression::Null(null) if self.refers_to_providers => {
-                self.add(self.word("null", null), steps.into_iter());
+                self.add_traversal(self.word("null", null), steps.into_iter());
             }
-            start => self.select_from(start, &steps),
+            start => self.visit_traversal_start(start, &steps),
         }
 
         // An index is an ordinary expression, even in `provider = aws.regions[var.region]`.
@@ -280,7 +282,7 @@ impl Visit for ExpressionVisitor<'_> {
             span: Span::new(start, start + str::len(text)).shifted(after_quote),
         };
         let alias = word_at(provider.len() + 1, alias);
-        self.add(word_at(0, provider), [Step::Attribute(alias)].into_iter());
+        self.add_traversal(word_at(0, provider), [Step::Attribute(alias)].into_iter());
     }
 
     fn visit_object_key(&mut self, node: &ObjectKey) {
@@ -298,34 +300,47 @@ impl Visit for ExpressionVisitor<'_> {
 
         // `keys(module.app)` and `length(module.app)` do not use the outputs of the instances.
         match only_argument(node, &["keys", "length"]) {
-            Some(collection) => drop(self.elements_of(collection)),
+            Some(collection) => drop(self.visit_collection(collection)),
             None => visit::visit_func_call(self, node),
         }
         self.usage = usage;
     }
 
     fn visit_for_expr(&mut self, node: &ForExpr) {
-        let intro = &node.intro;
-        self.iterate(intro.key_var.as_deref(), &intro.value_var, &intro.collection_expr, |body| {
+        let visit_body = |visitor: &mut Self| {
             if let Some(key) = &node.key_expr {
-                body.visit_expr(key);
+                visitor.visit_expr(key);
             }
-            body.visit_expr(&node.value_expr);
+            visitor.visit_expr(&node.value_expr);
             if let Some(condition) = &node.cond {
-                body.visit_expr(&condition.expr);
+                visitor.visit_expr(&condition.expr);
             }
-        });
+        };
+
+        let intro = &node.intro;
+        self.visit_iteration(
+            intro.key_var.as_deref(),
+            &intro.value_var,
+            &intro.collection_expr,
+            visit_body,
+        );
     }
 
     fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
-        self.iterate(node.key_var.as_deref(), &node.value_var, &node.collection_expr, |body| {
-            body.visit_template(&node.template);
-        });
+        let visit_body = |visitor: &mut Self| {
+            visitor.visit_template(&node.template);
+        };
+        self.visit_iteration(
+            node.key_var.as_deref(),
+            &node.value_var,
+            &node.collection_expr,
+            visit_body,
+        );
     }
 
     fn visit_expr(&mut self, node: &Expression) {
         match node {
-            Expression::Variable(name) => self.add(self.word(name, name), [].into_iter()),
+            Expression::Variable(name) => self.add_traversal(self.word(name, name), [].into_iter()),
             _ => visit::visit_expr(self, node),
         }
     }

@@ -8,7 +8,7 @@ use crate::terraform::model::{Symbol, SymbolKind};
 
 impl<'t> Collector<'t> {
     /// Visits a `run` block. With a `module` block, its expressions refer to that module.
-    pub(super) fn run(&mut self, block: Node<'t>) {
+    pub(super) fn visit_run(&mut self, block: Node<'t>) {
         let first_reference = self.found.references.len();
         let first_mention = self.found.mentions.len();
         let first_call_use = self.found.call_uses.len();
@@ -23,10 +23,10 @@ impl<'t> Collector<'t> {
                 }
                 "variables" | "override_module" if item.is_block() => {
                     for nested in item.blocks(0) {
-                        self.test_block(nested);
+                        self.visit_test_block(nested);
                     }
                 }
-                _ => self.item(item, Level::Resource),
+                _ => self.visit_item(item, Level::Resource),
             }
         }
 
@@ -70,27 +70,27 @@ impl<'t> Collector<'t> {
     }
 
     /// Visits a `variables` or `override_module` block.
-    pub(super) fn test_block(&mut self, block: Node<'t>) {
+    pub(super) fn visit_test_block(&mut self, block: Node<'t>) {
         if block.is("variables") {
-            self.variables(block);
+            self.visit_variables(block);
         } else {
-            self.override_module(block);
+            self.visit_override_module(block);
         }
     }
 
-    fn variables(&mut self, block: Node<'t>) {
+    fn visit_variables(&mut self, block: Node<'t>) {
         for variable in block.items().iter() {
             let symbol = Symbol::new(SymbolKind::Variable, &[&variable.name()]);
-            self.mention(&[], symbol, variable.name_span());
-            self.content(variable);
+            self.add_mention(&[], symbol, variable.name_span());
+            self.visit_ordinary_item(variable);
         }
     }
 
     /// Visits a block that sets the outputs of the module call in its `target`.
-    fn override_module(&mut self, block: Node<'t>) {
-        let calls = self.target_calls(block);
+    fn visit_override_module(&mut self, block: Node<'t>) {
+        let calls = self.visit_target(block);
         for outputs in block.items().iter().filter(|item| !item.is("target")) {
-            self.content(outputs);
+            self.visit_ordinary_item(outputs);
 
             // The outputs are an object or a block.
             let keys: Vec<_> = match outputs.entries() {
@@ -99,17 +99,17 @@ impl<'t> Collector<'t> {
             };
             for key in keys {
                 let symbol = Symbol::new(SymbolKind::Output, &[&key.text]);
-                self.mention(&calls, symbol, self.document.without_quotes(key.span));
+                self.add_mention(&calls, symbol, self.document.without_quotes(key.span));
             }
         }
     }
 
     /// Visits the `target` of a block, and returns the names of the calls in it.
-    fn target_calls(&mut self, block: Node<'t>) -> Vec<Box<str>> {
+    fn visit_target(&mut self, block: Node<'t>) -> Vec<Box<str>> {
         let first_reference = self.found.references.len();
         let first_mention = self.found.mentions.len();
         if let Some(target) = block.items().find("target") {
-            self.item(target, Level::Plain);
+            self.visit_item(target, Level::Plain);
         }
 
         // In `module.a.module.b`, `a` is recorded as a reference and `b` as a mention.
@@ -118,7 +118,7 @@ impl<'t> Collector<'t> {
         outermost.chain(nested).map(|call| call.name().into()).collect()
     }
 
-    fn mention(&mut self, calls: &[Box<str>], symbol: Symbol, name: Span) {
+    fn add_mention(&mut self, calls: &[Box<str>], symbol: Symbol, name: Span) {
         self.found.mentions.push(Mention { source: None, calls: calls.to_vec(), symbol, name });
     }
 }

@@ -27,7 +27,7 @@ pub(crate) struct VariableSetters<'a> {
     /// has inputs with unknown names, and so may set any variable.
     texts: Option<Vec<Arc<str>>>,
     /// The assignments in files of values, in tests, and in calls that are not resolved locally.
-    elsewhere: Arc<RepositoryAssignments>,
+    assignments: Arc<RepositoryAssignments>,
     scripts: Arc<Scripts>,
 }
 
@@ -36,18 +36,19 @@ impl<'a> VariableSetters<'a> {
     pub(crate) fn of(directory: &'a Path, files: Files<'a>) -> Self {
         let is_called = !callers(directory, files).is_empty();
         let arguments = files.get(directory);
-        let elsewhere = files.get::<RepositoryAssignments>(&files.repository(directory));
+        let assignments = files.get::<RepositoryAssignments>(&files.repository(directory));
 
         // Files whose assignments are not read are searched for the name instead.
         let mut texts = orchestrator(files).texts_with_inputs(directory, files);
         let hidden = hidden_value_files(directory, files);
-        let others = elsewhere.unread.iter().chain(&hidden).filter_map(|path| files.text(path));
+        let unread_texts =
+            assignments.unread.iter().chain(&hidden).filter_map(|path| files.text(path));
         if let Some(texts) = &mut texts {
-            texts.extend(others);
+            texts.extend(unread_texts);
         }
 
         let scripts = Scripts::around(directory, files);
-        Self { directory, files, is_called, arguments, texts, elsewhere, scripts }
+        Self { directory, files, is_called, arguments, texts, assignments, scripts }
     }
 
     /// Checks whether anything in the repository may set the variable `name`.
@@ -59,7 +60,7 @@ impl<'a> VariableSetters<'a> {
             // The first search is a fast path that avoids removing the comments.
             has_name(text) && has_name(&without_comments(text))
         };
-        let mut receivers = self.elsewhere.by_name.get(name).into_iter().flatten();
+        let mut receivers = self.assignments.by_name.get(name).into_iter().flatten();
 
         self.arguments.0.contains(name)
             || self.scripts.may_need(name)
@@ -76,7 +77,7 @@ impl<'a> VariableSetters<'a> {
         match receiver {
             Receiver::Any => true,
             Receiver::Module(directory) => directory == self.directory,
-            Receiver::Named(name) => self.directory.ends_with(name),
+            Receiver::Named(directory_name) => self.directory.ends_with(directory_name),
             Receiver::Nearest(Some(directory)) if directory == self.directory => true,
             // With `-var-file`, a root module can be given any file of values. The value is assumed to be
             // meant for it, unless the module nearest to the file declares the variable.
@@ -87,7 +88,7 @@ impl<'a> VariableSetters<'a> {
     }
 }
 
-fn names(arguments: &[Argument]) -> impl Iterator<Item = Box<str>> {
+fn argument_names(arguments: &[Argument]) -> impl Iterator<Item = Box<str>> {
     arguments.iter().map(|argument| argument.name.name.clone())
 }
 
@@ -120,7 +121,7 @@ impl Derived for PassedArguments {
         let mut passed: HashMap<PathBuf, HashSet<_>> = HashMap::default();
         for block in module.call_blocks() {
             if let Ok(target) = module.target(block.merged, files) {
-                passed.entry(target).or_default().extend(names(&block.call.arguments));
+                passed.entry(target).or_default().extend(argument_names(&block.call.arguments));
             }
         }
         Self(passed)
@@ -187,14 +188,14 @@ impl Assignments {
     fn add_file(&mut self, directory: &Path, path: &Path, files: Files<'_>) {
         match Role::of_file(path) {
             Role::Terraform | Role::OpenTofu | Role::Override => {
-                self.add_other_calls(directory, path, files);
+                self.add_unresolved_calls(directory, path, files);
             }
             Role::Values | Role::Test if files.get::<FileDefinitions>(path).is_broken() => {
                 self.unread.push(path.to_owned());
             }
             Role::Values => {
                 let receiver = Receiver::Nearest(owning_module(path, files));
-                self.add(names(&files.get::<FileDefinitions>(path).values), &receiver);
+                self.add(argument_names(&files.get::<FileDefinitions>(path).values), &receiver);
             }
             Role::Test => self.add_test(path, files),
         }
@@ -205,7 +206,7 @@ impl Assignments {
     }
 
     /// Adds the calls whose source is computed, leads nowhere, or may be a remote copy of this repository.
-    fn add_other_calls(&mut self, directory: &Path, path: &Path, files: Files<'_>) {
+    fn add_unresolved_calls(&mut self, directory: &Path, path: &Path, files: Files<'_>) {
         if !files.may_contain(path, "module") {
             return;
         }
@@ -213,7 +214,7 @@ impl Assignments {
         let file = files.get::<FileDefinitions>(path);
         for call in file.definitions.iter().filter_map(|definition| definition.call()) {
             if let Some(receiver) = Receiver::of_call(call, directory, files) {
-                self.add(names(&call.arguments), &receiver);
+                self.add(argument_names(&call.arguments), &receiver);
             }
         }
     }
@@ -223,8 +224,9 @@ impl Assignments {
         let Some(owner) = owning_module(path, files) else { return };
         let references = files.get::<FileReferences>(path);
 
-        let others = references.runs.iter().filter_map(|run| follow(&owner, &run.source, files));
-        for module in others.chain([owner.clone()]) {
+        let other_modules =
+            references.runs.iter().filter_map(|run| follow(&owner, &run.source, files));
+        for module in other_modules.chain([owner.clone()]) {
             let symbols = references.mentions.iter().map(|mention| &mention.symbol);
             let variables = symbols.filter(|symbol| symbol.kind == SymbolKind::Variable);
             self.add(variables.map(|symbol| symbol.name().into()), &Receiver::Module(module));
@@ -241,14 +243,14 @@ struct RepositoryAssignments {
 
 impl Derived for RepositoryAssignments {
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        let mut all = Self::default();
+        let mut merged = Self::default();
         for (directory, _) in &files.tree(root).directories {
             let Assignments { named, unread } = &*files.get(directory);
             for (name, receiver) in named {
-                all.by_name.entry(name.clone()).or_default().push(receiver.clone());
+                merged.by_name.entry(name.clone()).or_default().push(receiver.clone());
             }
-            all.unread.extend_from_slice(unread);
+            merged.unread.extend_from_slice(unread);
         }
-        all
+        merged
     }
 }

@@ -25,31 +25,32 @@ use std::sync::Arc;
 const MAX_DEMANDS: usize = 256;
 
 /// The distinct constraints of a module and of all modules below it.
-struct AllDemands(Vec<Demand>);
+struct TransitiveDemands(Vec<Demand>);
 
-impl Derived for AllDemands {
+impl Derived for TransitiveDemands {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let module = files.get::<Module>(directory);
-        let mut all: Vec<Demand> = own_demands(&module).cloned().collect();
+        let mut demands: Vec<Demand> = direct_demands(&module).cloned().collect();
 
         for called in called_modules(&module, files) {
             for demand in &called.demands.0 {
                 // A run only reads the constraint if it also reads the file with the call.
                 let audience = demand.audience.min(called.audience);
-                let is_known =
-                    |known: &Demand| are_equal(known, demand) && known.audience >= audience;
-                if all.len() < MAX_DEMANDS && !all.iter().any(is_known) {
-                    all.push(Demand { audience, ..demand.clone() });
+                let is_known = |known: &Demand| {
+                    is_same_constraint(known, demand) && known.audience >= audience
+                };
+                if demands.len() < MAX_DEMANDS && !demands.iter().any(is_known) {
+                    demands.push(Demand { audience, ..demand.clone() });
                 }
             }
         }
-        Self(all)
+        Self(demands)
     }
 }
 
 /// Returns the constraints in the files of a module. Those for an unknown provider, whose address is empty,
 /// are left out. So are contradictory ones, since the grammar reports them.
-fn own_demands(module: &Module) -> impl Iterator<Item = &Demand> {
+fn direct_demands(module: &Module) -> impl Iterator<Item = &Demand> {
     let demands = module.requirements.demands.iter().take(MAX_DEMANDS);
     demands.filter(|demand| !demand.address.is_empty() && !demand.constraint.is_contradictory())
 }
@@ -60,7 +61,7 @@ struct CalledModule<'a> {
     call: &'a Declaration,
     /// The runs that read the file with the call.
     audience: Audience,
-    demands: Arc<AllDemands>,
+    demands: Arc<TransitiveDemands>,
 }
 
 /// Returns the modules that `module` calls directly, once for each audience.
@@ -72,7 +73,7 @@ fn called_modules<'a>(module: &'a Module, files: Files<'_>) -> Vec<CalledModule<
         let Ok(directory) = module.target(call, files) else { continue };
         let audience = module.files[call.file].audience();
 
-        // In a cycle of calls, `AllDemands` would wait for itself.
+        // In a cycle of calls, `TransitiveDemands` would wait for itself.
         if has_finite_calls(&directory, files) && seen.insert((directory.clone(), audience)) {
             called.push(CalledModule { call, audience, demands: files.get(&directory) });
         }
@@ -80,7 +81,7 @@ fn called_modules<'a>(module: &'a Module, files: Files<'_>) -> Vec<CalledModule<
     called
 }
 
-fn are_equal(a: &Demand, b: &Demand) -> bool {
+fn is_same_constraint(a: &Demand, b: &Demand) -> bool {
     a.address == b.address && a.constraint == b.constraint
 }
 
@@ -110,7 +111,7 @@ struct Side<'a> {
     /// The constraint itself, or the call of the module that has it.
     position: Position,
     /// Whether the constraint is in the module itself, and not in a called one.
-    is_own: bool,
+    is_direct: bool,
 }
 
 impl Checker<'_> {
@@ -121,15 +122,15 @@ impl Checker<'_> {
         let mut called = called_modules(module, self.files);
         called.retain(|called| called.audience >= audience);
 
-        let own = own_demands(module).filter_map(|demand| {
+        let direct = direct_demands(module).filter_map(|demand| {
             let file = module.files.iter().position(|file| file.path == demand.path)?;
-            Some(Side { demand, position: Position { file, span: demand.span }, is_own: true })
+            Some(Side { demand, position: Position { file, span: demand.span }, is_direct: true })
         });
         let from_calls = called.iter().flat_map(|CalledModule { call, demands, .. }| {
             let position = Position { file: call.file, span: call.header };
-            demands.0.iter().map(move |demand| Side { demand, position, is_own: false })
+            demands.0.iter().map(move |demand| Side { demand, position, is_direct: false })
         });
-        let sides = own.chain(from_calls).filter(|side| side.demand.audience >= audience);
+        let sides = direct.chain(from_calls).filter(|side| side.demand.audience >= audience);
 
         let compatible = self.check_conflicts(sides);
         self.check_locks(&compatible);
@@ -139,11 +140,11 @@ impl Checker<'_> {
     /// without a conflict.
     fn check_conflicts<'d>(&mut self, sides: impl Iterator<Item = Side<'d>>) -> Vec<Side<'d>> {
         let mut earlier: Vec<Side<'d>> = Vec::new();
-        let mut conflicting = HashSet::default();
+        let mut conflicting_providers = HashSet::default();
 
         for side in sides {
             if earlier.len() == MAX_DEMANDS
-                || earlier.iter().any(|other| are_equal(other.demand, side.demand))
+                || earlier.iter().any(|other| is_same_constraint(other.demand, side.demand))
             {
                 continue;
             }
@@ -151,7 +152,7 @@ impl Checker<'_> {
             let opposed =
                 earlier.iter().find(|other| exclude_each_other(other.demand, side.demand));
             if let Some(other) = opposed {
-                let is_first_conflict = conflicting.insert(&side.demand.address);
+                let is_first_conflict = conflicting_providers.insert(&side.demand.address);
                 // If both sides come from the same call, the conflict is reported below that call.
                 if is_first_conflict && other.position != side.position {
                     self.report_conflict(*other, side);
@@ -160,14 +161,14 @@ impl Checker<'_> {
             earlier.push(side);
         }
 
-        earlier.retain(|side| !conflicting.contains(&side.demand.address));
+        earlier.retain(|side| !conflicting_providers.contains(&side.demand.address));
         earlier
     }
 
     /// Reports a conflict at the module's own constraint if there is one, and otherwise at the later call.
     fn report_conflict(&mut self, earlier: Side<'_>, later: Side<'_>) {
         let (side, other) =
-            if earlier.is_own && !later.is_own { (earlier, later) } else { (later, earlier) };
+            if earlier.is_direct && !later.is_direct { (earlier, later) } else { (later, earlier) };
         let Position { file, span } = side.position;
 
         let address = &side.demand.address;
@@ -180,7 +181,7 @@ impl Checker<'_> {
         );
 
         // The module's own constraint is already underlined.
-        let related: &[Side<'_>] = if side.is_own { &[other] } else { &[side, other] };
+        let related: &[Side<'_>] = if side.is_direct { &[other] } else { &[side, other] };
         for Side { demand, .. } in related {
             let label = format!("requires `{}`", demand.constraint);
             diagnostic = diagnostic.related_at(self.location_of(demand, file), &label);
@@ -203,7 +204,7 @@ impl Checker<'_> {
                 demand.address == lock.address
                     && !entries().any(|entry| demand.constraint.allows(&entry.version))
             };
-            let Some(Side { demand, position, is_own }) = sides.iter().find(excludes_all) else {
+            let Some(Side { demand, position, is_direct }) = sides.iter().find(excludes_all) else {
                 continue;
             };
 
@@ -217,7 +218,7 @@ impl Checker<'_> {
             let constraint = demand.constraint.to_string();
             let mut diagnostic =
                 invalid_version::excluded_lock(position.span, &lock.address, &version, &constraint);
-            if !is_own {
+            if !is_direct {
                 diagnostic =
                     diagnostic.related_at(self.location_of(demand, position.file), "required here");
             }

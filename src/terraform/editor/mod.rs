@@ -90,11 +90,17 @@ impl Editor for Terraform {
             ([.., "module"], "source") => return cursor.directories(),
             ([], _) | (["variable"], "default") => &[],
             (["variable" | "output"], "type") => &TYPE_KEYWORDS,
-            ([_], "depends_on") => return addresses(cursor, &[Resource, Data, Ephemeral, Module]),
-            ([_], "provider" | "providers") => return addresses(cursor, &[Provider]),
-            (["moved" | "import"], "to") => return addresses(cursor, &[Resource, Module]),
-            ([_, "lifecycle"], "replace_triggered_by") => return addresses(cursor, &[Resource]),
-            ([_, "lifecycle"], "ignore_changes") => return Some(providers::ignorable(cursor)),
+            ([_], "depends_on") => {
+                return other_addresses(cursor, &[Resource, Data, Ephemeral, Module]);
+            }
+            ([_], "provider" | "providers") => return other_addresses(cursor, &[Provider]),
+            (["moved" | "import"], "to") => return other_addresses(cursor, &[Resource, Module]),
+            ([_, "lifecycle"], "replace_triggered_by") => {
+                return other_addresses(cursor, &[Resource]);
+            }
+            ([_, "lifecycle"], "ignore_changes") => {
+                return Some(providers::ignore_changes_values(cursor));
+            }
             (["variable"], _) | ([_, "lifecycle"], "create_before_destroy" | "prevent_destroy") => {
                 &[]
             }
@@ -126,12 +132,12 @@ impl Editor for Terraform {
 
     fn type_at(&self, cursor: &Cursor<'_>) -> Option<(Span, Type)> {
         let module = module_of(cursor);
-        typing::type_at(&module, cursor.files, position(cursor, &module)?)
+        typing::type_at(&module, cursor.files, cursor_position(cursor, &module)?)
     }
 
     fn type_of(&self, cursor: &Cursor<'_>, source: &str) -> Option<Type> {
         let module = module_of(cursor);
-        let position = position(cursor, &module)?;
+        let position = cursor_position(cursor, &module)?;
         let type_of = |source: &str| typing::type_of(&module, cursor.files, position, source);
 
         // These names are not values themselves, so their type is built from those of their attributes.
@@ -167,27 +173,27 @@ fn items_by_label(block_type: &str, label: &str) -> Option<Vec<Item>> {
 }
 
 fn module_of(cursor: &Cursor<'_>) -> Arc<Module> {
-    whole_module(&cursor.path, cursor.files)
+    module_with_added_files(&cursor.path, cursor.files)
 }
 
 /// Returns the module of the file at `path`, with the files that Terragrunt adds to it.
-fn whole_module(path: &Path, files: Files<'_>) -> Arc<Module> {
-    let own = files.get::<Module>(module_directory(path));
-    match with_added_files(&own, files) {
-        Some(whole) => Arc::new(whole),
-        None => own,
+fn module_with_added_files(path: &Path, files: Files<'_>) -> Arc<Module> {
+    let module = files.get::<Module>(module_directory(path));
+    match with_added_files(&module, files) {
+        Some(extended) => Arc::new(extended),
+        None => module,
     }
 }
 
-fn position(cursor: &Cursor<'_>, module: &Module) -> Option<Position> {
+fn cursor_position(cursor: &Cursor<'_>, module: &Module) -> Option<Position> {
     let file = module.files.iter().position(|file| file.path == cursor.path)?;
     Some(Position { file, offset: cursor.offset })
 }
 
 /// Returns the addresses of the symbols of some kinds, except for the one around the cursor.
-fn addresses(cursor: &Cursor<'_>, kinds: &[SymbolKind]) -> Option<Vec<String>> {
+fn other_addresses(cursor: &Cursor<'_>, kinds: &[SymbolKind]) -> Option<Vec<String>> {
     let module = module_of(cursor);
-    let Position { file, offset } = position(cursor, &module)?;
+    let Position { file, offset } = cursor_position(cursor, &module)?;
 
     let others = kinds
         .iter()
@@ -206,11 +212,14 @@ fn addresses(cursor: &Cursor<'_>, kinds: &[SymbolKind]) -> Option<Vec<String>> {
 pub(crate) fn inputs(directory: &Path, files: Files<'_>) -> Vec<Attribute> {
     let module = files.get::<Module>(directory);
     let sources = Sources::new(&module, files);
-    module.symbols(SymbolKind::Variable).map(|variable| input(variable, &sources)).collect()
+    module
+        .symbols(SymbolKind::Variable)
+        .map(|variable| describe_variable(variable, &sources))
+        .collect()
 }
 
 /// Describes a `variable` block as an attribute of a schema.
-fn input(variable: &Declaration, sources: &Sources<'_>) -> Attribute {
+fn describe_variable(variable: &Declaration, sources: &Sources<'_>) -> Attribute {
     let mut rules = AttributeRules::default();
     for item in sources.items(variable) {
         let written = item.text(item.value_span());

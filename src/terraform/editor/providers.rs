@@ -25,7 +25,7 @@ impl ResourceSchema {
         Some(Self { provider, kind, member })
     }
 
-    fn of(cursor: &Cursor<'_>, definition: &Definition) -> Option<Self> {
+    fn of_definition(cursor: &Cursor<'_>, definition: &Definition) -> Option<Self> {
         let kind = match definition.symbol.kind {
             SymbolKind::Data => Kind::Data,
             SymbolKind::Ephemeral => Kind::Ephemeral,
@@ -38,7 +38,7 @@ impl ResourceSchema {
 
     /// Returns the schema of the resource or `provider` block around the cursor, and the depth of its
     /// body: 1 at the top level, and 2 for a `data` block in a `check` block.
-    fn around(cursor: &Cursor<'_>) -> Option<(Self, usize)> {
+    fn around_cursor(cursor: &Cursor<'_>) -> Option<(Self, usize)> {
         let index = usize::from(cursor.blocks.first()?.block_type == "check");
         let block = cursor.blocks.get(index)?;
         let kind = Kind::of_block(&block.block_type)?;
@@ -56,8 +56,8 @@ impl ResourceSchema {
         Some((Self::new(cursor, local_name, kind, label)?, index + 1))
     }
 
-    /// Returns the member that defines the body at the cursor. `depth` is that of [`Self::around`].
-    fn nested(&self, cursor: &Cursor<'_>, depth: usize) -> Option<&Member> {
+    /// Returns the member that defines the body at the cursor. `depth` is that of [`Self::around_cursor`].
+    fn member_at_cursor(&self, cursor: &Cursor<'_>, depth: usize) -> Option<&Member> {
         let mut member = &self.member;
         for block_type in cursor.generated_block_types().get(depth..)? {
             member = member.get(block_type)?;
@@ -75,8 +75,8 @@ impl ResourceSchema {
 
 /// Returns the arguments and blocks that the provider defines for the body at the cursor.
 pub(super) fn items(cursor: &Cursor<'_>) -> Option<Vec<Item>> {
-    let (schema, depth) = ResourceSchema::around(cursor)?;
-    Some(schema.nested(cursor, depth)?.described_items())
+    let (schema, depth) = ResourceSchema::around_cursor(cursor)?;
+    Some(schema.member_at_cursor(cursor, depth)?.described_items())
 }
 
 /// Returns the completions for the first label of a block: the types of resources or of `dynamic`
@@ -141,9 +141,9 @@ pub(super) fn functions(cursor: &Cursor<'_>) -> Vec<PluginFunction> {
 }
 
 /// Returns the completions for `ignore_changes`: `all`, and the names that the resource can set.
-pub(super) fn ignorable(cursor: &Cursor<'_>) -> Vec<String> {
+pub(super) fn ignore_changes_values(cursor: &Cursor<'_>) -> Vec<String> {
     let mut names = vec!["all".to_owned()];
-    if let Some((schema, _)) = ResourceSchema::around(cursor) {
+    if let Some((schema, _)) = ResourceSchema::around_cursor(cursor) {
         let settable = schema.member.members().iter().filter(|member| !member.is(flag::READ_ONLY));
         names.extend(settable.map(|member| member.name.to_string()));
     }
@@ -160,7 +160,7 @@ pub(super) fn hover(cursor: &Cursor<'_>) -> Option<(String, Span)> {
         file.definitions.iter().find(|definition| definition.header.contains(cursor.offset));
     let description = match header_at_cursor {
         Some(definition) => {
-            let schema = ResourceSchema::of(cursor, definition)?;
+            let schema = ResourceSchema::of_definition(cursor, definition)?;
             schema.describe(&schema.member.notes())
         }
         None => describe_reference(cursor, &text, word)
@@ -190,7 +190,8 @@ fn describe_reference(cursor: &Cursor<'_>, text: &str, word: Span) -> Option<Str
         let traversal = text.get(reference.span.end as usize..word.end as usize);
         let names = attribute_names(traversal.unwrap_or_default())?;
 
-        let schema = ResourceSchema::of(cursor, module.symbol(&reference.symbol.address)?)?;
+        let schema =
+            ResourceSchema::of_definition(cursor, module.symbol(&reference.symbol.address)?)?;
         let member = names.iter().try_fold(&schema.member, |member, name| member.get(name))?;
         Some(schema.describe(&member.notes()))
     })
@@ -198,8 +199,8 @@ fn describe_reference(cursor: &Cursor<'_>, text: &str, word: Span) -> Option<Str
 
 /// Describes the argument or the block whose name is `word`.
 fn describe_item(cursor: &Cursor<'_>, text: &str, word: Span) -> Option<String> {
-    let (schema, depth) = ResourceSchema::around(cursor)?;
-    let member = schema.nested(cursor, depth)?.get(&text[word.range()])?;
+    let (schema, depth) = ResourceSchema::around_cursor(cursor)?;
+    let member = schema.member_at_cursor(cursor, depth)?.get(&text[word.range()])?;
 
     let before = text[..word.start as usize].trim_end_matches([' ', '\t']);
     let starts_item = before.ends_with(['\n', '{']);

@@ -122,11 +122,13 @@ impl UseSearch<'_> {
     }
 
     fn check_module_is_readable(&self, directory: &Path) -> Verdict {
-        module_paths(directory, self.files).iter().try_for_each(|path| self.check_is_readable(path))
+        module_paths(directory, self.files)
+            .iter()
+            .try_for_each(|path| self.check_file_is_readable(path))
     }
 
     /// Refuses the rename if a syntax error, or a value that cannot be parsed, may hide a use in a file.
-    fn check_is_readable(&self, path: &Path) -> Verdict {
+    fn check_file_is_readable(&self, path: &Path) -> Verdict {
         self.rename.check_syntax(path, self.files)?;
 
         let text = self.files.text(path).unwrap_or_default();
@@ -163,7 +165,7 @@ impl UseSearch<'_> {
         Ok(())
     }
 
-    fn has_variable(&self, directory: &Path) -> bool {
+    fn declares_variable(&self, directory: &Path) -> bool {
         self.files.get::<Module>(directory).named(SymbolKind::Variable, &[self.name()]).is_some()
     }
 
@@ -171,13 +173,13 @@ impl UseSearch<'_> {
     fn check_file(&self, path: &Path) -> Verdict {
         let owner = owning_module(path, self.files);
         if owner.as_deref() == Some(self.home) {
-            self.check_is_readable(path)?;
+            self.check_file_is_readable(path)?;
         } else {
             self.check_foreign_file(path, owner.as_deref())?;
         }
 
         if self.is(SymbolKind::Variable) {
-            self.check_test(path, owner.as_deref())?;
+            self.check_shared_test_variable(path, owner.as_deref())?;
         }
         Ok(())
     }
@@ -190,7 +192,7 @@ impl UseSearch<'_> {
 
         // A syntax error can hide a call of the module. Its `source` would contain the name of the directory.
         if file.is_broken() && self.files.may_contain(path, &format!("/{directory_name}")) {
-            self.check_is_readable(path)?;
+            self.check_file_is_readable(path)?;
         }
 
         let module = self.files.get::<Module>(module_directory(path));
@@ -210,7 +212,7 @@ impl UseSearch<'_> {
                 self.refuse_word("it may be read from the remote state", path, &selection)?;
             }
         } else if self.is(SymbolKind::Variable)
-            && !owner.is_some_and(|owner| self.has_variable(owner))
+            && !owner.is_some_and(|owner| self.declares_variable(owner))
         {
             let value = file.values.iter().find(|value| *value.name.name == *name);
             let span = value.map(|value| value.name.span);
@@ -221,7 +223,7 @@ impl UseSearch<'_> {
 
     /// Refuses to rename a variable at the top of a test if it is also set for another module. Such
     /// variables apply to the modules of all `run` blocks.
-    fn check_test(&self, path: &Path, owner: Option<&Path>) -> Verdict {
+    fn check_shared_test_variable(&self, path: &Path, owner: Option<&Path>) -> Verdict {
         let references = self.files.get::<FileReferences>(path);
         let mentions = || {
             references.mentions.iter().filter(|mention| {
@@ -238,7 +240,8 @@ impl UseSearch<'_> {
         let is_shared = other_modules.any(|module| match module {
             // The test belongs to the module with the variable. The other module may use the value too.
             Some(module) if is_own_test => {
-                self.has_variable(&module) || mentions().any(|mention| mention.source.is_some())
+                self.declares_variable(&module)
+                    || mentions().any(|mention| mention.source.is_some())
             }
             // The test belongs to a different module, and runs the one with the variable.
             Some(module) => module == self.home,

@@ -1,6 +1,6 @@
 //! Finds the symbols of Terraform modules and the modules that own them, for navigation and renames.
 
-use super::{moved, occurrences, rename, whole_module};
+use super::{module_with_added_files, moved, occurrences, rename};
 use crate::analysis::symbols::{Rename, Symbols, check_identifier};
 use crate::db::{Files, ParsedFile};
 use crate::symbol::{Occurrence, Symbol};
@@ -84,7 +84,7 @@ impl Symbols for Terraform {
     }
 
     fn references(&self, path: &Path, _: &str, _: &str, files: Files<'_>) -> Vec<String> {
-        let module = whole_module(path, files);
+        let module = module_with_added_files(path, files);
 
         let mut addresses = BTreeSet::new();
         for declaration in &module.declarations {

@@ -69,9 +69,9 @@ pub(crate) struct ModuleContext<'a> {
     /// The options of the lint.
     pub(crate) options: LintOptions<'a>,
     queries: &'a dyn ModuleQueries,
-    found: RefCell<Vec<FileDiagnostic>>,
+    diagnostics: RefCell<Vec<FileDiagnostic>>,
     /// For each file and span, the first instance with a diagnostic there.
-    reporters: RefCell<HashMap<(usize, Span), InstanceId>>,
+    first_instances: RefCell<HashMap<(usize, Span), InstanceId>>,
     fixer: Cell<Option<Fixer>>,
 }
 
@@ -93,8 +93,8 @@ impl<'a> ModuleContext<'a> {
             module,
             options,
             queries,
-            found: RefCell::default(),
-            reporters: RefCell::default(),
+            diagnostics: RefCell::default(),
+            first_instances: RefCell::default(),
             fixer: Cell::new(None),
         }
     }
@@ -172,7 +172,7 @@ impl<'a> ModuleContext<'a> {
     }
 
     pub(crate) fn report(&self, file: usize, diagnostic: Diagnostic) {
-        self.found.borrow_mut().push(FileDiagnostic { file, diagnostic });
+        self.diagnostics.borrow_mut().push(FileDiagnostic { file, diagnostic });
     }
 
     /// Registers `fixer`, which is called once all diagnostics of the lint are known, including any that the
@@ -191,13 +191,13 @@ impl<'a> ModuleContext<'a> {
     /// Duplicates arise because a local value is checked for each resource that uses it, and because several
     /// mistakes in one data file only differ in their related places.
     pub(crate) fn into_diagnostics(self) -> Vec<FileDiagnostic> {
-        let all = self.found.into_inner();
-        if all.len() < 2 {
-            return all;
+        let reported = self.diagnostics.into_inner();
+        if reported.len() < 2 {
+            return reported;
         }
 
         let mut distinct = IndexMap::new();
-        for found in all {
+        for found in reported {
             let identity = (found.file, found.diagnostic.span, found.diagnostic.message.clone());
             match distinct.entry(identity) {
                 Entry::Vacant(entry) => {
@@ -212,8 +212,8 @@ impl<'a> ModuleContext<'a> {
     }
 }
 
-fn merge_related(first: &mut Diagnostic, repetition: Diagnostic) {
-    for place in repetition.related {
+fn merge_related(first: &mut Diagnostic, duplicate: Diagnostic) {
+    for place in duplicate.related {
         let is_new = first.related.iter().all(|known| known.span != place.span);
         if is_new && first.related.len() < MAX_RELATED {
             first.related.push(place);

@@ -35,7 +35,7 @@ pub(crate) struct InstanceId {
 
 /// The value of an attribute in one instance.
 pub(crate) struct Value {
-    known: Type,
+    inferred: Type,
     instance: InstanceId,
     file: usize,
     pub(crate) span: Span,
@@ -45,14 +45,14 @@ impl Deref for Value {
     type Target = Type;
 
     fn deref(&self) -> &Type {
-        &self.known
+        &self.inferred
     }
 }
 
 impl Value {
     /// Checks whether any part of it must not appear in a message.
     pub(crate) fn is_secret(&self) -> bool {
-        self.known.all_marks().has(Marks::SECRET)
+        self.inferred.all_marks().has(Marks::SECRET)
     }
 }
 
@@ -61,32 +61,32 @@ impl Instance<'_> {
     pub(crate) fn value_of(&self, attribute: Node<'_>) -> Value {
         // Inference skips literals that are certainly valid.
         let inferred = self.value_at(attribute.file, attribute.value_span());
-        self.value(attribute, inferred.unwrap_or_else(|| infer_constant(attribute).of))
+        self.attribute_value(attribute, inferred.unwrap_or_else(|| infer_constant(attribute).of))
     }
 
     /// Returns the value of any expression in the declaration, if it was inferred.
     pub(crate) fn value_at(&self, file: usize, span: Span) -> Option<Type> {
         let planned =
-            self.evaluation.and_then(|planned| planned.value_at(self.id.index, file, span));
+            self.evaluation.and_then(|evaluation| evaluation.value_at(self.id.index, file, span));
         planned.or_else(|| self.typing.types.get(file, span))
     }
 
     /// Checks whether the scenario or the key of the instance can give an attribute a value that differs from
     /// its value for all inputs.
-    pub(crate) fn changes(&self, attribute: Node<'_>) -> bool {
+    pub(crate) fn may_change(&self, attribute: Node<'_>) -> bool {
         !self.planned_values(attribute).is_empty()
     }
 
     /// Returns the values that the scenario gives an attribute. It has several in a `dynamic` block.
     fn planned_values(&self, attribute: Node<'_>) -> Vec<Value> {
         let Some(evaluation) = self.evaluation else { return Vec::new() };
-        let all = evaluation.values_at(self.id.index, attribute.file, attribute.value_span());
-        all.into_iter().map(|value| self.value(attribute, value.clone())).collect()
+        let values = evaluation.values_at(self.id.index, attribute.file, attribute.value_span());
+        values.into_iter().map(|value| self.attribute_value(attribute, value.clone())).collect()
     }
 
-    fn value(&self, attribute: Node<'_>, value: Type) -> Value {
+    fn attribute_value(&self, attribute: Node<'_>, value: Type) -> Value {
         Value {
-            known: value,
+            inferred: value,
             instance: self.id,
             file: attribute.file,
             span: attribute.value_span(),
@@ -98,9 +98,9 @@ impl<'a> ModuleContext<'a> {
     /// Returns a declaration as it is for all inputs, followed by its instances in each scenario that
     /// changes any of its values.
     pub(crate) fn instances(&self, declaration: &'a Declaration) -> Vec<Instance<'a>> {
-        let mut all = vec![self.for_all_inputs(declaration)];
-        all.extend(self.planned_instances(declaration, self.plans()));
-        all
+        let mut instances = vec![self.for_all_inputs(declaration)];
+        instances.extend(self.planned_instances(declaration, self.plans()));
+        instances
     }
 
     /// Returns a declaration with the values that hold whatever the inputs are.
@@ -203,13 +203,13 @@ impl<'a> ModuleContext<'a> {
         mut diagnostic: Diagnostic,
         places: &[(usize, Span)],
     ) {
-        let first_reporter =
-            *self.reporters.borrow_mut().entry((file, diagnostic.span)).or_insert(instance);
+        let first_instance =
+            *self.first_instances.borrow_mut().entry((file, diagnostic.span)).or_insert(instance);
 
         // A mistake for all inputs is always reported, and has no inputs to show.
         let Some(scenario) = instance.scenario else { return self.report(file, diagnostic) };
         // Other scenarios and instances would only repeat the diagnostic at this span.
-        if first_reporter != instance {
+        if first_instance != instance {
             return;
         }
 
@@ -243,18 +243,18 @@ impl<'a> ModuleContext<'a> {
         declaration: &'a Declaration,
         plans: &'a Plans,
     ) -> Vec<Instance<'a>> {
-        let mut all = Vec::new();
+        let mut instances = Vec::new();
         for evaluation in plans.evaluations(declaration) {
             let scenario = Some(evaluation.scenario);
             for index in 0..evaluation.instance_count().unwrap_or(0) {
                 let id = InstanceId { declaration: declaration.id, scenario, index };
-                all.push(Instance {
+                instances.push(Instance {
                     id,
                     evaluation: Some(evaluation),
                     ..self.for_all_inputs(declaration)
                 });
             }
         }
-        all
+        instances
     }
 }

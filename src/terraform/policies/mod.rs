@@ -14,7 +14,7 @@ use super::pass::{Instance, InstanceId, ModuleContext};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::types::known_parts;
-use reader::{DOCUMENT, Reader, defining_declaration};
+use reader::{POLICY_DOCUMENT, Reader, defining_declaration};
 
 /// What a policy is attached to, which decides what its statements need.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -47,7 +47,7 @@ const fn characters(what: &'static str, max: usize, is_fixed: bool) -> Option<Li
 
 /// The arguments that take a policy: the resource type, the name of the argument, the kind of the policy and
 /// its size limit. Sorted by resource type.
-const ARGUMENTS: [(&str, &str, Kind, Option<Limit>); 17] = [
+const POLICY_ARGUMENTS: [(&str, &str, Kind, Option<Limit>); 17] = [
     ("aws_ecr_repository_policy", "policy", Kind::Resource, None),
     ("aws_efs_file_system_policy", "policy", Kind::Resource, None),
     (
@@ -124,12 +124,14 @@ impl Policies {
 
         for declaration in module.declarations.iter().filter(|found| module.is_reliable(found)) {
             match (declaration.symbol.kind, declaration.symbol.type_name()) {
-                (SymbolKind::Data, Some(DOCUMENT)) => policies.add_document(declaration, context),
+                (SymbolKind::Data, Some(POLICY_DOCUMENT)) => {
+                    policies.add_document(declaration, context);
+                }
                 (SymbolKind::Resource, Some(name)) if WITH_USER_DATA.contains(&name) => {
                     policies.add_user_data(declaration, context);
                 }
                 (SymbolKind::Resource, Some(name)) => {
-                    policies.add_argument(name, declaration, context);
+                    policies.add_resource_policy(name, declaration, context);
                 }
                 _ => {}
             }
@@ -139,7 +141,7 @@ impl Policies {
 
     fn add_document<'a>(&mut self, data_source: &'a Declaration, context: &ModuleContext<'a>) {
         for instance in context.instances(data_source) {
-            let document = Reader { context, instance }.document();
+            let document = Reader { context, instance }.read_document();
             self.all.push(Policy { document, kind: None, instance: instance.id });
         }
     }
@@ -154,15 +156,17 @@ impl Policies {
         }
     }
 
-    /// Adds the policy of a resource whose type is in [`ARGUMENTS`].
-    fn add_argument<'a>(
+    /// Adds the policy of a resource whose type is in [`POLICY_ARGUMENTS`].
+    fn add_resource_policy<'a>(
         &mut self,
         type_name: &str,
         resource: &'a Declaration,
         context: &ModuleContext<'a>,
     ) {
-        let Ok(row) = ARGUMENTS.binary_search_by_key(&type_name, |(name, ..)| name) else { return };
-        let (_, name, kind, limit) = ARGUMENTS[row];
+        let Ok(row) = POLICY_ARGUMENTS.binary_search_by_key(&type_name, |(name, ..)| name) else {
+            return;
+        };
+        let (_, name, kind, limit) = POLICY_ARGUMENTS[row];
         let Some(argument) = context.argument(resource, name) else { return };
 
         for instance in instances_with_policy(resource, argument, context) {
@@ -174,9 +178,9 @@ impl Policies {
                 continue;
             }
 
-            let document = Reader { context, instance }.argument(argument);
+            let document = Reader { context, instance }.read_policy(argument);
             if let Some(limit) = limit {
-                self.add_size(argument, document.least_size(), limit, instance.id);
+                self.add_size(argument, document.min_size(), limit, instance.id);
             }
             self.all.push(Policy { document, kind: Some(kind), instance: instance.id });
         }
@@ -210,7 +214,10 @@ fn instances_with_policy<'a>(
         instances.extend(scenarios.map(|scenario| context.in_scenario(resource, Some(scenario))));
     } else {
         instances.extend(
-            context.instances(resource).into_iter().filter(|instance| instance.changes(argument)),
+            context
+                .instances(resource)
+                .into_iter()
+                .filter(|instance| instance.may_change(argument)),
         );
     }
     instances
@@ -219,8 +226,8 @@ fn instances_with_policy<'a>(
 impl Policy {
     /// Returns the statements whose keys are known.
     pub(crate) fn statements(&self) -> impl Iterator<Item = &Part> {
-        let all = self.document.get("Statement").into_iter().flat_map(Part::elements);
-        all.filter(|statement| matches!(statement.value, Value::Object(_)))
+        let statements = self.document.get("Statement").into_iter().flat_map(Part::elements);
+        statements.filter(|statement| matches!(statement.value, Value::Object(_)))
     }
 }
 
@@ -228,6 +235,6 @@ impl Policy {
 mod tests {
     #[test]
     fn arguments_are_sorted_by_type() {
-        assert!(super::ARGUMENTS.is_sorted_by_key(|(name, ..)| name));
+        assert!(super::POLICY_ARGUMENTS.is_sorted_by_key(|(name, ..)| name));
     }
 }

@@ -109,17 +109,17 @@ impl Part {
 
         let line_length = hcl_source.find(['\r', '\n']).unwrap_or(hcl_source.len());
         let first_line = place.at(Span::new(0, line_length).shifted(place.span.start));
-        Self::of_parsed(&json, hcl_source, first_line)
+        Self::of_parsed_json(&json, hcl_source, first_line)
     }
 
     /// Converts parsed JSON. A key or a string gets its own place if `hcl_source` contains it exactly once.
     /// Everything else is reported at the `first_line` of that source.
-    fn of_parsed(json: &Json, hcl_source: &str, first_line: Place) -> Self {
+    fn of_parsed_json(json: &Json, hcl_source: &str, first_line: Place) -> Self {
         let place_of = |text: &str| match find_unique_string(hcl_source, text) {
             Some(span) => first_line.at(span.shifted(first_line.span.start)),
             None => first_line,
         };
-        let part = |json| Self::of_parsed(json, hcl_source, first_line);
+        let part = |json| Self::of_parsed_json(json, hcl_source, first_line);
 
         let value = match json {
             Json::Null => Value::Null,
@@ -184,7 +184,7 @@ impl Part {
 
     /// Returns the number of characters of its JSON without white space. Unknown and generated parts
     /// count as empty.
-    pub(crate) fn least_size(&self) -> usize {
+    pub(crate) fn min_size(&self) -> usize {
         if self.place.is_generated {
             return 0;
         }
@@ -193,10 +193,10 @@ impl Part {
             Value::Unknown | Value::Null => 0,
             Value::Text(text) => quoted_size(text),
             // The provider writes a list of one element as that element.
-            Value::List(items) if items.len() == 1 => items[0].least_size(),
-            Value::List(items) => bracketed_size(items.iter().map(Self::least_size)),
+            Value::List(items) if items.len() == 1 => items[0].min_size(),
+            Value::List(items) => bracketed_size(items.iter().map(Self::min_size)),
             Value::Object(entries) => {
-                bracketed_size(entries.iter().map(|entry| match entry.value.least_size() {
+                bracketed_size(entries.iter().map(|entry| match entry.value.min_size() {
                     0 => 0,
                     value => quoted_size(&entry.key) + ":".len() + value,
                 }))

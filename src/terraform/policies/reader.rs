@@ -13,10 +13,10 @@ use crate::types::{NoScope, Type, infer};
 use hcl_edit::expr::Expression;
 
 /// The type of the data source that builds a policy from blocks.
-pub(super) const DOCUMENT: &str = "aws_iam_policy_document";
+pub(super) const POLICY_DOCUMENT: &str = "aws_iam_policy_document";
 
 /// The arguments of a `statement` block, each with its key in JSON.
-const ARGUMENTS: [(&str, &str); 6] = [
+const STATEMENT_ARGUMENTS: [(&str, &str); 6] = [
     ("sid", "Sid"),
     ("effect", "Effect"),
     ("actions", "Action"),
@@ -35,8 +35,8 @@ pub(super) fn defining_declaration<'m>(
     let value = unwrapped(tree.expression());
 
     match reference_names(value)?[..] {
-        ["data", DOCUMENT, name, "json" | "minified_json"] => {
-            module.named(SymbolKind::Data, &[DOCUMENT, name])
+        ["data", POLICY_DOCUMENT, name, "json" | "minified_json"] => {
+            module.named(SymbolKind::Data, &[POLICY_DOCUMENT, name])
         }
         // `reference_names` skips indexes, so `local.a[0]` has the same names as `local.a`.
         ["local", name] if value.as_traversal()?.operators.len() == 1 => {
@@ -64,16 +64,16 @@ impl<'a> Reader<'_, 'a> {
     }
 
     /// Reads the policy in an attribute whose value is a text in JSON.
-    pub(super) fn argument(self, argument: Node<'_>) -> Part {
+    pub(super) fn read_policy(self, argument: Node<'_>) -> Part {
         if let Some(source) = defining_declaration(argument, self.context.module) {
             if source.symbol.kind == SymbolKind::Data {
-                return self.for_declaration(source).document();
+                return self.for_declaration(source).read_document();
             }
             // Only one local value is followed, since they can form a cycle.
             if self.instance.declaration.symbol.kind != SymbolKind::Local
                 && let Some(local) = self.context.sources().nodes(source).last()
             {
-                return self.for_declaration(source).argument(local);
+                return self.for_declaration(source).read_policy(local);
             }
         }
 
@@ -82,12 +82,12 @@ impl<'a> Reader<'_, 'a> {
             && call.name.name.as_str() == "jsonencode"
             && let Some(encoded) = call.args.get(0)
         {
-            return self.expression(&tree, encoded, argument.file);
+            return self.read_expression(&tree, encoded, argument.file);
         }
 
         // Any other expression, such as a heredoc, is evaluated to a string and parsed as JSON.
         let span = argument.value_span();
-        let value = self.attribute(argument);
+        let value = self.read_attribute(argument);
         match value.text() {
             Some(json) => Part::of_json(json, argument.text(span), value.place.at(span)),
             None => Part::unknown(Place::new(argument.file, span)),
@@ -95,39 +95,39 @@ impl<'a> Reader<'_, 'a> {
     }
 
     /// Reads the value of an attribute as it is. A string is not parsed as JSON.
-    fn attribute(self, attribute: Node<'_>) -> Part {
+    fn read_attribute(self, attribute: Node<'_>) -> Part {
         if let Some(tree) = native_tree(attribute) {
-            return self.expression(&tree, tree.expression(), attribute.file);
+            return self.read_expression(&tree, tree.expression(), attribute.file);
         }
         let place = Place::new(attribute.file, attribute.value_span());
         Part::of_type(&self.instance.value_of(attribute), place)
     }
 
-    fn expression(self, tree: &ValueTree<'_>, expression: &Expression, file: usize) -> Part {
+    fn read_expression(self, tree: &ValueTree<'_>, expression: &Expression, file: usize) -> Part {
         let expression = unwrapped(expression);
         let place = Place::new(file, tree.span_of(expression));
 
         let value = match expression {
             Expression::String(text) => Value::Text(text.value().clone()),
-            Expression::Array(items) => {
-                Value::List(items.iter().map(|item| self.expression(tree, item, file)).collect())
-            }
+            Expression::Array(items) => Value::List(
+                items.iter().map(|item| self.read_expression(tree, item, file)).collect(),
+            ),
             // `keys` skips computed keys, so this only matches objects whose keys are all literals.
             Expression::Object(object) if object.len() == keys(expression).count() => {
                 let entries = keys(expression).map(|key| Entry {
                     key: key.name.to_owned(),
                     place: Place::new(file, tree.place(key.span)),
-                    value: self.expression(tree, key.value, file),
+                    value: self.read_expression(tree, key.value, file),
                 });
                 Value::Object(entries.collect())
             }
-            _ => return Part::of_type(&self.value(tree, expression, place), place),
+            _ => return Part::of_type(&self.infer_value(tree, expression, place), place),
         };
         Part { place, value }
     }
 
     /// Returns the inferred value of the `expression` at `place`.
-    fn value(self, tree: &ValueTree<'_>, expression: &Expression, place: Place) -> Type {
+    fn infer_value(self, tree: &ValueTree<'_>, expression: &Expression, place: Place) -> Type {
         // Inference skips attributes that only have literals.
         let constant =
             || infer(&mut NoScope, expression, tree.source(), &|span| tree.place(span)).of;
@@ -141,7 +141,7 @@ impl<'a> Reader<'_, 'a> {
     }
 
     /// Reads the instance as an `aws_iam_policy_document`.
-    pub(super) fn document(self) -> Part {
+    pub(super) fn read_document(self) -> Part {
         let source = self.instance.declaration;
         let place = Place::new(source.file, source.header);
         let items = self.context.sources().items(source);
@@ -151,8 +151,8 @@ impl<'a> Reader<'_, 'a> {
         }
 
         let mut statements = Vec::new();
-        for Block { node, is_dynamic } in blocks(&items, "statement") {
-            statements.push(self.statement(node).generated_if(is_dynamic));
+        for NestedBlock { node, is_dynamic } in blocks_of_type(&items, "statement") {
+            statements.push(self.read_statement(node).generated_if(is_dynamic));
         }
         // `source_policy_documents` can add more.
         statements.push(Part::unknown(place));
@@ -162,13 +162,13 @@ impl<'a> Reader<'_, 'a> {
     }
 
     /// Reads a `statement` block as the object that the provider writes for it.
-    fn statement(self, block: Node<'_>) -> Part {
+    fn read_statement(self, block: Node<'_>) -> Part {
         let place = Place::new(block.file, block.header());
         let items: Vec<Node<'_>> = block.items().iter().collect();
 
         let mut entries = Vec::new();
-        for (name, key) in ARGUMENTS {
-            entries.extend(self.block_argument(block, name).map(|value| entry(key, value)));
+        for (name, key) in STATEMENT_ARGUMENTS {
+            entries.extend(self.read_block_argument(block, name).map(|value| entry(key, value)));
         }
         // An argument that is `null` is not set.
         entries.retain(|entry| !matches!(entry.value.value, Value::Null));
@@ -177,16 +177,16 @@ impl<'a> Reader<'_, 'a> {
         }
 
         for (block_type, key) in [("principals", "Principal"), ("not_principals", "NotPrincipal")] {
-            let principals = blocks(&items, block_type);
+            let principals = blocks_of_type(&items, block_type);
             if !principals.is_empty() {
-                entries.push(entry(key, self.principals(&principals, place)));
+                entries.push(entry(key, self.read_principals(&principals, place)));
             }
         }
 
         // Only the operators of conditions are checked.
         let mut operators = Vec::new();
-        for condition in blocks(&items, "condition") {
-            if let Some(test) = self.block_argument(condition.node, "test")
+        for condition in blocks_of_type(&items, "condition") {
+            if let Some(test) = self.read_block_argument(condition.node, "test")
                 && let Some(operator) = test.constant()
             {
                 operators.push(entry(operator, Part::unknown(test.place)));
@@ -198,16 +198,16 @@ impl<'a> Reader<'_, 'a> {
     }
 
     /// Reads `principals` blocks as an object with the identifiers of each type.
-    fn principals(self, blocks: &[Block<'_>], place: Place) -> Part {
+    fn read_principals(self, blocks: &[NestedBlock<'_>], place: Place) -> Part {
         // `dynamic` blocks can have no elements, so the statement may have no principals at all.
         if blocks.iter().all(|block| block.is_dynamic) {
             return Part::unknown(place);
         }
 
         let mut by_type = Vec::new();
-        for &Block { node, is_dynamic } in blocks {
-            if let Some(identifiers) = self.block_argument(node, "identifiers")
-                && let Some(principal_type) = self.block_argument(node, "type")
+        for &NestedBlock { node, is_dynamic } in blocks {
+            if let Some(identifiers) = self.read_block_argument(node, "identifiers")
+                && let Some(principal_type) = self.read_block_argument(node, "type")
                 && let Some(principal_type) = principal_type.constant()
             {
                 by_type.push(entry(principal_type, identifiers.generated_if(is_dynamic)));
@@ -217,8 +217,8 @@ impl<'a> Reader<'_, 'a> {
     }
 
     /// Reads an argument of a block in a policy document. Its lists are sets, so duplicates are removed.
-    fn block_argument(self, block: Node<'_>, name: &str) -> Option<Part> {
-        Some(self.attribute(block.attribute(name)?).into_set())
+    fn read_block_argument(self, block: Node<'_>, name: &str) -> Option<Part> {
+        Some(self.read_attribute(block.attribute(name)?).into_set())
     }
 }
 
@@ -227,20 +227,22 @@ fn entry(key: &str, value: Part) -> Entry {
 }
 
 /// A nested block, or the content of a `dynamic` one.
-struct Block<'t> {
+struct NestedBlock<'t> {
     node: Node<'t>,
     is_dynamic: bool,
 }
 
 /// Returns the blocks of a type among `items`, including those that `dynamic` blocks generate.
-fn blocks<'t>(items: &[Node<'t>], block_type: &str) -> Vec<Block<'t>> {
+fn blocks_of_type<'t>(items: &[Node<'t>], block_type: &str) -> Vec<NestedBlock<'t>> {
     let mut found = Vec::new();
     for item in items {
         if item.is(block_type) {
-            found.extend(item.blocks(0).into_iter().map(|node| Block { node, is_dynamic: false }));
+            found.extend(
+                item.blocks(0).into_iter().map(|node| NestedBlock { node, is_dynamic: false }),
+            );
         }
         for dynamic in item.dynamic_blocks().filter(|dynamic| dynamic.label.text == block_type) {
-            found.extend(dynamic.generated().map(|node| Block { node, is_dynamic: true }));
+            found.extend(dynamic.generated().map(|node| NestedBlock { node, is_dynamic: true }));
         }
     }
     found

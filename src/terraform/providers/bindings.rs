@@ -80,7 +80,8 @@ impl Matches {
     }
 
     pub(crate) fn of_resource(&self, resource: &Declaration) -> Option<Bound<'_>> {
-        self.get(resource.file, resource.name).filter(|_| resource.resource().is_some())
+        let bound = self.get(resource.file, resource.name)?;
+        resource.resource().is_some().then_some(bound)
     }
 
     pub(crate) fn of_argument(&self, argument: Node<'_>) -> Option<Bound<'_>> {
@@ -102,7 +103,7 @@ pub(crate) struct Bindings<'m> {
     module: &'m Module,
     files: Files<'m>,
     /// Limits the number of searches for similar names.
-    searches: Budget,
+    suggestion_budget: Budget,
 }
 
 impl<'m> Bindings<'m> {
@@ -118,7 +119,7 @@ impl<'m> Bindings<'m> {
             suggestions: HashMap::default(),
             module,
             files,
-            searches: Budget::default(),
+            suggestion_budget: Budget::default(),
         }
     }
 
@@ -137,13 +138,13 @@ impl<'m> Bindings<'m> {
                 break;
             }
             if let Some(block) = sources.node(file, definition.node) {
-                bindings.bind(block, definition);
+                bindings.bind_definition(block, definition);
             }
         }
 
         for block_type in ["action", "list"] {
             for block in sources.blocks(block_type, |_| true) {
-                bindings.bind_config(block);
+                bindings.bind_action_or_list(block);
             }
         }
         bindings
@@ -170,7 +171,7 @@ impl<'m> Bindings<'m> {
     }
 
     /// Matches a resource or a `provider` block with its schema.
-    fn bind(&mut self, block: Node<'m>, definition: &Definition) {
+    fn bind_definition(&mut self, block: Node<'m>, definition: &Definition) {
         let module = self.module;
         let files = self.files;
 
@@ -183,7 +184,7 @@ impl<'m> Bindings<'m> {
         };
         let Some(provider) = provider else { return };
         let Some(schema_fit) = self.find_schema_fit(block, definition, provider) else { return };
-        let Some(member) = self.find_type(block, definition, &schema_fit) else { return };
+        let Some(member) = self.resolve_type(block, definition, &schema_fit) else { return };
 
         let fit_index = self.add_schema_fit(&schema_fit);
         self.matches.to_mut().names.insert(
@@ -222,7 +223,7 @@ impl<'m> Bindings<'m> {
     }
 
     /// Matches the `config` of an `action` or a `list` block with its schema.
-    fn bind_config(&mut self, block: Node<'m>) {
+    fn bind_action_or_list(&mut self, block: Node<'m>) {
         let Some(kind) = Kind::of_block(&block.name()) else { return };
         let Some(label) = block.label() else { return };
 
@@ -239,7 +240,7 @@ impl<'m> Bindings<'m> {
             // Schemas that older versions of Terraform export have no action or list types at all. If the
             // schema has none, the type may still exist, so it is not reported.
             let span = block.document().without_quotes(label.span);
-            if let Some(diagnostic) = self.unknown_type(&schema_fit, &label.text, span)
+            if let Some(diagnostic) = self.diagnose_unknown_type(&schema_fit, &label.text, span)
                 && !schema_fit.provider.names(kind).is_empty()
             {
                 self.report(block.file, diagnostic);
@@ -295,14 +296,14 @@ impl<'m> Bindings<'m> {
             Err(reason) => {
                 let address = self.module.requirements.address(name);
                 let provider = if address.is_empty() { name } else { &address };
-                self.omit(definition, &format!("{provider}: {reason}"));
+                self.record_unchecked_resource(definition, &format!("{provider}: {reason}"));
                 None
             }
         }
     }
 
     /// Returns the definition of the type of a block, and reports a type that is unknown or deprecated.
-    fn find_type(
+    fn resolve_type(
         &mut self,
         block: Node<'_>,
         definition: &Definition,
@@ -319,9 +320,9 @@ impl<'m> Bindings<'m> {
             None => definition.header,
         };
         let Some(member) = schema_fit.provider.get(schema_fit.kind, type_name) else {
-            match self.unknown_type(schema_fit, type_name, span()) {
+            match self.diagnose_unknown_type(schema_fit, type_name, span()) {
                 Some(diagnostic) => self.report(block.file, diagnostic),
-                None => self.omit(definition, &schema_fit.unchecked_reason()),
+                None => self.record_unchecked_resource(definition, &schema_fit.unchecked_reason()),
             }
             return None;
         };
@@ -333,7 +334,7 @@ impl<'m> Bindings<'m> {
     }
 
     /// Records that a resource is not checked.
-    fn omit(&mut self, definition: &Definition, reason: &str) {
+    fn record_unchecked_resource(&mut self, definition: &Definition, reason: &str) {
         if definition.resource().is_some() {
             self.omissions.add(
                 OmissionKind::Resources,
@@ -344,7 +345,7 @@ impl<'m> Bindings<'m> {
     }
 
     /// Returns the diagnostic for a type that the provider lacks, unless a newer version may have it.
-    fn unknown_type(
+    fn diagnose_unknown_type(
         &mut self,
         schema_fit: &SchemaFit,
         name: &str,
@@ -352,20 +353,20 @@ impl<'m> Bindings<'m> {
     ) -> Option<Diagnostic> {
         let SchemaFit { provider, kind, .. } = schema_fit;
         let similar =
-            if self.searches.spend() { provider.similar(*kind, name) } else { Vec::new() };
+            if self.suggestion_budget.spend() { provider.similar(*kind, name) } else { Vec::new() };
 
         // The type may exist for another kind of block, such as `data` in place of `resource`.
         let has_type = |block_type: &&str| {
             Kind::of_block(block_type).and_then(|kind| provider.get(kind, name)).is_some()
         };
-        let other_block = ["resource", "data", "ephemeral"].into_iter().find(has_type);
+        let other_block_type = ["resource", "data", "ephemeral"].into_iter().find(has_type);
 
         let diagnostic = unknown_block::of_provider(
             span,
             kind.noun(),
             name,
             similar_name(name, &similar),
-            other_block,
+            other_block_type,
         );
         schema_fit.adjust_unknown_name(diagnostic, &[name], &similar)
     }

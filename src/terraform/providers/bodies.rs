@@ -100,7 +100,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     }
 
     /// Runs `check` on a part whose mistakes have at most this severity.
-    fn at_most(&mut self, severity: Severity, check: impl FnOnce(&mut Self)) {
+    fn with_max_severity(&mut self, severity: Severity, check: impl FnOnce(&mut Self)) {
         let outer = self.severity;
         self.severity = outer.min(severity);
         check(self);
@@ -117,7 +117,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         if self.is_outermost() { meta_arguments(self.schema_fit.kind) } else { &[] }
     }
 
-    pub(super) fn position(&self, name: &Name<'_>) -> NamePosition {
+    pub(super) fn name_position(&self, name: &Name<'_>) -> NamePosition {
         NamePosition::new(self.file, self.document.without_quotes(name.span))
     }
 
@@ -138,7 +138,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         let meta_arguments = self.meta_arguments();
         // A meta-argument hides a member of the provider with the same name.
         let provider_member =
-            |name: &str| member.get(name).filter(|_| !meta_arguments.contains(&name));
+            |name: &str| if meta_arguments.contains(&name) { None } else { member.get(name) };
         for (declared, attribute) in &matched.contents.attributes {
             if let Some(member) = provider_member(&declared.name) {
                 self.bind_attribute(attribute, member, &matched);
@@ -146,10 +146,11 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         }
 
         // An override file can replace the nested blocks, so mistakes in them are then only warnings.
-        self.at_most(Severity::warning_if(self.merging == Merging::IsOverridden), |checker| {
+        let max_severity = Severity::warning_if(self.merging == Merging::IsOverridden);
+        self.with_max_severity(max_severity, |checker| {
             for (declared, block) in &matched.contents.blocks {
                 if let Some(member) = provider_member(&declared.block_type) {
-                    checker.check_header(&block.block_type, member, Severity::Error);
+                    checker.check_block_type(&block.block_type, member, Severity::Error);
                     checker.check_body(block, &member.name, member);
                 }
             }
@@ -179,7 +180,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             Arc::make_mut(&mut member).clear(flag::RENAMED);
         }
 
-        let position = self.position(&attribute.name);
+        let position = self.name_position(&attribute.name);
         let binding = Binding { member, schema_fit: self.fit_index };
         self.bindings.matches.to_mut().names.insert(position, binding);
     }
@@ -201,7 +202,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     }
 
     /// Reports a block whose type is read-only or deprecated.
-    fn check_header(
+    fn check_block_type(
         &mut self,
         block_type: &Name<'_>,
         member: &Member,
@@ -219,20 +220,20 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     }
 
     /// Checks the `content` of each `dynamic` block against the type that it generates.
-    fn check_dynamic_blocks(&mut self, all: &[Dynamic<'m>], parent: &'a Member) {
-        let mut seen = HashSet::default();
-        for dynamic in all {
+    fn check_dynamic_blocks(&mut self, dynamic_blocks: &[Dynamic<'m>], parent: &'a Member) {
+        let mut seen_types = HashSet::default();
+        for dynamic in dynamic_blocks {
             let Some(member) = parent.get(&dynamic.label.text) else { continue };
             if !member.is(flag::BLOCK) {
                 continue;
             }
             // The `for_each` may be empty, so a read-only block type is only a warning.
-            self.check_header(&as_generated(dynamic).block_type, member, Severity::Warning);
+            self.check_block_type(&as_generated(dynamic).block_type, member, Severity::Warning);
 
             // For each block type, `terraform validate` stops at the first `dynamic` block whose `for_each`
             // is unknown. It may never check the later blocks, so mistakes in them are only warnings.
-            let is_first = seen.insert(&member.name);
-            self.at_most(Severity::error_if(is_first), |checker| {
+            let is_first = seen_types.insert(&member.name);
+            self.with_max_severity(Severity::error_if(is_first), |checker| {
                 for content in dynamic.generated() {
                     checker.check_body(&content.to_block(), &member.name, member);
                 }

@@ -35,16 +35,16 @@ struct SpecialBlocks {
 impl<'m> BodyChecker<'_, 'm> {
     /// Removes the faults that Terraform accepts, and adds faults for invalid labels of `dynamic` blocks.
     pub(super) fn adjust_faults(&self, matched: &mut MatchedBody<'_, 'm>) {
-        let special = self.accept_built_in_names(&mut matched.contents.faults);
+        let special = self.remove_built_in_name_faults(&mut matched.contents.faults);
         if special.has_dynamic {
             self.add_dynamic_blocks(matched);
         }
-        self.accept_counts(matched, &special);
+        self.remove_count_faults(matched, &special);
     }
 
     /// Removes the faults of meta-arguments and `dynamic` blocks, which no provider defines. Returns the
     /// special blocks that it found among them.
-    fn accept_built_in_names(&self, faults: &mut Vec<Fault<'m, '_>>) -> SpecialBlocks {
+    fn remove_built_in_name_faults(&self, faults: &mut Vec<Fault<'m, '_>>) -> SpecialBlocks {
         let mut special = SpecialBlocks::default();
         faults.retain(|fault| {
             let (name, is_block) = match fault {
@@ -86,7 +86,7 @@ impl<'m> BodyChecker<'_, 'm> {
 
     /// Removes the faults of missing and surplus items if other sources can add to the body or replace its
     /// blocks: `dynamic` blocks, the escaping block `_`, or override files.
-    fn accept_counts(&self, matched: &mut MatchedBody<'_, 'm>, special: &SpecialBlocks) {
+    fn remove_count_faults(&self, matched: &mut MatchedBody<'_, 'm>, special: &SpecialBlocks) {
         let declared = matched.contents.declared;
         // A `dynamic` block with a misspelled label counts too. The label is already reported, so the
         // intended item is not also reported as missing.
@@ -123,24 +123,24 @@ impl<'m> BodyChecker<'_, 'm> {
 
         let taken_names = matched.contents.full();
         for fault in &matched.contents.faults {
-            let diagnostic = self.diagnostic(fault, matched, &taken_names);
+            let diagnostic = self.diagnose_fault(fault, matched, &taken_names);
             if let Fault::UnknownAttribute(attribute) = fault {
-                self.note_misspelling(attribute, diagnostic.as_ref(), matched.member);
+                self.record_suggestion(attribute, diagnostic.as_ref(), matched.member);
+                self.record_misspelled_secret(attribute, matched.member);
             }
 
             if let Some(diagnostic) = diagnostic {
                 self.report(diagnostic);
             } else if let Some((name, _)) = fault.unknown_name() {
-                self.omit(name);
+                self.record_unchecked_argument(name);
             }
         }
     }
 
-    /// Records the member of `parent` that the fix for an unknown `attribute` suggests. If the name is
-    /// similar to that of a sensitive member, also records the value as a secret.
+    /// Records the member of `parent` that the fix for an unknown `attribute` suggests.
     ///
     /// Call it just before `diagnostic` is reported, since it stores the index of the next diagnostic.
-    fn note_misspelling(
+    fn record_suggestion(
         &mut self,
         attribute: &Attribute<'m>,
         diagnostic: Option<&Diagnostic>,
@@ -152,9 +152,13 @@ impl<'m> BodyChecker<'_, 'm> {
         {
             let suggestion =
                 Suggestion { member: Arc::clone(member), diagnostic: self.bindings.found.len() };
-            self.bindings.suggestions.insert(self.position(&attribute.name), suggestion);
+            self.bindings.suggestions.insert(self.name_position(&attribute.name), suggestion);
         }
+    }
 
+    /// Records the value of an unknown `attribute` as a secret, if its name is similar to that of a sensitive
+    /// member of `parent`.
+    fn record_misspelled_secret(&mut self, attribute: &Attribute<'m>, parent: &Member) {
         let mut secrets = parent.members().iter().filter(|member| member.is(flag::SENSITIVE));
         if secrets.any(|secret| is_misspelled(&attribute.name.text, &secret.name)) {
             self.bindings.misspelled_secrets[self.file].push(attribute.value.span());
@@ -162,7 +166,7 @@ impl<'m> BodyChecker<'_, 'm> {
     }
 
     /// Records an unknown name that is not reported.
-    fn omit(&mut self, name: &Name<'_>) {
+    fn record_unchecked_argument(&mut self, name: &Name<'_>) {
         let path = [&[self.address], &self.path[1..], &[&*name.text]].concat().join(".");
         self.bindings.omissions.add(
             OmissionKind::Arguments,
@@ -173,13 +177,13 @@ impl<'m> BodyChecker<'_, 'm> {
 
     /// Returns the diagnostic for a fault, or `None` if it is not reported. The `taken_names` must not be
     /// suggested, for example because they are already set.
-    fn diagnostic(
+    fn diagnose_fault(
         &self,
         fault: &Fault<'m, '_>,
         matched: &MatchedBody<'_, 'm>,
         taken_names: &[&str],
     ) -> Option<Diagnostic> {
-        let diagnostic = self.describe(fault, matched, taken_names)?;
+        let diagnostic = self.base_diagnostic(fault, matched, taken_names)?;
 
         match fault {
             Fault::UnknownAttribute(attribute) if self.belongs_in_lifecycle(&attribute.name) => {
@@ -188,7 +192,7 @@ impl<'m> BodyChecker<'_, 'm> {
                 Some(Diagnostic { code: None, ..diagnostic }.help(help))
             }
             Fault::UnknownAttribute(_) | Fault::UnknownBlock(_) => {
-                self.unknown_name(diagnostic, fault, matched)
+                self.adjust_unknown_name(diagnostic, fault, matched)
             }
             Fault::NotABlock(..) | Fault::NotAnAttribute(..) => {
                 Some(self.schema_fit.adjust_shape_error(diagnostic))
@@ -205,7 +209,7 @@ impl<'m> BodyChecker<'_, 'm> {
     }
 
     /// Returns the diagnostic for a fault, without regard to the version of the provider.
-    fn describe(
+    fn base_diagnostic(
         &self,
         fault: &Fault<'m, '_>,
         matched: &MatchedBody<'_, 'm>,
@@ -256,7 +260,7 @@ impl<'m> BodyChecker<'_, 'm> {
     }
 
     /// Completes the diagnostic of an unknown name, unless a newer version has probably added it.
-    fn unknown_name(
+    fn adjust_unknown_name(
         &self,
         mut diagnostic: Diagnostic,
         fault: &Fault<'m, '_>,
@@ -292,15 +296,15 @@ impl<'m> BodyChecker<'_, 'm> {
             return diagnostic.fix(Fix::rename(span, meta_argument));
         }
 
-        let longer: Vec<&str> = members
+        let longer_names: Vec<&str> = members
             .iter()
             .filter(|member| !member.is(flag::READ_ONLY) && member.name.contains(written))
             .map(|member| &*member.name)
             .take(MAX_LONGER_NAMES)
             .collect();
-        if longer.is_empty() {
+        if longer_names.is_empty() {
             return diagnostic;
         }
-        diagnostic.help(format!("did you mean {}?", listed(&longer, "or")))
+        diagnostic.help(format!("did you mean {}?", listed(&longer_names, "or")))
     }
 }

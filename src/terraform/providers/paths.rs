@@ -26,7 +26,7 @@ pub(crate) struct Followed {
 
 /// The result of one step of a path.
 #[expect(clippy::large_enum_variant, reason = "it is returned, and never stored")]
-enum Outcome {
+enum StepOutcome {
     /// The schema allows it.
     Valid,
     /// The schema does not describe the rest of the path.
@@ -37,7 +37,7 @@ enum Outcome {
 
 /// How the key of an index is written.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Key {
+enum KeyKind {
     Literal,
     Computed,
 }
@@ -85,12 +85,12 @@ impl SchemaFit {
         };
 
         for step in steps {
-            match cursor.step(*step) {
-                Outcome::Valid => {
+            match cursor.follow_step(*step) {
+                StepOutcome::Valid => {
                     cursor.span_so_far = cursor.span_so_far.map(|span| span.to(step.span));
                 }
-                Outcome::Unknown => break,
-                Outcome::Invalid(mistake) => return Followed { mistake, ..cursor.result },
+                StepOutcome::Unknown => break,
+                StepOutcome::Invalid(mistake) => return Followed { mistake, ..cursor.result },
             }
         }
 
@@ -114,17 +114,17 @@ impl<'a> SchemaCursor<'a> {
         self.path.len() == 1
     }
 
-    fn step(&mut self, Step { access, span }: Step<'a>) -> Outcome {
+    fn follow_step(&mut self, Step { access, span }: Step<'a>) -> StepOutcome {
         match access {
             // After `.*`, an index or a splat applies to the resulting list, and not to its elements.
             Access::Index(_) | Access::Splat | Access::LegacySplat if self.is_in_legacy_splat => {
-                Outcome::Unknown
+                StepOutcome::Unknown
             }
             // A splat does not iterate over a map.
             Access::Splat | Access::LegacySplat
                 if self.layers.first() == Some(&Collection::Map) =>
             {
-                Outcome::Unknown
+                StepOutcome::Unknown
             }
             Access::Splat | Access::LegacySplat => {
                 self.is_in_legacy_splat = matches!(access, Access::LegacySplat);
@@ -132,48 +132,48 @@ impl<'a> SchemaCursor<'a> {
                 self.span_so_far = None;
                 self.enter_collection()
             }
-            Access::Attribute(name) => self.attribute(name, span),
+            Access::Attribute(name) => self.follow_attribute(name, span),
             Access::Index(Expression::Number(_) | Expression::String(_))
-            | Access::LegacyIndex(_) => self.index(span, Key::Literal),
-            Access::Index(_) => self.index(span, Key::Computed),
+            | Access::LegacyIndex(_) => self.follow_index(span, KeyKind::Literal),
+            Access::Index(_) => self.follow_index(span, KeyKind::Computed),
         }
     }
 
     /// Moves to the elements of the outermost collection.
-    fn enter_collection(&mut self) -> Outcome {
+    fn enter_collection(&mut self) -> StepOutcome {
         self.layers = self.layers.get(1..).unwrap_or_default();
-        Outcome::Valid
+        StepOutcome::Valid
     }
 
-    fn invalid(&self, diagnostic: Diagnostic) -> Outcome {
-        Outcome::Invalid(Some(self.schema_fit.adjust_error(diagnostic)))
+    fn reject(&self, diagnostic: Diagnostic) -> StepOutcome {
+        StepOutcome::Invalid(Some(self.schema_fit.adjust_error(diagnostic)))
     }
 
     /// Follows `.name`, which selects a member of an object or an element of a map.
-    fn attribute(&mut self, name: &'a str, span: Span) -> Outcome {
+    fn follow_attribute(&mut self, name: &'a str, span: Span) -> StepOutcome {
         let noun = match (self.layers.first(), &self.member.leaf) {
             // The instance key is missing, as in `aws_instance.web.id` with `count`. That is reported when
             // the address is resolved.
-            (Some(_), _) if self.is_at_resource() => return Outcome::Unknown,
+            (Some(_), _) if self.is_at_resource() => return StepOutcome::Unknown,
             (None, Leaf::Object(body)) => return self.enter_member(body, name, span),
             (Some(Collection::Map), _) => return self.enter_collection(),
-            (None, Leaf::Value(of)) if of.is_unknown() => return Outcome::Unknown,
+            (None, Leaf::Value(of)) if of.is_unknown() => return StepOutcome::Unknown,
             (None, Leaf::Value(of)) => of.noun(),
             (Some(Collection::Set), _) => "a set",
             (Some(_), _) => "a list",
         };
 
         let contains_objects = self.member.body().is_some();
-        self.invalid(unknown_attribute::of_other_value(span, name, noun, contains_objects))
+        self.reject(unknown_attribute::of_other_value(span, name, noun, contains_objects))
     }
 
     /// Moves to the member `name` of an object. Only the first deprecation on a path is kept.
-    fn enter_member(&mut self, body: &'a Body, name: &'a str, span: Span) -> Outcome {
+    fn enter_member(&mut self, body: &'a Body, name: &'a str, span: Span) -> StepOutcome {
         let Some(member) = body.get(name) else {
             let known: Vec<&str> = body.members.iter().map(|member| &*member.name).collect();
             let diagnostic = unknown_attribute::of_named(span, &self.member.name, name, &known);
             let path = [&self.path[..], &[name]].concat();
-            return Outcome::Invalid(
+            return StepOutcome::Invalid(
                 self.schema_fit.adjust_unknown_name(diagnostic, &path, &known),
             );
         };
@@ -189,23 +189,23 @@ impl<'a> SchemaCursor<'a> {
         self.member = member;
         self.layers = &member.layers;
         self.marks = self.marks | Marks::SENSITIVE.when(member.is(flag::SENSITIVE));
-        Outcome::Valid
+        StepOutcome::Valid
     }
 
     /// Follows `[key]`, which selects an element of a list or a map.
-    fn index(&mut self, span: Span, key: Key) -> Outcome {
+    fn follow_index(&mut self, span: Span, key_kind: KeyKind) -> StepOutcome {
         let mistake = match (self.layers.first(), &self.member.leaf) {
-            (None, Leaf::Object(_)) => return Outcome::Unknown,
-            (None, Leaf::Value(of)) if of.is_unknown() => return Outcome::Unknown,
+            (None, Leaf::Object(_)) => return StepOutcome::Unknown,
+            (None, Leaf::Value(of)) if of.is_unknown() => return StepOutcome::Unknown,
             (None, Leaf::Value(of)) => Some(invalid_index::not_indexable(span, of.noun())),
             (Some(Collection::Set), _) => Some(invalid_index::of_set(span, self.span_so_far)),
             (Some(_), _) => None,
         };
 
         self.has_instance_key |= self.is_at_resource();
-        self.result.is_computed |= key == Key::Computed;
+        self.result.is_computed |= key_kind == KeyKind::Computed;
         match mistake {
-            Some(mistake) => self.invalid(mistake),
+            Some(mistake) => self.reject(mistake),
             None => self.enter_collection(),
         }
     }

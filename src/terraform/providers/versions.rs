@@ -47,7 +47,7 @@ impl Run {
     }
 
     /// Returns the run of the same modules from a deployment, which adds files to `root`.
-    fn deployed(&self, root: &Module, deployment: &Deployment, files: Files<'_>) -> Self {
+    fn for_deployment(&self, root: &Module, deployment: &Deployment, files: Files<'_>) -> Self {
         // Terragrunt copies the files of the unit into the root module, and generates others.
         let mut added = Vec::new();
         let unit = files.get::<Module>(&deployment.directory);
@@ -73,7 +73,7 @@ impl Run {
 /// Deriving them searches the repository.
 #[derive(PartialEq, Eq)]
 struct Runs {
-    all: Vec<Run>,
+    runs: Vec<Run>,
 }
 
 impl Derived for Runs {
@@ -88,19 +88,20 @@ impl Derived for Runs {
             && locks.providers.is_empty()
             && !callers(directory, files).is_empty()
         {
-            return Self { all: Vec::new() };
+            return Self { runs: Vec::new() };
         }
 
         let modules = reachable(directory, |caller| local_calls(caller, files));
         let direct =
             Run { modules: modules.iter().map(|module| files.get(module)).collect(), locks };
         if deployments.is_empty() {
-            return Self { all: vec![direct] };
+            return Self { runs: vec![direct] };
         }
 
         let root = files.get::<Module>(directory);
-        let runs = deployments.iter().map(|deployment| direct.deployed(&root, deployment, files));
-        Self { all: runs.collect() }
+        let runs =
+            deployments.iter().map(|deployment| direct.for_deployment(&root, deployment, files));
+        Self { runs: runs.collect() }
     }
 }
 
@@ -143,7 +144,7 @@ impl<'m> Providers<'m> {
     fn resolve(&mut self, name: &str) -> &Resolution {
         if !self.resolutions.contains_key(name) {
             let address = self.module.requirements.address(name);
-            let schema = self.catalog.choose(&address, || self.versions(name));
+            let schema = self.catalog.choose(&address, || self.find_constraints(name));
             let oldest = self.module.requirements.oldest(&address);
             self.resolutions.insert(name.to_owned(), Resolution { schema, oldest });
         }
@@ -158,33 +159,34 @@ impl<'m> Providers<'m> {
     }
 
     /// Returns the distinct constraints for a provider in all the ways in which the module is run.
-    fn versions(&self, name: &str) -> Vec<Constraint> {
+    fn find_constraints(&self, name: &str) -> Vec<Constraint> {
         let Self { module, files, .. } = *self;
         let address = module.requirements.address(name);
 
-        let alone = Run {
+        let standalone_run = Run {
             modules: vec![Arc::clone(&module.requirements)],
             locks: files.get(&module.directory),
         };
-        let mut own = Vec::new();
-        alone.add_versions(&address, &mut own);
+        let mut standalone_constraints = Vec::new();
+        standalone_run.add_versions(&address, &mut standalone_constraints);
 
         // Skip the search of the repository if no caller or deployment can change the version. Callers
         // ignore the lock file of a module, so it only decides if a backend shows that this is a root module.
         let is_exact = |constraint: &Constraint| {
             constraint.clauses.iter().any(|clause| clause.operator == Operator::Equal)
         };
-        let holds_for_callers = alone.locks.providers.is_empty() || module.has_backend();
-        if address == CORE || (own.iter().all(is_exact) && holds_for_callers && !module.is_deployed)
-        {
-            return own;
+        let holds_for_callers = standalone_run.locks.providers.is_empty() || module.has_backend();
+        let is_pinned =
+            standalone_constraints.iter().all(is_exact) && holds_for_callers && !module.is_deployed;
+        if address == CORE || is_pinned {
+            return standalone_constraints;
         }
 
         let is_declared = module.requirements.declared.contains_key(name);
-        let mut all = Vec::new();
+        let mut constraints = Vec::new();
         for root in reachable(&module.directory, |called| callers(called, files)) {
-            for run in &files.get::<Runs>(&root).all {
-                run.add_versions(&address, &mut all);
+            for run in &files.get::<Runs>(&root).runs {
+                run.add_versions(&address, &mut constraints);
             }
 
             let passes_other_provider = || {
@@ -197,28 +199,29 @@ impl<'m> Providers<'m> {
             }
         }
 
-        let all = if all.is_empty() { own } else { all };
-        if all.iter().all(|constraint| constraint.clauses.is_empty())
-            && let Some(above) = self.unsupported_version_above(&address)
+        let constraints = if constraints.is_empty() { standalone_constraints } else { constraints };
+        if constraints.iter().all(|constraint| constraint.clauses.is_empty())
+            && let Some(constraint) = self.unsupported_ancestor_constraint(&address)
         {
-            return vec![above];
+            return vec![constraint];
         }
-        all
+        constraints
     }
 
     /// Returns the constraint on a provider in the nearest directory above the module, if there is no schema
     /// for the versions that it allows. That directory may call the module from code that a program
     /// generates. Since this is a guess, it only turns checks off, and never selects a schema.
-    fn unsupported_version_above(&self, address: &str) -> Option<Constraint> {
+    fn unsupported_ancestor_constraint(&self, address: &str) -> Option<Constraint> {
         if self.module.has_backend() {
             return None;
         }
 
-        let nearest = self.files.ancestors(&self.module.directory).skip(1).find_map(|above| {
-            let mut constraint = Constraint::default();
-            self.files.get::<Requirements>(above).constrain(address, &mut constraint);
-            (!constraint.clauses.is_empty()).then_some(constraint)
-        })?;
+        let nearest =
+            self.files.ancestors(&self.module.directory).skip(1).find_map(|ancestor| {
+                let mut constraint = Constraint::default();
+                self.files.get::<Requirements>(ancestor).constrain(address, &mut constraint);
+                (!constraint.clauses.is_empty()).then_some(constraint)
+            })?;
         let schema = self.catalog.choose(address, || vec![nearest.clone()]);
         matches!(schema, Err(NoSchema::Version(_))).then_some(nearest)
     }
@@ -229,7 +232,7 @@ pub(crate) fn usage(module: &Module, files: Files<'_>) -> Vec<Use> {
     let providers = Providers::new(module, files);
     let describe = |name: String| {
         let address = module.requirements.address(&name);
-        let versions = providers.versions(&name);
+        let versions = providers.find_constraints(&name);
         let schema = providers.catalog.choose(&address, || versions.clone());
         Use { address: if address.is_empty() { name } else { address }, versions, schema }
     };

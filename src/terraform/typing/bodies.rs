@@ -1,9 +1,9 @@
 //! Checks the bodies of blocks: arguments, nested and `dynamic` blocks, conditions and outputs. Also
 //! checks the top-level blocks that have no value: `import`, `check`, `provider` and `action`.
 
-use super::checker::{Checker, Finding, find, flag};
+use super::checker::{Checker, find, flag};
 use super::context::{BlockIterator, Context, Evaluation, Section};
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::Severity;
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::{exposed_value, wrong_type};
 use crate::syntax::document::{Dynamic, Node, ValueRef};
@@ -14,6 +14,14 @@ use crate::types::{Certainty, Marks, Scope, Type, convert, infer};
 
 /// Maximum depth of nested blocks that are checked.
 const MAX_DEPTH: usize = 32;
+
+/// The `sensitive` and `ephemeral` arguments of an output. Each is `None` if it is not a literal, and nothing
+/// is reported about it then.
+#[derive(Clone, Copy)]
+struct OutputFlags {
+    is_sensitive: Option<bool>,
+    is_ephemeral: Option<bool>,
+}
 
 /// Checks whether a value is a string or a number, or a list of them, without any expression.
 fn is_literal(value: ValueRef<'_>) -> bool {
@@ -36,6 +44,7 @@ fn is_literal(value: ValueRef<'_>) -> bool {
     };
 
     let ValueRef::Native([first, rest @ ..]) = value else { return false };
+    // A later `[` can start an index, which can fail, as in `[1][2]`.
     (is_plain(first.kind) || first.kind == T::OpenBracket)
         && rest.iter().all(|token| is_plain(token.kind))
 }
@@ -61,18 +70,20 @@ impl<'m> Checker<'m> {
     /// Checks an argument or a nested block that Terraform itself does not define, such as `ami` in an
     /// `aws_instance`.
     pub(super) fn check_item(&mut self, item: Node<'m>) {
-        if (self.context.section == Section::Test && item.is("providers"))
-            || !self.is_in_focus(item)
-        {
+        // The `providers` of a `run` block are names of configurations, such as `aws.west`, and not values.
+        if self.context.section == Section::Test && item.is("providers") {
+            return;
+        }
+        if !self.is_in_focus(item) {
             return;
         }
 
         self.note_if_optional(item);
-        if self.check_provided_argument(item) {
+        if self.check_against_provider_schema(item) {
             return;
         }
 
-        self.check_suggested_name(item);
+        self.withdraw_mistyped_fix(item);
         if !item.is_block() {
             return self.check_unknown_argument(item);
         }
@@ -92,7 +103,7 @@ impl<'m> Checker<'m> {
     /// `dynamic` block that may have no elements, or in an unused provider.
     fn note_if_optional(&mut self, item: Node<'_>) {
         let may_have_no_elements =
-            !self.context.iterators.is_empty() && self.context.evaluation >= Evaluation::Sometimes;
+            !self.context.iterators.is_empty() && self.context.evaluation.may_be_skipped();
         if may_have_no_elements || self.context.is_in_unused_provider {
             self.optional[item.file].push(item.value_span());
         }
@@ -124,7 +135,7 @@ impl<'m> Checker<'m> {
             return self.plan_dynamic(dynamic);
         }
 
-        self.in_section(self.context.section, |checker| {
+        self.with_saved_context(|checker| {
             let element = match dynamic.for_each() {
                 Some(for_each) => {
                     checker.note_if_optional(for_each);
@@ -162,7 +173,7 @@ impl<'m> Checker<'m> {
 
     /// Reports the `value` of an attribute if it is `null`, or cannot be converted to the primitive type
     /// `target`.
-    pub(super) fn expect(&mut self, attribute: Node<'_>, value: &Type, target: &Type) {
+    pub(super) fn expect_type(&mut self, attribute: Node<'_>, value: &Type, target: &Type) {
         let reason = match convert(value, target) {
             Ok(_) if !value.is_null() => return,
             Ok(_) => value.instead_of(target.noun()),
@@ -176,21 +187,27 @@ impl<'m> Checker<'m> {
         self.fail(Certainty::of(value).min(limit), diagnostic);
     }
 
-    /// Checks blocks with a `condition` and an `error_message`.
-    pub(super) fn check_conditions(&mut self, blocks: Node<'m>, section: Section) {
-        for item in blocks.items().iter() {
+    /// Checks the `condition` and the `error_message` of a block.
+    pub(super) fn check_conditions(&mut self, block: Node<'m>, section: Section) {
+        for item in block.items().iter() {
             self.in_section(section, |checker| match &*item.name() {
-                "condition" if checker.is_planning() => checker.plan_condition(item, blocks),
-                "error_message" if checker.is_planning() => {}
-                "condition" => checker.check_condition(item, blocks.is("validation")),
-                "error_message" => {
-                    checker.context.limit(Evaluation::Validated);
-                    if let Some(message) = checker.try_infer(item) {
-                        checker.expect(item, &message, &Type::STRING);
+                "condition" => {
+                    if checker.is_planning() {
+                        checker.plan_condition(item, block);
+                    } else {
+                        checker.check_condition(item, block.is("validation"));
                     }
                 }
+                "error_message" if !checker.is_planning() => checker.check_error_message(item),
                 _ => {}
             });
+        }
+    }
+
+    fn check_error_message(&mut self, attribute: Node<'m>) {
+        self.context.limit(Evaluation::Validated);
+        if let Some(message) = self.try_infer(attribute) {
+            self.expect_type(attribute, &message, &Type::STRING);
         }
     }
 
@@ -198,25 +215,25 @@ impl<'m> Checker<'m> {
     /// has to refer to its own variable.
     fn check_condition(&mut self, condition: Node<'m>, is_validation: bool) {
         // The condition refers to something if inferring it increases the counts of references.
-        let before = self.visited;
+        let before = self.reference_counts;
         let Some(value) = self.try_infer(condition) else { return };
-        self.expect(condition, &value, &Type::BOOL);
+        self.expect_type(condition, &value, &Type::BOOL);
 
         let span = condition.value_span();
         if is_validation && let Some(variable) = self.context.owner {
-            let refers_to_variable = self.visited.to_owner != before.to_owner;
-            if !refers_to_variable && self.can_be_named(variable) {
+            let refers_to_variable = self.reference_counts.to_owner != before.to_owner;
+            if !refers_to_variable && self.resolves_to_itself(variable) {
                 let address = &variable.symbol.address;
                 self.report(invalid_reference::unrelated_validation(span, address));
             }
-        } else if self.visited.all == before.all {
+        } else if self.reference_counts.total == before.total {
             self.report(invalid_reference::constant_condition(span));
         }
     }
 
     /// Checks whether the name of a declaration resolves to this very declaration in the current file. It
     /// does not if the file has syntax errors, for example, and references to it are then not counted.
-    fn can_be_named(&self, declaration: &Declaration) -> bool {
+    fn resolves_to_itself(&self, declaration: &Declaration) -> bool {
         let named = self.declaration(declaration.symbol.kind, &[declaration.symbol.name()]);
         named.is_some_and(|named| named.id == declaration.id)
     }
@@ -233,18 +250,41 @@ impl<'m> Checker<'m> {
 
         let Some(attribute) = find(items, "value") else { return };
         let target = find(items, "type").map(|declared| self.constraint(declared));
-        let span = attribute.value_span();
-        self.context.exported = Some(span);
-        let mut value = self.infer(attribute);
+        self.context.exported = Some(attribute.value_span());
+        let value = self.infer(attribute);
+
+        let flags = OutputFlags {
+            is_sensitive: flag(items, "sensitive", false),
+            is_ephemeral: flag(items, "ephemeral", false),
+        };
+        self.report_exposed_output(output, attribute, &value, flags);
 
         let marks = value.all_marks();
-        // The flags are `None` if they are not literals, and nothing is reported about them then.
-        let is_sensitive = flag(items, "sensitive", false);
-        let is_ephemeral = flag(items, "ephemeral", false);
+        let converted = match target {
+            Some(target) => {
+                self.convert_or_report(attribute, &value, &target).unwrap_or(Type::UNKNOWN)
+            }
+            None => value,
+        };
+        self.record_output_type(output, converted, marks, flags);
+    }
 
+    /// Reports an output that exposes an ephemeral or sensitive value, or is ephemeral in a root module.
+    fn report_exposed_output(
+        &mut self,
+        output: &Declaration,
+        attribute: Node<'_>,
+        value: &Type,
+        flags: OutputFlags,
+    ) {
+        let OutputFlags { is_sensitive, is_ephemeral } = flags;
+        let span = attribute.value_span();
+        let marks = value.all_marks();
+
+        // The ephemeral value comes first, since it is a mistake in any module, not only in a root module.
         if marks.has(Marks::EPHEMERAL) && is_ephemeral == Some(false) {
             let place = "an output without `ephemeral = true`";
-            self.fail(Certainty::of(&value), exposed_value::ephemeral(span, place));
+            self.fail(Certainty::of(value), exposed_value::ephemeral(span, place));
         } else if is_ephemeral == Some(true) {
             self.report_in_root(output.file, exposed_value::ephemeral_output(output.name));
         } else if marks.has(Marks::SENSITIVE) && is_sensitive == Some(false) {
@@ -253,42 +293,54 @@ impl<'m> Checker<'m> {
             let diagnostic = exposed_value::sensitive_output(span, output.symbol.name());
             self.report_in_root(attribute.file, diagnostic.at_most(Severity::warning_if(is_guess)));
         }
+    }
 
-        if let Some(target) = target {
-            value = self.assign(attribute, &value, &target).unwrap_or(Type::UNKNOWN);
-        }
+    /// Records the type that callers see. `marks` are those of the value and its parts before the conversion
+    /// to the declared type.
+    fn record_output_type(
+        &mut self,
+        output: &Declaration,
+        value: Type,
+        marks: Marks,
+        flags: OutputFlags,
+    ) {
+        let OutputFlags { is_sensitive, is_ephemeral } = flags;
 
+        // Marks on parts do not count here, since the plans of callers mark a listed output as a whole.
         if value.marks().has(Marks::SENSITIVE) && is_sensitive == Some(false) {
-            self.unflagged.push(output.id);
+            self.unmarked_sensitive_outputs.push(output.id);
         }
 
         // Callers only see the marks that the output declares.
         let kept = Marks::SENSITIVE.when(is_sensitive == Some(true))
             | Marks::EPHEMERAL.when(is_ephemeral == Some(true) && marks.has(Marks::EPHEMERAL));
-        self.values[output.id] =
+        self.declaration_values[output.id] =
             Some(value.unmarked(Marks::SENSITIVE | Marks::EPHEMERAL).marked(kept));
-    }
-
-    /// Reports a mistake that only a root module can make.
-    fn report_in_root(&mut self, file: usize, diagnostic: Diagnostic) {
-        self.findings.push(Finding { file, diagnostic, only_in_root: true });
     }
 
     /// Checks the `import`, `check`, `provider` and `action` blocks of a file.
     pub(super) fn check_other_blocks(&mut self, file: usize) {
         for item in self.sources.top_level(file) {
-            let (label_count, check): (_, fn(&mut Self, Node<'m>)) = match &*item.name() {
-                "import" => (0, Self::check_import),
-                "check" => (1, Self::check_assertions),
-                "provider" => (1, Self::check_provider),
-                "action" => (2, Self::check_action),
-                _ => continue,
-            };
-
-            for block in item.blocks(label_count) {
-                self.context = Context::default();
-                check(self, block);
+            match &*item.name() {
+                "import" => self.check_each_block(item, 0, Self::check_import),
+                "check" => self.check_each_block(item, 1, Self::check_assertions),
+                "provider" => self.check_each_block(item, 1, Self::check_provider),
+                "action" => self.check_each_block(item, 2, Self::check_action),
+                _ => {}
             }
+        }
+    }
+
+    /// Runs `check` in a new context for each block of a top-level item. In JSON, an item can have several.
+    fn check_each_block(
+        &mut self,
+        item: Node<'m>,
+        label_count: usize,
+        check: fn(&mut Self, Node<'m>),
+    ) {
+        for block in item.blocks(label_count) {
+            self.context = Context::default();
+            check(self, block);
         }
     }
 
@@ -298,7 +350,7 @@ impl<'m> Checker<'m> {
 
         if let Some(id) = block.attribute("id") {
             let value = self.infer(id);
-            self.expect(id, &value, &Type::STRING);
+            self.expect_type(id, &value, &Type::STRING);
         }
 
         let skipped = ["for_each", "to", "provider", "id", "identity"];
@@ -326,16 +378,16 @@ impl<'m> Checker<'m> {
             self.context.limit(Evaluation::Sometimes);
         }
 
-        self.check_settings(block);
+        self.check_provider_or_action_body(block);
     }
 
     fn check_action(&mut self, block: Node<'m>) {
         self.context.is_in_action = true;
-        self.check_settings(block);
+        self.check_provider_or_action_body(block);
     }
 
     /// Checks the body of a provider or an action.
-    fn check_settings(&mut self, block: Node<'m>) {
+    fn check_provider_or_action_body(&mut self, block: Node<'m>) {
         let items: Vec<_> = block.items().iter().collect();
         self.check_repetition(&items);
         self.check_items_except(

@@ -39,8 +39,7 @@ enum GroupRule {
 struct Body<'a, 'm> {
     items: &'a [Node<'m>],
     dynamic: &'a [Dynamic<'m>],
-    /// The schema of the block.
-    member: &'a Member,
+    schema: &'a Member,
     schema_fit: &'a SchemaFit,
     file: usize,
     header: Span,
@@ -69,7 +68,7 @@ impl<'m> Body<'_, 'm> {
 
     /// Returns whether the rules of the member `name` list `other` as a conflict.
     fn lists_conflict(&self, name: &str, other: &str) -> bool {
-        let Some(member) = self.member.get(name) else { return false };
+        let Some(member) = self.schema.get(name) else { return false };
         let Some(rules) = member.rules() else { return false };
         rules.conflicts.iter().any(|conflict| conflict == other)
     }
@@ -81,7 +80,7 @@ impl<'m> Body<'_, 'm> {
         let mut names =
             written.chain(self.dynamic.iter().map(|dynamic| dynamic.label.text.clone()));
         names.any(|name| {
-            self.member.get(&name).is_none() && !meta_arguments(Kind::Resource).contains(&&*name)
+            self.schema.get(&name).is_none() && !meta_arguments(Kind::Resource).contains(&&*name)
         })
     }
 }
@@ -104,12 +103,12 @@ impl<'m> Checker<'m> {
             return;
         }
 
-        let member = Arc::clone(bound.member);
+        let schema = Arc::clone(bound.member);
         let schema_fit = bound.schema_fit.clone();
         self.check_body(&Body {
             items,
             dynamic: &dynamic_blocks(items),
-            member: &member,
+            schema: &schema,
             schema_fit: &schema_fit,
             file: resource.file,
             header: resource.header,
@@ -118,8 +117,8 @@ impl<'m> Checker<'m> {
     }
 
     fn check_body(&mut self, body: &Body<'_, 'm>) {
-        if let Some(rules) = body.member.rules()
-            && body.member.is(flag::BODY_RULES)
+        if let Some(rules) = body.schema.rules()
+            && body.schema.is(flag::BODY_RULES)
         {
             for group in &rules.exactly_one {
                 self.check_group(body, group, GroupRule::ExactlyOne);
@@ -129,7 +128,7 @@ impl<'m> Checker<'m> {
             }
         }
 
-        for member in body.member.members() {
+        for member in body.schema.members() {
             // `contains` includes the flags of nested members, and `is` does not.
             if !member.contains(flag::BODY_RULES) {
                 continue;
@@ -140,13 +139,13 @@ impl<'m> Checker<'m> {
                 self.check_member(body, member, rules);
             }
             if member.is(flag::BLOCK) && member.layers.iter().all(|layer| !layer.is_keyed()) {
-                self.check_nested(body, member);
+                self.check_nested_blocks(body, member);
             }
         }
     }
 
     /// Checks the bodies of the nested blocks of one type, both written and generated ones.
-    fn check_nested(&mut self, body: &Body<'_, 'm>, member: &Member) {
+    fn check_nested_blocks(&mut self, body: &Body<'_, 'm>, member: &Member) {
         let written = body.written_blocks(&member.name).map(|block| (block, false));
         let dynamic = body.dynamic.iter().filter(|dynamic| *dynamic.label.text == *member.name);
         let generated = dynamic.flat_map(Dynamic::generated).map(|block| (block, true));
@@ -157,14 +156,14 @@ impl<'m> Checker<'m> {
             }
 
             let items: Vec<_> = block.items().iter().collect();
-            self.in_section(self.context.section, |checker| {
+            self.with_saved_context(|checker| {
                 if is_generated {
                     checker.context.limit(Evaluation::Sometimes);
                 }
                 checker.check_body(&Body {
                     items: &items,
                     dynamic: &dynamic_blocks(&items),
-                    member,
+                    schema: member,
                     header: block.header(),
                     is_generated: is_generated || body.is_generated,
                     ..*body
@@ -196,7 +195,7 @@ impl<'m> Checker<'m> {
         let rest = if member.is(flag::ATTRIBUTE) { "= …" } else { "{ … }" };
         let example = format!("{name} {rest}");
         let diagnostic =
-            missing_attribute::missing(body.header, name, Some(&body.member.name), &example);
+            missing_attribute::missing(body.header, name, Some(&body.schema.name), &example);
         self.report_broken_rule(body, Certainty::Always, diagnostic);
     }
 
@@ -209,8 +208,8 @@ impl<'m> Checker<'m> {
                 continue;
             }
 
-            if let Presence::Set(certainty) = self.presence(body, name)
-                && let Presence::Set(other_certainty) = self.presence(body, &other.name())
+            if let Presence::Set(certainty) = self.infer_presence(body, name)
+                && let Presence::Set(other_certainty) = self.infer_presence(body, &other.name())
             {
                 let (first, second) = if is_later { (other, item) } else { (item, other) };
                 let diagnostic = conflicting_attributes::conflict(&first.key(), &second.key());
@@ -222,11 +221,11 @@ impl<'m> Checker<'m> {
     /// Reports the members that are missing although they have to be set together with `item`.
     fn check_companions(&mut self, body: &Body<'_, 'm>, item: Node<'m>, name: &str, rules: &Rules) {
         for companion in &rules.requires {
-            if self.presence(body, companion) != Presence::Absent || body.has_unknown_item() {
+            if self.infer_presence(body, companion) != Presence::Absent || body.has_unknown_item() {
                 continue;
             }
 
-            let certainty = match self.presence(body, name) {
+            let certainty = match self.infer_presence(body, name) {
                 Presence::Set(certainty) => certainty,
                 // `terraform validate` also demands the companion of an unknown value. In a called module,
                 // it knows the arguments of the call, so the value may turn out to be `null`.
@@ -254,7 +253,7 @@ impl<'m> Checker<'m> {
         let diagnostic = too_many_blocks::too_many(
             blocks[allowed].header(),
             &member.name,
-            Some(&body.member.name),
+            Some(&body.schema.name),
             (blocks.len(), allowed),
             None,
         );
@@ -271,10 +270,10 @@ impl<'m> Checker<'m> {
         }
 
         let presences: Vec<Presence> =
-            written.iter().map(|name| self.presence(body, name)).collect();
+            written.iter().map(|name| self.infer_presence(body, name)).collect();
         let is_none_set = presences.iter().all(|presence| *presence == Presence::Absent);
         if is_none_set && !body.has_unknown_item() {
-            let diagnostic = attribute_group::missing(body.header, group, Some(&body.member.name));
+            let diagnostic = attribute_group::missing(body.header, group, Some(&body.schema.name));
             // Members that are written are absent because they evaluate to `null`.
             let certainty =
                 if written.is_empty() { Certainty::Always } else { Certainty::Evaluated };
@@ -300,13 +299,13 @@ impl<'m> Checker<'m> {
     }
 
     /// Returns whether the member `name` is set in a body. An argument that is `null` is not.
-    fn presence(&mut self, body: &Body<'_, 'm>, name: &str) -> Presence {
+    fn infer_presence(&mut self, body: &Body<'_, 'm>, name: &str) -> Presence {
         let Some(item) = body.item(name) else {
             return if body.has_dynamic(name) { Presence::Dynamic } else { Presence::Absent };
         };
 
         let is_block =
-            body.member.get(name).is_some_and(|member| member.is(flag::BLOCK)) && item.is_block();
+            body.schema.get(name).is_some_and(|member| member.is(flag::BLOCK)) && item.is_block();
         if is_block && !item.blocks(0).is_empty() {
             return Presence::Set(Certainty::Always);
         }

@@ -96,7 +96,7 @@ impl<'m> Checker<'m> {
             let diagnostic = exposed_value::ephemeral(argument.value_span(), place);
             self.fail(Certainty::of(&value), diagnostic);
         }
-        let passed = self.pass(argument, &value, input);
+        let passed = self.check_passed_value(argument, &value, input);
         if self.findings.len() > first_finding {
             return Type::UNKNOWN;
         }

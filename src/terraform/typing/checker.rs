@@ -1,8 +1,8 @@
-//! The type checker of a module: its state, the order in which it infers values, and how it reports
-//! problems. The other files of this directory add the checks for each kind of block.
+//! The type checker of a module: its state, and the order in which it infers values. The other files of
+//! this directory add the checks for each kind of block.
 
 use super::Typing;
-use super::context::{Context, Evaluation, Section};
+use super::context::{Context, Section};
 use super::cycles::Graph;
 use super::inputs::Given;
 use super::interface::{Input, Interface};
@@ -17,10 +17,7 @@ use crate::span::{Areas, Span};
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Flavor, Module, Role, Sources, SymbolKind};
 use crate::terraform::providers::Bindings;
-use crate::text::shorten;
-use crate::types::{
-    Certainty, Inferred, Problem, Scope, StepBudget, Type, TypeTable, infer_attribute,
-};
+use crate::types::{Inferred, StepBudget, Type, TypeTable, infer_attribute};
 use foldhash::{HashMap, HashSet};
 use std::borrow::Cow;
 use std::mem;
@@ -41,12 +38,12 @@ pub(super) struct Checker<'m> {
     pub(super) focus: Option<Focus>,
 
     /// For each declaration, the type of its value once that is inferred.
-    pub(super) values: Vec<Option<Type>>,
+    pub(super) declaration_values: Vec<Option<Type>>,
     /// For each declaration of a variable, the requirements for its value.
     pub(super) inputs: Cow<'m, [Option<Box<Input>>]>,
     pub(super) given: GivenValues,
     /// The outputs that have a sensitive value, but no `sensitive = true`.
-    pub(super) unflagged: Vec<usize>,
+    pub(super) unmarked_sensitive_outputs: Vec<usize>,
     /// The declarations whose `count` or `for_each` is known.
     pub(super) with_known_instances: HashSet<usize>,
     pub(super) graph: Cow<'m, Graph>,
@@ -68,7 +65,7 @@ pub(super) struct Checker<'m> {
     pub(super) context: Context<'m>,
     /// Local values that the current value needs, and that are not inferred yet.
     pub(super) pending: Vec<usize>,
-    pub(super) visited: ReferenceCounts,
+    pub(super) reference_counts: ReferenceCounts,
 }
 
 /// The values for variables that are written in the module, converted to the types of the variables.
@@ -99,7 +96,7 @@ impl Finding {
 /// The numbers of references that were resolved so far. They show what a condition refers to.
 #[derive(Clone, Copy, Default)]
 pub(super) struct ReferenceCounts {
-    pub(super) all: usize,
+    pub(super) total: usize,
     /// The references to the declaration that contains them, such as `var.a` in a validation of `a`.
     pub(super) to_owner: usize,
 }
@@ -130,7 +127,7 @@ impl<'m> Checker<'m> {
         let module = sources.module;
         let budget = StepBudget::for_size(sources.size());
         Self {
-            values: vec![None; module.declarations.len()],
+            declaration_values: vec![None; module.declarations.len()],
             inputs: module.declarations.iter().map(|_| None).collect(),
             graph: Cow::Owned(Graph::new(module.declarations.len())),
             is_confidential: confidential_files(module, files),
@@ -143,7 +140,7 @@ impl<'m> Checker<'m> {
         let bindings = Bindings::with(Cow::Borrowed(&typing.matches), sources.module, files);
         Self {
             focus: Some(Focus::default()),
-            values: typing.values.clone(),
+            declaration_values: typing.declaration_values.clone(),
             inputs: Cow::Borrowed(&typing.interface.inputs),
             graph: Cow::Borrowed(&typing.interface.graph),
             is_confidential: typing.is_confidential.clone(),
@@ -166,10 +163,10 @@ impl<'m> Checker<'m> {
             budget: Rc::new(budget),
             query: None,
             focus: None,
-            values: Vec::new(),
+            declaration_values: Vec::new(),
             inputs: Cow::default(),
             given: GivenValues::default(),
-            unflagged: Vec::new(),
+            unmarked_sensitive_outputs: Vec::new(),
             with_known_instances: HashSet::default(),
             graph: Cow::Owned(Graph::new(0)),
             types: TypeTable::default(),
@@ -183,7 +180,7 @@ impl<'m> Checker<'m> {
             file: 0,
             context: Context::default(),
             pending: Vec::new(),
-            visited: ReferenceCounts::default(),
+            reference_counts: ReferenceCounts::default(),
         }
     }
 
@@ -232,10 +229,10 @@ impl<'m> Checker<'m> {
         let Self {
             bindings,
             budget,
-            values,
+            declaration_values,
             inputs,
             given,
-            unflagged,
+            unmarked_sensitive_outputs,
             with_known_instances,
             graph,
             types,
@@ -262,7 +259,7 @@ impl<'m> Checker<'m> {
             let diagnostic = diagnostic.at_most(Severity::warning_if(is_guarded));
             findings.push(Finding { file, diagnostic, only_in_root: false });
         }
-        for FileDiagnostic { file, diagnostic } in graph.cycles(module) {
+        for FileDiagnostic { file, diagnostic } in graph.cycle_diagnostics(module) {
             findings.push(Finding { file, diagnostic, only_in_root: false });
         }
 
@@ -275,8 +272,8 @@ impl<'m> Checker<'m> {
             interface: Arc::new(Interface::new(
                 Arc::clone(module),
                 inputs.into_owned(),
-                &values,
-                unflagged,
+                &declaration_values,
+                unmarked_sensitive_outputs,
                 graph.into_owned(),
                 secrets.declarations,
             )),
@@ -285,7 +282,7 @@ impl<'m> Checker<'m> {
             secrets: secret_spans,
             read_files,
             is_confidential,
-            values,
+            declaration_values,
             given,
             with_known_instances,
             matches: bindings.matches.into_owned(),
@@ -318,12 +315,12 @@ impl<'m> Checker<'m> {
     fn infer_local(&mut self, local: &Declaration) {
         let mut stack = vec![Task { id: local.id, is_resumed: false }];
         while let Some(Task { id, is_resumed }) = stack.pop() {
-            if !is_resumed && self.values[id].is_some() {
+            if !is_resumed && self.declaration_values[id].is_some() {
                 continue;
             }
 
             let declaration = &self.module.declarations[id];
-            self.values[id] = Some(Type::UNKNOWN);
+            self.declaration_values[id] = Some(Type::UNKNOWN);
             self.context = Context::of(declaration);
             let Some(attribute) = self.sources.nodes(declaration).last() else { continue };
 
@@ -333,7 +330,7 @@ impl<'m> Checker<'m> {
 
             let pending = mem::take(&mut self.pending);
             if pending.is_empty() || is_resumed {
-                self.values[id] = Some(value);
+                self.declaration_values[id] = Some(value);
                 continue;
             }
 
@@ -363,11 +360,11 @@ impl<'m> Checker<'m> {
             // Inference only records the expressions inside of its strings.
             self.types.record(attribute.file, attribute.value_span(), &inferred.of);
         }
-        Some(self.accept(attribute, inferred))
+        Some(self.finish_inference(attribute, inferred))
     }
 
     /// Reports the problems in the value of an attribute, and returns its type.
-    pub(super) fn accept(&mut self, attribute: Node<'_>, inferred: Inferred) -> Type {
+    pub(super) fn finish_inference(&mut self, attribute: Node<'_>, inferred: Inferred) -> Type {
         self.file = attribute.file;
         for problem in inferred.problems {
             self.report_problem(problem);
@@ -375,75 +372,17 @@ impl<'m> Checker<'m> {
         if self.is_confidential[attribute.file] { inferred.of.hidden() } else { inferred.of }
     }
 
-    /// Reports that the current value fails when it is evaluated.
-    pub(super) fn fail(&mut self, certainty: Certainty, diagnostic: Diagnostic) {
-        self.report_problem(Problem { diagnostic, certainty, is_reported_in_try: false });
-    }
-
-    /// Reports a mistake that Terraform finds without evaluating the current value.
-    pub(super) fn report(&mut self, diagnostic: Diagnostic) {
-        self.report_problem(Problem {
-            diagnostic,
-            certainty: Certainty::Always,
-            is_reported_in_try: true,
+    /// Runs `visit` in a section, and restores the context afterwards.
+    pub(super) fn in_section(&mut self, section: Section, visit: impl FnOnce(&mut Self)) {
+        self.with_saved_context(|checker| {
+            checker.context.section = section;
+            visit(checker);
         });
     }
 
-    /// Reports a problem in the current value. Drops it, or makes it a warning, if Terraform may not
-    /// evaluate the value.
-    pub(super) fn report_problem(&mut self, problem: Problem) {
-        if !self.should_report(&problem) {
-            return;
-        }
-
-        // A problem is at most a warning if only some inputs reach it. This includes unknown names, since
-        // Terraform does not even resolve the names in a `dynamic` block without elements.
-        let evaluation = self.context.evaluation;
-        let severity = Severity::warning_if(evaluation >= Evaluation::Sometimes);
-        let mut diagnostic =
-            problem.into_diagnostic(evaluation == Evaluation::Always).at_most(severity);
-
-        // An excerpt of the file would show the secret, so point at the variable instead.
-        let mut file = self.file;
-        if let Some(variable) = self.context.secret_of {
-            diagnostic.label = format!("set in `{}`", shorten(&self.module.files[file].name()));
-            diagnostic.span = variable.name;
-            file = variable.file;
-        }
-
-        self.findings.push(Finding { file, diagnostic, only_in_root: false });
-    }
-
-    /// Returns whether a problem is reported in the current context.
-    fn should_report(&self, problem: &Problem) -> bool {
-        // Lists such as `depends_on` are only inferred to record dependencies.
-        if self.context.section == Section::Addresses {
-            return false;
-        }
-
-        // A test such as `fileexists` can keep Terraform from evaluating the value when it would fail.
-        let evaluation = self.context.evaluation;
-        let is_guarded = match evaluation {
-            Evaluation::Tested => problem.certainty < Certainty::Always,
-            Evaluation::Guarded => true,
-            _ => false,
-        };
-        if is_guarded && !problem.is_reported_in_try {
-            return false;
-        }
-
-        // A scenario only reports what makes its plan fail. Other problems were reported without the
-        // scenario, or may not happen in it.
-        let fails_in_plan = !problem.is_reported_in_try
-            && problem.certainty >= Certainty::Evaluated
-            && evaluation <= Evaluation::Validated;
-        !self.is_planning() || fails_in_plan
-    }
-
-    /// Runs `visit` in a section, and restores the context afterwards.
-    pub(super) fn in_section(&mut self, section: Section, visit: impl FnOnce(&mut Self)) {
+    /// Runs `visit`, and undoes its changes to the context afterwards.
+    pub(super) fn with_saved_context(&mut self, visit: impl FnOnce(&mut Self)) {
         let outer = self.context.clone();
-        self.context.section = section;
         visit(self);
         self.context = outer;
     }

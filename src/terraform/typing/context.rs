@@ -77,6 +77,18 @@ pub(super) enum Evaluation {
     Guarded,
 }
 
+impl Evaluation {
+    /// Checks whether even `validate` may skip the value.
+    pub(super) const fn may_be_skipped(self) -> bool {
+        matches!(self, Self::Sometimes | Self::Guarded)
+    }
+
+    /// Checks whether `validate` evaluates the value, and no test keeps a plan from evaluating it.
+    pub(super) const fn is_unguarded(self) -> bool {
+        matches!(self, Self::Always | Self::Validated)
+    }
+}
+
 impl<'m> Context<'m> {
     pub(super) fn of(owner: &'m Declaration) -> Self {
         Self { owner: Some(owner), ..Self::default() }

@@ -99,12 +99,12 @@ impl Vertex {
 }
 
 impl Checker<'_> {
-    /// Records a reference to `target`, whose address ends after `steps` steps.
+    /// Records a reference to `target`, whose address ends after `address_steps` steps.
     pub(super) fn add_edge(
         &mut self,
         target: &Declaration,
         reference: &Reference<'_>,
-        steps: usize,
+        address_steps: usize,
     ) {
         // Scenarios reuse the finished graph.
         if self.is_planning() {
@@ -118,7 +118,7 @@ impl Checker<'_> {
             return;
         }
 
-        let span = reference.span_to(steps);
+        let span = reference.span_to(address_steps);
         if is_self_reference && target.resource().is_some() {
             // A resource that refers to itself is reported here, and needs no edge. Provisioners and
             // lists of addresses are exempt.
@@ -133,7 +133,10 @@ impl Checker<'_> {
         }
 
         let edge = Edge {
-            target: Vertex { id: target.id, part: self.selected_part(target, reference, steps) },
+            target: Vertex {
+                id: target.id,
+                part: self.selected_part(target, reference, address_steps),
+            },
             carrier: self.context.carrier,
             file: self.file,
             span,
@@ -142,14 +145,19 @@ impl Checker<'_> {
     }
 
     /// Returns the part of `target` that a reference selects, such as the output `id` in `module.db.id`.
-    fn selected_part(&self, target: &Declaration, reference: &Reference<'_>, steps: usize) -> Part {
-        if target.symbol.kind != SymbolKind::Module || reference.steps.len() <= steps {
+    fn selected_part(
+        &self,
+        target: &Declaration,
+        reference: &Reference<'_>,
+        address_steps: usize,
+    ) -> Part {
+        if target.symbol.kind != SymbolKind::Module || reference.steps.len() <= address_steps {
             return Part::Whole;
         }
 
         // In a repeated call, the key of an instance comes first: `module.db[0].id`.
         let key_steps = usize::from(target.repetition.is_some());
-        if let Some(name) = reference.name(steps + key_steps)
+        if let Some(name) = reference.name(address_steps + key_steps)
             && let Some(called) = self.graph.called(target.id)
             && let Some(output) = called.find(SymbolKind::Output, name)
         {
@@ -185,7 +193,7 @@ impl Graph {
     }
 
     /// Returns the references that a vertex depends on.
-    fn edges(&self, vertex: Vertex) -> impl Iterator<Item = &Edge> {
+    fn edges_of(&self, vertex: Vertex) -> impl Iterator<Item = &Edge> {
         let node = &self.nodes[vertex.id];
         node.edges.iter().filter(move |edge| node.depends_on(vertex.part, edge))
     }
@@ -196,7 +204,7 @@ impl Graph {
             let mut reached = HashSet::default();
             let mut stack = vec![Vertex::whole(output)];
             while let Some(vertex) = stack.pop() {
-                for edge in self.edges(vertex) {
+                for edge in self.edges_of(vertex) {
                     if reached.insert(edge.target) {
                         stack.push(edge.target);
                     }
@@ -236,8 +244,8 @@ impl Graph {
     }
 
     /// Reports cycles that have no declaration in common.
-    pub(super) fn cycles(&self, module: &Module) -> Vec<FileDiagnostic> {
-        let edges_from = |vertex| self.edges(vertex).map(|edge| (edge.target, edge));
+    pub(super) fn cycle_diagnostics(&self, module: &Module) -> Vec<FileDiagnostic> {
+        let edges_from = |vertex| self.edges_of(vertex).map(|edge| (edge.target, edge));
 
         let mut diagnostics = Vec::new();
         for cycle in find_cycles(self.cycle_candidates(), edges_from) {

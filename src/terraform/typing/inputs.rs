@@ -61,7 +61,7 @@ pub(super) struct Conversion {
 
 /// Converts the `value` of an attribute to `target`. The problems are the parts that do not fit, and the
 /// misspelled attributes that the conversion drops.
-pub(super) fn conversion(attribute: Node<'_>, value: &Type, target: &Type) -> Conversion {
+pub(super) fn convert_attribute(attribute: Node<'_>, value: &Type, target: &Type) -> Conversion {
     let text = attribute.document().text();
     let is_secret = value.all_marks().has(Marks::SECRET);
     let span_of = |path: &[Key]| match attribute.value() {
@@ -145,13 +145,13 @@ pub(super) fn without_placeholders(value: Type) -> Type {
 
 impl Checker<'_> {
     /// Converts the value of an attribute to `target`, and reports the parts that do not fit.
-    pub(super) fn assign(
+    pub(super) fn convert_or_report(
         &mut self,
         attribute: Node<'_>,
         value: &Type,
         target: &Type,
     ) -> Option<Type> {
-        let Conversion { value, problems } = conversion(attribute, value, target);
+        let Conversion { value, problems } = convert_attribute(attribute, value, target);
         for problem in problems {
             self.report_problem(problem);
         }
@@ -160,7 +160,12 @@ impl Checker<'_> {
 
     /// Checks the value that an attribute gives a variable, and returns it after its conversion. Returns
     /// an unknown value if it is invalid, and `null` if the default of the variable replaces it.
-    pub(super) fn pass(&mut self, attribute: Node<'_>, value: &Type, input: &Input) -> Type {
+    pub(super) fn check_passed_value(
+        &mut self,
+        attribute: Node<'_>,
+        value: &Type,
+        input: &Input,
+    ) -> Type {
         let first_finding = self.findings.len();
         let Some(converted) = self.check_input_value(attribute, value, input) else {
             let is_ignored = value.is_null() && !input.is_nullable && input.has_default;
@@ -213,8 +218,10 @@ impl Checker<'_> {
             return None;
         }
 
-        let value = self.assign(attribute, &input.marked(value), &input.constraint)?.bounded();
-        let Some(Rejection { message, .. }) = input.rejection(&value, &FUNCTIONS, &self.budget)
+        let value =
+            self.convert_or_report(attribute, &input.marked(value), &input.constraint)?.bounded();
+        let Some(Rejection { message, .. }) =
+            input.find_rejection(&value, &FUNCTIONS, &self.budget)
         else {
             return Some(value);
         };
@@ -251,9 +258,12 @@ impl Checker<'_> {
             let inferred = infer_constant(attribute);
             // Drop the problems in a secret value, since their messages can quote it.
             let inferred = if input.is_secret { Inferred::from(inferred.of) } else { inferred };
-            let written = without_placeholders(self.accept(attribute, inferred));
-            let value =
-                if has_inputs { self.pass(attribute, &written, &input) } else { Type::UNKNOWN };
+            let written = without_placeholders(self.finish_inference(attribute, inferred));
+            let value = if has_inputs {
+                self.check_passed_value(attribute, &written, &input)
+            } else {
+                Type::UNKNOWN
+            };
 
             let given = Given::new(variable.id, attribute, value);
             self.given.files.entry(file).or_default().push(given);
@@ -262,11 +272,12 @@ impl Checker<'_> {
 
     /// Returns the names of the variables in the files that Terraform loads automatically after `path`.
     fn variables_set_after(&self, path: &Path) -> HashSet<Box<str>> {
-        let own = self.module.files.iter().filter(|file| file.is_own()).map(|file| &file.path);
+        let module_files =
+            self.module.files.iter().filter(|file| file.is_own()).map(|file| &file.path);
         let hidden = hidden_value_files(&self.module.directory, self.files);
 
         let mut names = HashSet::default();
-        for other in own.chain(&hidden) {
+        for other in module_files.chain(&hidden) {
             if is_loaded_automatically(other) && load_order(other) > load_order(path) {
                 let later = self.files.get::<FileDefinitions>(other);
                 names.extend(later.values.iter().map(|value| value.name.name.clone()));

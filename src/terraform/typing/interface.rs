@@ -28,7 +28,7 @@ pub(crate) struct Interface {
     outputs: Vec<Option<Type>>,
     /// The ids of the outputs that have a sensitive value, but no `sensitive = true`. Callers only see them
     /// as sensitive in a plan.
-    pub(super) unflagged: Vec<usize>,
+    pub(super) unmarked_sensitive_outputs: Vec<usize>,
     /// The ids of the variables and local values that are [secret](super::secrets).
     secrets: HashSet<usize>,
     /// The cached result of [`Self::instance`].
@@ -100,7 +100,7 @@ impl Interface {
         module: Arc<Module>,
         inputs: Vec<Option<Box<Input>>>,
         values: &[Option<Type>],
-        unflagged: Vec<usize>,
+        unmarked_sensitive_outputs: Vec<usize>,
         graph: Graph,
         secrets: HashSet<usize>,
     ) -> Self {
@@ -110,7 +110,15 @@ impl Interface {
             outputs.push(if is_output { value.clone() } else { None });
         }
 
-        Self { module, graph, inputs, outputs, unflagged, secrets, instance: OnceLock::new() }
+        Self {
+            module,
+            graph,
+            inputs,
+            outputs,
+            unmarked_sensitive_outputs,
+            secrets,
+            instance: OnceLock::new(),
+        }
     }
 
     /// Returns the id of a variable or an output, if Terraform and OpenTofu agree on its type.
@@ -208,7 +216,7 @@ impl Input {
     }
 
     /// Returns the result of the first validation that rejects a value of the right type.
-    pub(super) fn rejection(
+    pub(super) fn find_rejection(
         &self,
         value: &Type,
         functions: &'static Functions,

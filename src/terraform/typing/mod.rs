@@ -15,6 +15,7 @@ mod inputs;
 mod interface;
 mod legacy;
 mod named_attributes;
+mod problems;
 mod provided;
 mod query;
 mod read_files;
@@ -70,7 +71,7 @@ pub(crate) struct Typing {
     optional: Vec<Areas>,
 
     // The state of the checker from which scenarios start; see the fields of `Checker` with these names.
-    values: Vec<Option<Type>>,
+    declaration_values: Vec<Option<Type>>,
     given: GivenValues,
     with_known_instances: HashSet<usize>,
     matches: Matches,

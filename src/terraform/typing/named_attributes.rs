@@ -35,7 +35,7 @@ impl<'m> Checker<'m> {
         for address in list.elements().unwrap_or_default() {
             if let Some(tree) = list.document().unquoted_tree(address) {
                 let inferred = infer_tree(&mut AttributeScope(self), &tree);
-                self.accept(list, inferred);
+                self.finish_inference(list, inferred);
             }
         }
     }

@@ -2,7 +2,7 @@
 //! attributes, `ignore_changes`, and the `identity` of an `import` block.
 
 use super::checker::Checker;
-use super::inputs::conversion;
+use super::inputs::convert_attribute;
 use super::resources::open_object;
 use super::value_rules::broken_rules;
 use crate::diagnostic::{Diagnostic, Severity};
@@ -18,12 +18,12 @@ use crate::types::{
 };
 
 /// The flags of arguments that need more checks than that of their type.
-const RESTRICTED: u32 = flag::READ_ONLY | flag::DEPRECATED | flag::VALUE_RULES;
+const NEEDS_MORE_CHECKS: u32 = flag::READ_ONLY | flag::DEPRECATED | flag::VALUE_RULES;
 
 /// Checks whether the value of an argument is certainly valid if it only consists of literals.
 fn accepts_literal(member: &Member, argument: Node<'_>) -> bool {
     let holds_strings = matches!(&member.leaf, Leaf::Value(of) if *of == Type::STRING);
-    if !holds_strings || member.is(RESTRICTED) {
+    if !holds_strings || member.is(NEEDS_MORE_CHECKS) {
         return false;
     }
 
@@ -62,13 +62,13 @@ fn is_plainly_valid(member: &Member, value: &Type) -> bool {
     matches!(&member.leaf, Leaf::Value(of) if member.layers.is_empty() && of.noun() == value.noun())
         && !value.is_null()
         && !value.all_marks().has(Marks::EPHEMERAL)
-        && !member.is(RESTRICTED)
+        && !member.is(NEEDS_MORE_CHECKS)
 }
 
 impl<'m> Checker<'m> {
     /// Checks an argument against the schema of its provider. Returns `false`, and checks nothing, if no
     /// schema defines it.
-    pub(super) fn check_provided_argument(&mut self, argument: Node<'m>) -> bool {
+    pub(super) fn check_against_provider_schema(&mut self, argument: Node<'m>) -> bool {
         let Some(Bound { member, .. }) = self.bindings.matches.of_argument(argument) else {
             return false;
         };
@@ -85,20 +85,20 @@ impl<'m> Checker<'m> {
 
         if let Some(value) = value {
             let value = if is_sensitive { value.hidden() } else { value };
-            self.check_provided_value(argument, &value);
+            self.check_argument_value(argument, &value);
         }
         true
     }
 
     /// Reports the problems in the inferred value of an argument, and the use of a deprecated argument.
-    fn check_provided_value(&mut self, argument: Node<'m>, value: &Type) {
+    fn check_argument_value(&mut self, argument: Node<'m>, value: &Type) {
         let Some(bound) = self.bindings.matches.of_argument(argument) else { return };
         let Bound { schema_fit, member } = bound;
         if is_plainly_valid(member, value) {
             return;
         }
 
-        let mut problems = self.schema_problems(argument, value, bound);
+        let mut problems = self.adjusted_value_problems(argument, value, bound);
         if problems.is_empty() {
             problems = broken_rules(argument, value, member, schema_fit);
         }
@@ -119,7 +119,12 @@ impl<'m> Checker<'m> {
 
     /// Returns the [`Self::value_problems`] of an argument, adjusted to how certain it is that the schema
     /// is that of the provider version in use.
-    fn schema_problems(&self, argument: Node<'_>, value: &Type, bound: Bound<'_>) -> Vec<Problem> {
+    fn adjusted_value_problems(
+        &self,
+        argument: Node<'_>,
+        value: &Type,
+        bound: Bound<'_>,
+    ) -> Vec<Problem> {
         let Bound { schema_fit, member } = bound;
 
         // The argument may be settable in the version in use. A module that supports several versions can
@@ -135,11 +140,14 @@ impl<'m> Checker<'m> {
         let has_wrong_shape = !problems.is_empty()
             && !member.is(flag::READ_ONLY)
             && differs_in_shape(value, &member.constraint());
-        let adapt =
+        let adjust =
             if has_wrong_shape { SchemaFit::adjust_shape_error } else { SchemaFit::adjust_error };
         problems
             .into_iter()
-            .map(|problem| Problem { diagnostic: adapt(schema_fit, problem.diagnostic), ..problem })
+            .map(|problem| Problem {
+                diagnostic: adjust(schema_fit, problem.diagnostic),
+                ..problem
+            })
             .collect()
     }
 
@@ -152,10 +160,10 @@ impl<'m> Checker<'m> {
         let failure = |certainty, diagnostic| {
             vec![Problem { diagnostic, certainty, is_reported_in_try: false }]
         };
-        let owner = self.context.owner.map(|owner| owner.symbol.kind);
+        let owner_kind = self.context.owner.map(|owner| owner.symbol.kind);
 
         if value.is_null() {
-            if !member.is(flag::REQUIRED) || owner.is_none() {
+            if !member.is(flag::REQUIRED) || owner_kind.is_none() {
                 return Vec::new();
             }
             let diagnostic = missing_attribute::null(argument.value_span(), &member.name);
@@ -173,7 +181,7 @@ impl<'m> Checker<'m> {
             return failure(certainty, diagnostic);
         }
 
-        let is_stored = matches!(owner, Some(SymbolKind::Resource | SymbolKind::Data))
+        let is_stored = matches!(owner_kind, Some(SymbolKind::Resource | SymbolKind::Data))
             && !member.contains(flag::WRITE_ONLY);
         if value.all_marks().has(Marks::EPHEMERAL) && is_stored {
             let place = "an argument that is not write-only";
@@ -184,7 +192,7 @@ impl<'m> Checker<'m> {
             return Vec::new();
         }
         let marks = Marks::SENSITIVE.when(member.contains(flag::SENSITIVE));
-        conversion(argument, &value.clone().marked(marks), &member.constraint()).problems
+        convert_attribute(argument, &value.clone().marked(marks), &member.constraint()).problems
     }
 
     /// Checks the `identity` of an `import` block against the resource that `to` names. Returns `None` if
@@ -199,7 +207,7 @@ impl<'m> Checker<'m> {
         let schema_fit = resource.schema_fit.clone();
         let identity = resource.identity()?;
 
-        for problem in conversion(attribute, &value, &identity.constraint()).problems {
+        for problem in convert_attribute(attribute, &value, &identity.constraint()).problems {
             let diagnostic = schema_fit.adjust_error(problem.diagnostic);
             self.report_problem(Problem { diagnostic, ..problem });
         }
@@ -207,7 +215,7 @@ impl<'m> Checker<'m> {
     }
 
     /// Withdraws the fix of an unknown argument if its value does not fit the suggested name.
-    pub(super) fn check_suggested_name(&mut self, argument: Node<'m>) {
+    pub(super) fn withdraw_mistyped_fix(&mut self, argument: Node<'m>) {
         let Some(suggestion) = self.bindings.suggestion(argument) else { return };
 
         let first_finding = self.findings.len();
@@ -222,7 +230,7 @@ impl<'m> Checker<'m> {
 
     /// Returns the type of one instance of a resource, and checks the steps of a reference to it after
     /// the first `address_steps`. For `self`, which is a single instance, `address_steps` is 0.
-    pub(super) fn resource_type(
+    pub(super) fn resolve_resource_instance(
         &mut self,
         resource: &Declaration,
         reference: &Reference<'_>,
@@ -234,7 +242,8 @@ impl<'m> Checker<'m> {
             return open_object().marked(marks);
         };
 
-        let instances = resource.repetition.filter(|_| address_steps > 0).map(collection_of);
+        let is_self = address_steps == 0;
+        let instances = if is_self { None } else { resource.repetition.map(collection_of) };
         let steps = &reference.steps[address_steps..];
         let address = reference.span_to(address_steps);
         let mut followed = schema_fit.follow(member, instances, Some(address), steps);
@@ -289,7 +298,7 @@ impl<'m> Checker<'m> {
         }
 
         let Some(resource) = resource else { return };
-        let mut scope = ResourceScope { resource, found: Vec::new() };
+        let mut scope = ResourceScope { resource, diagnostics: Vec::new() };
         for path in paths {
             let is_attribute = resource.member.get(unquoted(path.span())).is_some();
             if !is_attribute
@@ -300,7 +309,7 @@ impl<'m> Checker<'m> {
             }
         }
 
-        for diagnostic in scope.found {
+        for diagnostic in scope.diagnostics {
             self.report(diagnostic);
         }
     }
@@ -309,7 +318,7 @@ impl<'m> Checker<'m> {
 /// A scope in which the names are the attributes of a resource.
 struct ResourceScope<'a> {
     resource: Bound<'a>,
-    found: Vec<Diagnostic>,
+    diagnostics: Vec<Diagnostic>,
 }
 
 impl Scope for ResourceScope<'_> {
@@ -317,7 +326,7 @@ impl Scope for ResourceScope<'_> {
         let first = Step { access: Access::Attribute(reference.root), span: reference.span };
         let steps = [&[first], reference.steps].concat();
         let Bound { schema_fit, member } = self.resource;
-        self.found.extend(schema_fit.follow(member, None, None, &steps).mistake);
+        self.diagnostics.extend(schema_fit.follow(member, None, None, &steps).mistake);
         (Type::UNKNOWN, reference.steps.len())
     }
 }

@@ -62,7 +62,7 @@ pub(crate) fn type_at(
     if let Some(declaration) = named {
         let of = match &checker.inputs[declaration.id] {
             Some(variable) => &variable.constraint,
-            None => checker.values[declaration.id].as_ref()?,
+            None => checker.declaration_values[declaration.id].as_ref()?,
         };
         return Some((declaration.name, of.clone()));
     }

@@ -25,7 +25,7 @@ pub(super) const ROOT: &str = "\u{2}";
 
 impl Scope for Checker<'_> {
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
-        self.visited.all += 1;
+        self.reference_counts.total += 1;
         let root = reference.root;
 
         // The iterator of the innermost `dynamic` block shadows all other names.
@@ -49,15 +49,15 @@ impl Scope for Checker<'_> {
             "ephemeral" => (SymbolKind::Ephemeral, 2),
             "resource" => (SymbolKind::Resource, 2),
             "caller" | "self" if self.context.is_in_action => return (Type::UNKNOWN, 0),
-            "self" => return (self.self_value(reference, problems), 0),
+            "self" => return (self.resolve_self(reference, problems), 0),
             "each" | "count" | "path" | "terraform" | "tofu" => {
-                return (self.built_in(reference), 1);
+                return (self.resolve_built_in(reference), 1);
             }
             // Any other root is the type of a resource, as in `aws_vpc.main`.
             _ => (SymbolKind::Resource, 1),
         };
 
-        match self.symbol_value(kind, reference, address_steps, problems) {
+        match self.resolve_symbol(kind, reference, address_steps, problems) {
             Some(value) => (value, address_steps),
             None => (Type::UNKNOWN, 0),
         }
@@ -121,7 +121,7 @@ impl Scope for Checker<'_> {
 
 impl<'m> Checker<'m> {
     /// Returns the value of the symbol whose address ends after `address_steps` steps of a reference.
-    fn symbol_value(
+    fn resolve_symbol(
         &mut self,
         kind: SymbolKind,
         reference: &Reference<'_>,
@@ -136,14 +136,14 @@ impl<'m> Checker<'m> {
         }
 
         if self.context.is_in(declaration) {
-            self.visited.to_owner += 1;
+            self.reference_counts.to_owner += 1;
         }
         self.add_edge(declaration, reference, address_steps);
 
         if !matches!(kind, SymbolKind::Variable | SymbolKind::Local) {
-            return Some(self.block_value(declaration, reference, address_steps, problems));
+            return Some(self.resolve_block(declaration, reference, address_steps, problems));
         }
-        if let Some(value) = &self.values[declaration.id] {
+        if let Some(value) = &self.declaration_values[declaration.id] {
             return Some(value.clone());
         }
 
@@ -171,7 +171,7 @@ impl<'m> Checker<'m> {
             (Some(name), _) if root_is_type => self.declaration(kind, &[root, name]),
             (Some(name), _) if !has_type_step => self.declaration(kind, &[name]),
             _ if root_is_type => {
-                self.report(self.bare_name(reference));
+                self.report(self.bare_name_diagnostic(reference));
                 None
             }
             _ => {
@@ -182,34 +182,36 @@ impl<'m> Checker<'m> {
     }
 
     /// Reports an invalid reference, and returns its type.
-    pub(super) fn invalid(&mut self, diagnostic: Diagnostic) -> Type {
+    pub(super) fn report_invalid(&mut self, diagnostic: Diagnostic) -> Type {
         self.report(diagnostic);
         Type::UNKNOWN
     }
 
     /// Returns the value of `self`, or reports that it is not available here.
-    fn self_value(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> Type {
+    fn resolve_self(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> Type {
         let has_self = matches!(
             self.context.section,
             Section::Postcondition | Section::AfterApply | Section::BeforeDestroy
         );
         match self.context.owner {
-            Some(resource) if has_self => self.resource_type(resource, reference, 0, problems),
-            _ => self.invalid(invalid_reference::misplaced_self(reference.span)),
+            Some(resource) if has_self => {
+                self.resolve_resource_instance(resource, reference, 0, problems)
+            }
+            _ => self.report_invalid(invalid_reference::misplaced_self(reference.span)),
         }
     }
 
     /// Returns the value of an attribute of `each`, `count`, `path`, `terraform` or `tofu`.
-    fn built_in(&mut self, reference: &Reference<'_>) -> Type {
+    fn resolve_built_in(&mut self, reference: &Reference<'_>) -> Type {
         let root = reference.root;
         let span = reference.span_to(1);
         let Some(name) = reference.name(0) else {
-            return self.invalid(invalid_reference::incomplete(reference.span, root, false));
+            return self.report_invalid(invalid_reference::incomplete(reference.span, root, false));
         };
 
         match (root, name) {
             ("each", "value") if self.context.section == Section::BeforeDestroy => {
-                self.invalid(invalid_reference::in_destroy_provisioner(span))
+                self.report_invalid(invalid_reference::in_destroy_provisioner(span))
             }
             ("each", "key" | "value") => {
                 if let Some(each) = &self.context.each
@@ -223,7 +225,9 @@ impl<'m> Checker<'m> {
                     None if self.context.index.is_some() => Some("count.index"),
                     None => None,
                 };
-                self.invalid(invalid_reference::not_repeated(span, "each", "for_each", available))
+                self.report_invalid(invalid_reference::not_repeated(
+                    span, "each", "for_each", available,
+                ))
             }
             ("count", "index") => {
                 if let Some(index) = &self.context.index {
@@ -231,7 +235,7 @@ impl<'m> Checker<'m> {
                 }
 
                 let available = self.context.each.is_some().then_some("each.key");
-                self.invalid(invalid_reference::not_repeated(
+                self.report_invalid(invalid_reference::not_repeated(
                     span,
                     "count.index",
                     "count",
@@ -242,13 +246,13 @@ impl<'m> Checker<'m> {
             ("path", "root") => Type::partial(ROOT),
             ("path", "cwd") | ("terraform" | "tofu", "workspace") => Type::STRING,
             ("terraform" | "tofu", "applying") => Type::BOOL.marked(Marks::EPHEMERAL),
-            _ => self.invalid(unknown_built_in(root, name, reference.steps[0].span)),
+            _ => self.report_invalid(unknown_built_in(root, name, reference.steps[0].span)),
         }
     }
 
     /// Returns the diagnostic for a single name that is not defined. For `region`, it suggests a
     /// declaration such as `var.region`, or else a similar name that is in scope.
-    fn bare_name(&self, reference: &Reference<'_>) -> Diagnostic {
+    fn bare_name_diagnostic(&self, reference: &Reference<'_>) -> Diagnostic {
         let Reference { root, span, .. } = *reference;
         let kinds = [SymbolKind::Variable, SymbolKind::Local, SymbolKind::Module];
         let declared = kinds

@@ -18,7 +18,7 @@ use crate::types::{
 use hcl_edit::expr::Expression;
 
 /// Returns the object with the `key` and the `value` of an element of `collection`.
-fn iterator(key: Type, collection: &Type) -> Type {
+fn iterator_type(key: Type, collection: &Type) -> Type {
     let value = collection.element().marked(Marks::DEFERRED);
     Type::object([Field::new("key", key), Field::new("value", value)])
         .marked(collection.marks() & Marks::ORIGIN)
@@ -39,7 +39,7 @@ fn is_try(attribute: Node<'_>) -> bool {
 }
 
 /// Returns whether a fix can wrap a value, as in `toset(…)`. It cannot in JSON, or around a heredoc.
-fn is_editable(attribute: Node<'_>) -> bool {
+fn can_be_wrapped(attribute: Node<'_>) -> bool {
     !attribute.is_json() && !has_token(attribute, TokenKind::OpenHeredoc)
 }
 
@@ -68,7 +68,7 @@ impl<'m> Checker<'m> {
 
         self.context.index = count.map(|_| Type::NUMBER);
         self.context.each =
-            collection.map(|collection| iterator(Type::STRING.not_null(), &collection));
+            collection.map(|collection| iterator_type(Type::STRING.not_null(), &collection));
     }
 
     /// Checks a `count`, and returns it as a number. It is unknown if it is invalid.
@@ -82,7 +82,8 @@ impl<'m> Checker<'m> {
             _ if value.is_null() => invalid_repetition::count(span, &value.instead_of("a number")),
             Err(_) if matches!(value.shape(), Shape::Bool(_)) => {
                 // The fix appends `? 1 : 0`, which would only apply to a part of a conditional.
-                let can_fix = is_editable(attribute) && !has_token(attribute, TokenKind::Question);
+                let can_fix =
+                    can_be_wrapped(attribute) && !has_token(attribute, TokenKind::Question);
                 invalid_repetition::boolean_count(span, can_fix)
             }
             Err(mismatches) => invalid_repetition::count(span, &mismatches[0].reason),
@@ -114,7 +115,7 @@ impl<'m> Checker<'m> {
         let diagnostic = if value.is_null() {
             invalid_repetition::for_each(span, "`null`", false)
         } else if value.is_primitive() || (value.is_sequence() && !is_set) {
-            let can_convert = value.is_sequence() && has_strings() && is_editable(attribute);
+            let can_convert = value.is_sequence() && has_strings() && can_be_wrapped(attribute);
             invalid_repetition::for_each(span, value.noun(), can_convert)
         } else if is_set && !has_strings() && value.length() != Some(0) {
             // An empty set is valid whatever its type is, and a set that is not known may be empty.
@@ -171,7 +172,7 @@ impl<'m> Checker<'m> {
         };
         self.context.limit(evaluation);
 
-        iterator(value.key().marked(Marks::DEFERRED), &value)
+        iterator_type(value.key().marked(Marks::DEFERRED), &value)
     }
 
     /// Returns the type of one instance of a call.
@@ -184,7 +185,7 @@ impl<'m> Checker<'m> {
 
     /// Returns the value of a resource or a module call whose address ends after `address_steps` steps of
     /// a reference.
-    pub(super) fn block_value(
+    pub(super) fn resolve_block(
         &mut self,
         declaration: &Declaration,
         reference: &Reference<'_>,
@@ -195,12 +196,13 @@ impl<'m> Checker<'m> {
         let instance = if is_call {
             self.call_instance(declaration)
         } else {
-            let instance = self.resource_type(declaration, reference, address_steps, problems);
+            let instance =
+                self.resolve_resource_instance(declaration, reference, address_steps, problems);
             as_created(instance, declaration, reference)
         };
 
-        // `values` only has the instances of a resource or a call in a scenario.
-        if let Some(planned) = &self.values[declaration.id]
+        // `declaration_values` only has the instances of a resource or a call in a scenario.
+        if let Some(planned) = &self.declaration_values[declaration.id]
             && let Some(diagnostic) =
                 index_beyond_count(declaration, planned, reference, address_steps)
         {
@@ -212,18 +214,20 @@ impl<'m> Checker<'m> {
             return Type::UNKNOWN;
         }
 
-        if let Some(problem) = wrong_key(declaration, reference, address_steps, &instance) {
+        if let Some(problem) =
+            instance_key_problem(declaration, reference, address_steps, &instance)
+        {
             // Terraform checks references to resources before it evaluates anything, so even `try` does
             // not hide the mistake.
             if problem.certainty == Certainty::Always && !is_call {
-                return self.invalid(problem.diagnostic);
+                return self.report_invalid(problem.diagnostic);
             }
             problems.push(problem);
             return Type::UNKNOWN;
         }
 
         // A scenario records the whole value of a call, but only the instance keys of a resource.
-        match (&self.values[declaration.id], declaration.repetition) {
+        match (&self.declaration_values[declaration.id], declaration.repetition) {
             (Some(planned), _) if is_call => planned.clone(),
             (Some(keys), _) => with_instances(keys, &instance),
             (None, Some(repetition)) => any_instances(repetition, instance),
@@ -273,7 +277,7 @@ fn index_beyond_count(
 
 /// Returns the problem of a reference that lacks an instance key although its declaration is repeated,
 /// or that has one although it is not.
-fn wrong_key(
+fn instance_key_problem(
     declaration: &Declaration,
     reference: &Reference<'_>,
     address_steps: usize,

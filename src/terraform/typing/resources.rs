@@ -124,7 +124,7 @@ impl<'m> Checker<'m> {
                 "replace_triggered_by" => self.check_triggers(item),
                 "enabled" => {
                     let value = self.infer(item);
-                    self.expect(item, &value, &Type::BOOL);
+                    self.expect_type(item, &value, &Type::BOOL);
                     // Like `count`, OpenTofu's `enabled` can keep a plan from evaluating the block.
                     self.context.limit(Evaluation::Tested);
                 }

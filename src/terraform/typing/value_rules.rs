@@ -76,7 +76,7 @@ impl RuleChecker<'_> {
         if depth == 0
             && !member.layers.is_empty()
             && let Some(rules) = member.rules()
-            && let Some(diagnostic) = check_count(value, member, rules)
+            && let Some(diagnostic) = check_element_count(value, member, rules)
         {
             self.report(diagnostic, value);
         }
@@ -176,9 +176,10 @@ impl RuleChecker<'_> {
         }
 
         // An allowed value that only differs in case or punctuation, such as `read-only` for `ReadOnly`.
-        let letters = |text: &str| text.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
+        let normalize =
+            |text: &str| text.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
         let words: Vec<&str> = allowed.iter().map(String::as_str).collect();
-        let respelled = words.iter().copied().find(|known| letters(known) == letters(text));
+        let respelled = words.iter().copied().find(|known| normalize(known) == normalize(text));
 
         // If the version in use may be newer than the schema, it may allow more values. Then only a near miss
         // is reported, since a new value rarely looks like a typo of an old one, unless it has a number.
@@ -212,7 +213,7 @@ impl RuleChecker<'_> {
 }
 
 /// Checks the number of elements of a collection.
-fn check_count(value: &Type, member: &Member, rules: &Rules) -> Option<Diagnostic> {
+fn check_element_count(value: &Type, member: &Member, rules: &Rules) -> Option<Diagnostic> {
     // The conversion to a set removes duplicates.
     let length = convert(value, &member.constraint()).ok()?.length()?;
     let limit = rules.count.broken_by(f64::from(length as u32))?;

@@ -97,13 +97,14 @@ impl<'m> Checker<'m> {
         }
 
         let value = input.constraint.without_defaults().marked(input.marks);
-        self.values[variable.id] = Some(if is_never_null { value.not_null() } else { value });
+        self.declaration_values[variable.id] =
+            Some(if is_never_null { value.not_null() } else { value });
         self.inputs.to_mut()[variable.id] = Some(Box::new(input));
     }
 
     /// Checks a default against the type and the validations of its variable, and returns it if it is valid.
     fn check_default(&mut self, default: Node<'m>, input: &Input) -> Option<DefaultValue> {
-        let given = input.marked(&self.accept(default, infer_constant(default)));
+        let given = input.marked(&self.finish_inference(default, infer_constant(default)));
         if given.is_null() && !input.is_nullable {
             self.report(wrong_type::not_nullable(default.value_span(), &input.name));
             return None;
@@ -112,9 +113,9 @@ impl<'m> Checker<'m> {
         // An empty default that a validation rejects is a way to require a value. So it is only reported if
         // the condition cannot be evaluated at all.
         let is_empty = given.is_null() || given.as_str() == Some("") || given.length() == Some(0);
-        let value = self.assign(default, &given, &input.constraint)?;
+        let value = self.convert_or_report(default, &given, &input.constraint)?;
         if let Some(Rejection { message, is_failure }) =
-            input.rejection(&value, &OLDER_FUNCTIONS, &self.budget)
+            input.find_rejection(&value, &OLDER_FUNCTIONS, &self.budget)
             && (is_failure || !is_empty)
         {
             let diagnostic = failed_validation::failed(default.value_span(), &input.name, &message);

@@ -33,12 +33,12 @@ impl<'m> Planner<'m> {
         let items = self.checker.sources.items(call);
         let mut arguments = self.typing.given.arguments.get(&call.id).cloned().unwrap_or_default();
 
-        let Some(instances) = self.instances(call, &items) else {
+        let Some(instances) = self.evaluate_repetition(call, &items) else {
             // The instances are not known. The arguments as inferred without a scenario still hold whenever
             // the module is called, so the called module is evaluated with them.
             assume_enabled(&items, &mut arguments);
             self.add_call(call, &arguments, None);
-            self.checker.values[call.id] = self.call_value(call, &arguments, None);
+            self.checker.declaration_values[call.id] = self.call_value(call, &arguments, None);
             return None;
         };
 
@@ -56,7 +56,8 @@ impl<'m> Planner<'m> {
             observed.push(self.checker.finish_instance());
         }
 
-        self.checker.values[call.id] = self.call_value(call, &arguments, instances.keys());
+        self.checker.declaration_values[call.id] =
+            self.call_value(call, &arguments, instances.keys());
         Some(observed)
     }
 

@@ -19,7 +19,7 @@ pub(super) fn exposing_instance(
     called: &Interface,
     arguments: &[Given],
 ) -> Option<Type> {
-    let mut outputs = called.unflagged.clone();
+    let mut outputs = called.unmarked_sensitive_outputs.clone();
     outputs.extend(reached_outputs(checker, called, arguments));
     if outputs.is_empty() {
         return None;
@@ -73,7 +73,7 @@ impl Exposure {
         }
 
         let typing = files.get::<Typing>(&module.directory);
-        let value = typing.values[variable].clone().unwrap_or(Type::UNKNOWN);
+        let value = typing.declaration_values[variable].clone().unwrap_or(Type::UNKNOWN);
         let given = Given { value: value.marked(Marks::SENSITIVE), ..Given::unknown(variable) };
         let layer = Layer::of_checked(module.directory.clone(), vec![given]);
 
@@ -81,7 +81,7 @@ impl Exposure {
         let mut planner = Planner::for_outputs(&typing, &sources, files);
         planner.run(&Scenario { layers: vec![layer], ..Scenario::default() });
         Self {
-            outputs: planner.unflagged_outputs(),
+            outputs: planner.unmarked_sensitive_outputs(),
             steps: typing.steps_left - planner.budget().left(),
         }
     }

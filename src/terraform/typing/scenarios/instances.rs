@@ -159,7 +159,7 @@ impl<'m> Checker<'m> {
         block: Node<'m>,
     ) {
         let Some(value) = self.try_infer(condition) else { return };
-        self.expect(condition, &value, &Type::BOOL);
+        self.expect_type(condition, &value, &Type::BOOL);
 
         if value.as_bool() == Some(false) {
             let message =

@@ -64,7 +64,7 @@ struct State {
     has_changed: bool,
     has_instances: Option<bool>,
     /// Whether it is an output that has a sensitive value, but no `sensitive = true`.
-    is_unflagged: bool,
+    is_unmarked_sensitive_output: bool,
 }
 
 impl<'m> Planner<'m> {
@@ -111,14 +111,14 @@ impl<'m> Planner<'m> {
         // In a cycle, a value is read before it is evaluated. Reset all values, so that it does not come
         // from the previous scenario.
         if self.order.has_cycle {
-            self.checker.values.clone_from(&self.typing.values);
+            self.checker.declaration_values.clone_from(&self.typing.declaration_values);
             self.states.fill(State::default());
         }
 
         for position in 0..self.order.vertices.len() {
             let declaration = &module.declarations[self.order.vertices[position]];
             if module.is_reliable(declaration) {
-                self.visit(declaration, scenario);
+                self.evaluate_if_outdated(declaration, scenario);
             }
         }
 
@@ -132,7 +132,7 @@ impl<'m> Planner<'m> {
 
     /// Returns the value of a declaration, if it is refined.
     pub(super) fn refined_value(&self, id: usize) -> Option<&Type> {
-        self.checker.values[id].as_ref().filter(|_| self.states[id].is_refined)
+        if self.states[id].is_refined { self.checker.declaration_values[id].as_ref() } else { None }
     }
 
     /// Returns for each declaration whether it is refined.
@@ -146,8 +146,8 @@ impl<'m> Planner<'m> {
     }
 
     /// Returns the ids of the outputs that have a sensitive value, but no `sensitive = true`.
-    pub(super) fn unflagged_outputs(&self) -> Vec<usize> {
-        (0..self.states.len()).filter(|id| self.states[*id].is_unflagged).collect()
+    pub(super) fn unmarked_sensitive_outputs(&self) -> Vec<usize> {
+        (0..self.states.len()).filter(|id| self.states[*id].is_unmarked_sensitive_output).collect()
     }
 
     pub(super) fn has_skipped_instances(&self) -> bool {
@@ -175,16 +175,16 @@ impl<'m> Planner<'m> {
     }
 
     /// Evaluates a declaration, unless nothing that it depends on has changed.
-    fn visit(&mut self, declaration: &'m Declaration, scenario: &Scenario) {
+    fn evaluate_if_outdated(&mut self, declaration: &'m Declaration, scenario: &Scenario) {
         let id = declaration.id;
         let references = self.typing.interface.graph.references(id);
         self.checker.budget.spend(1 + references.len());
 
-        let is_due = !self.states[id].is_evaluated
+        let is_outdated = !self.states[id].is_evaluated
             || declaration.symbol.kind == SymbolKind::Variable
             || references.iter().any(|edge| self.states[edge.target()].has_changed);
         self.states[id].has_changed = false;
-        if !is_due {
+        if !is_outdated {
             return;
         }
 
@@ -194,13 +194,16 @@ impl<'m> Planner<'m> {
         self.checker.focus = Some(focus);
         self.checker.context = Context::of(declaration);
 
-        let before = mem::replace(&mut self.checker.values[id], self.typing.values[id].clone());
+        let before = mem::replace(
+            &mut self.checker.declaration_values[id],
+            self.typing.declaration_values[id].clone(),
+        );
         let instances = self.evaluate(declaration, is_affected, scenario);
 
-        let value = &self.checker.values[id];
+        let value = &self.checker.declaration_values[id];
         let state = &mut self.states[id];
         state.is_evaluated = true;
-        state.is_refined = *value != self.typing.values[id];
+        state.is_refined = *value != self.typing.declaration_values[id];
         state.has_changed = *value != before;
 
         self.keep_findings(declaration, scenario);
@@ -277,7 +280,8 @@ impl<'m> Planner<'m> {
     /// Stores the value of a variable or a local value.
     pub(super) fn set_value(&mut self, declaration: &Declaration, value: Type) {
         let is_secret = self.typing.interface.is_secret(declaration.id);
-        self.checker.values[declaration.id] = Some(if is_secret { value.hidden() } else { value });
+        self.checker.declaration_values[declaration.id] =
+            Some(if is_secret { value.hidden() } else { value });
     }
 
     fn plan_local(&mut self, local: &Declaration) -> Option<Vec<Observed>> {
@@ -304,13 +308,14 @@ impl<'m> Planner<'m> {
             }
         }
 
-        self.states[output.id].is_unflagged = self.checker.unflagged.pop().is_some();
+        self.states[output.id].is_unmarked_sensitive_output =
+            self.checker.unmarked_sensitive_outputs.pop().is_some();
         is_affected.then(|| vec![self.checker.finish_instance()])
     }
 
     /// Evaluates the repetition of a block, and returns its instances if they are known. Also records whether
     /// the block has instances, and whether it has too many to evaluate.
-    pub(super) fn instances(
+    pub(super) fn evaluate_repetition(
         &mut self,
         block: &'m Declaration,
         items: &[Node<'m>],
@@ -347,7 +352,7 @@ impl<'m> Planner<'m> {
         }
 
         let items = self.checker.sources.items(resource);
-        let instances = self.instances(resource, &items)?;
+        let instances = self.evaluate_repetition(resource, &items)?;
 
         let mut observed = Vec::new();
         for context in instances.contexts(&self.checker.context) {
@@ -360,7 +365,7 @@ impl<'m> Planner<'m> {
             observed.push(self.checker.finish_instance());
         }
 
-        self.checker.values[resource.id] = instances.keys();
+        self.checker.declaration_values[resource.id] = instances.keys();
         Some(observed)
     }
 }

@@ -194,8 +194,9 @@ impl Plans {
         declaration: &Declaration,
         scenario: usize,
     ) -> Option<&Evaluation> {
-        let all = self.evaluations(declaration);
-        all[..all.partition_point(|evaluation| evaluation.scenario <= scenario)].last()
+        let evaluations = self.evaluations(declaration);
+        let end = evaluations.partition_point(|evaluation| evaluation.scenario <= scenario);
+        evaluations[..end].last()
     }
 
     /// Returns the places of the inputs from which a scenario computes the expression at a span.

@@ -29,8 +29,8 @@ pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBu
     let is_evaluated = |caller: &&PathBuf| {
         runs(caller, &module.directory, files) && has_finite_calls(caller, files)
     };
-    let all = callers(&module.directory, files);
-    all.iter().take(MAX_EVALUATIONS).filter(is_evaluated).cloned().collect()
+    let directories = callers(&module.directory, files);
+    directories.iter().take(MAX_EVALUATIONS).filter(is_evaluated).cloned().collect()
 }
 
 /// The scenarios of a module, without duplicates, and at most [`MAX_EVALUATIONS`] of them.
@@ -71,7 +71,7 @@ impl FoundScenarios {
             let caller_scenarios = match purpose {
                 Purpose::Mistakes => Scenarios::of(&caller, files),
                 Purpose::Proof => {
-                    let for_proof = files.get::<ForProof>(&caller);
+                    let for_proof = files.get::<ProofScenarios>(&caller);
                     self.is_complete &= for_proof.is_exhaustive;
                     Arc::clone(&for_proof.scenarios)
                 }
@@ -86,12 +86,12 @@ impl FoundScenarios {
 }
 
 /// The result of evaluating a caller with [`Purpose::Proof`].
-struct ForProof {
+struct ProofScenarios {
     scenarios: Arc<Scenarios>,
     is_exhaustive: bool,
 }
 
-impl Derived for ForProof {
+impl Derived for ProofScenarios {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let plans = Plans::new(directory, Purpose::Proof, files);
 
@@ -191,7 +191,7 @@ fn layer_of(inputs: &Inputs, typing: &Typing, files: Files<'_>) -> Layer {
         let is_untyped = target.constraint.is_unknown() && !has_type();
         let constraint = if is_untyped { &Type::STRING } else { &target.constraint };
 
-        let value = from_environment(&input.value, constraint).unwrap_or(Type::UNKNOWN);
+        let value = convert_environment_value(&input.value, constraint).unwrap_or(Type::UNKNOWN);
         given.push(Given {
             variable,
             value,
@@ -204,7 +204,7 @@ fn layer_of(inputs: &Inputs, typing: &Typing, files: Files<'_>) -> Layer {
 
 /// Returns what a variable gets from `TF_VAR_name`, if that is known and has the right type. Terraform
 /// takes the text as it is for a primitive type, and parses it for the others.
-fn from_environment(value: &Type, constraint: &Type) -> Option<Type> {
+fn convert_environment_value(value: &Type, constraint: &Type) -> Option<Type> {
     // The result of parsing a string such as `"[1, 2]"` is left unknown.
     let is_parsed_text = !constraint.is_primitive() && matches!(value.shape(), Shape::String(_));
     if is_parsed_text || !value.is_present() {

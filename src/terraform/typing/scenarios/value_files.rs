@@ -37,18 +37,18 @@ pub(super) struct ValueFiles {
 
 impl ValueFiles {
     pub(super) fn of(typing: &Typing, files: Files<'_>) -> Self {
-        let mut all = Self::default();
-        all.add_files_of_module(typing);
-        all.add_hidden_files(&typing.interface, files);
-        all.add_files_below(&typing.interface, files);
-        all.automatic.sort_by(|a, b| load_order(&a.path).cmp(&load_order(&b.path)));
+        let mut value_files = Self::default();
+        value_files.add_files_of_module(typing);
+        value_files.add_hidden_files(&typing.interface, files);
+        value_files.add_files_below(&typing.interface, files);
+        value_files.automatic.sort_by(|a, b| load_order(&a.path).cmp(&load_order(&b.path)));
 
         // Samples are only used if the repository has no real file for an environment.
-        if all.selected.iter().all(|file| all.is_shared(file)) {
-            all.has_only_samples = all.selected.is_empty();
-            all.selected.append(&mut all.samples);
+        if value_files.selected.iter().all(|file| value_files.is_shared(file)) {
+            value_files.has_only_samples = value_files.selected.is_empty();
+            value_files.selected.append(&mut value_files.samples);
         }
-        all
+        value_files
     }
 
     /// Adds the files in the directory of the module, whose values were checked with it.
@@ -60,7 +60,7 @@ impl ValueFiles {
             }
 
             let given = if file.is_broken() {
-                nothing_known(&typing.interface)
+                unknown_values(&typing.interface)
             } else {
                 typing.given.files.get(&index).cloned().unwrap_or_default()
             };
@@ -78,8 +78,8 @@ impl ValueFiles {
     fn add_hidden_files(&mut self, interface: &Interface, files: Files<'_>) {
         for path in hidden_value_files(&interface.module.directory, files) {
             let given = match files.get::<ParsedFile>(&path).valid_document() {
-                Some(document) => given_in(document, interface),
-                None => nothing_known(interface),
+                Some(document) => read_values(document, interface),
+                None => unknown_values(interface),
             };
             self.automatic.push(Layer::new(path, given, files));
         }
@@ -88,7 +88,7 @@ impl ValueFiles {
     /// Adds the files in subdirectories such as `environments`.
     fn add_files_below(&mut self, interface: &Interface, files: Files<'_>) {
         let mut paths = Vec::new();
-        find_below(&interface.module.directory, MAX_DEPTH, &mut paths, files);
+        collect_files_below(&interface.module.directory, MAX_DEPTH, &mut paths, files);
 
         for path in paths {
             let file = files.get::<ParsedFile>(&path);
@@ -97,7 +97,7 @@ impl ValueFiles {
             let names: Vec<&str> = names.iter().map(|name| &**name).collect();
 
             let purpose = Purpose::of(&path, &names, &interface.module);
-            let layer = Layer::new(path, given_in(document, interface), files);
+            let layer = Layer::new(path, read_values(document, interface), files);
             self.add_selectable(layer, names.len(), purpose);
         }
     }
@@ -150,7 +150,7 @@ impl ValueFiles {
         let environments = if unshared.is_empty() { shared.clone() } else { unshared.clone() };
         let with_file = move |file: &Layer| {
             let mut scenario = Scenario { environment: Some(file.path.clone()), ..base.clone() };
-            scenario.layers.extend(companions(file, &shared, &unshared));
+            scenario.layers.extend(companion_layer(file, &shared, &unshared));
             scenario.layers.push(file.clone());
             scenario
         };
@@ -160,7 +160,7 @@ impl ValueFiles {
 
 /// Returns one layer for all files that may be selected together with `file`, as `common.tfvars` is with
 /// `live.tfvars`: they are `shared`, or set none of its variables. Their values are unknown.
-fn companions(file: &Layer, shared: &[&Layer], others: &[&Layer]) -> Option<Layer> {
+fn companion_layer(file: &Layer, shared: &[&Layer], others: &[&Layer]) -> Option<Layer> {
     let mut variables: HashSet<usize> = file.given.iter().map(|given| given.variable).collect();
     let is_disjoint =
         |other: &&&Layer| other.given.iter().all(|given| !variables.contains(&given.variable));
@@ -192,13 +192,13 @@ fn shared_name(file: &Layer) -> Option<SharedName> {
 }
 
 /// Returns the values of a file that cannot be read, and so may set any variable.
-fn nothing_known(interface: &Interface) -> Vec<Given> {
+fn unknown_values(interface: &Interface) -> Vec<Given> {
     let variables = interface.module.symbols(SymbolKind::Variable);
     variables.map(|variable| Given::unknown(variable.id)).collect()
 }
 
 /// Returns the values in a file that is not checked with the module.
-fn given_in(document: Document<'_>, interface: &Interface) -> Vec<Given> {
+fn read_values(document: Document<'_>, interface: &Interface) -> Vec<Given> {
     let given = document.top_level().iter().filter_map(|attribute| {
         let variable = interface.find(SymbolKind::Variable, &attribute.name())?;
         let value = without_placeholders(infer_constant(attribute).of);
@@ -209,7 +209,7 @@ fn given_in(document: Document<'_>, interface: &Interface) -> Vec<Given> {
 
 /// Collects the files of values up to `depth` levels below `directory`. Skips a subdirectory that has other
 /// files of a tool, such as `main.tf`, since its values are meant for those files.
-fn find_below(directory: &Path, depth: usize, found: &mut Vec<PathBuf>, files: Files<'_>) {
+fn collect_files_below(directory: &Path, depth: usize, found: &mut Vec<PathBuf>, files: Files<'_>) {
     for entry in &files.get::<Listing>(directory).entries {
         let is_searched = entry.kind == EntryKind::Directory
             && entry.target.is_none()
@@ -230,7 +230,7 @@ fn find_below(directory: &Path, depth: usize, found: &mut Vec<PathBuf>, files: F
 
         found.extend(paths.into_iter().cloned());
         if depth > 1 {
-            find_below(&entry.path, depth - 1, found, files);
+            collect_files_below(&entry.path, depth - 1, found, files);
         }
     }
 }

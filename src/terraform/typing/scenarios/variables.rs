@@ -34,7 +34,8 @@ impl Planner<'_> {
 
         // A rejected value would only cause further errors.
         if !self.checker.findings.is_empty() {
-            self.checker.values[variable.id].clone_from(&self.typing.values[variable.id]);
+            self.checker.declaration_values[variable.id]
+                .clone_from(&self.typing.declaration_values[variable.id]);
         }
     }
 
@@ -136,7 +137,7 @@ impl Planner<'_> {
         let value = if declared.has_default {
             self.typing.given.defaults.get(&variable.id)?.value.clone()
         } else {
-            self.typing.values[variable.id].clone()?.not_null()
+            self.typing.declaration_values[variable.id].clone()?.not_null()
         };
         Some(Assignment { value, is_validated: true })
     }

@@ -16,7 +16,7 @@ const STEPS_PER_EXPRESSION: usize = 8;
 
 /// The steps that are left for a unit. Once they are used up, all values are unknown.
 pub(crate) struct StepBudget {
-    left: Cell<usize>,
+    remaining: Cell<usize>,
     /// The keys for which [`Self::spend_once`] has already spent steps.
     paid: RefCell<HashSet<String>>,
 }
@@ -33,19 +33,19 @@ impl StepBudget {
     /// Returns a budget with this number of steps, such as the [rest](Self::left) of another
     /// budget.
     pub(crate) fn with_steps(steps: usize) -> Self {
-        Self { left: Cell::new(steps), paid: RefCell::default() }
+        Self { remaining: Cell::new(steps), paid: RefCell::default() }
     }
 
     pub(crate) fn left(&self) -> usize {
-        self.left.get()
+        self.remaining.get()
     }
 
     pub(crate) fn is_exhausted(&self) -> bool {
-        self.left.get() == 0
+        self.remaining.get() == 0
     }
 
     pub(crate) fn spend(&self, steps: usize) {
-        self.left.set(self.left.get().saturating_sub(steps));
+        self.remaining.set(self.remaining.get().saturating_sub(steps));
     }
 
     /// Spends the steps for an expression with this value.

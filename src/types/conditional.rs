@@ -13,13 +13,13 @@ use hcl_edit::expr::{Conditional, Expression};
 
 impl<'a> Inference<'a> {
     /// Infers the condition of a conditional, an `if` directive or a `for` expression.
-    pub(super) fn condition(&mut self, expr: &'a Expression) -> Type {
-        self.converted(expr, &Type::BOOL, &"the condition", Certainty::Evaluated)
+    pub(super) fn infer_condition(&mut self, expr: &'a Expression) -> Type {
+        self.infer_and_convert(expr, &Type::BOOL, &"the condition", Certainty::Evaluated)
     }
 
-    /// Like [`Self::condition`], but lets the scope [choose](super::Scope::choose) an unknown value.
-    pub(super) fn chosen_condition(&mut self, expr: &'a Expression) -> Type {
-        let condition = self.condition(expr);
+    /// Like [`Self::infer_condition`], but lets the scope [choose](super::Scope::choose) an unknown value.
+    pub(super) fn infer_or_choose_condition(&mut self, expr: &'a Expression) -> Type {
+        let condition = self.infer_condition(expr);
         if condition.as_bool().is_none()
             && let Some(choice) = self.scope.choose(2)
         {
@@ -28,10 +28,10 @@ impl<'a> Inference<'a> {
         condition
     }
 
-    pub(super) fn conditional(&mut self, expr: &'a Conditional) -> Type {
-        let condition = self.chosen_condition(&expr.cond_expr);
-        let yes = self.branch(&expr.true_expr, &condition, true);
-        let no = self.branch(&expr.false_expr, &condition, false);
+    pub(super) fn infer_conditional(&mut self, expr: &'a Conditional) -> Type {
+        let condition = self.infer_or_choose_condition(&expr.cond_expr);
+        let yes = self.infer_branch(&expr.true_expr, &condition, true);
+        let no = self.infer_branch(&expr.false_expr, &condition, false);
         let (yes, no) = match (yes, no) {
             (Some(yes), Some(no)) => (yes, no),
             // One branch fails but is not taken, so the result is the other branch as it is.
@@ -91,9 +91,9 @@ impl<'a> Inference<'a> {
 
     /// Infers the branch that is taken if `condition` has the value `when`. Returns `None` if it is
     /// not taken and fails: the tool then does not convert the other branch to its type.
-    fn branch(&mut self, expr: &'a Expression, condition: &Type, when: bool) -> Option<Type> {
+    fn infer_branch(&mut self, expr: &'a Expression, condition: &Type, when: bool) -> Option<Type> {
         let start = self.problems.len();
-        let value = self.expression(expr).without_alternatives();
+        let value = self.infer_expression(expr).without_alternatives();
         let is_ignored = self.is_planning
             && condition.as_bool() == Some(!when)
             && value.is_unknown()

@@ -59,7 +59,7 @@ pub(crate) struct Mismatch {
 /// Converts `value` to `target`, or returns at least one mismatch.
 pub(crate) fn convert(value: &Type, target: &Type) -> Result<Type, Vec<Mismatch>> {
     let mut conversion = Conversion { mismatches: Vec::new(), marks: Marks::NONE };
-    let converted = conversion.value(value, target);
+    let converted = conversion.convert_value(value, target);
     if conversion.mismatches.is_empty() { Ok(converted) } else { Err(conversion.mismatches) }
 }
 
@@ -81,15 +81,15 @@ impl Conversion {
     }
 
     /// Records a mismatch that names only the two types, and not the value.
-    fn wrong_type(&mut self, value: &Type, target: &Type) -> Type {
+    fn fail_with_types(&mut self, value: &Type, target: &Type) -> Type {
         self.fail(format!("expected {}, found {}", target.noun(), value.noun()), None)
     }
 
     /// Converts an element or attribute, and puts its `key` in front of the paths of its
     /// mismatches.
-    fn part(&mut self, key: impl Fn() -> Key, value: &Type, target: &Type) -> Type {
+    fn convert_part(&mut self, key: impl Fn() -> Key, value: &Type, target: &Type) -> Type {
         let before = self.mismatches.len();
-        let converted = self.value(value, target);
+        let converted = self.convert_value(value, target);
         for mismatch in &mut self.mismatches[before..] {
             mismatch.path.insert(0, key());
         }
@@ -97,7 +97,7 @@ impl Conversion {
     }
 
     /// Converts `value` to `target`, and records the mismatches. The result keeps the marks of `value`.
-    fn value(&mut self, value: &Type, target: &Type) -> Type {
+    fn convert_value(&mut self, value: &Type, target: &Type) -> Type {
         if target.is_unknown() || (target.is_primitive() && is_same(value, target)) {
             return value.clone();
         }
@@ -106,15 +106,17 @@ impl Conversion {
         self.marks = outer | value.marks();
         let converted = match target.shape() {
             _ if value.is_unknown() => target.erased(),
-            _ if value.is_primitive() && target.is_primitive() => self.primitive(value, target),
-            Shape::Collection(kind, all)
+            _ if value.is_primitive() && target.is_primitive() => {
+                self.convert_primitive(value, target)
+            }
+            Shape::Collection(kind, elements)
                 if !value.is_primitive() && kind.is_keyed() == value.is_keyed() =>
             {
-                self.collection(value, *kind, &all.of)
+                self.convert_collection(value, *kind, &elements.of)
             }
-            Shape::Tuple(types) => self.tuple(value, types),
-            Shape::Object(fields) if value.is_keyed() => self.object(value, fields),
-            _ => self.wrong_type(value, target),
+            Shape::Tuple(types) => self.convert_tuple(value, types),
+            Shape::Object(fields) if value.is_keyed() => self.convert_object(value, fields),
+            _ => self.fail_with_types(value, target),
         };
         self.marks = outer;
 
@@ -130,16 +132,16 @@ impl Conversion {
     }
 
     /// Converts a primitive value to another primitive type.
-    fn primitive(&mut self, value: &Type, target: &Type) -> Type {
+    fn convert_primitive(&mut self, value: &Type, target: &Type) -> Type {
         // Numbers and booleans only convert to and from strings.
         if !is_same(value, &Type::STRING) && !is_same(target, &Type::STRING) {
-            return self.wrong_type(value, target);
+            return self.fail_with_types(value, target);
         }
 
         if value.as_partial().is_some_and(|text| !may_parse_as(text, target)) {
             // The tool only finds out when it knows the whole string.
             self.marks = self.marks | Marks::DEFERRED;
-            return self.wrong_type(value, target);
+            return self.fail_with_types(value, target);
         }
 
         let known = match value.to_value() {
@@ -155,35 +157,39 @@ impl Conversion {
         match converted {
             Ok(converted) => Type::from(&converted),
             // The reason can quote the value, which must not be shown if it is secret.
-            Err(_) if self.marks.has(Marks::SECRET) => self.wrong_type(value, target),
+            Err(_) if self.marks.has(Marks::SECRET) => self.fail_with_types(value, target),
             Err(reason) => self.fail(reason, None),
         }
     }
 
     /// Converts each known element of `value` to `of`, and returns a tuple or an object of them.
-    fn elements(&mut self, value: &Type, of: &Type) -> Type {
+    fn convert_elements(&mut self, value: &Type, of: &Type) -> Type {
         let Some(fields) = value.fields() else {
             let items = value.parts().enumerate();
-            return Type::tuple(items.map(|(at, item)| self.part(|| Key::Index(at), item, of)));
+            return Type::tuple(
+                items.map(|(at, item)| self.convert_part(|| Key::Index(at), item, of)),
+            );
         };
 
         let key = |field: &Field| Key::Name(Arc::clone(&field.name));
-        Type::object(fields.iter().map(|field| field.with(self.part(|| key(field), &field.of, of))))
+        Type::object(
+            fields.iter().map(|field| field.with(self.convert_part(|| key(field), &field.of, of))),
+        )
     }
 
     /// Converts `value` to a collection of this `kind` whose elements have the type `of`.
-    fn collection(&mut self, value: &Type, kind: Collection, of: &Type) -> Type {
+    fn convert_collection(&mut self, value: &Type, kind: Collection, of: &Type) -> Type {
         // A collection without known elements still has an element type to convert.
         if value.kind().is_some() && matches!(value.length(), None | Some(0)) {
-            let element = self.part(|| Key::All, &value.element(), of).erased();
+            let element = self.convert_part(|| Key::All, &value.element(), of).erased();
             return match value.length() {
-                Some(_) => Type::filled(kind, element, self.elements(value, of)),
+                Some(_) => Type::filled(kind, element, self.convert_elements(value, of)),
                 None => Type::collection(kind, element),
             };
         }
 
         let before = self.mismatches.len();
-        let mut content = self.elements(value, of);
+        let mut content = self.convert_elements(value, of);
         let mut element = of.erased();
         if self.mismatches.len() > before {
             return Type::UNKNOWN;
@@ -203,7 +209,7 @@ impl Conversion {
                 return Type::collection(kind, unified);
             }
             if !are_same {
-                content = self.elements(&content, &unified);
+                content = self.convert_elements(&content, &unified);
             }
             element = unified;
         }
@@ -215,11 +221,13 @@ impl Conversion {
     }
 
     /// Converts `value` to a tuple whose elements have these `types`.
-    fn tuple(&mut self, value: &Type, types: &[Type]) -> Type {
+    fn convert_tuple(&mut self, value: &Type, types: &[Type]) -> Type {
         match value.items() {
             Some(items) if items.len() == types.len() => {
                 let pairs = items.iter().zip(types).enumerate();
-                Type::tuple(pairs.map(|(at, (item, of))| self.part(|| Key::Index(at), item, of)))
+                Type::tuple(
+                    pairs.map(|(at, (item, of))| self.convert_part(|| Key::Index(at), item, of)),
+                )
             }
             Some(items) => {
                 let expected = counted(types.len(), "element");
@@ -232,18 +240,23 @@ impl Conversion {
     }
 
     /// Converts an object or a map. Attributes that the type does not declare are dropped.
-    fn object(&mut self, value: &Type, fields: &[Field]) -> Type {
+    fn convert_object(&mut self, value: &Type, fields: &[Field]) -> Type {
         // If the keys of a map are unknown, any attribute can be one of its elements.
         let any_element = if value.fields().is_none() { Some(value.element()) } else { None };
         Type::object(
-            fields
-                .iter()
-                .map(|field| field.with(self.attribute(value, any_element.as_ref(), field))),
+            fields.iter().map(|field| {
+                field.with(self.convert_attribute(value, any_element.as_ref(), field))
+            }),
         )
     }
 
     /// Returns the attribute `field` of the converted `value`.
-    fn attribute(&mut self, value: &Type, any_element: Option<&Type>, field: &Field) -> Type {
+    fn convert_attribute(
+        &mut self,
+        value: &Type,
+        any_element: Option<&Type>,
+        field: &Field,
+    ) -> Type {
         let key = || Key::Name(Arc::clone(&field.name));
         let default = field.default.as_deref();
 
@@ -251,13 +264,13 @@ impl Conversion {
             return match default {
                 // The map may not have this key, so its elements do not have to fit.
                 Some(_) => field.of.erased(),
-                None => self.part(key, element, &field.of),
+                None => self.convert_part(key, element, &field.of),
             };
         }
 
         match (value.field(&field.name), default) {
             (Some(given), Some(default)) if given.is_null() => default.clone(),
-            (Some(given), _) => self.part(key, given, &field.of),
+            (Some(given), _) => self.convert_part(key, given, &field.of),
             (None, Some(default)) => default.clone(),
             (None, None) => {
                 let name = Arc::clone(&field.name);
@@ -301,7 +314,7 @@ pub(crate) fn misspelled_attributes(value: &Type, target: &Type) -> Vec<(Vec<Key
         let name = value.fields().map(|fields| &fields[at].name);
         let key = || name.map_or(Key::Index(at), |name| Key::Name(Arc::clone(name)));
         let of = match target.shape() {
-            Shape::Collection(_, all) => Some(&all.of),
+            Shape::Collection(_, elements) => Some(&elements.of),
             Shape::Tuple(types) => types.get(at),
             _ => name.and_then(|name| target.field(name)),
         };

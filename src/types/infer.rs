@@ -54,7 +54,7 @@ pub(super) struct Inference<'a> {
     pub(super) bound: Vec<(&'a str, Type)>,
     pub(super) problems: Vec<Problem>,
     /// Number of visited expressions that are not constant, and can therefore fail unnoticed.
-    pub(super) unknowns: usize,
+    pub(super) non_constant_count: usize,
     /// Work that is left for this value; see [`MAX_FUEL`].
     pub(super) fuel: usize,
     /// Work that is left for the whole unit.
@@ -73,7 +73,7 @@ impl<'a> Inference<'a> {
             place,
             bound: Vec::new(),
             problems: Vec::new(),
-            unknowns: 0,
+            non_constant_count: 0,
             fuel: MAX_FUEL,
             budget,
             is_planning,
@@ -135,7 +135,7 @@ impl<'a> Inference<'a> {
     }
 
     /// Runs `visit`, and downgrades the problems that it finds according to `reach`.
-    pub(super) fn within<T>(&mut self, reach: Reach, visit: impl FnOnce(&mut Self) -> T) -> T {
+    pub(super) fn with_reach<T>(&mut self, reach: Reach, visit: impl FnOnce(&mut Self) -> T) -> T {
         let start = self.problems.len();
         let result = visit(self);
         self.downgrade_problems(start, reach);
@@ -181,53 +181,55 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers the type of `expr`, and converts it like [`Self::require`].
-    pub(super) fn converted(
+    pub(super) fn infer_and_convert(
         &mut self,
         expr: &'a Expression,
         target: &Type,
         subject: &dyn Display,
         if_unknown: Certainty,
     ) -> Type {
-        let value = self.expression(expr);
+        let value = self.infer_expression(expr);
         self.require(&value, self.span(expr), target, subject, if_unknown)
     }
 
     /// Infers the type of an expression, and passes it to [`Scope::observe`].
-    pub(super) fn expression(&mut self, expr: &'a Expression) -> Type {
+    pub(super) fn infer_expression(&mut self, expr: &'a Expression) -> Type {
         let span = self.span(expr);
         let of = match expr {
             Expression::Null(_) => Type::NULL,
             Expression::Bool(value) => Type::bool(*value.value()),
-            Expression::Number(_) => self.number(expr),
+            Expression::Number(_) => self.infer_number(expr),
             Expression::String(text) => Type::string(text.as_str()),
-            Expression::Array(items) => Type::tuple(items.iter().map(|item| self.expression(item))),
-            Expression::Object(object) => self.object(object),
-            Expression::StringTemplate(template) => self.quoted_template(template),
-            Expression::HeredocTemplate(heredoc) => self.heredoc(heredoc),
-            Expression::Parenthesis(inner) => self.expression(inner.inner()),
-            Expression::Variable(name) => self.reference(name.as_str(), span, &[]),
-            Expression::Conditional(conditional) => self.conditional(conditional),
-            Expression::FuncCall(call) => self.call(call, span),
-            Expression::Traversal(traversal) => self.traversal(traversal),
-            Expression::UnaryOp(operation) => self.unary(operation),
-            Expression::BinaryOp(operation) => self.binary(operation),
-            Expression::ForExpr(expr) => self.for_expression(expr),
+            Expression::Array(items) => {
+                Type::tuple(items.iter().map(|item| self.infer_expression(item)))
+            }
+            Expression::Object(object) => self.infer_object(object),
+            Expression::StringTemplate(template) => self.infer_quoted_template(template),
+            Expression::HeredocTemplate(heredoc) => self.infer_heredoc(heredoc),
+            Expression::Parenthesis(inner) => self.infer_expression(inner.inner()),
+            Expression::Variable(name) => self.infer_reference(name.as_str(), span, &[]),
+            Expression::Conditional(conditional) => self.infer_conditional(conditional),
+            Expression::FuncCall(call) => self.infer_call(call, span),
+            Expression::Traversal(traversal) => self.infer_traversal(traversal),
+            Expression::UnaryOp(operation) => self.infer_unary(operation),
+            Expression::BinaryOp(operation) => self.infer_binary(operation),
+            Expression::ForExpr(expr) => self.infer_for_expression(expr),
         };
 
         let of = self.charge(self.drop_outdated_marks(of));
-        self.unknowns += usize::from(!of.is_constant());
+        self.non_constant_count += usize::from(!of.is_constant());
         self.scope.observe(span, &of);
         of
     }
 
     /// Reads a number literal from the source, since the number in the tree can be less precise.
-    fn number(&self, expr: &Expression) -> Type {
+    fn infer_number(&self, expr: &Expression) -> Type {
         let source = hcl_edit::Span::span(expr).and_then(|range| self.text.get(range));
         source.and_then(number_literal).map_or(Type::NUMBER, Type::number)
     }
 
     /// Infers an object literal. If a key is not constant, the result is a mapping.
-    fn object(&mut self, object: &'a Object) -> Type {
+    fn infer_object(&mut self, object: &'a Object) -> Type {
         let mut fields = Vec::with_capacity(object.len());
         let mut marks = Marks::NONE;
         let mut are_keys_known = true;
@@ -239,13 +241,13 @@ impl<'a> Inference<'a> {
                 // The parser reads the name in `{ null = 1 }` as a literal.
                 ObjectKey::Expression(Expression::Null(_)) => "null",
                 ObjectKey::Expression(expr) => {
-                    computed = self.computed_key(expr);
+                    computed = self.infer_computed_key(expr);
                     marks = marks | computed.marks();
                     are_keys_known &= computed.is_constant();
                     computed.as_str().unwrap_or_default()
                 }
             };
-            fields.push(Field::new(name, self.expression(value.expr())));
+            fields.push(Field::new(name, self.infer_expression(value.expr())));
         }
 
         if are_keys_known {
@@ -256,8 +258,8 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers a key that is an expression. Reports `{ var.name = 1 }`, which HCL rejects as ambiguous.
-    fn computed_key(&mut self, expr: &'a Expression) -> Type {
-        let key = self.converted(expr, &Type::STRING, &"an object key", Certainty::Always);
+    fn infer_computed_key(&mut self, expr: &'a Expression) -> Type {
+        let key = self.infer_and_convert(expr, &Type::STRING, &"an object key", Certainty::Always);
         if is_dotted_name(expr) {
             self.report(Certainty::Always, invalid_index::ambiguous_key(self.span(expr)));
             return Type::UNKNOWN;

@@ -58,7 +58,7 @@ impl<'a> Inference<'a> {
         collection: &'a Expression,
         mut body: impl FnMut(&mut Self) -> T,
     ) -> Option<Iterations<T>> {
-        let value = self.expression(collection);
+        let value = self.infer_expression(collection);
         let is_invalid = value.is_null() || value.is_primitive();
         if is_invalid {
             let span = self.span(collection);
@@ -90,7 +90,8 @@ impl<'a> Inference<'a> {
             let is_empty = length == Some(0);
             let is_guarded = is_empty || marks.has(Marks::GUARD);
             let reach = if is_guarded { Reach::Guarded } else { Reach::Sometimes };
-            let result = self.within(reach, |this| run_body(this, value.key(), value.element()));
+            let result =
+                self.with_reach(reach, |this| run_body(this, value.key(), value.element()));
             if is_invalid {
                 return None;
             }
@@ -117,13 +118,14 @@ impl<'a> Inference<'a> {
         Some(Iterations { results, is_exact: true, marks })
     }
 
-    pub(super) fn for_expression(&mut self, expr: &'a ForExpr) -> Type {
+    pub(super) fn infer_for_expression(&mut self, expr: &'a ForExpr) -> Type {
         let intro = &expr.intro;
         let variables = LoopVariables {
             key: intro.key_var.as_ref().map(|name| name.as_str()),
             value: intro.value_var.as_str(),
         };
-        let iterations = self.iterate(variables, &intro.collection_expr, |this| this.entry(expr));
+        let iterations =
+            self.iterate(variables, &intro.collection_expr, |this| this.infer_entry(expr));
         let Some(Iterations { results: mut entries, is_exact, mut marks }) = iterations else {
             return Type::UNKNOWN;
         };
@@ -147,20 +149,23 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers the filter, the key and the value of a `for` expression for one iteration.
-    fn entry(&mut self, expr: &'a ForExpr) -> Entry {
+    fn infer_entry(&mut self, expr: &'a ForExpr) -> Entry {
         let filter = match &expr.cond {
-            Some(filter) => self.condition(&filter.expr),
+            Some(filter) => self.infer_condition(&filter.expr),
             None => Type::bool(true),
         };
 
-        self.within(Reach::under(&filter, true), |this| {
+        self.with_reach(Reach::under(&filter, true), |this| {
             let key = match &expr.key_expr {
-                Some(key) => {
-                    this.converted(key, &Type::STRING, &"an object key", Certainty::Evaluated)
-                }
+                Some(key) => this.infer_and_convert(
+                    key,
+                    &Type::STRING,
+                    &"an object key",
+                    Certainty::Evaluated,
+                ),
                 None => Type::NULL,
             };
-            Entry { filter, key, value: this.expression(&expr.value_expr) }
+            Entry { filter, key, value: this.infer_expression(&expr.value_expr) }
         })
     }
 

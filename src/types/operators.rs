@@ -35,8 +35,8 @@ fn compare_bounds(a: &Type, b: &Type, holds: fn(&Number, &Number) -> bool) -> Ty
 
 impl<'a> Inference<'a> {
     /// Infers an operand of `operator`, and converts it to `target`.
-    fn operand(&mut self, expr: &'a Expression, target: &Type, operator: &str) -> Type {
-        self.converted(
+    fn infer_operand(&mut self, expr: &'a Expression, target: &Type, operator: &str) -> Type {
+        self.infer_and_convert(
             expr,
             target,
             &format_args!("the operand of `{operator}`"),
@@ -44,9 +44,9 @@ impl<'a> Inference<'a> {
         )
     }
 
-    pub(super) fn unary(&mut self, operation: &'a UnaryOp) -> Type {
+    pub(super) fn infer_unary(&mut self, operation: &'a UnaryOp) -> Type {
         if *operation.operator.value() == UnaryOperator::Not {
-            let operand = self.operand(&operation.expr, &Type::BOOL, "!");
+            let operand = self.infer_operand(&operation.expr, &Type::BOOL, "!");
             let result = match operand.as_bool() {
                 Some(value) => Type::bool(!value),
                 None => Type::BOOL,
@@ -54,7 +54,7 @@ impl<'a> Inference<'a> {
             return derived(result, operand.marks());
         }
 
-        let operand = self.operand(&operation.expr, &Type::NUMBER, "-");
+        let operand = self.infer_operand(&operation.expr, &Type::NUMBER, "-");
         let result = match operand.as_number() {
             Some(number) => Type::number(number.clone().negated()),
             None => Type::NUMBER,
@@ -62,18 +62,18 @@ impl<'a> Inference<'a> {
         derived(result, operand.marks())
     }
 
-    pub(super) fn binary(&mut self, operation: &'a BinaryOp) -> Type {
+    pub(super) fn infer_binary(&mut self, operation: &'a BinaryOp) -> Type {
         match *operation.operator.value() {
-            operator @ (Op::Eq | Op::NotEq) => self.equality(operation, operator),
-            operator @ (Op::And | Op::Or) => self.logical(operation, operator),
-            operator => self.arithmetic(operation, operator),
+            operator @ (Op::Eq | Op::NotEq) => self.infer_equality(operation, operator),
+            operator @ (Op::And | Op::Or) => self.infer_logical(operation, operator),
+            operator => self.infer_arithmetic(operation, operator),
         }
     }
 
     /// Infers `==` or `!=`.
-    fn equality(&mut self, operation: &'a BinaryOp, operator: Op) -> Type {
-        let left = self.expression(&operation.lhs_expr);
-        let right = self.expression(&operation.rhs_expr);
+    fn infer_equality(&mut self, operation: &'a BinaryOp, operator: Op) -> Type {
+        let left = self.infer_expression(&operation.lhs_expr);
+        let right = self.infer_expression(&operation.rhs_expr);
         let result = match equals(&left, &right) {
             Some(is_equal) => Type::bool(is_equal == (operator == Op::Eq)),
             None => Type::BOOL,
@@ -95,16 +95,16 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers `&&` or `||`. An operand that decides the result hides failures inside of the other.
-    fn logical(&mut self, operation: &'a BinaryOp, operator: Op) -> Type {
+    fn infer_logical(&mut self, operation: &'a BinaryOp, operator: Op) -> Type {
         // The value with which one operand decides the result: `true` for `||`, `false` for `&&`.
         let decisive = operator == Op::Or;
         let to_bool = |value: &Type| convert(value, &Type::BOOL).unwrap_or(Type::BOOL);
 
         let start = self.problems.len();
-        let left = self.expression(&operation.lhs_expr);
+        let left = self.infer_expression(&operation.lhs_expr);
         let left_bool = to_bool(&left);
         let right_reach = Reach::under(&left_bool, !decisive);
-        let right = self.within(right_reach, |this| this.expression(&operation.rhs_expr));
+        let right = self.with_reach(right_reach, |this| this.infer_expression(&operation.rhs_expr));
         let right_bool = to_bool(&right);
 
         // The right operand can also hide a failure in the left one, as in `local.a.b || true`. A guard or
@@ -134,9 +134,9 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers an arithmetic operator or a comparison of numbers.
-    fn arithmetic(&mut self, operation: &'a BinaryOp, operator: Op) -> Type {
-        let left = self.operand(&operation.lhs_expr, &Type::NUMBER, operator.as_str());
-        let right = self.operand(&operation.rhs_expr, &Type::NUMBER, operator.as_str());
+    fn infer_arithmetic(&mut self, operation: &'a BinaryOp, operator: Op) -> Type {
+        let left = self.infer_operand(&operation.lhs_expr, &Type::NUMBER, operator.as_str());
+        let right = self.infer_operand(&operation.rhs_expr, &Type::NUMBER, operator.as_str());
 
         // `None` means that at least one operand is not a known number.
         let result = match (left.as_number().zip(right.as_number()), operator) {
@@ -154,7 +154,7 @@ impl<'a> Inference<'a> {
             (Some((a, b)), Op::Minus) => a.subtract(b).map(Type::number),
             (Some((a, b)), Op::Mul) => a.multiply(b).map(Type::number),
             (Some((a, b)), Op::Div) => a.divide(b).map(Type::number),
-            // Only `%` is left, since `binary` handles equality and the logical operators.
+            // Only `%` is left, since `infer_binary` handles equality and the logical operators.
             (Some((a, b)), _) => a.remainder(b).map(Type::number),
         };
 

@@ -71,7 +71,7 @@ pub(crate) fn infer(
     place: Place<'_>,
 ) -> Inferred {
     let mut inference = Inference::new(scope, text, place);
-    let of = inference.expression(expr);
+    let of = inference.infer_expression(expr);
     Inferred { of, problems: inference.problems }
 }
 
@@ -107,7 +107,7 @@ fn infer_dotted_name(scope: &mut dyn Scope, text: &str, root: &Token, rest: &[To
     let steps: Vec<Step<'_>> = rest.iter().skip(1).step_by(2).map(step).collect();
 
     let mut inference = Inference::new(scope, text, &|span| span);
-    let of = inference.reference(root.text(text), root.span, &steps);
+    let of = inference.infer_reference(root.text(text), root.span, &steps);
     let of = inference.charge(inference.drop_outdated_marks(of));
     Inferred { of, problems: inference.problems }
 }

@@ -44,9 +44,9 @@ fn is_plain(template: &Template) -> bool {
 
 impl<'a> Inference<'a> {
     /// Infers a quoted template. A single interpolation, as in `"${var.zones}"`, keeps its type.
-    pub(super) fn quoted_template(&mut self, template: &'a Template) -> Type {
+    pub(super) fn infer_quoted_template(&mut self, template: &'a Template) -> Type {
         if let Some(Element::Interpolation(part)) = template.as_single_element() {
-            return self.expression(&part.expr);
+            return self.infer_expression(&part.expr);
         }
         if !is_plain(template) {
             return self.render(&quoted_parts(template, self.text));
@@ -58,13 +58,13 @@ impl<'a> Inference<'a> {
             if let Element::Literal(literal) = element {
                 rendered.text.push_str(literal.as_str());
             } else if let Element::Interpolation(part) = element {
-                rendered.push(&self.interpolation(&part.expr));
+                rendered.push(&self.infer_interpolation(&part.expr));
             }
         }
         rendered.finish()
     }
 
-    pub(super) fn heredoc(&mut self, heredoc: &'a HeredocTemplate) -> Type {
+    pub(super) fn infer_heredoc(&mut self, heredoc: &'a HeredocTemplate) -> Type {
         self.render(&heredoc_parts(heredoc, self.text))
     }
 
@@ -73,13 +73,13 @@ impl<'a> Inference<'a> {
         for part in parts {
             match part {
                 Part::Literal(literal) => rendered.text.push_str(literal),
-                Part::Interpolation(expr) => rendered.push(&self.interpolation(expr)),
+                Part::Interpolation(expr) => rendered.push(&self.infer_interpolation(expr)),
                 Part::If { directive, yes, no } => {
                     let no = no.as_deref().unwrap_or_default();
-                    rendered.push(&self.if_directive(directive, yes, no));
+                    rendered.push(&self.infer_if_directive(directive, yes, no));
                 }
                 Part::For { directive, body } => {
-                    rendered.push(&self.for_directive(directive, body));
+                    rendered.push(&self.infer_for_directive(directive, body));
                 }
             }
         }
@@ -87,8 +87,9 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers `${expr}` as a string. If its text is unknown, the scope may still know its form.
-    fn interpolation(&mut self, expr: &'a Expression) -> Type {
-        let value = self.converted(expr, &Type::STRING, &"an interpolation", Certainty::Evaluated);
+    fn infer_interpolation(&mut self, expr: &'a Expression) -> Type {
+        let value =
+            self.infer_and_convert(expr, &Type::STRING, &"an interpolation", Certainty::Evaluated);
         if value.text().is_none()
             && let Some(form) = self.scope.known_string_pattern(expr)
         {
@@ -97,15 +98,15 @@ impl<'a> Inference<'a> {
         value
     }
 
-    fn if_directive(
+    fn infer_if_directive(
         &mut self,
         directive: &'a IfDirective,
         yes: &[Part<'a>],
         no: &[Part<'a>],
     ) -> Type {
-        let condition = self.chosen_condition(&directive.if_expr.cond_expr);
-        let yes = self.within(Reach::under(&condition, true), |this| this.render(yes));
-        let no = self.within(Reach::under(&condition, false), |this| this.render(no));
+        let condition = self.infer_or_choose_condition(&directive.if_expr.cond_expr);
+        let yes = self.with_reach(Reach::under(&condition, true), |this| this.render(yes));
+        let no = self.with_reach(Reach::under(&condition, false), |this| this.render(no));
 
         let marks = condition.marks() | yes.marks() | no.marks();
         let text = match condition.as_bool() {
@@ -116,7 +117,7 @@ impl<'a> Inference<'a> {
         text.marked(marks)
     }
 
-    fn for_directive(&mut self, directive: &'a ForDirective, body: &[Part<'a>]) -> Type {
+    fn infer_for_directive(&mut self, directive: &'a ForDirective, body: &[Part<'a>]) -> Type {
         let intro = &directive.for_expr;
         let variables = LoopVariables {
             key: intro.key_var.as_ref().map(|name| name.as_str()),

@@ -48,7 +48,7 @@ struct Part {
 impl Excerpt {
     /// Returns the heredoc with a line break in place of each literal text outside of `${…}` and
     /// `%{…}`.
-    fn without_texts(heredoc: &JsonTemplate) -> Self {
+    fn without_literal_text(heredoc: &JsonTemplate) -> Self {
         let mut excerpt = Self::default();
         let mut start = 0;
         let mut depth = 0_usize;
@@ -76,9 +76,9 @@ impl Excerpt {
     }
 
     /// Converts an offset in the excerpt to one in the whole text.
-    fn place(&self, offset: u32) -> u32 {
-        let started = self.parts.partition_point(|part| part.in_excerpt <= offset);
-        match self.parts[..started].last() {
+    fn offset_in_whole(&self, offset: u32) -> u32 {
+        let started_parts = self.parts.partition_point(|part| part.in_excerpt <= offset);
+        match self.parts[..started_parts].last() {
             Some(part) => part.in_whole + (offset - part.in_excerpt),
             None => offset,
         }
@@ -100,12 +100,13 @@ impl TemplateFile {
         let mut excerpt = Excerpt::default();
         match only_interpolation {
             Some(span) => excerpt.push(&wrapped.text, span),
-            None => excerpt = Excerpt::without_texts(&wrapped),
+            None => excerpt = Excerpt::without_literal_text(&wrapped),
         }
 
         let tree = match errors.first() {
             Some(error) => Err(error.span),
-            None => Ok(content.and_then(|_| recent_trees::expression(&excerpt.text))),
+            None if content.is_some() => Ok(recent_trees::expression(&excerpt.text)),
+            None => Ok(None),
         };
         let is_one_interpolation = only_interpolation.is_some();
         Self { text, wrapped, excerpt, is_one_interpolation, tree, result: OnceLock::new() }
@@ -161,12 +162,15 @@ impl TemplateFile {
     }
 
     /// Converts a span in [`Self::source`] to one in the heredoc.
-    pub(super) fn place(&self, span: Span) -> Span {
-        Span { start: self.excerpt.place(span.start), end: self.excerpt.place(span.end) }
+    pub(super) fn span_in_heredoc(&self, span: Span) -> Span {
+        Span {
+            start: self.excerpt.offset_in_whole(span.start),
+            end: self.excerpt.offset_in_whole(span.end),
+        }
     }
 
     /// Returns `LINE:COLUMN` in the file for a span in the heredoc.
-    pub(super) fn position(&self, span: Span) -> String {
+    pub(super) fn line_and_column(&self, span: Span) -> String {
         let before = self.text.get(..self.wrapped.range(span).start).unwrap_or(&self.text);
         let line = before.matches('\n').count() + 1;
         let column = before.chars().rev().take_while(|c| *c != '\n').count() + 1;
@@ -197,7 +201,7 @@ mod tests {
         assert!(matches!(template.tree, Ok(Some(_))));
         let position = |name: &str| {
             let start = template.source().find(name).unwrap();
-            template.position(template.place(Span::new(start, start + name.len())))
+            template.line_and_column(template.span_in_heredoc(Span::new(start, start + name.len())))
         };
         assert_eq!(["first", "second", "third"].map(position), ["2:7", "4:3", "6:14"]);
     }

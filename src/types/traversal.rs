@@ -25,11 +25,12 @@ fn keep_selected_attribute(value: Type, key: &Type, next: &[Step<'_>]) -> Type {
         return value;
     }
 
-    let selected = |field: &Field| {
+    let keep_attribute = |field: &Field| {
         let attribute = field.of.field(name).map(|of| Field::new(name, of.clone()));
         field.with(Type::object(attribute))
     };
-    Type::object(value.fields().unwrap_or_default().iter().map(selected)).marked(value.marks())
+    Type::object(value.fields().unwrap_or_default().iter().map(keep_attribute))
+        .marked(value.marks())
 }
 
 /// Returns how many of the `next` steps a splat applies to each element: all for `[*]`, and only
@@ -51,20 +52,20 @@ fn matches_no_key(value: &Type, key: &Type) -> bool {
 }
 
 impl<'a> Inference<'a> {
-    pub(super) fn traversal(&mut self, traversal: &'a Traversal) -> Type {
+    pub(super) fn infer_traversal(&mut self, traversal: &'a Traversal) -> Type {
         let steps: Vec<Step<'a>> =
-            traversal.operators.iter().map(|operator| self.step(operator)).collect();
+            traversal.operators.iter().map(|operator| self.read_step(operator)).collect();
         let span = self.span(&traversal.expr);
         if let Expression::Variable(root) = &traversal.expr {
-            return self.reference(root.as_str(), span, &steps);
+            return self.infer_reference(root.as_str(), span, &steps);
         }
 
-        let value = self.expression(&traversal.expr);
+        let value = self.infer_expression(&traversal.expr);
         self.apply_steps(value, span, &steps, 0, identity)
     }
 
     /// Converts an operator of the tree to a step with a span in the file.
-    fn step(&self, operator: &'a Decorated<TraversalOperator>) -> Step<'a> {
+    fn read_step(&self, operator: &'a Decorated<TraversalOperator>) -> Step<'a> {
         let access = match operator.value() {
             TraversalOperator::GetAttr(name) => {
                 return Step { access: Access::Attribute(name.as_str()), span: self.span(name) };
@@ -78,7 +79,7 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers a name with the steps after it. The variables of loops shadow the names of the scope.
-    pub(super) fn reference(&mut self, root: &str, span: Span, steps: &[Step<'a>]) -> Type {
+    pub(super) fn infer_reference(&mut self, root: &str, span: Span, steps: &[Step<'a>]) -> Type {
         let reference = Reference { root, span, steps, bound: &self.bound };
         let (value, name_steps) = match self.bound.iter().rfind(|(name, _)| *name == root) {
             Some((_, value)) => (value.clone(), 0),
@@ -109,19 +110,19 @@ impl<'a> Inference<'a> {
             rest = after;
             value = self.drop_outdated_marks(value);
             // A step on an unknown value can fail, even if its result is known.
-            self.unknowns += usize::from(!value.is_present());
+            self.non_constant_count += usize::from(!value.is_present());
 
             // Inside a splat, the value is an element, which has no span of its own in the source.
             let value_span = (splat_depth == 0).then_some(span);
             let part = match step.access {
-                Access::Attribute(name) => self.attribute(&value, name, step.span),
+                Access::Attribute(name) => self.infer_attribute(&value, name, step.span),
                 Access::Index(key) => {
-                    let key = self.expression(key);
+                    let key = self.infer_expression(key);
                     value = keep_selected_attribute(value, &key, rest);
-                    self.index(&value, value_span, &key, step.span)
+                    self.infer_index(&value, value_span, &key, step.span)
                 }
                 Access::LegacyIndex(at) => {
-                    self.index(&value, value_span, &Type::number(at.into()), step.span)
+                    self.infer_index(&value, value_span, &Type::number(at.into()), step.span)
                 }
                 Access::Splat | Access::LegacySplat if splat_depth >= MAX_SPLAT_DEPTH => {
                     Type::UNKNOWN
@@ -129,7 +130,7 @@ impl<'a> Inference<'a> {
                 Access::Splat | Access::LegacySplat => {
                     let (inside, outside) = rest.split_at(steps_inside_splat(step.access, rest));
                     rest = outside;
-                    self.splat(&value, span.to(step.span), inside, splat_depth + 1)
+                    self.infer_splat(&value, span.to(step.span), inside, splat_depth + 1)
                 }
             };
 
@@ -147,7 +148,7 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers `value.name`, where `span` is that of the name.
-    fn attribute(&mut self, value: &Type, name: &str, span: Span) -> Type {
+    fn infer_attribute(&mut self, value: &Type, name: &str, span: Span) -> Type {
         // The `id` and `arn` of an object that the plan creates are only known after the apply.
         let late =
             Marks::LATE.when(value.marks().has(Marks::CREATED) && matches!(name, "id" | "arn"));
@@ -174,7 +175,13 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers `value[key]`, where `span` is that of the index.
-    fn index(&mut self, value: &Type, value_span: Option<Span>, key: &Type, span: Span) -> Type {
+    fn infer_index(
+        &mut self,
+        value: &Type,
+        value_span: Option<Span>,
+        key: &Type,
+        span: Span,
+    ) -> Type {
         let mut certainty = Certainty::of(value).min(Certainty::of(key));
         // With a key of unknown type, a failure is only certain once the tool has all inputs.
         if key.is_unknown() && !key.is_null() {
@@ -195,18 +202,24 @@ impl<'a> Inference<'a> {
         // A key of the wrong type is only a warning unless a failure of this index is certain.
         let key_type = if value.is_sequence() { Type::NUMBER } else { Type::STRING };
         let reach = if certainty == Certainty::Always { Reach::Always } else { Reach::Sometimes };
-        let key = self.within(reach, |this| {
+        let key = self.with_reach(reach, |this| {
             this.require(key, span, &key_type, &"the index", Certainty::Always)
         });
         if key.is_unknown() {
             return Type::UNKNOWN;
         }
 
-        self.element_at(value, &key, span, certainty)
+        self.look_up_element(value, &key, span, certainty)
     }
 
     /// Returns the element of `value` for a key of the right type, or reports that there is none.
-    fn element_at(&mut self, value: &Type, key: &Type, span: Span, certainty: Certainty) -> Type {
+    fn look_up_element(
+        &mut self,
+        value: &Type,
+        key: &Type,
+        span: Span,
+        certainty: Certainty,
+    ) -> Type {
         // The tool only notices this once it knows the whole key, so it is a warning.
         if matches_no_key(value, key) {
             return self.fail(Certainty::Possible, invalid_index::unknown_key(span, None, &[]));
@@ -247,7 +260,7 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers a splat, which applies `steps` to each element of `value`.
-    fn splat(&mut self, value: &Type, span: Span, steps: &[Step<'a>], depth: u8) -> Type {
+    fn infer_splat(&mut self, value: &Type, span: Span, steps: &[Step<'a>], depth: u8) -> Type {
         let items = match value.items() {
             _ if value.is_null() => None,
             // A value that is not a sequence counts as a sequence of one element.
@@ -256,13 +269,13 @@ impl<'a> Inference<'a> {
         };
 
         match items {
-            Some(items @ [_, ..]) => self.splat_each(value, items, span, steps, depth),
-            _ => self.splat_once(value, span, steps, depth),
+            Some(items @ [_, ..]) => self.splat_known_items(value, items, span, steps, depth),
+            _ => self.splat_arbitrary_element(value, span, steps, depth),
         }
     }
 
     /// Applies the steps of a splat to each of the known `items` of `value`.
-    fn splat_each(
+    fn splat_known_items(
         &mut self,
         value: &Type,
         items: &[Type],
@@ -298,7 +311,13 @@ impl<'a> Inference<'a> {
     }
 
     /// Applies the steps of a splat to an arbitrary element, if `value` is unknown, empty or `null`.
-    fn splat_once(&mut self, value: &Type, span: Span, steps: &[Step<'a>], depth: u8) -> Type {
+    fn splat_arbitrary_element(
+        &mut self,
+        value: &Type,
+        span: Span,
+        steps: &[Step<'a>],
+        depth: u8,
+    ) -> Type {
         let element = if value.is_null() {
             Type::UNKNOWN
         } else if value.is_sequence() {
@@ -313,7 +332,7 @@ impl<'a> Inference<'a> {
             return Type::UNKNOWN;
         }
 
-        // If the value is known, it is empty or `null`, since `splat_each` handles all others.
+        // If the value is known, it is empty or `null`, since `splat_known_items` handles all others.
         match value.kind() {
             Some(Collection::List | Collection::Set) if value.is_present() => {
                 Type::filled(Collection::List, part, Type::tuple([]))

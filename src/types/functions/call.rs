@@ -18,13 +18,19 @@ use crate::types::value::{Collection, Type};
 use hcl_edit::expr::{Expression, FuncCall};
 
 /// Returns a diagnostic if the function does not take `found` arguments.
-fn wrong_argument_count(signature: &Signature, found: usize, span: Span) -> Option<Diagnostic> {
-    let least = signature.required;
-    let most = if signature.is_variadic { None } else { Some(signature.parameters.len()) };
-    if found >= least && most.is_none_or(|most| found <= most) {
+fn check_argument_count(signature: &Signature, found: usize, span: Span) -> Option<Diagnostic> {
+    let minimum = signature.required;
+    let maximum = if signature.is_variadic { None } else { Some(signature.parameters.len()) };
+    if found >= minimum && maximum.is_none_or(|maximum| found <= maximum) {
         return None;
     }
-    Some(invalid_call::argument_count(span, signature.name, signature.label, (least, most), found))
+    Some(invalid_call::argument_count(
+        span,
+        signature.name,
+        signature.label,
+        (minimum, maximum),
+        found,
+    ))
 }
 
 /// Returns whether an argument has an unknown type. The tool does not check such a call.
@@ -85,36 +91,37 @@ fn result_for_unknown_arguments(signature: &Signature) -> Type {
 }
 
 impl<'a> Inference<'a> {
-    pub(in crate::types) fn call(&mut self, call: &'a FuncCall, span: Span) -> Type {
+    pub(in crate::types) fn infer_call(&mut self, call: &'a FuncCall, span: Span) -> Type {
         if self.scope.intercept_call(call, span, &mut self.problems) {
             for argument in &call.args {
-                self.expression(argument);
+                self.infer_expression(argument);
             }
             return Type::UNKNOWN;
         }
 
-        let signature = self.scope.functions().and_then(|all| self.signature(all, call, span));
-        let Some(signature) = signature else { return self.call_without_signature(call) };
+        let signature =
+            self.scope.functions().and_then(|table| self.resolve_signature(table, call, span));
+        let Some(signature) = signature else { return self.infer_unknown_call(call) };
 
         // These functions take expressions instead of values.
         if !call.args.expand_final() {
             match (signature.rule, call.args.get(0), call.args.get(1), call.args.get(2)) {
-                ("try", Some(_), ..) => return self.try_call(call, span),
-                ("can", Some(expr), None, _) => return self.can_call(expr),
-                ("convert", Some(value), Some(of), None) => return self.convert_call(value, of),
+                ("try", Some(_), ..) => return self.infer_try(call, span),
+                ("can", Some(expr), None, _) => return self.infer_can(expr),
+                ("convert", Some(value), Some(of), None) => return self.infer_convert(value, of),
                 _ => {}
             }
         }
 
-        self.call_with_values(signature, call, span)
+        self.infer_call_with_values(signature, call, span)
     }
 
     /// Infers a call of a function that is not in the table, and lets the scope check it.
-    fn call_without_signature(&mut self, call: &'a FuncCall) -> Type {
+    fn infer_unknown_call(&mut self, call: &'a FuncCall) -> Type {
         let mut arguments = Vec::with_capacity(call.args.len());
         for argument in &call.args {
             // An unknown function may catch failures like `try`, so those in its arguments are warnings.
-            let value = self.within(Reach::Sometimes, |this| this.expression(argument));
+            let value = self.with_reach(Reach::Sometimes, |this| this.infer_expression(argument));
             arguments.push((value, self.span(argument)));
         }
 
@@ -125,16 +132,23 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers the arguments of a call, expands `...`, checks their number, and applies the function.
-    fn call_with_values(&mut self, signature: &Signature, call: &'a FuncCall, span: Span) -> Type {
+    fn infer_call_with_values(
+        &mut self,
+        signature: &Signature,
+        call: &'a FuncCall,
+        span: Span,
+    ) -> Type {
         let start = self.problems.len();
         let mut arguments: Vec<Type> = call
             .args
             .iter()
-            .map(|argument| self.expression(argument).without_alternatives())
+            .map(|argument| self.infer_expression(argument).without_alternatives())
             .collect();
 
         // The call is not checked if an argument already fails, so that the mistake is reported once.
-        if self.problems[start..].iter().any(|problem| problem.certainty > Certainty::Possible) {
+        let argument_fails =
+            self.problems[start..].iter().any(|problem| problem.certainty != Certainty::Possible);
+        if argument_fails {
             return Type::UNKNOWN;
         }
 
@@ -149,14 +163,15 @@ impl<'a> Inference<'a> {
                 return self.fail(Certainty::of(&last), diagnostic);
             }
 
-            let Some(items) = last.items().filter(|_| last.is_present()) else {
-                return result_for_unknown_arguments(signature);
+            let items = match last.items() {
+                Some(items) if last.is_present() => items,
+                _ => return result_for_unknown_arguments(signature),
             };
             deferred = last.marks() & Marks::DEFERRED;
             arguments.extend(items.iter().map(|item| item.clone().marked(last.marks())));
         }
 
-        if let Some(diagnostic) = wrong_argument_count(signature, arguments.len(), span) {
+        if let Some(diagnostic) = check_argument_count(signature, arguments.len(), span) {
             // With `...`, the number depends on a value, so the failure can be intended, as in `try`.
             if call.args.expand_final() {
                 return self.fail(Certainty::of_marks(deferred), diagnostic);
@@ -165,11 +180,11 @@ impl<'a> Inference<'a> {
             return Type::UNKNOWN;
         }
 
-        self.apply(signature, call, arguments).marked(deferred)
+        self.convert_and_evaluate(signature, call, arguments).marked(deferred)
     }
 
     /// Returns the signature of the called function, and reports an unknown name.
-    fn signature(
+    fn resolve_signature(
         &mut self,
         functions: &'static Functions,
         call: &FuncCall,
@@ -182,10 +197,15 @@ impl<'a> Inference<'a> {
             _ => return None,
         };
 
-        if let Some(signature) = functions.get(name) {
-            return Some(signature);
+        let signature = functions.get(name);
+        if signature.is_none() {
+            self.report_unknown_function(functions, name, span);
         }
+        signature
+    }
 
+    /// Reports a name that is not in `functions`, and suggests the one that is probably meant.
+    fn report_unknown_function(&mut self, functions: &'static Functions, name: &str, span: Span) {
         let names: Vec<&str> = functions.all().map(|signature| signature.name).collect();
         let replacement = functions.replacements.get(name).copied();
         let suggestion = replacement.or_else(|| similar_name(name, &names));
@@ -196,7 +216,6 @@ impl<'a> Inference<'a> {
             || names.iter().any(|known| similar_name(name, &[known]).is_some());
         let certainty = if is_typo { Certainty::Always } else { Certainty::Possible };
         self.report(certainty, unknown_function::unknown(span, name, suggestion));
-        None
     }
 
     /// Returns the span of an argument. Those that `...` expands have the span of the last one.
@@ -209,7 +228,12 @@ impl<'a> Inference<'a> {
     }
 
     /// Converts the arguments to the types of the parameters, and applies the rule of the function.
-    fn apply(&mut self, signature: &Signature, call: &FuncCall, mut arguments: Vec<Type>) -> Type {
+    fn convert_and_evaluate(
+        &mut self,
+        signature: &Signature,
+        call: &FuncCall,
+        mut arguments: Vec<Type>,
+    ) -> Type {
         let start = self.problems.len();
         for (at, value) in arguments.iter_mut().enumerate() {
             let Some(parameter) = signature.parameter(at) else { continue };
@@ -302,15 +326,15 @@ impl<'a> Inference<'a> {
 
     /// Infers an argument of `try` or `can`, and drops the failures that these functions catch. Also returns
     /// whether the expression succeeds, if that is known.
-    fn attempt(&mut self, expr: &'a Expression) -> (Type, Option<bool>) {
+    fn infer_guarded_argument(&mut self, expr: &'a Expression) -> (Type, Option<bool>) {
         let start = self.problems.len();
-        let unknowns = self.unknowns;
-        let value = self.expression(expr);
+        let count_before = self.non_constant_count;
+        let value = self.infer_expression(expr);
 
         let succeeds = match self.problems[start..].iter().map(|problem| problem.certainty).max() {
             Some(Certainty::Always) => Some(false),
             // All its subexpressions are constant, so none can fail unnoticed.
-            None if self.unknowns == unknowns => Some(true),
+            None if self.non_constant_count == count_before => Some(true),
             // If only final values matter, a constant result counts as a success.
             None if self.scope.is_after_apply() && value.is_constant() => Some(true),
             _ => None,
@@ -321,19 +345,19 @@ impl<'a> Inference<'a> {
     }
 
     /// Infers a call of `can`.
-    fn can_call(&mut self, expr: &'a Expression) -> Type {
-        let (value, succeeds) = self.attempt(expr);
+    fn infer_can(&mut self, expr: &'a Expression) -> Type {
+        let (value, succeeds) = self.infer_guarded_argument(expr);
         let marks = Marks::GUARD | (value.marks() & Marks::DEFERRED);
         derived(succeeds.map_or(Type::BOOL, Type::bool), marks)
     }
 
     /// Infers a call of `try`. Its result is any argument up to the first that certainly succeeds.
-    fn try_call(&mut self, call: &'a FuncCall, span: Span) -> Type {
+    fn infer_try(&mut self, call: &'a FuncCall, span: Span) -> Type {
         let mut candidates = Vec::new();
         let mut is_decided = false;
         let start = self.problems.len();
         for argument in &call.args {
-            let (value, succeeds) = self.attempt(argument);
+            let (value, succeeds) = self.infer_guarded_argument(argument);
             if !is_decided && succeeds != Some(false) {
                 candidates.push(value.without_alternatives());
                 is_decided = succeeds.is_some();
@@ -347,22 +371,22 @@ impl<'a> Inference<'a> {
             }
             [] => common([]).marked(Marks::GUARD),
             [only] if is_decided => only.clone(),
-            all => match self.scope.choose(all.len()) {
-                Some(choice) => all[choice].clone(),
-                None => common(all).marked(Marks::GUARD),
+            results => match self.scope.choose(results.len()) {
+                Some(choice) => results[choice].clone(),
+                None => common(results).marked(Marks::GUARD),
             },
         }
     }
 
     /// Infers a call of `convert`, whose second argument is a type.
-    fn convert_call(&mut self, expr: &'a Expression, of: &Expression) -> Type {
+    fn infer_convert(&mut self, expr: &'a Expression, of: &Expression) -> Type {
         let mut errors = Vec::new();
         let target = constraint(of, self.text, self.place, &mut errors);
         for error in errors {
             self.report(Certainty::Always, error);
         }
 
-        let value = self.expression(expr);
+        let value = self.infer_expression(expr);
         if value.is_null() {
             return target.null();
         }

@@ -142,7 +142,7 @@ impl Inference<'_> {
         template: &TemplateFile,
         values: &Type,
     ) -> Option<Type> {
-        let position = |span: Span| format!("{name}:{}", template.position(span));
+        let position = |span: Span| format!("{name}:{}", template.line_and_column(span));
         let path_span = self.argument_span(call, 0);
         let variables_span = self.argument_span(call, 1);
 
@@ -161,7 +161,8 @@ impl Inference<'_> {
         let functions = self.scope.functions();
         let mut scope =
             TemplateScope { values, functions, budget: self.budget.clone(), missing: Vec::new() };
-        let inferred = infer(&mut scope, tree, template.source(), &|span| template.place(span));
+        let inferred =
+            infer(&mut scope, tree, template.source(), &|span| template.span_in_heredoc(span));
 
         for (_, span) in scope.missing {
             self.fail(

@@ -1,6 +1,6 @@
 //! Rules of the functions on maps and objects.
 
-use super::rule::{Failure, Outcome, expect, invalid, list};
+use super::rule::{Failure, Outcome, expect_type, invalid, list};
 use super::sequences::{is_list, lengths_differ};
 use crate::types::convert::convert;
 use crate::types::marks::Marks;
@@ -13,19 +13,19 @@ const KEYED: &str = "a map or an object";
 pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
     match (rule, arguments) {
         ("keys", [map]) => {
-            expect(0, map, Type::is_keyed, KEYED)?;
+            expect_type(0, map, Type::is_keyed, KEYED)?;
             let name = |field: &Field| Type::string(Arc::clone(&field.name));
             Ok(Some(list_entries(map, || Type::STRING, name)))
         }
         ("values", [map]) => {
-            expect(0, map, Type::is_keyed, KEYED)?;
+            expect_type(0, map, Type::is_keyed, KEYED)?;
             Ok(Some(list_entries(map, || map.element(), |field| field.of.clone())))
         }
         ("lookup", [map, key, default @ ..]) => lookup(map, key, default.first()),
         ("merge", _) => merge(arguments),
         ("zipmap", [keys, values]) => zipmap(keys, values),
         ("templatefile" | "templatestring", [_, values]) => {
-            expect(1, values, Type::is_keyed, KEYED).map(|()| None)
+            expect_type(1, values, Type::is_keyed, KEYED).map(|()| None)
         }
         _ => Ok(None),
     }
@@ -42,7 +42,7 @@ fn list_entries(map: &Type, of: impl Fn() -> Type, item: impl Fn(&Field) -> Type
 }
 
 fn lookup(map: &Type, key: &Type, default: Option<&Type>) -> Outcome {
-    expect(0, map, Type::is_keyed, KEYED)?;
+    expect_type(0, map, Type::is_keyed, KEYED)?;
 
     // For a map, but not for an object, the default is converted to the type of the elements.
     let is_map = map.kind() == Some(Collection::Map);
@@ -86,7 +86,7 @@ fn merge(arguments: &[Type]) -> Outcome {
         if map.is_sequence() && is_tolerated && arguments[..at].iter().any(Type::is_unknown) {
             return Ok(None);
         }
-        expect(at, map, Type::is_keyed, KEYED)?;
+        expect_type(at, map, Type::is_keyed, KEYED)?;
     }
 
     Ok(merged(arguments))
@@ -130,7 +130,7 @@ fn merged(arguments: &[Type]) -> Option<Type> {
 }
 
 fn zipmap(keys: &Type, values: &Type) -> Outcome {
-    expect(1, values, is_list, "a list")?;
+    expect_type(1, values, is_list, "a list")?;
     if lengths_differ(keys, values) {
         return invalid(1, "expected as many values as keys");
     }

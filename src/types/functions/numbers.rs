@@ -1,9 +1,9 @@
 //! Checks and evaluates calls of the functions on numbers, such as `min`, `parseint` and `range`.
 //!
-//! The first parameter of [`invalid`], [`expect`] and [`expect_integer`] is the index of the argument that
-//! a failure is reported at.
+//! The first parameter of [`invalid`], [`expect_type`] and [`expect_integer`] is the index of the argument
+//! that a failure is reported at.
 
-use super::rule::{Outcome, as_integer, expect, expect_integer, invalid, list};
+use super::rule::{Outcome, as_integer, expect_integer, expect_type, invalid, list};
 use crate::eval::Number;
 use crate::types::constant::compare;
 use crate::types::convert::convert;
@@ -58,7 +58,7 @@ fn sum(items: &Type) -> Outcome {
 
 /// Applies `parseint`.
 fn parse_integer(text: &Type, base: &Type) -> Outcome {
-    expect(0, text, |value| is_same(value, &Type::STRING), "a string")?;
+    expect_type(0, text, |value| is_same(value, &Type::STRING), "a string")?;
     let Some(base) = expect_integer(1, base)? else { return Ok(None) };
     if !(2..=62).contains(&base) {
         return invalid(1, "expected a base from 2 to 62");

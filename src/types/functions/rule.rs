@@ -22,7 +22,7 @@ pub(super) enum Failure {
 pub(super) type Outcome = Result<Option<Type>, Failure>;
 
 /// Fails unless the type of an argument is unknown or passes `test`.
-pub(super) fn expect(
+pub(super) fn expect_type(
     at: usize,
     value: &Type,
     test: fn(&Type) -> bool,

@@ -1,6 +1,6 @@
 //! Rules of the functions on lists, tuples and sets.
 
-use super::rule::{Failure, Outcome, expect, expect_integer, invalid, list};
+use super::rule::{Failure, Outcome, expect_integer, expect_type, invalid, list};
 use super::strings::has_one_byte_per_character;
 use crate::types::constant::{compare, equals};
 use crate::types::convert::convert;
@@ -9,7 +9,7 @@ use crate::types::partial::known_parts;
 use crate::types::unify::{common, is_same, unify};
 use crate::types::value::{Collection, Type};
 
-const SEQUENCE: &str = "a list or a set";
+const EXPECTED_SEQUENCE: &str = "a list or a set";
 
 /// Checks whether a value is a list or a tuple.
 pub(super) fn is_list(value: &Type) -> bool {
@@ -23,34 +23,34 @@ pub(super) fn lengths_differ(a: &Type, b: &Type) -> bool {
 
 pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
     match (rule, arguments) {
-        ("length", [value]) => length(value),
-        ("element", [items, index]) => element(items, index),
+        ("length", [value]) => apply_length(value),
+        ("element", [items, index]) => apply_element(items, index),
         ("slice", [items, start, end]) => {
-            slice(items, expect_integer(1, start)?, expect_integer(2, end)?)
+            apply_slice(items, expect_integer(1, start)?, expect_integer(2, end)?)
         }
-        ("concat", _) => concat(arguments),
-        ("coalesce", _) => coalesce(arguments),
-        ("coalescelist", _) => coalesce_list(arguments),
-        ("contains", [items, value]) => contains(items, value),
-        ("index", [items, value]) => index(items, value),
-        ("flatten", [items]) => flatten(items),
-        ("reverse", [items]) => reverse(items),
-        ("one", [items]) => one(items),
+        ("concat", _) => apply_concat(arguments),
+        ("coalesce", _) => apply_coalesce(arguments),
+        ("coalescelist", _) => apply_coalesce_list(arguments),
+        ("contains", [items, value]) => apply_contains(items, value),
+        ("index", [items, value]) => apply_index(items, value),
+        ("flatten", [items]) => apply_flatten(items),
+        ("reverse", [items]) => apply_reverse(items),
+        ("one", [items]) => apply_one(items),
         ("compact" | "sort" | "distinct", [items]) => {
-            Ok(Some(rearranged(items, select(rule, items))))
+            Ok(Some(with_selected_items(items, compact_sort_or_deduplicate(rule, items))))
         }
-        ("alltrue" | "anytrue", [items]) => Ok(all_or_any(rule, items)),
-        ("chunklist", [items, size]) => chunk_list(items, size),
-        ("matchkeys", [values, keys, wanted]) => match_keys(values, keys, wanted),
-        ("setunion" | "setintersection" | "setsubtract", _) => set_operation(rule, arguments),
-        ("setproduct", _) => set_product(arguments),
+        ("alltrue" | "anytrue", [items]) => Ok(apply_all_or_any(rule, items)),
+        ("chunklist", [items, size]) => apply_chunk_list(items, size),
+        ("matchkeys", [values, keys, wanted]) => apply_match_keys(values, keys, wanted),
+        ("setunion" | "setintersection" | "setsubtract", _) => apply_set_operation(rule, arguments),
+        ("setproduct", _) => apply_set_product(arguments),
         _ => Ok(None),
     }
 }
 
-fn length(value: &Type) -> Outcome {
+fn apply_length(value: &Type) -> Outcome {
     let has_length = |of: &Type| !of.is_primitive() || is_same(of, &Type::STRING);
-    expect(0, value, has_length, "a string or a collection")?;
+    expect_type(0, value, has_length, "a string or a collection")?;
 
     let Some(text) = value.text() else { return Ok(value.length().map(Type::count)) };
     if !has_one_byte_per_character(text) {
@@ -64,14 +64,14 @@ fn length(value: &Type) -> Outcome {
     Ok(Some(Type::at_least(known_parts(text).map(str::len).sum())))
 }
 
-fn reverse(items: &Type) -> Outcome {
-    expect(0, items, Type::is_sequence, SEQUENCE)?;
-    let reversed = items.items().map(|all| all.iter().rev().cloned().collect());
-    Ok(Some(rearranged(items, reversed)))
+fn apply_reverse(items: &Type) -> Outcome {
+    expect_type(0, items, Type::is_sequence, EXPECTED_SEQUENCE)?;
+    let reversed = items.items().map(|elements| elements.iter().rev().cloned().collect());
+    Ok(Some(with_selected_items(items, reversed)))
 }
 
-fn one(items: &Type) -> Outcome {
-    expect(0, items, Type::is_sequence, SEQUENCE)?;
+fn apply_one(items: &Type) -> Outcome {
+    expect_type(0, items, Type::is_sequence, EXPECTED_SEQUENCE)?;
     Ok(Some(match items.items() {
         Some([]) if items.kind().is_none() => Type::NULL,
         Some([only]) => only.clone(),
@@ -83,7 +83,7 @@ fn one(items: &Type) -> Outcome {
 }
 
 /// Returns the result of `alltrue` or `anytrue`, if it is known.
-fn all_or_any(rule: &str, items: &Type) -> Option<Type> {
+fn apply_all_or_any(rule: &str, items: &Type) -> Option<Type> {
     // One `true` decides `anytrue`, and one `false` or `null` decides `alltrue`.
     let decisive = rule == "anytrue";
     let is_decisive =
@@ -98,15 +98,15 @@ fn all_or_any(rule: &str, items: &Type) -> Option<Type> {
     }
 }
 
-fn chunk_list(items: &Type, size: &Type) -> Outcome {
+fn apply_chunk_list(items: &Type, size: &Type) -> Outcome {
     match expect_integer(1, size)? {
         Some(..0) => invalid(1, "expected a size of at least 0"),
         _ => Ok(Some(Type::collection(Collection::List, items.erased()))),
     }
 }
 
-fn match_keys(values: &Type, keys: &Type, wanted: &Type) -> Outcome {
-    unified(&[keys, wanted], 2)?;
+fn apply_match_keys(values: &Type, keys: &Type, wanted: &Type) -> Outcome {
+    unify_arguments(&[keys, wanted], 2)?;
     if lengths_differ(values, keys) {
         return invalid(1, "expected as many keys as values");
     }
@@ -114,20 +114,20 @@ fn match_keys(values: &Type, keys: &Type, wanted: &Type) -> Outcome {
 }
 
 /// Applies `setunion`, `setintersection` or `setsubtract`.
-fn set_operation(rule: &str, sets: &[Type]) -> Outcome {
+fn apply_set_operation(rule: &str, sets: &[Type]) -> Outcome {
     // An empty set with an unknown element type does not affect the type of the result.
     let typed: Vec<&Type> =
         sets.iter().filter(|set| set.length() != Some(0) || !set.is_open()).collect();
-    let of = unified(&typed, 1)?;
+    let of = unify_arguments(&typed, 1)?;
     if of.is_unknown() {
         return Ok(None);
     }
     Ok(Some(combine_sets(rule, sets, &of).unwrap_or(of)))
 }
 
-fn set_product(sets: &[Type]) -> Outcome {
+fn apply_set_product(sets: &[Type]) -> Outcome {
     for (at, set) in sets.iter().enumerate() {
-        expect(at, set, Type::is_sequence, SEQUENCE)?;
+        expect_type(at, set, Type::is_sequence, EXPECTED_SEQUENCE)?;
     }
     if sets.iter().any(Type::is_unknown) {
         return Ok(None);
@@ -145,13 +145,13 @@ fn set_product(sets: &[Type]) -> Outcome {
 }
 
 /// Unifies the types of arguments, or fails for the one with the index `at`.
-fn unified(types: &[&Type], at: usize) -> Result<Type, Failure> {
+fn unify_arguments(types: &[&Type], at: usize) -> Result<Type, Failure> {
     unify(types).ok_or_else(|| Failure::Type(at, "expected arguments of the same type".into()))
 }
 
 /// Returns the result of a function that selects or reorders the elements of `source`: a list for a
 /// list or a set, and a tuple for a tuple. `items` are the resulting elements, if they are known.
-fn rearranged(source: &Type, items: Option<Vec<Type>>) -> Type {
+fn with_selected_items(source: &Type, items: Option<Vec<Type>>) -> Type {
     match (source.kind().is_some_and(Collection::is_exact), items) {
         (true, Some(items)) => list(source.element(), items),
         (true, None) => Type::collection(Collection::List, source.element()),
@@ -162,7 +162,7 @@ fn rearranged(source: &Type, items: Option<Vec<Type>>) -> Type {
 }
 
 /// Returns the elements of the result of `compact`, `sort` or `distinct` for a constant list.
-fn select(rule: &str, items: &Type) -> Option<Vec<Type>> {
+fn compact_sort_or_deduplicate(rule: &str, items: &Type) -> Option<Vec<Type>> {
     if !items.is_constant() {
         return None;
     }
@@ -187,8 +187,8 @@ fn select(rule: &str, items: &Type) -> Option<Vec<Type>> {
 
 /// Returns the union, the intersection or the difference of constant sets that convert to `of`.
 fn combine_sets(rule: &str, sets: &[Type], of: &Type) -> Option<Type> {
-    let constant = |set: &Type| convert(set, of).ok().filter(Type::is_constant);
-    let sets: Vec<Type> = sets.iter().map(constant).collect::<Option<_>>()?;
+    let to_constant = |set: &Type| convert(set, of).ok().filter(Type::is_constant);
+    let sets: Vec<Type> = sets.iter().map(to_constant).collect::<Option<_>>()?;
     let (first, others) = sets.split_first()?;
 
     // A set of objects is not in the order of `compare`, which the binary search needs.
@@ -210,44 +210,44 @@ fn combine_sets(rule: &str, sets: &[Type], of: &Type) -> Option<Type> {
     convert(&Type::tuple(items.into_iter().cloned()), of).ok()
 }
 
-fn element(items: &Type, index: &Type) -> Outcome {
-    expect(0, items, is_list, "a list")?;
+fn apply_element(items: &Type, index: &Type) -> Outcome {
+    expect_type(0, items, is_list, "a list")?;
     // A negative index is treated as unknown. One that is too large wraps around.
     let index = expect_integer(1, index)?.and_then(|at| usize::try_from(at).ok());
 
     match (items.items(), index) {
         (Some([]), _) => invalid(0, "the list is empty"),
-        (Some(all), Some(at)) => Ok(Some(all[at % all.len()].clone())),
+        (Some(elements), Some(at)) => Ok(Some(elements[at % elements.len()].clone())),
         _ => Ok(Some(items.element())),
     }
 }
 
-fn slice(items: &Type, start: Option<i64>, end: Option<i64>) -> Outcome {
-    expect(0, items, is_list, "a list")?;
+fn apply_slice(items: &Type, start: Option<i64>, end: Option<i64>) -> Outcome {
+    expect_type(0, items, is_list, "a list")?;
 
-    let bound = |at: usize, index: Option<i64>| match index.map(usize::try_from) {
+    let check_bound = |at: usize, index: Option<i64>| match index.map(usize::try_from) {
         Some(Ok(index)) if items.length().is_none_or(|length| index <= length) => Ok(Some(index)),
         Some(_) => Err(Failure::Argument(at, "the index is out of range".into())),
         None => Ok(None),
     };
-    let (Some(start), Some(end)) = (bound(1, start)?, bound(2, end)?) else {
-        return Ok(Some(rearranged(items, None)));
+    let (Some(start), Some(end)) = (check_bound(1, start)?, check_bound(2, end)?) else {
+        return Ok(Some(with_selected_items(items, None)));
     };
     if start > end {
         return Err(Failure::Argument(1, "the start is after the end".into()));
     }
 
-    let part = items.items().map(|all| all[start..end].to_vec());
-    Ok(Some(rearranged(items, part)))
+    let part = items.items().map(|elements| elements[start..end].to_vec());
+    Ok(Some(with_selected_items(items, part)))
 }
 
-fn concat(lists: &[Type]) -> Outcome {
+fn apply_concat(lists: &[Type]) -> Outcome {
     for (at, items) in lists.iter().enumerate() {
-        expect(at, items, is_list, "a list")?;
+        expect_type(at, items, is_list, "a list")?;
     }
 
     // The result is a list if all arguments are lists with a common type, and otherwise a tuple.
-    let joined = joined_items(lists);
+    let joined = join_items(lists);
     let are_lists = lists.iter().all(|items| items.kind() == Some(Collection::List));
     let list_type = if are_lists { unify(&lists.iter().collect::<Vec<_>>()) } else { None };
     match list_type {
@@ -267,7 +267,7 @@ fn concat(lists: &[Type]) -> Outcome {
 }
 
 /// Returns a tuple of the elements of all `lists`, if their number is known.
-fn joined_items(lists: &[Type]) -> Option<Type> {
+fn join_items(lists: &[Type]) -> Option<Type> {
     if lists.iter().any(|items| items.items().is_none()) {
         return None;
     }
@@ -276,8 +276,8 @@ fn joined_items(lists: &[Type]) -> Option<Type> {
     Some(if lists.iter().all(Type::is_present) { joined } else { joined.erased() })
 }
 
-fn coalesce(values: &[Type]) -> Outcome {
-    let of = unified(&values.iter().collect::<Vec<_>>(), 1)?;
+fn apply_coalesce(values: &[Type]) -> Outcome {
+    let of = unify_arguments(&values.iter().collect::<Vec<_>>(), 1)?;
     let Some(first) = values.iter().find(|value| !value.is_null() && value.as_str() != Some(""))
     else {
         return invalid(0, "all arguments are `null` or empty");
@@ -300,7 +300,7 @@ fn coalesce(values: &[Type]) -> Outcome {
     Ok(Some(of))
 }
 
-fn coalesce_list(lists: &[Type]) -> Outcome {
+fn apply_coalesce_list(lists: &[Type]) -> Outcome {
     for (at, items) in lists.iter().enumerate() {
         if !items.is_unknown() && !is_list(items) {
             return invalid(at, &items.instead_of("a list"));
@@ -314,55 +314,55 @@ fn coalesce_list(lists: &[Type]) -> Outcome {
     }
 }
 
-fn contains(items: &Type, value: &Type) -> Outcome {
+fn apply_contains(items: &Type, value: &Type) -> Outcome {
     if !items.is_unknown() && !items.is_sequence() {
-        return invalid(0, &items.instead_of(SEQUENCE));
+        return invalid(0, &items.instead_of(EXPECTED_SEQUENCE));
     }
 
-    Ok(match search(items, value) {
-        Search::Found(_) => Some(Type::bool(true)),
-        Search::Absent => Some(Type::bool(false)),
-        Search::Unknown => None,
+    Ok(match find_element(items, value) {
+        SearchResult::Found(_) => Some(Type::bool(true)),
+        SearchResult::Absent => Some(Type::bool(false)),
+        SearchResult::Unknown => None,
     })
 }
 
-fn index(items: &Type, value: &Type) -> Outcome {
+fn apply_index(items: &Type, value: &Type) -> Outcome {
     if !items.is_unknown() && !is_list(items) {
         return invalid(0, &items.instead_of("a list"));
     }
 
-    match search(items, value) {
-        Search::Found(at) => Ok(Some(Type::count(at))),
-        Search::Absent => invalid(1, "the list has no such element"),
-        Search::Unknown => Ok(None),
+    match find_element(items, value) {
+        SearchResult::Found(at) => Ok(Some(Type::count(at))),
+        SearchResult::Absent => invalid(1, "the list has no such element"),
+        SearchResult::Unknown => Ok(None),
     }
 }
 
 /// Result of a search for a value in a sequence.
-enum Search {
+enum SearchResult {
     /// The index of the first element that equals the value.
     Found(usize),
     Absent,
     Unknown,
 }
 
-fn search(items: &Type, value: &Type) -> Search {
+fn find_element(items: &Type, value: &Type) -> SearchResult {
     if !items.is_present() || value.is_null() {
-        return Search::Unknown;
+        return SearchResult::Unknown;
     }
 
     for (at, item) in items.parts().enumerate() {
         match equals(item, value) {
-            Some(true) => return Search::Found(at),
+            Some(true) => return SearchResult::Found(at),
             Some(false) => {}
-            None => return Search::Unknown,
+            None => return SearchResult::Unknown,
         }
     }
-    Search::Absent
+    SearchResult::Absent
 }
 
-fn flatten(items: &Type) -> Outcome {
-    expect(0, items, Type::is_sequence, SEQUENCE)?;
+fn apply_flatten(items: &Type) -> Outcome {
+    expect_type(0, items, Type::is_sequence, EXPECTED_SEQUENCE)?;
 
     let mut leaves = Vec::new();
     if collect_leaves(items, Marks::NONE, &mut leaves) {

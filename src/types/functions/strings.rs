@@ -8,17 +8,17 @@ use foldhash::HashSet;
 use regex::Captures;
 
 /// Maximum length in bytes of a text that is matched with a pattern.
-const MAX_MATCHED: usize = 256;
+const MAX_MATCHED_LENGTH: usize = 256;
 
 /// Maximum length in bytes of a separator for which `join` is evaluated.
-const MAX_SEPARATOR: usize = 16;
+const MAX_SEPARATOR_LENGTH: usize = 16;
 
 pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
     match (rule, arguments) {
-        ("regex" | "regexall", [pattern, text]) => regex(rule, pattern, text),
-        ("join", [separator, lists @ ..]) => join(separator, lists),
+        ("regex" | "regexall", [pattern, text]) => apply_regex(rule, pattern, text),
+        ("join", [separator, lists @ ..]) => apply_join(separator, lists),
         ("substr", [text, offset, length]) => {
-            Ok(substring(text, expect_integer(1, offset)?, expect_integer(2, length)?)
+            Ok(evaluate_substr(text, expect_integer(1, offset)?, expect_integer(2, length)?)
                 .map(Type::string))
         }
         ("indent", [spaces, _]) => expect_integer(0, spaces).map(|_| None),
@@ -28,23 +28,23 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
             check_search_pattern(search)
         }
         (_, [text, rest @ ..]) if text.as_partial().is_some() => {
-            Ok(evaluate_partly(rule, text, rest))
+            Ok(evaluate_partial(rule, text, rest))
         }
         _ => {
             let texts: Option<Vec<&str>> = arguments.iter().map(Type::as_str).collect();
-            Ok(texts.and_then(|texts| evaluate(rule, &texts)))
+            Ok(texts.and_then(|texts| evaluate_constant(rule, &texts)))
         }
     }
 }
 
 /// Applies `join`. The limit on the separator bounds the size of the result.
-fn join(separator: &Type, lists: &[Type]) -> Outcome {
+fn apply_join(separator: &Type, lists: &[Type]) -> Outcome {
     if let Some(at) = lists.iter().position(|items| items.parts().any(Type::is_null)) {
         return invalid(at + 1, "the list contains `null`");
     }
 
     let Some(separator) = separator.as_str() else { return Ok(None) };
-    if separator.len() > MAX_SEPARATOR || !lists.iter().all(Type::is_constant) {
+    if separator.len() > MAX_SEPARATOR_LENGTH || !lists.iter().all(Type::is_constant) {
         return Ok(None);
     }
     let parts: Vec<&str> = lists.iter().flat_map(Type::parts).filter_map(Type::as_str).collect();
@@ -69,7 +69,7 @@ pub(super) fn has_one_byte_per_character(text: &str) -> bool {
 }
 
 /// Evaluates a function whose arguments are all constant strings.
-fn evaluate(rule: &str, texts: &[&str]) -> Option<Type> {
+fn evaluate_constant(rule: &str, texts: &[&str]) -> Option<Type> {
     Some(match (rule, texts) {
         ("lower", [text]) if text.is_ascii() => Type::string(text.to_ascii_lowercase()),
         ("upper", [text]) if text.is_ascii() => Type::string(text.to_ascii_uppercase()),
@@ -95,7 +95,7 @@ fn evaluate(rule: &str, texts: &[&str]) -> Option<Type> {
 }
 
 /// Evaluates a function whose first argument is known in part, such as `"logs-${var.name}"`.
-fn evaluate_partly(rule: &str, text: &Type, others: &[Type]) -> Option<Type> {
+fn evaluate_partial(rule: &str, text: &Type, others: &[Type]) -> Option<Type> {
     let text = text.as_partial()?;
     let mut parts = known_parts(text);
 
@@ -121,7 +121,7 @@ fn evaluate_partly(rule: &str, text: &Type, others: &[Type]) -> Option<Type> {
 }
 
 /// Returns the result of `substr`, if it is known.
-fn substring(text: &Type, offset: Option<i64>, length: Option<i64>) -> Option<&str> {
+fn evaluate_substr(text: &Type, offset: Option<i64>, length: Option<i64>) -> Option<&str> {
     let text = text.as_str().filter(|text| has_one_byte_per_character(text))?;
     let offset = offset?;
     let length = length?;
@@ -144,7 +144,7 @@ fn substring(text: &Type, offset: Option<i64>, length: Option<i64>) -> Option<&s
 }
 
 /// Applies `regex` or `regexall`.
-fn regex(rule: &str, pattern: &Type, text: &Type) -> Outcome {
+fn apply_regex(rule: &str, pattern: &Type, text: &Type) -> Outcome {
     let Some(source) = pattern.as_str() else { return Ok(None) };
     let pattern = Pattern::get(source);
     let groups = match &pattern.groups {
@@ -158,27 +158,28 @@ fn regex(rule: &str, pattern: &Type, text: &Type) -> Outcome {
     }
 
     // The groups decide the type of a match, even if the text is unknown.
-    let of = match_value(groups, None).erased();
-    let is_all = rule == "regexall";
-    if let Some(text) = short_text(text)
+    let of = value_of_match(groups, None).erased();
+    let is_regexall = rule == "regexall";
+    if let Some(text) = matchable_text(text)
         && let Some(regex) = pattern.regex()
     {
-        if is_all {
-            let matches = regex.captures_iter(text).map(|found| match_value(groups, Some(&found)));
+        if is_regexall {
+            let matches =
+                regex.captures_iter(text).map(|found| value_of_match(groups, Some(&found)));
             return Ok(Some(list(of, matches)));
         }
         return match regex.captures(text) {
-            Some(found) => Ok(Some(match_value(groups, Some(&found)))),
+            Some(found) => Ok(Some(value_of_match(groups, Some(&found)))),
             None => invalid(1, "the pattern does not match"),
         };
     }
 
-    Ok(Some(if is_all { Type::collection(Collection::List, of) } else { of }))
+    Ok(Some(if is_regexall { Type::collection(Collection::List, of) } else { of }))
 }
 
 /// Returns the value of a match: a string if the pattern has no groups, an object for named groups,
 /// and a tuple for unnamed ones. Without `found`, the strings in it are unknown.
-fn match_value(groups: &GroupNames, found: Option<&Captures<'_>>) -> Type {
+fn value_of_match(groups: &GroupNames, found: Option<&Captures<'_>>) -> Type {
     let group = |at: usize| {
         let Some(found) = found else { return Type::STRING };
         match found.get(at) {
@@ -199,10 +200,10 @@ fn match_value(groups: &GroupNames, found: Option<&Captures<'_>>) -> Type {
 /// Returns the pattern of a call of `regex` or `regexall`, if evaluating the call has to compile it.
 pub(super) fn pattern_to_match<'a>(rule: &str, arguments: &'a [Type]) -> Option<&'a str> {
     let ("regex" | "regexall", [pattern, text]) = (rule, arguments) else { return None };
-    short_text(text).and(pattern.as_str())
+    matchable_text(text).and(pattern.as_str())
 }
 
 /// Returns a constant string if it is short enough to be matched with a pattern.
-fn short_text(text: &Type) -> Option<&str> {
-    text.as_str().filter(|text| text.len() <= MAX_MATCHED)
+fn matchable_text(text: &Type) -> Option<&str> {
+    text.as_str().filter(|text| text.len() <= MAX_MATCHED_LENGTH)
 }

@@ -342,8 +342,8 @@ impl Type {
                     .or_null()
             }
             // Primitive elements have no attributes with defaults.
-            Shape::Collection(kind, all) if self.depth > 1 => {
-                Self::collection(*kind, all.of.without_defaults())
+            Shape::Collection(kind, elements) if self.depth > 1 => {
+                Self::collection(*kind, elements.of.without_defaults())
             }
             _ => self.clone(),
         }

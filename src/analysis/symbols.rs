@@ -90,7 +90,7 @@ pub(crate) fn home(path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<Pat
 }
 
 /// Returns the files of the unit of the file at `path`.
-fn siblings(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
+fn unit_members(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
     if let Some(analyzer) = files.engine().analyzer(path, files)
         && let Some(unit) = analyzer.unit_of(path, files)
     {
@@ -101,20 +101,21 @@ fn siblings(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
 }
 
 /// Returns the files that can define or use a symbol of the file at `path`.
-fn candidates(path: &Path, home: &Path, files: Files<'_>) -> Vec<PathBuf> {
-    let mut all: Vec<PathBuf> = files.requested().0.iter().map(|path| path.to_path_buf()).collect();
-    all.extend(files.tree(parent(path)).files().map(|entry| entry.path.clone()));
-    all.extend(siblings(path, files));
+fn files_to_search(path: &Path, home: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    let mut paths: Vec<PathBuf> =
+        files.requested().0.iter().map(|path| path.to_path_buf()).collect();
+    paths.extend(files.tree(parent(path)).files().map(|entry| entry.path.clone()));
+    paths.extend(unit_members(path, files));
     // The home of a global symbol, such as the name of a dialect, is an empty path and has no members.
     if home.is_absolute()
         && let Some(analyzer) = files.engine().analyzer(path, files)
     {
-        all.extend(analyzer.members(home, files));
+        paths.extend(analyzer.members(home, files));
     }
 
-    all.sort_by(|a, b| a.as_os_str().cmp(b.as_os_str()));
-    all.dedup();
-    all
+    paths.sort_by(|a, b| a.as_os_str().cmp(b.as_os_str()));
+    paths.dedup();
+    paths
 }
 
 /// An occurrence in the file at `path`, with the unit that defines its symbol.
@@ -152,7 +153,7 @@ impl Uses {
     /// Finds a `symbol` of the file at `path`. Returns `None` if its unit is not known.
     pub(crate) fn find(path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<Self> {
         let home = home(path, symbol, files)?;
-        Some(Self::search(symbol, &candidates(path, &home, files), [home].into(), files))
+        Some(Self::search(symbol, &files_to_search(path, &home, files), [home].into(), files))
     }
 
     /// Finds the occurrences in `paths` of the `symbol` that is defined in `homes`.
@@ -184,7 +185,9 @@ impl Uses {
 
     /// Returns each occurrence with the path of its file.
     pub(crate) fn all(&self) -> impl Iterator<Item = (&Path, &Occurrence)> {
-        self.found.iter().flat_map(|(path, all)| all.iter().map(move |found| (&**path, found)))
+        self.found
+            .iter()
+            .flat_map(|(path, in_file)| in_file.iter().map(move |found| (&**path, found)))
     }
 
     /// Returns the first file that defines the symbol.
@@ -195,14 +198,14 @@ impl Uses {
 
     /// Returns the occurrences by the paths without symlinks, in the order of the text.
     pub(crate) fn by_file(self, files: Files<'_>) -> BTreeMap<PathBuf, Vec<Occurrence>> {
-        let mut all: BTreeMap<PathBuf, Vec<Occurrence>> = BTreeMap::new();
+        let mut by_file: BTreeMap<PathBuf, Vec<Occurrence>> = BTreeMap::new();
         for (path, found) in self.found {
-            let known = all.entry(files.real_path(&path)).or_default();
-            known.extend(found);
-            known.sort_by_key(|found| found.name);
-            known.dedup_by_key(|found| found.name);
+            let in_file = by_file.entry(files.real_path(&path)).or_default();
+            in_file.extend(found);
+            in_file.sort_by_key(|found| found.name);
+            in_file.dedup_by_key(|found| found.name);
         }
-        all
+        by_file
     }
 }
 
@@ -217,7 +220,7 @@ impl<'a> Rename<'a> {
     ) -> Result<Self, String> {
         let homes = BTreeSet::from_iter(home(path, symbol, files));
         let searched = match homes.first() {
-            Some(home) => candidates(path, home, files),
+            Some(home) => files_to_search(path, home, files),
             None => Vec::new(),
         };
         let uses = Uses::search(symbol, &searched, homes, files);
@@ -291,7 +294,7 @@ impl<'a> Rename<'a> {
         let mut members = BTreeSet::new();
         for path in self.uses.found.keys() {
             if !members.contains(path) {
-                members.extend(siblings(path, files));
+                members.extend(unit_members(path, files));
             }
         }
 

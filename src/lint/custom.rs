@@ -97,7 +97,7 @@ impl CustomLints {
         let mut reader = Reader { errors: GRAMMAR.check(document, &|_, _| {}) };
 
         for block in document.top_level().blocks("lint", 1) {
-            let Some(mut lint) = reader.lint(block, &self.all) else { continue };
+            let Some(mut lint) = reader.read_lint(block, &self.all) else { continue };
             if !shows_source {
                 lint.source = None;
             }
@@ -114,21 +114,21 @@ struct Reader {
 
 impl Reader {
     /// Reads a block that follows the `earlier` lints. The grammar reports what is missing.
-    fn lint(&mut self, block: Node<'_>, earlier: &[Arc<CustomLint>]) -> Option<CustomLint> {
+    fn read_lint(&mut self, block: Node<'_>, earlier: &[Arc<CustomLint>]) -> Option<CustomLint> {
         let name = block.label()?;
         self.check_name(&name, earlier);
 
         // All attributes are read before a missing one ends the function, to report all errors.
-        let level = self.text(block, "level").and_then(|name| Level::from_name(&name));
+        let level = self.read_text(block, "level").and_then(|name| Level::from_name(&name));
         let blocks =
-            self.list(block, "blocks", "paths such as `resource.aws_*`", BlockPattern::parse);
-        let languages = self.languages(block);
-        let message = self.text(block, "message");
-        let help = self.text(block, "help");
-        let condition = self.condition(block.attribute("condition")?)?;
+            self.read_list(block, "blocks", "paths such as `resource.aws_*`", BlockPattern::parse);
+        let languages = self.read_languages(block);
+        let message = self.read_text(block, "message");
+        let help = self.read_text(block, "help");
+        let condition = self.read_condition(block.attribute("condition")?)?;
 
         Some(CustomLint {
-            name: interned(&name.text),
+            name: intern(&name.text),
             level: level.unwrap_or(Level::Warn),
             blocks: blocks?,
             languages,
@@ -159,13 +159,13 @@ impl Reader {
         self.errors.push(invalid_label::invalid_name(name, "lint", reason));
     }
 
-    fn languages(&mut self, block: Node<'_>) -> Option<Vec<String>> {
+    fn read_languages(&mut self, block: Node<'_>) -> Option<Vec<String>> {
         let known = languages::names();
         let parse = |name: &str| known.contains(&name).then(|| name.to_owned());
-        self.list(block, "languages", &listed(&known, "or"), parse)
+        self.read_list(block, "languages", &listed(&known, "or"), parse)
     }
 
-    fn condition(&mut self, attribute: Node<'_>) -> Option<Condition> {
+    fn read_condition(&mut self, attribute: Node<'_>) -> Option<Condition> {
         let Some(tree) = attribute.tree() else {
             self.reject(attribute, "a simpler expression");
             return None;
@@ -174,7 +174,7 @@ impl Reader {
     }
 
     /// Returns the value of the attribute `name`, if it is set to a constant string.
-    fn text(&mut self, block: Node<'_>, name: &str) -> Option<String> {
+    fn read_text(&mut self, block: Node<'_>, name: &str) -> Option<String> {
         let attribute = block.attribute(name)?;
         let value = attribute.tree().map(|tree| evaluate(tree.expression(), tree.source()));
         let Some(Constant::Known(Value::String(text))) = value else {
@@ -185,7 +185,7 @@ impl Reader {
     }
 
     /// Returns the elements of a constant list of strings, if `parse` accepts all of them.
-    fn list<T>(
+    fn read_list<T>(
         &mut self,
         block: Node<'_>,
         name: &str,
@@ -218,7 +218,7 @@ fn normalize(text: &str) -> String {
 }
 
 /// Returns `name` as a `&'static str`, which diagnostics need. Each name is leaked only once.
-fn interned(name: &str) -> &'static str {
+fn intern(name: &str) -> &'static str {
     static NAMES: Mutex<BTreeSet<&str>> = Mutex::new(BTreeSet::new());
 
     let mut names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);

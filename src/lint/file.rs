@@ -95,7 +95,7 @@ impl FileChecker<'_> {
         {
             self.run_passes(document, report);
             if let Some(subject) = self.subject {
-                drop_in_literals(document, subject.path, &mut report.diagnostics);
+                remove_diagnostics_in_literals(document, subject.path, &mut report.diagnostics);
                 grammar_path = check_schema(subject, document, report);
             }
         } else if let Some(subject) = self.subject {
@@ -134,7 +134,7 @@ fn check_schema<'a>(
 ) -> Option<&'a Path> {
     let checked = subject.check(document);
     report.sensitive = checked.sensitive;
-    add_from_schema(&mut report.diagnostics, checked.diagnostics);
+    add_schema_diagnostics(&mut report.diagnostics, checked.diagnostics);
     if checked.has_schema {
         return None;
     }
@@ -148,7 +148,11 @@ fn check_schema<'a>(
 
 /// Removes the diagnostics about expressions in JSON strings that look like templates, but that the tool
 /// reads as plain text.
-fn drop_in_literals(document: Document<'_>, path: &Path, diagnostics: &mut Vec<Diagnostic>) {
+fn remove_diagnostics_in_literals(
+    document: Document<'_>,
+    path: &Path,
+    diagnostics: &mut Vec<Diagnostic>,
+) {
     const ABOUT_EXPRESSIONS: [&str; 2] = [constant_conditional::NAME, legacy_index::NAME];
 
     if document.is_json() {
@@ -161,7 +165,7 @@ fn drop_in_literals(document: Document<'_>, path: &Path, diagnostics: &mut Vec<D
 
 /// Adds the diagnostics of a schema. It detects duplicate attributes more precisely than the syntax
 /// check, so its diagnostics about them replace those at the same span.
-fn add_from_schema(all: &mut Vec<Diagnostic>, from_schema: Vec<Diagnostic>) {
+fn add_schema_diagnostics(diagnostics: &mut Vec<Diagnostic>, from_schema: Vec<Diagnostic>) {
     let is_duplicate = |diagnostic: &Diagnostic| diagnostic.lint == duplicate_attribute::NAME;
     let (mut duplicates, others): (Vec<_>, Vec<_>) =
         from_schema.into_iter().partition(is_duplicate);
@@ -169,15 +173,15 @@ fn add_from_schema(all: &mut Vec<Diagnostic>, from_schema: Vec<Diagnostic>) {
     if !duplicates.is_empty() {
         let mut spans = HashSet::default();
         duplicates.retain(|diagnostic| spans.insert(diagnostic.span));
-        all.retain(|diagnostic| {
+        diagnostics.retain(|diagnostic| {
             let is_replaceable =
                 is_duplicate(diagnostic) || diagnostic.lint == duplicate_object_key::NAME;
             !(is_replaceable && spans.contains(&diagnostic.span))
         });
     }
 
-    all.extend(duplicates);
-    all.extend(others);
+    diagnostics.extend(duplicates);
+    diagnostics.extend(others);
 }
 
 #[cfg(test)]

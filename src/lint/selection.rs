@@ -10,7 +10,7 @@ pub struct Selection {
     run: LintSet,
     /// Whether `--select` was given.
     is_explicit: bool,
-    /// Whether a custom lint only runs if `--select` has its name.
+    /// Whether custom lints run only when `--select` names them.
     excludes_custom: bool,
 }
 

@@ -1,7 +1,7 @@
 //! The analyzer of Terragrunt. Each configuration file is checked on its own, so a `unit` in this file is
 //! the path of a configuration. Generated files are checked as a part of their Terraform module.
 
-use super::checks::{Dependencies, unchecked_inputs};
+use super::checks::{Dependencies, reason_for_unchecked_inputs};
 use super::components::copied_configurations;
 use super::readers::Reads;
 use super::{Readers, TERRAGRUNT, Unit};
@@ -96,7 +96,7 @@ impl Analyzer for Terragrunt {
 
         if files.get::<Unit>(parent(unit)).is_configured_by(unit) {
             attach_broken_lock_file(parent(unit), files, &mut report);
-            if let Some(reason) = unchecked_inputs(unit, files) {
+            if let Some(reason) = reason_for_unchecked_inputs(unit, files) {
                 report.omissions.add(OmissionKind::ModuleCall, reason, None);
             }
         }

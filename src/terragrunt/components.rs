@@ -41,7 +41,7 @@ impl<'a> Component<'a> {
     }
 
     /// Returns the text of an attribute, if it is certain.
-    pub(super) fn text(self, name: &str, files: Files<'_>) -> Option<String> {
+    pub(super) fn evaluate_text(self, name: &str, files: Files<'_>) -> Option<String> {
         let tree = tree_of(self.block.attribute(name)?)?;
         let value =
             CertainText::of(&tree, tree.expression(), self.stack, parent(self.stack), files)?;
@@ -50,7 +50,7 @@ impl<'a> Component<'a> {
 
     /// Returns its `source`, if that is a local path without a query such as `?ref=v1`.
     pub(super) fn local_source(self, files: Files<'_>) -> Option<String> {
-        let source = self.text("source", files)?;
+        let source = self.evaluate_text("source", files)?;
         let is_local = source.starts_with('.') || Path::new(&source).has_root();
         if is_local && !source.contains('?') { Some(source) } else { None }
     }
@@ -63,7 +63,7 @@ impl<'a> Component<'a> {
 
     /// Returns the directory of its copy. If `path` is not known, the name `unit` takes its place.
     pub(super) fn destination(self, files: Files<'_>) -> PathBuf {
-        let path = self.text("path", files).unwrap_or_else(|| "unit".to_owned());
+        let path = self.evaluate_text("path", files).unwrap_or_else(|| "unit".to_owned());
         parent(self.stack).join(".terragrunt-stack").join(path)
     }
 }
@@ -83,28 +83,32 @@ pub(super) fn copied_configurations(path: &Path, files: Files<'_>) -> Vec<Option
 /// The names after `values.` in a configuration or a stack.
 #[derive(Default)]
 pub(super) struct ReadValues {
-    pub(super) all: BTreeSet<String>,
+    pub(super) names: BTreeSet<String>,
     /// The names that are always evaluated, so that the file fails without them.
     pub(super) required: BTreeSet<String>,
     /// The number of conditions and calls of `try` around the expression that is visited.
-    guards: usize,
+    guard_depth: usize,
 }
 
 impl ReadValues {
     /// Returns the values that the file at `path` reads, also in the sources to which it passes all of them.
     pub(super) fn of(path: &Path, files: Files<'_>) -> Self {
-        Self::through_stacks(path, &mut HashSet::default(), files)
+        Self::collect_through_stacks(path, &mut HashSet::default(), files)
     }
 
     /// Like [`Self::of`]. Skips the sources in `visited`, since stacks can name each other.
-    fn through_stacks(path: &Path, visited: &mut HashSet<PathBuf>, files: Files<'_>) -> Self {
+    fn collect_through_stacks(
+        path: &Path,
+        visited: &mut HashSet<PathBuf>,
+        files: Files<'_>,
+    ) -> Self {
         let mut read = Self::default();
         let file = files.get::<ParsedFile>(path);
         let Some(document) = file.document() else { return read };
 
         read.visit_document(document);
         for component in Component::all(path, document) {
-            read.add_forwarded(component, visited, files);
+            read.add_forwarded_values(component, visited, files);
         }
         read
     }
@@ -126,7 +130,7 @@ impl ReadValues {
     }
 
     /// Adds the values that the source of a block reads, if the block passes on all of `values`.
-    fn add_forwarded(
+    fn add_forwarded_values(
         &mut self,
         component: Component<'_>,
         visited: &mut HashSet<PathBuf>,
@@ -139,7 +143,7 @@ impl ReadValues {
             return;
         }
 
-        let inner = Self::through_stacks(&copied, visited, files);
+        let inner = Self::collect_through_stacks(&copied, visited, files);
 
         // The values are not required if the block may be disabled, or if an `autoinclude` may replace the
         // expressions that read them.
@@ -147,14 +151,14 @@ impl ReadValues {
         if items.find("enabled").is_none() && items.find("autoinclude").is_none() {
             self.required.extend(inner.required.difference(&added).cloned());
         }
-        self.all.extend(inner.all);
+        self.names.extend(inner.names);
     }
 
     /// Visits expressions that may not be evaluated, or may fail without harm. Their names are not required.
-    fn guarded(&mut self, visit: impl FnOnce(&mut Self)) {
-        self.guards += 1;
+    fn visit_guarded(&mut self, visit: impl FnOnce(&mut Self)) {
+        self.guard_depth += 1;
         visit(self);
-        self.guards -= 1;
+        self.guard_depth -= 1;
     }
 }
 
@@ -194,8 +198,8 @@ impl Visit for ReadValues {
         if let Some(name) = name
             && is_all_values(&traversal.expr)
         {
-            self.all.insert(name.to_owned());
-            if self.guards == 0 {
+            self.names.insert(name.to_owned());
+            if self.guard_depth == 0 {
                 self.required.insert(name.to_owned());
             }
         }
@@ -206,14 +210,14 @@ impl Visit for ReadValues {
     fn visit_func_call(&mut self, call: &FuncCall) {
         let function = call.name.name.as_str();
         if matches!(function, "try" | "can") {
-            return self.guarded(|this| visit::visit_func_call(this, call));
+            return self.visit_guarded(|this| visit::visit_func_call(this, call));
         }
 
         if function == "lookup"
             && call.args.get(0).is_some_and(is_all_values)
             && let Some(name) = call.args.get(1).and_then(Expression::as_str)
         {
-            self.all.insert(name.to_owned());
+            self.names.insert(name.to_owned());
         }
 
         visit::visit_func_call(self, call);
@@ -221,7 +225,7 @@ impl Visit for ReadValues {
 
     fn visit_conditional(&mut self, conditional: &Conditional) {
         self.visit_expr(&conditional.cond_expr);
-        self.guarded(|this| {
+        self.visit_guarded(|this| {
             this.visit_expr(&conditional.true_expr);
             this.visit_expr(&conditional.false_expr);
         });
@@ -229,15 +233,15 @@ impl Visit for ReadValues {
 
     fn visit_binary_op(&mut self, operation: &BinaryOp) {
         self.visit_expr(&operation.lhs_expr);
-        self.guarded(|this| this.visit_expr(&operation.rhs_expr));
+        self.visit_guarded(|this| this.visit_expr(&operation.rhs_expr));
     }
 
     fn visit_for_expr(&mut self, expression: &ForExpr) {
         self.visit_expr(&expression.intro.collection_expr);
-        self.guarded(|this| visit::visit_for_expr(this, expression));
+        self.visit_guarded(|this| visit::visit_for_expr(this, expression));
     }
 
     fn visit_directive(&mut self, directive: &Directive) {
-        self.guarded(|this| visit::visit_directive(this, directive));
+        self.visit_guarded(|this| visit::visit_directive(this, directive));
     }
 }

@@ -1,7 +1,7 @@
 //! Editor support for Terragrunt. [`TableAnalyzer`] answers most requests. This file adds the names that
 //! come from other files: the variables and outputs of modules, imported local values, and `values`.
 
-use super::checks::{imported_locals, outputs};
+use super::checks::{dependency_outputs, resolve_import};
 use super::components::{Component, ReadValues};
 use super::symbols::module_names;
 use super::unit::config_in;
@@ -98,7 +98,7 @@ fn typed_values(cursor: &Cursor<'_>) -> Option<Item> {
 
     let block = STACK.top_level().block(&header.block_type)?;
     let mut values = STACK.body(block.body).attribute("values")?.clone();
-    values.rules.as_mut()?.of = schema::types::Type::Object(read.all.iter().map(field).collect());
+    values.rules.as_mut()?.of = schema::types::Type::Object(read.names.iter().map(field).collect());
     Some(Item::Attribute(values))
 }
 
@@ -110,19 +110,19 @@ fn type_of_reference(cursor: &Cursor<'_>, source: &str) -> Option<Type> {
     match steps[..] {
         ["values"] => {
             let read = ReadValues::of(path, *files);
-            let names: Vec<&str> = read.all.iter().map(String::as_str).collect();
+            let names: Vec<&str> = read.names.iter().map(String::as_str).collect();
             Some(object(&names, &Type::UNKNOWN))
         }
         ["dependency", _] => Some(object(&["outputs"], &Type::UNKNOWN)),
         ["feature", _] => Some(object(&["value"], &Type::UNKNOWN)),
-        ["dependency", label, "outputs"] => outputs(path, label, *files),
+        ["dependency", label, "outputs"] => dependency_outputs(path, label, *files),
         [root @ ("include" | "local"), name]
-            if imported_locals(path, root, name, *files).is_some() =>
+            if resolve_import(path, root, name, *files).is_some() =>
         {
             Some(object(&["inputs", "locals"], &Type::UNKNOWN))
         }
         [root @ ("include" | "local"), name, "locals"] => {
-            Some(imported_locals(path, root, name, *files)?.locals)
+            Some(resolve_import(path, root, name, *files)?.locals)
         }
         _ => None,
     }

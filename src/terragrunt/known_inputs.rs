@@ -22,25 +22,33 @@ pub(super) struct UnitInputs(pub(super) Arc<[Inputs]>);
 impl Derived for UnitInputs {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let unit = files.get::<Unit>(directory);
-        let Some((own, included)) = unit.configs.split_first() else { return Self(Arc::default()) };
+        let Some((own_config, included)) = unit.configs.split_first() else {
+            return Self(Arc::default());
+        };
 
         let evaluator = Evaluator::new(files);
-        let mut reader = InputReader { evaluator: &evaluator, all: Vec::new() };
-        for path in included.iter().chain([own]) {
+        let mut reader = InputReader { evaluator: &evaluator, objects: Vec::new() };
+        for path in included.iter().chain([own_config]) {
             reader.add_config(evaluator.config(path, directory));
         }
-        Self(reader.all.into())
+        Self(reader.objects.into())
     }
 }
 
 /// Returns the inputs of a unit, or the reason why something else may replace any of them.
-pub(super) fn of_unit(unit: &Deployment, files: Files<'_>) -> Result<Arc<[Inputs]>, &'static str> {
-    let Some(own) = unit.configs.first() else { return Ok(Arc::default()) };
+pub(super) fn unit_inputs(
+    unit: &Deployment,
+    files: Files<'_>,
+) -> Result<Arc<[Inputs]>, &'static str> {
+    let Some(own_config) = unit.configs.first() else { return Ok(Arc::default()) };
     let arguments = ExtraArguments::of(unit, files);
+
+    // Terragrunt copies the Terraform files of the unit into the module, where they can set or redefine
+    // variables.
     let copies_files =
         !unit.modules.contains(&unit.directory) && !module_paths(&unit.directory, files).is_empty();
 
-    if unit.modules.len() != 1 || is_template(own, files) {
+    if unit.modules.len() != 1 || is_template(own_config, files) {
         Err("it is not known whether a Terragrunt unit runs the module with its inputs")
     } else if unit.is_partial
         || copies_files
@@ -49,7 +57,7 @@ pub(super) fn of_unit(unit: &Deployment, files: Files<'_>) -> Result<Arc<[Inputs
         Err("a Terragrunt unit adds files that may replace its inputs")
     } else if arguments.may_set_any || !arguments.names.is_empty() {
         Err("a Terragrunt unit has `extra_arguments` that may replace its inputs")
-    } else if may_merge_deeply(own, files) || may_skip_merge(own, files) {
+    } else if may_merge_deeply(own_config, files) || may_skip_merge(own_config, files) {
         Err("a Terragrunt unit merges its inputs with a `merge_strategy`")
     } else {
         Ok(Arc::clone(&files.get::<UnitInputs>(&unit.directory).0))
@@ -71,7 +79,7 @@ fn affects_variables(generated: &Generated, files: Files<'_>) -> bool {
 
 struct InputReader<'a> {
     evaluator: &'a Evaluator<'a>,
-    all: Vec<Inputs>,
+    objects: Vec<Inputs>,
 }
 
 impl InputReader<'_> {
@@ -81,20 +89,20 @@ impl InputReader<'_> {
 
         // A unit without inputs is a scenario too.
         let Some(attribute) = document.top_level().find("inputs") else {
-            return self.all.push(Inputs {
+            return self.objects.push(Inputs {
                 path: config.file.to_owned(),
                 values: Vec::new(),
                 is_complete: true,
             });
         };
         match tree_of(attribute) {
-            Some(tree) => self.add(config, &tree, tree.expression()),
+            Some(tree) => self.add_expression(config, &tree, tree.expression()),
             None => self.add_unknown(config),
         }
     }
 
     fn add_unknown(&mut self, config: Config<'_>) {
-        self.all.push(Inputs {
+        self.objects.push(Inputs {
             path: config.file.to_owned(),
             values: Vec::new(),
             is_complete: false,
@@ -103,27 +111,29 @@ impl InputReader<'_> {
 
     /// Adds the value of `inputs`. Each argument of a `merge` is added separately, so that in
     /// `merge(local.unknown, { a = 1 })` the value of `a` is still known.
-    fn add(&mut self, config: Config<'_>, tree: &ValueTree<'_>, part: &Expression) {
+    fn add_expression(&mut self, config: Config<'_>, tree: &ValueTree<'_>, part: &Expression) {
         let part = unwrapped(part);
         if let Expression::FuncCall(call) = part
             && call.name.name.as_str() == "merge"
             && !call.args.expand_final()
         {
             for argument in &call.args {
-                self.add(config, tree, argument);
+                self.add_expression(config, tree, argument);
             }
             return;
         }
 
         let value = config.value(tree, part);
-        let Some(fields) = value.fields().filter(|_| value.is_present()) else {
-            return self.add_unknown(config);
+        let fields = match value.fields() {
+            Some(fields) if value.is_present() => fields,
+            _ => return self.add_unknown(config),
         };
 
         // An input is shown where its key is written, or else at the whole expression. For
         // `read_terragrunt_config(…).locals`, the keys are written in the file that is read.
-        let read_file = self.evaluator.file_with_locals(&value).filter(|_| !part.is_object());
-        let (path, places) = match read_file {
+        let locals_file =
+            if part.is_object() { None } else { self.evaluator.file_with_locals(&value) };
+        let (path, places) = match locals_file {
             Some(path) => {
                 let places = places_of_locals(&path, config.files);
                 (path, places)
@@ -131,14 +141,14 @@ impl InputReader<'_> {
             None => (config.file.to_owned(), places_of_keys(tree, part)),
         };
 
-        let whole = tree.span_of(part);
+        let whole_span = tree.span_of(part);
         let input = |field: &Field| {
             let (name_span, value_span) =
-                places.get(&*field.name).copied().unwrap_or((whole, whole));
+                places.get(&*field.name).copied().unwrap_or((whole_span, whole_span));
             let value = field.of.clone().marked(value.marks());
             Input { name: Arc::clone(&field.name), value, name_span, value_span }
         };
-        self.all.push(Inputs {
+        self.objects.push(Inputs {
             path,
             values: fields.iter().map(input).collect(),
             is_complete: true,

@@ -32,7 +32,7 @@ impl Orchestrator for Terragrunt {
 
     fn texts_with_inputs(&self, module: &Path, files: Files<'_>) -> Option<Vec<Arc<str>>> {
         let units = Units::around(module, files);
-        let calls = units.generated_calls.iter().filter(|text| mentions(text, module));
+        let calls = units.generated_calls.iter().filter(|text| mentions_directory(text, module));
         let mut texts: Vec<_> = calls.cloned().collect();
 
         for unit in units.running(module) {
@@ -52,7 +52,7 @@ impl Orchestrator for Terragrunt {
         deployment: &Deployment,
         files: Files<'_>,
     ) -> Result<Arc<[Inputs]>, &'static str> {
-        known_inputs::of_unit(deployment, files)
+        known_inputs::unit_inputs(deployment, files)
     }
 
     fn check_rename(&self, search: &UseSearch<'_>) -> Verdict {
@@ -109,7 +109,7 @@ impl Derived for InputKeys {
 }
 
 /// Checks whether a text contains the name of a directory.
-fn mentions(text: &str, directory: &Path) -> bool {
+fn mentions_directory(text: &str, directory: &Path) -> bool {
     directory.file_name().is_some_and(|name| find_word(text, &name.to_string_lossy()).is_some())
 }
 
@@ -161,12 +161,10 @@ fn check_added_files(search: &UseSearch<'_>, unit: &Unit) -> Verdict {
 }
 
 /// Refuses the rename if a generated file may call the module and use the symbol.
-fn check_generated_call(
-    search: &UseSearch<'_>,
-    Generated { origin, text, .. }: &Generated,
-) -> Verdict {
+fn check_generated_call(search: &UseSearch<'_>, generated: &Generated) -> Verdict {
+    let Generated { origin, text, .. } = generated;
     if [search.name(), "module"].iter().all(|word| find_word(text, word).is_some())
-        && mentions(text, search.home)
+        && mentions_directory(text, search.home)
     {
         search.refuse_word("a call that Terragrunt generates may use it", origin, "generate")?;
     }
@@ -176,7 +174,7 @@ fn check_generated_call(
 /// Refuses the rename if the file at `path` may read the symbol as an input or an output of `unit`, which
 /// runs or may run the module.
 fn check_reader(search: &UseSearch<'_>, path: &Path, unit: &Unit) -> Verdict {
-    if !mentions(&search.files.text(path).unwrap_or_default(), &unit.directory) {
+    if !mentions_directory(&search.files.text(path).unwrap_or_default(), &unit.directory) {
         return Ok(());
     }
 
@@ -245,11 +243,11 @@ fn check_dependent(search: &UseSearch<'_>, unit: &Unit) -> Verdict {
         }
 
         let names = module_names(unit, path, search.files);
-        let whole = names.whole_outputs.iter().find(|used| used.module == search.home);
+        let whole_use = names.whole_outputs.iter().find(|used| used.module == search.home);
         search.refuse(
             "any output of the dependency may be used",
             path,
-            whole.map(|used| used.span),
+            whole_use.map(|used| used.span),
         )?;
 
         let unresolved =

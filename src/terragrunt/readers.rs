@@ -4,7 +4,7 @@
 //! [`Reads`] has the files that one unit reads, and [`Readers`] is the reverse index for a repository.
 
 use super::components::Component;
-use super::evaluation::{Config, Evaluator, Texts, UNKNOWN, tree_of, unknown};
+use super::evaluation::{Config, Evaluator, Texts, UNKNOWN, tree_of, unknown_texts};
 use super::unit::config_in;
 use super::{STACK_FILE, Stacks, Unit, Units};
 use crate::db::{Derived, Files, ParsedFile, parent};
@@ -28,7 +28,7 @@ pub(super) struct Reads {
     pub(super) known: Vec<Read>,
     unresolved: Vec<UnresolvedRead>,
     /// The files that the generated units of the stack read. Not all of their readers are known.
-    of_generated_units: Vec<PathBuf>,
+    read_by_generated_units: Vec<PathBuf>,
 }
 
 /// A file, and a configuration that reads it.
@@ -53,7 +53,7 @@ struct UnitConfig {
 }
 
 /// Collects the paths in the calls of [`READ_CONFIG`] in one value.
-struct ReadCalls<'a> {
+struct ReadCallVisitor<'a> {
     config: Config<'a>,
     tree: &'a ValueTree<'a>,
     paths: &'a mut Texts,
@@ -68,9 +68,9 @@ fn searched_name(path: &Expression) -> Option<&str> {
     unwrapped(call.args.get(0)?).as_str()
 }
 
-impl ReadCalls<'_> {
+impl ReadCallVisitor<'_> {
     /// Adds the possible values of the first argument of a call.
-    fn add(&mut self, path: &Expression) {
+    fn add_argument(&mut self, path: &Expression) {
         let texts = self.config.texts(self.tree, path);
         // If the path depends on the environment, the defaults of `get_env` still select a likely file.
         if texts.iter().any(|text| text.contains(UNKNOWN)) {
@@ -85,19 +85,19 @@ impl ReadCalls<'_> {
     }
 }
 
-impl Visit for ReadCalls<'_> {
+impl Visit for ReadCallVisitor<'_> {
     fn visit_func_call(&mut self, call: &FuncCall) {
         if call.name.name.as_str() == READ_CONFIG
             && let Some(path) = call.args.get(0)
         {
-            self.add(path);
+            self.add_argument(path);
         }
         visit_func_call(self, call);
     }
 }
 
 /// Returns the paths that a configuration gives to [`READ_CONFIG`].
-fn read_paths(document: Document<'_>, config: Config<'_>) -> Texts {
+fn paths_in_read_calls(document: Document<'_>, config: Config<'_>) -> Texts {
     let may_call = |item: &Node<'_>| item.has_name_in_code(READ_CONFIG);
 
     let mut paths = Vec::new();
@@ -106,9 +106,10 @@ fn read_paths(document: Document<'_>, config: Config<'_>) -> Texts {
         if item.is_block() {
             pending.extend(item.items().iter().filter(may_call));
         } else if let Some(tree) = tree_of(item) {
-            ReadCalls { config, tree: &tree, paths: &mut paths }.visit_expr(tree.expression());
+            ReadCallVisitor { config, tree: &tree, paths: &mut paths }
+                .visit_expr(tree.expression());
         } else {
-            paths.extend(unknown());
+            paths.extend(unknown_texts());
         }
     }
     paths
@@ -124,7 +125,7 @@ fn exposed_paths(document: Document<'_>, config: Config<'_>) -> Texts {
 
         match block.attribute("path") {
             Some(path) => paths.extend(config.texts_of(path)),
-            None => paths.extend(unknown()),
+            None => paths.extend(unknown_texts()),
         }
     }
     paths
@@ -139,11 +140,11 @@ impl Derived for Reads {
         paths.extend(stack.clone());
 
         let configs = paths.into_iter().map(|file| UnitConfig { file, unit: directory.to_owned() });
-        let mut reads = Self::of(configs.collect(), files);
+        let mut reads = Self::collect(configs.collect(), files);
 
         if let Some(stack) = stack {
-            let known = Self::of(generated_configs(&stack, files), files).known;
-            reads.of_generated_units = known.into_iter().map(|read| read.file).collect();
+            let known = Self::collect(generated_configs(&stack, files), files).known;
+            reads.read_by_generated_units = known.into_iter().map(|read| read.file).collect();
         }
         reads
     }
@@ -158,18 +159,18 @@ fn generated_configs(stack: &Path, files: Files<'_>) -> Vec<UnitConfig> {
         files.ancestors(parent(stack)).find_map(|directory| files.file(directory, "root.hcl"));
 
     let Some(document) = parsed.document() else { return Vec::new() };
-    let mut all = Vec::new();
+    let mut unit_configs = Vec::new();
     for component in Component::all(stack, document) {
         let unit = component.destination(files);
         let configs = component.configuration(files).into_iter().chain(root.clone());
-        all.extend(configs.map(|file| UnitConfig { file, unit: unit.clone() }));
+        unit_configs.extend(configs.map(|file| UnitConfig { file, unit: unit.clone() }));
     }
-    all
+    unit_configs
 }
 
 impl Reads {
     /// Returns the files that the `pending` configurations read, directly or through other files.
-    fn of(mut pending: Vec<UnitConfig>, files: Files<'_>) -> Self {
+    fn collect(mut pending: Vec<UnitConfig>, files: Files<'_>) -> Self {
         let mut reads = Self::default();
         let mut visited = HashSet::default();
         let evaluator = Evaluator::new(files);
@@ -179,8 +180,8 @@ impl Reads {
             let Some(document) = parsed.document() else { continue };
             let config = evaluator.config(&file, &unit);
 
-            for path in read_paths(document, config) {
-                if let Some(found) = reads.add(&path, config)
+            for path in paths_in_read_calls(document, config) {
+                if let Some(found) = reads.record(&path, config)
                     && visited.insert(found.clone())
                 {
                     // A file that is read is evaluated in its own directory.
@@ -189,14 +190,14 @@ impl Reads {
             }
 
             for path in exposed_paths(document, config) {
-                reads.add(&path, config);
+                reads.record(&path, config);
             }
         }
         reads
     }
 
     /// Records that the file of `config` reads `path`. Returns the configuration there, if it is found.
-    fn add(&mut self, path: &str, config: Config<'_>) -> Option<PathBuf> {
+    fn record(&mut self, path: &str, config: Config<'_>) -> Option<PathBuf> {
         let reader = config.file.to_owned();
         let found = config_at(config.unit, path, config.files);
         if let Some(file) = &found {
@@ -227,8 +228,8 @@ pub(crate) struct Readers {
     known: HashMap<PathBuf, BTreeSet<PathBuf>>,
     /// The readers of files that were not found, by the ends of their names.
     unresolved: HashMap<String, BTreeSet<PathBuf>>,
-    /// See [`Reads::of_generated_units`].
-    of_generated_units: HashSet<PathBuf>,
+    /// See [`Reads::read_by_generated_units`].
+    read_by_generated_units: HashSet<PathBuf>,
 }
 
 impl Derived for Readers {
@@ -237,11 +238,11 @@ impl Derived for Readers {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let units = files.get::<Units>(root);
         let tree = files.tree(root);
-        let mut all = Self::default();
+        let mut index = Self::default();
 
         for unit in &units.all {
             for file in &unit.configs[1..] {
-                all.includers.entry(file.clone()).or_default().push(unit.directory.clone());
+                index.includers.entry(file.clone()).or_default().push(unit.directory.clone());
             }
         }
 
@@ -252,14 +253,14 @@ impl Derived for Readers {
         for directory in units.all.iter().map(|unit| &*unit.directory).chain(stacks) {
             let reads = files.get::<Reads>(directory);
             for Read { file, reader } in &reads.known {
-                all.known.entry(file.clone()).or_default().insert(reader.clone());
+                index.known.entry(file.clone()).or_default().insert(reader.clone());
             }
             for UnresolvedRead { end_of_name, reader } in &reads.unresolved {
-                all.unresolved.entry(end_of_name.clone()).or_default().insert(reader.clone());
+                index.unresolved.entry(end_of_name.clone()).or_default().insert(reader.clone());
             }
-            all.of_generated_units.extend(reads.of_generated_units.iter().cloned());
+            index.read_by_generated_units.extend(reads.read_by_generated_units.iter().cloned());
         }
-        all
+        index
     }
 }
 
@@ -281,20 +282,20 @@ impl Readers {
     }
 
     pub(super) fn is_read_by_generated_units(&self, path: &Path) -> bool {
-        self.of_generated_units.contains(path)
+        self.read_by_generated_units.contains(path)
     }
 
     /// Returns the units that include the file at `path`, or else the unit whose own configuration it is.
-    pub(super) fn units(&self, path: &Path, files: Files<'_>) -> Vec<Arc<Unit>> {
+    pub(super) fn units_using(&self, path: &Path, files: Files<'_>) -> Vec<Arc<Unit>> {
         match self.includers.get(path) {
-            Some(all) => all.iter().map(|directory| files.get(directory)).collect(),
+            Some(directories) => directories.iter().map(|directory| files.get(directory)).collect(),
             None => Vec::from_iter(own_unit(path, files)),
         }
     }
 
     /// Returns the files that may see the values of the file at `path`, also through others.
-    pub(super) fn of<'a>(&'a self, path: &'a Path) -> BTreeSet<&'a Path> {
-        let mut all = BTreeSet::new();
+    pub(super) fn readers_of<'a>(&'a self, path: &'a Path) -> BTreeSet<&'a Path> {
+        let mut found = BTreeSet::new();
         let mut pending = vec![path];
 
         while let Some(path) = pending.pop() {
@@ -306,12 +307,12 @@ impl Readers {
                 .map(|(_, readers)| readers);
 
             for reader in possible.chain(self.known.get(path)).flatten() {
-                if all.insert(reader.as_path()) {
+                if found.insert(reader.as_path()) {
                     pending.push(reader);
                 }
             }
         }
-        all
+        found
     }
 }
 

@@ -21,7 +21,7 @@ pub(super) fn check(rename: &Rename<'_>, home: &Path, files: Files<'_>) -> Resul
     check_unit(rename, home, files)?;
 
     let readers = Readers::around(home, files);
-    for reader in readers.of(home) {
+    for reader in readers.readers_of(home) {
         rename.check_syntax(reader, files)?;
         if let Some(span) = unresolved_use(rename, reader, files) {
             let reason = "a file that reads this one may use it";
@@ -46,7 +46,7 @@ fn check_label(
     readers: &Readers,
     files: Files<'_>,
 ) -> Result<(), String> {
-    let units = readers.units(home, files);
+    let units = readers.units_using(home, files);
     let unit = match &units[..] {
         [unit] if unit.is_configured_by(home) && !unit.has_unknown_include => unit,
         _ => {
@@ -128,7 +128,7 @@ fn unresolved_use(rename: &Rename<'_>, path: &Path, files: Files<'_>) -> Option<
     // can also read a different file for each unit.
     let readers = Readers::around(path, files);
     let is_passed_on =
-        (readers.is_included(path) && !resolved.is_empty()) || !readers.of(path).is_empty();
+        (readers.is_included(path) && !resolved.is_empty()) || !readers.readers_of(path).is_empty();
 
     let words: Vec<&str> = tokens.iter().map(|token| token.text(text)).collect();
     for (index, token) in tokens.iter().enumerate() {

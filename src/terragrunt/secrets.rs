@@ -16,7 +16,7 @@ pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     let file = files.get::<ParsedFile>(path);
     let text = &*file.text;
 
-    let units = Readers::around(path, files).units(path, files);
+    let units = Readers::around(path, files).units_using(path, files);
     let modules: HashSet<PathBuf> = units.iter().flat_map(|unit| unit.modules.clone()).collect();
     let names = SecretNames::new(modules.into_iter().collect(), path, files);
 

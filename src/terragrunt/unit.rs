@@ -1,7 +1,9 @@
 //! Units, which are directories with a `terragrunt.hcl`: the files that each one includes and generates,
 //! and the Terraform module that it runs.
 
-use super::evaluation::{Config, Evaluator, Texts, UNKNOWN, texts_of_values, tree_of, unknown};
+use super::evaluation::{
+    Config, Evaluator, Texts, UNKNOWN, texts_of_values, tree_of, unknown_texts,
+};
 use super::settings::may_copy_files;
 use crate::db::{Derived, Files, Listing, ParsedFile};
 use crate::source::absolute;
@@ -32,8 +34,8 @@ pub(super) struct Unit {
 /// A pattern for the paths that have both a prefix and a suffix. Either can be empty.
 #[derive(PartialEq, Eq)]
 struct PathPattern {
-    start: PathBuf,
-    end: PathBuf,
+    prefix: PathBuf,
+    suffix: PathBuf,
 }
 
 impl PathPattern {
@@ -43,20 +45,21 @@ impl PathPattern {
         let (before, _) = path.split_once(UNKNOWN)?;
         let (_, after) = path.rsplit_once(UNKNOWN)?;
 
-        let start = match before.rsplit_once('/') {
+        let prefix = match before.rsplit_once('/') {
             Some((known, _)) => absolute(base, known.as_ref()),
             None => PathBuf::new(),
         };
 
         // A `..` can remove the names before it, and the first name is only known in part.
-        let suffix = after.rsplit("..").next().unwrap_or_default();
-        let end = suffix.split('/').skip(1).filter(|name| !matches!(*name, "" | ".")).collect();
+        let known_end = after.rsplit("..").next().unwrap_or_default();
+        let suffix =
+            known_end.split('/').skip(1).filter(|name| !matches!(*name, "" | ".")).collect();
 
-        Some(Self { start, end })
+        Some(Self { prefix, suffix })
     }
 
     fn matches(&self, path: &Path) -> bool {
-        path.starts_with(&self.start) && path.ends_with(&self.end)
+        path.starts_with(&self.prefix) && path.ends_with(&self.suffix)
     }
 }
 
@@ -79,12 +82,12 @@ impl Unit {
 
     /// Checks whether a module is one of its sources.
     pub(super) fn certainly_runs(&self, module: &Path) -> bool {
-        self.modules.iter().any(|own| own == module)
+        self.modules.iter().any(|source| source == module)
     }
 
     /// Checks whether the file at `path` is its own configuration.
     pub(super) fn is_configured_by(&self, path: &Path) -> bool {
-        self.configs.first().is_some_and(|own| own == path)
+        self.configs.first().is_some_and(|config| config == path)
     }
 }
 
@@ -110,11 +113,11 @@ impl Derived for Unit {
         };
 
         let mut has_several_sources = false;
-        if let Some(own) = config_in(directory, files) {
-            reader.deployment.configs.push(own.clone());
-            reader.add_includes(evaluator.config(&own, directory));
+        if let Some(own_config) = config_in(directory, files) {
+            reader.deployment.configs.push(own_config.clone());
+            reader.add_includes(evaluator.config(&own_config, directory));
 
-            if let Some(sources) = reader.read_configs(directory, &evaluator) {
+            if let Some(sources) = reader.read_all_configs(directory, &evaluator) {
                 has_several_sources = sources.len() > 1;
                 for source in &sources {
                     reader.add_source(source);
@@ -189,11 +192,11 @@ impl UnitReader<'_> {
 
     /// Reads the unit's own configuration and the included ones. Returns the possible values of the
     /// `source` that applies, if there is one.
-    fn read_configs(&mut self, directory: &Path, evaluator: &Evaluator<'_>) -> Option<Texts> {
+    fn read_all_configs(&mut self, directory: &Path, evaluator: &Evaluator<'_>) -> Option<Texts> {
         let configs = self.deployment.configs.clone();
-        let (own, included) = configs.split_first()?;
+        let (own_config, included) = configs.split_first()?;
 
-        let own_sources = self.read_config(evaluator.config(own, directory));
+        let own_sources = self.read_config(evaluator.config(own_config, directory));
         let mut included_sources = None;
         for file in included {
             if let Some(sources) = self.read_config(evaluator.config(file, directory)) {
@@ -235,7 +238,7 @@ impl UnitReader<'_> {
         } else if let Some(module) = self.files.directory(&base, path) {
             if is_remote {
                 // With the whole path as both prefix and suffix, the pattern selects this module.
-                self.possible_modules.push(PathPattern { start: module.clone(), end: module });
+                self.possible_modules.push(PathPattern { prefix: module.clone(), suffix: module });
             } else if !self.deployment.modules.contains(&module) {
                 self.deployment.modules.push(module);
             }
@@ -251,9 +254,9 @@ impl UnitReader<'_> {
 
             let texts = |name| match block.attribute(name) {
                 Some(attribute) => config.texts_of(attribute),
-                None => unknown(),
+                None => unknown_texts(),
             };
-            self.add_file(config.file, &texts("path"), &texts("contents"));
+            self.add_generated_file(config.file, &texts("path"), &texts("contents"));
         }
     }
 
@@ -269,12 +272,12 @@ impl UnitReader<'_> {
                 let values = alternatives.iter().map(|file| file.field(name).cloned());
                 texts_of_values(values.map(|value| value.unwrap_or(Type::UNKNOWN)))
             };
-            self.add_file(config.file, &texts("path"), &texts("contents"));
+            self.add_generated_file(config.file, &texts("path"), &texts("contents"));
         }
     }
 
     /// Adds a generated file with each of its possible `names` and `texts`, if it is a Terraform file.
-    fn add_file(&mut self, origin: &Path, names: &[String], texts: &[String]) {
+    fn add_generated_file(&mut self, origin: &Path, names: &[String], texts: &[String]) {
         for name in names {
             // With an unknown extension, it may be a Terraform file.
             self.deployment.is_partial |= name.ends_with(UNKNOWN);
@@ -296,7 +299,7 @@ fn evaluate_source(source: Node<'_>, config: Config<'_>) -> Texts {
     let tree = tree_of(source).or_else(|| ValueTree::of_text(source.text(source.value_span())));
     match tree {
         Some(tree) => config.texts(&tree, tree.expression()),
-        None => unknown(),
+        None => unknown_texts(),
     }
 }
 
@@ -322,7 +325,7 @@ pub(super) struct Units {
     /// The units that have a local module as a source, by the directory of the module.
     by_module: HashMap<PathBuf, Vec<Arc<Unit>>>,
     /// The units with [`Unit::possible_modules`].
-    uncertain: Vec<Arc<Unit>>,
+    with_possible_modules: Vec<Arc<Unit>>,
     /// The files whose text a unit reads.
     pub(super) templates: HashSet<PathBuf>,
     /// The generated files that may call a module.
@@ -333,22 +336,24 @@ impl Derived for Units {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let tree = files.tree(root);
         let directories = tree.directories.iter().map(|(directory, _)| directory);
-        let all = directories
+        let unit_list = directories
             .filter(|directory| config_in(directory, files).is_some())
             .map(|directory| files.get(directory));
-        let mut units = Self { all: all.collect(), ..Self::default() };
+        let mut units = Self { all: unit_list.collect(), ..Self::default() };
 
         // A `terragrunt.hcl` that others include is not run itself.
         let included: HashSet<PathBuf> =
             units.all.iter().flat_map(|unit| unit.configs.iter().skip(1).cloned()).collect();
-        units.all.retain(|unit| unit.configs.first().is_some_and(|own| !included.contains(own)));
+        units.all.retain(|unit| {
+            unit.configs.first().is_some_and(|own_config| !included.contains(own_config))
+        });
 
         for unit in &units.all {
             for module in &unit.modules {
                 units.by_module.entry(module.clone()).or_default().push(Arc::clone(unit));
             }
             if !unit.possible_modules.is_empty() {
-                units.uncertain.push(Arc::clone(unit));
+                units.with_possible_modules.push(Arc::clone(unit));
             }
             units.templates.extend(unit.templates.iter().cloned());
 
@@ -370,7 +375,7 @@ impl Units {
         &'a self,
         directory: &'a Path,
     ) -> impl Iterator<Item = &'a Arc<Unit>> {
-        let possible = self.uncertain.iter().filter(move |unit| {
+        let possible = self.with_possible_modules.iter().filter(move |unit| {
             unit.possible_modules.iter().any(|pattern| pattern.matches(directory))
                 && !unit.certainly_runs(directory)
         });

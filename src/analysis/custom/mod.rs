@@ -92,7 +92,8 @@ impl CustomLint {
     }
 
     /// Checks whether a file of a language with this grammar can have a block that the lint is for.
-    pub(crate) fn can_match(&self, language: &str, (schema, top_level): (&Schema, BodyId)) -> bool {
+    pub(crate) fn can_match(&self, language: &str, grammar: (&Schema, BodyId)) -> bool {
+        let (schema, top_level) = grammar;
         self.applies_to(language)
             && self.blocks.iter().any(|pattern| declares_match(&pattern.parts, schema, top_level))
     }
@@ -146,7 +147,7 @@ struct Candidate<'l> {
 }
 
 impl Candidate<'_> {
-    fn has_type(self, block_type: &str) -> bool {
+    fn matches_type(self, block_type: &str) -> bool {
         part_matches(&self.parts[0], block_type)
     }
 
@@ -154,8 +155,8 @@ impl Candidate<'_> {
     /// is left, the lint applies to that block.
     fn enter(self, block_type: &str, labels: &[Name<'_>]) -> Option<Self> {
         let mut pairs = self.parts[1..].iter().zip(labels);
-        let is_match =
-            self.has_type(block_type) && pairs.all(|(part, label)| part_matches(part, &label.text));
+        let is_match = self.matches_type(block_type)
+            && pairs.all(|(part, label)| part_matches(part, &label.text));
         if !is_match {
             return None;
         }
@@ -205,7 +206,8 @@ impl<'l> CustomCheck<'l> {
         top_level: Items<'a>,
         schema: BlockSchema<'a>,
     ) -> Vec<KnownBlock<'a>> {
-        let is_wanted = |name: &str| self.candidates.iter().any(|known| known.has_type(name));
+        let is_wanted =
+            |name: &str| self.candidates.iter().any(|candidate| candidate.matches_type(name));
         block::nested(top_level.iter(), schema, &is_wanted)
     }
 
@@ -226,11 +228,11 @@ impl<'l> CustomCheck<'l> {
         schema: BlockSchema<'a>,
         values: &mut dyn Values<'a>,
     ) -> Vec<FileDiagnostic> {
-        let mut all = Vec::new();
+        let mut diagnostics = Vec::new();
         for block in self.blocks(top_level, schema) {
-            self.check(&block, values, &mut |found| all.push(found));
+            self.check(&block, values, &mut |found| diagnostics.push(found));
         }
-        all
+        diagnostics
     }
 }
 
@@ -255,8 +257,8 @@ fn check_block<'a>(
     here.dedup_by_key(|candidate| candidate.lint.name);
 
     for Candidate { lint, .. } in here {
-        let mut read = block.items.iter().copied().filter(|item| lint.condition.reads(*item));
-        if values.may_have_new_values(&mut read)
+        let mut read_items = block.items.iter().copied().filter(|item| lint.condition.reads(*item));
+        if values.may_have_new_values(&mut read_items)
             && let Some(violation) = lint.condition.violation(block, &labels, values, budget)
         {
             report(violation_diagnostic(lint, block.node, violation));
@@ -264,7 +266,7 @@ fn check_block<'a>(
     }
 
     if !deeper.is_empty() {
-        let is_wanted = |name: &str| deeper.iter().any(|candidate| candidate.has_type(name));
+        let is_wanted = |name: &str| deeper.iter().any(|candidate| candidate.matches_type(name));
         for nested in block::nested(block.items.iter().copied(), block.schema, &is_wanted) {
             check_block(&nested, &deeper, values, budget, report);
         }

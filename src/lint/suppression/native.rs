@@ -28,12 +28,12 @@ use std::cell::OnceCell;
 use std::cmp::Ordering;
 use std::ops::Range;
 
-/// Collects the suppressions in `text`. `custom` are the names of the custom lints.
+/// Collects the suppressions in `text`. `custom_names` are those of the custom lints.
 pub(super) fn collect(
     text: &str,
     tokens: &[Token],
     outline: &Outline,
-    custom: &[&'static str],
+    custom_names: &[&'static str],
 ) -> Directives {
     let mut directives = Directives::default();
     let mut locator = Locator {
@@ -55,9 +55,9 @@ pub(super) fn collect(
 
             add_tflint_covers(index, content, &mut locator, &mut directives.tflint_covers);
 
-            if let Some(parsed) = parse::parse_comment(content, &to_span, custom) {
-                let find_cover = |scope| locator.cover(index, scope);
-                directives.add(parsed, &to_span, find_cover, || removal(text, tokens, index));
+            if let Some(parsed) = parse::parse_comment(content, &to_span, custom_names) {
+                let find_cover = |scope| locator.find_cover(index, scope);
+                directives.add(parsed, &to_span, find_cover, || removal_edit(text, tokens, index));
             }
         }
         locator.cursor.advance(index);
@@ -85,12 +85,12 @@ fn add_tflint_covers(
     let Some(tflint::Ignore { scope, lints }) = tflint::parse(content) else { return };
 
     if scope == Scope::Item {
-        let lines = locator.line_and_next(comment);
+        let lines = locator.span_of_line_and_next(comment);
         covers.extend(lints.iter().map(|lint| (*lint, lines)));
     }
 
     // The comment also covers the code that an `allow` or `allow-file` in its place would cover.
-    let Cover::Span(cover) = locator.cover(comment, scope) else { return };
+    let Cover::Span(cover) = locator.find_cover(comment, scope) else { return };
 
     // A missing `required_version` is a problem of the module, not of one item. So the comment covers the
     // whole file if it names that rule, or if it is a `tflint-ignore: all` before the `terraform` block.
@@ -119,7 +119,7 @@ struct Locator<'a> {
 
 impl<'a> Locator<'a> {
     /// Returns the code that a suppression in `comment` covers.
-    fn cover(&mut self, comment: usize, scope: Scope) -> Cover {
+    fn find_cover(&mut self, comment: usize, scope: Scope) -> Cover {
         if scope == Scope::File {
             return self.file_cover(comment);
         }
@@ -186,7 +186,7 @@ impl<'a> Locator<'a> {
     }
 
     /// Returns the span of the line in which `comment` begins and of the next line.
-    fn line_and_next(&self, comment: usize) -> Span {
+    fn span_of_line_and_next(&self, comment: usize) -> Span {
         let find_breaks = || memchr::memchr_iter(b'\n', self.text.as_bytes()).collect();
         let breaks = self.line_breaks.get_or_init(find_breaks);
 
@@ -248,7 +248,7 @@ impl<'a> ItemCursor<'a> {
 
 /// Returns the edit that removes the comment token at `index`: with its line if there is nothing
 /// else on it, otherwise with the spaces that separate it from the code.
-fn removal(text: &str, tokens: &[Token], index: usize) -> Edit {
+fn removal_edit(text: &str, tokens: &[Token], index: usize) -> Edit {
     let comment = tokens[index];
     let Span { start, end } = comment.span;
     let previous = tokens[..index].last();

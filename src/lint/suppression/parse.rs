@@ -53,7 +53,7 @@ impl Target {
         match self {
             // Every lint that is not built in is a custom lint.
             Self::Custom(CustomLint::GROUP) => Declaration::named(name).is_none(),
-            Self::Custom(own) => own == name,
+            Self::Custom(custom_name) => custom_name == name,
             _ => Declaration::named(name).is_some_and(|lint| self.includes_built_in(lint)),
         }
     }
@@ -65,7 +65,7 @@ impl Target {
 
         match self {
             Self::Rule(rule) => lints::renamed::refers_to(rule, lint),
-            Self::Lint(own) => own.name == lint.name,
+            Self::Lint(target) => target.name == lint.name,
             Self::Group(group) => group == lint.group,
             Self::Custom(_) => false,
         }
@@ -111,18 +111,19 @@ pub(super) struct ParsedComment {
 }
 
 /// Parses the text of a comment. Returns `None` if it does not begin with the prefix, after
-/// optional spaces. `custom` are the names of the custom lints.
+/// optional spaces. `custom_names` are those of the custom lints.
 pub(super) fn parse_comment(
     text: &str,
     to_span: ToSpan<'_>,
-    custom: &[&'static str],
+    custom_names: &[&'static str],
 ) -> Option<ParsedComment> {
     let start = text.len() - text.trim_start().len();
     if !text[start..].starts_with(MARK) {
         return None;
     }
 
-    let mut parser = Parser { text, to_span, custom, start, parsed: ParsedComment::default() };
+    let mut parser =
+        Parser { text, to_span, custom_names, start, parsed: ParsedComment::default() };
     parser.parse_directive();
     Some(parser.parsed)
 }
@@ -131,7 +132,7 @@ pub(super) fn parse_comment(
 struct Parser<'a> {
     text: &'a str,
     to_span: ToSpan<'a>,
-    custom: &'a [&'static str],
+    custom_names: &'a [&'static str],
     /// The offset of the prefix.
     start: usize,
     parsed: ParsedComment,
@@ -166,7 +167,7 @@ impl Parser<'_> {
             ("allow" | "allow-file", false) => {
                 self.report(unknown_directive::missing_name(span, keyword));
             }
-            (_, true) => self.parse_unknown(keyword, span, open),
+            (_, true) => self.parse_unknown_directive(keyword, span, open),
             // There is no suggestion, because correcting the keyword would not make it valid.
             (_, false) => self.report(unknown_directive::unknown(span, MARK, keyword, None)),
         }
@@ -174,7 +175,7 @@ impl Parser<'_> {
 
     /// Reports the unknown `keyword` at `span`. If it is a misspelled `allow` or `allow-file`, also
     /// checks the names after the parenthesis at `open`.
-    fn parse_unknown(&mut self, keyword: &str, span: Span, open: usize) {
+    fn parse_unknown_directive(&mut self, keyword: &str, span: Span, open: usize) {
         let suggestion = similar_name(keyword, &["allow", "allow-file", "schema"]);
         if suggestion == Some("schema") {
             self.report(unknown_directive::similar_to_schema(span, keyword));
@@ -235,7 +236,7 @@ impl Parser<'_> {
 
     /// Returns the lints that the `name` at `span` refers to, or reports why it cannot be allowed.
     fn resolve_name(&mut self, name: &str, span: Span) -> Option<Target> {
-        if let Some(name) = self.custom.iter().find(|known| **known == name) {
+        if let Some(name) = self.custom_names.iter().find(|known| **known == name) {
             return Some(Target::Custom(name));
         }
         if let Some(group) = Group::from_name(name) {
@@ -246,7 +247,7 @@ impl Parser<'_> {
         }
 
         let Some(lint) = Declaration::named(name) else {
-            let suggestion = similar_name(name, &allowable_names(self.custom));
+            let suggestion = similar_name(name, &allowable_names(self.custom_names));
             self.report(unknown_directive::unknown_lint(span, name, suggestion));
             return None;
         };
@@ -259,9 +260,9 @@ impl Parser<'_> {
 }
 
 /// Returns the names of all lints and groups that can be allowed.
-fn allowable_names(custom: &[&'static str]) -> Vec<&'static str> {
+fn allowable_names(custom_names: &[&'static str]) -> Vec<&'static str> {
     let lints = lints::CATALOGUE.iter().filter(|lint| !lint.fixed_level).map(|lint| lint.name);
-    lints.chain(Group::ALL.map(Group::name)).chain(custom.iter().copied()).collect()
+    lints.chain(Group::ALL.map(Group::name)).chain(custom_names.iter().copied()).collect()
 }
 
 /// Returns the offset after the spaces and tabs at `offset`.
@@ -280,19 +281,19 @@ mod tests {
     use super::*;
     use crate::edit::Fix;
 
-    fn read(text: &str) -> Option<ParsedComment> {
+    fn parse_text(text: &str) -> Option<ParsedComment> {
         parse_comment(text, &Span::from, &[])
     }
 
     fn targets(text: &str) -> Vec<String> {
-        let parsed = read(text).expect("a directive");
+        let parsed = parse_text(text).expect("a directive");
         assert!(parsed.errors.is_empty(), "{:?}", parsed.errors);
         let allow = parsed.allow.expect("an allow");
         allow.names.iter().map(|name| text[name.range.clone()].to_owned()).collect()
     }
 
     fn errors(text: &str) -> Vec<(&str, String, Option<String>)> {
-        let parsed = read(text).expect("a directive");
+        let parsed = parse_text(text).expect("a directive");
         let suggestion = |fix: Fix| fix.edits[0].text.clone();
         let error = |f: Diagnostic| (&text[f.span.range()], f.message, f.fix.map(suggestion));
         parsed.errors.into_iter().map(error).collect()
@@ -302,7 +303,7 @@ mod tests {
     fn names_are_lints_and_groups() {
         assert_eq!(targets("rf-lint: allow(duplicate-attribute) why"), ["duplicate-attribute"]);
         assert_eq!(targets("  rf-lint:allow ( style ,suspicious )"), ["style", "suspicious"]);
-        let allow = read("rf-lint: allow-file(style): (x)").unwrap().allow.unwrap();
+        let allow = parse_text("rf-lint: allow-file(style): (x)").unwrap().allow.unwrap();
         assert_eq!(allow.scope, Scope::File);
         assert_eq!(allow.range, 0..26);
     }
@@ -310,13 +311,13 @@ mod tests {
     #[test]
     fn other_comments_are_ignored() {
         for text in ["", "rf-lint", "see rf-lint: allow(x)", "rf-fmt: skip", "rf-lints: x"] {
-            assert!(read(text).is_none(), "{text}");
+            assert!(parse_text(text).is_none(), "{text}");
         }
     }
 
     #[test]
     fn schema_path_is_not_checked() {
-        let parsed = read("rf-lint: schema(a/b.schema.hcl)").unwrap();
+        let parsed = parse_text("rf-lint: schema(a/b.schema.hcl)").unwrap();
         assert!(parsed.allow.is_none() && parsed.errors.is_empty());
     }
 

@@ -41,14 +41,19 @@ impl Derived for Dependencies {
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let unit = files.get::<Unit>(directory);
-        let Some((own, included)) = unit.configs.split_first() else { return Self::default() };
-        let merged = included.iter().rev().filter(|_| !may_skip_merge(own, files));
+        let Some((own_config, included)) = unit.configs.split_first() else {
+            return Self::default();
+        };
 
         // Of the blocks with the same label, the first in this order applies: the unit overrides what it
         // includes, and a later file or block an earlier one.
         let mut labels = HashSet::default();
         let mut all = Vec::new();
-        for file in [own].into_iter().chain(merged) {
+        for file in [own_config].into_iter().chain(included.iter().rev()) {
+            if file != own_config && may_skip_merge(own_config, files) {
+                continue;
+            }
+
             let parsed = files.get::<ParsedFile>(file);
             let Some(items) = parsed.document().map(Document::top_level) else {
                 continue;
@@ -60,13 +65,17 @@ impl Derived for Dependencies {
                 let label = block.label().map(|label| label.text.into_owned());
                 let is_enabled =
                     block.attribute("enabled").is_none_or(|enabled| enabled.word() == "true");
-                if !labels.insert(label.clone()) || !is_enabled {
+                // A disabled block still overrides the others with its label.
+                let is_overridden = !labels.insert(label.clone());
+                if is_overridden || !is_enabled {
                     continue;
                 }
 
-                let header = (file == own).then(|| block.header());
+                let header = (file == own_config).then(|| block.header());
                 let dependency = |directory| Dependency { directory, label: label.clone(), header };
-                all.extend(named_units(block, file, directory, files).into_iter().map(dependency));
+                all.extend(
+                    resolve_units(block, file, directory, files).into_iter().map(dependency),
+                );
             }
         }
         Self { all }
@@ -75,7 +84,7 @@ impl Derived for Dependencies {
 
 /// Returns the directories of the units that a block in `file` certainly names, when it is evaluated for the
 /// unit in the directory `unit`.
-fn named_units(block: Node<'_>, file: &Path, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+fn resolve_units(block: Node<'_>, file: &Path, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
     let mut directories = Vec::new();
     for name in ["paths", "config_path"] {
         let Some(tree) = block.attribute(name).and_then(tree_of) else { continue };
@@ -92,7 +101,7 @@ fn named_units(block: Node<'_>, file: &Path, unit: &Path, files: Files<'_>) -> V
 }
 
 /// Returns the outputs of a dependency of the configuration at `path` as an object, if all are known.
-pub(crate) fn outputs(path: &Path, label: &str, files: Files<'_>) -> Option<Type> {
+pub(crate) fn dependency_outputs(path: &Path, label: &str, files: Files<'_>) -> Option<Type> {
     let dependencies = files.get::<Dependencies>(&own_unit(path, files)?.directory);
     let dependency =
         dependencies.all.iter().find(|dependency| dependency.label.as_deref() == Some(label))?;
@@ -143,7 +152,7 @@ struct Mocks {
     /// Whether they may still apply once the dependency has a state. By default, they do not.
     may_apply_with_state: bool,
     /// Whether `skip_outputs` is true, so that the real outputs are never read.
-    replace_outputs: bool,
+    skips_real_outputs: bool,
 }
 
 impl Mocks {
@@ -152,10 +161,10 @@ impl Mocks {
         let may_apply_with_state = block
             .children()
             .any(|item| item.name() == "skip_outputs" || item.name().ends_with("with_state"));
-        let replace_outputs = block
+        let skips_real_outputs = block
             .attribute("skip_outputs")
             .is_some_and(|skip| checker.type_of(skip).as_bool() == Some(true));
-        Self { outputs, may_apply_with_state, replace_outputs }
+        Self { outputs, may_apply_with_state, skips_real_outputs }
     }
 
     fn may_have(&self, name: &str) -> bool {
@@ -187,14 +196,14 @@ fn check_output<'a>(
         return None;
     }
 
-    let has_only_mocks = mocks.replace_outputs;
-    let known = match mocks.outputs {
+    let has_only_mocks = mocks.skips_real_outputs;
+    let outputs = match mocks.outputs {
         Some(mocked) if has_only_mocks => mocked,
-        _ => outputs(path, block.label()?, checker.files)?,
+        _ => dependency_outputs(path, block.label()?, checker.files)?,
     };
 
     // `runs_in_place` searches the repository, so it is skipped if there is no type to return.
-    let output_type = known.field(output.name);
+    let output_type = outputs.field(output.name);
     if output_type.is_some_and(Type::is_unknown) || !runs_in_place(path, checker.files) {
         return None;
     }
@@ -204,7 +213,7 @@ fn check_output<'a>(
         return Some(Ok(output_type.outline().marked(Marks::DEFERRED)));
     }
 
-    let fields = known.fields().unwrap_or_default().iter();
+    let fields = outputs.fields().unwrap_or_default().iter();
     let fitting = fields.filter(|field| fits_step(&field.of, reference, OUTPUT_STEPS));
     let suggestion = checker.searches.similar_name(output.name, fitting.map(|field| &*field.name));
 

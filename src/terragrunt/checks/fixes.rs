@@ -28,7 +28,7 @@ pub(super) fn merge_strategy(switch: Item<'_>, files: Files<'_>) -> Option<Fix> 
     };
 
     // Any strategy takes precedence over the switch, also one on the other side of a deep merge.
-    let units = Readers::around(switch.path(), files).units(switch.path(), files);
+    let units = Readers::around(switch.path(), files).units_using(switch.path(), files);
     let may_be_overruled = units.iter().any(|unit| {
         let mut others = unit.configs.iter().filter(|path| *path != switch.path());
         unit.configs.first().is_some_and(|own| may_merge_deeply(own, files))

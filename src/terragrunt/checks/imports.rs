@@ -19,7 +19,7 @@ use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};
 
-fn locals(document: Document<'_>) -> impl Iterator<Item = Node<'_>> {
+fn local_attributes(document: Document<'_>) -> impl Iterator<Item = Node<'_>> {
     document.top_level().blocks("locals", 0).flat_map(|block| block.items().iter())
 }
 
@@ -39,7 +39,7 @@ impl Derived for Locals {
         let file = files.get::<ParsedFile>(path);
         let Some(document) = file.valid_document() else { return Self { object: None } };
 
-        let fields = locals(document).map(|local| {
+        let fields = local_attributes(document).map(|local| {
             Field::new(local.name(), infer_constant(local).of.outline().marked(Marks::DEFERRED))
         });
         Self { object: Some(Type::object(fields)) }
@@ -62,7 +62,7 @@ impl Derived for Imports {
         let Some(document) = file.document() else { return Self::default() };
 
         let unit = parent(path);
-        let named_config = |tree: &ValueTree<'_>, expression: &Expression| {
+        let resolve_config = |tree: &ValueTree<'_>, expression: &Expression| {
             let value = CertainText::of(tree, expression, path, unit, files)?;
             config_at(unit, &value.text, files)
         };
@@ -71,18 +71,19 @@ impl Derived for Imports {
         for block in document.top_level().blocks("include", 1) {
             if let Some(label) = block.label()
                 && let Some(tree) = block.attribute("path").and_then(tree_of)
-                && let Some(included) = named_config(&tree, tree.expression())
+                && let Some(included) = resolve_config(&tree, tree.expression())
             {
                 by_address.insert(format!("include.{}", label.text), included);
             }
         }
 
-        for local in locals(document).filter(|local| local.has_name_in_code(READ_CONFIG)) {
+        for local in local_attributes(document).filter(|local| local.has_name_in_code(READ_CONFIG))
+        {
             if let Some(tree) = tree_of(local)
                 && let Expression::FuncCall(call) = unwrapped(tree.expression())
                 && call.name.name.as_str() == READ_CONFIG
                 && let Some(argument) = call.args.get(0)
-                && let Some(read) = named_config(&tree, argument)
+                && let Some(read) = resolve_config(&tree, argument)
             {
                 by_address.insert(format!("local.{}", local.name()), read);
             }
@@ -92,26 +93,26 @@ impl Derived for Imports {
 }
 
 /// A configuration that another one reads or includes.
-pub(crate) struct Imported {
+pub(crate) struct ImportedConfig {
     path: PathBuf,
     /// An object with the names of its local values.
     pub(crate) locals: Type,
 }
 
-/// Returns the file that `root.name`, such as `include.root`, refers to in the unit's configuration at `path`.
-pub(crate) fn imported_locals(
+/// Returns the file that `root.name`, such as `include.root`, refers to in the unit file at `path`.
+pub(crate) fn resolve_import(
     path: &Path,
     root: &str,
     name: &str,
     files: Files<'_>,
-) -> Option<Imported> {
+) -> Option<ImportedConfig> {
     let path = files.get::<Imports>(path).by_address.get(&format!("{root}.{name}"))?.clone();
-    Some(Imported { locals: files.get::<Locals>(&path).object.clone()?, path })
+    Some(ImportedConfig { locals: files.get::<Locals>(&path).object.clone()?, path })
 }
 
 /// Returns the `values` of the unit's configuration at `path` as an object, if a `terragrunt.values.hcl` next
 /// to it defines them.
-pub(super) fn values(path: &Path, files: Files<'_>) -> Option<Type> {
+pub(super) fn read_values_file(path: &Path, files: Files<'_>) -> Option<Type> {
     let directory = &own_unit(path, files)?.directory;
     let file = files.get::<ParsedFile>(&files.file(directory, "terragrunt.values.hcl")?);
     let document = file.valid_document()?;
@@ -139,12 +140,12 @@ pub(super) fn check_imported_local<'a>(
     }
     let local = named_step(reference, 2)?;
 
-    let other = imported_locals(attribute.path(), reference.root, import.name, checker.files)?;
+    let imported = resolve_import(attribute.path(), reference.root, import.name, checker.files)?;
     let mention = Mention::new(&LOCAL, local.name, attribute, local.span);
-    checker.names.add_imported(mention, other.path.clone());
+    checker.names.add_imported(mention, imported.path.clone());
 
     // `runs_in_place` searches the repository, so it is skipped if there is no type to return.
-    let local_type = other.locals.field(local.name);
+    let local_type = imported.locals.field(local.name);
     if local_type.is_some_and(Type::is_unknown) || !runs_in_place(attribute.path(), checker.files) {
         return None;
     }
@@ -152,11 +153,11 @@ pub(super) fn check_imported_local<'a>(
         return Some((local_type.clone(), STEPS));
     }
 
-    let fields = other.locals.fields().unwrap_or_default().iter();
+    let fields = imported.locals.fields().unwrap_or_default().iter();
     let fitting = fields.filter(|field| fits_step(&field.of, reference, STEPS));
     let suggestion = checker.searches.similar_name(local.name, fitting.map(|field| &*field.name));
 
-    let label = format!("not defined in `{}`", checker.files.shown(&other.path).display());
+    let label = format!("not defined in `{}`", checker.files.shown(&imported.path).display());
     let unknown = unknown_name(attribute, local.span, LOCAL.noun, local.name, suggestion);
     problems.push(failure(unknown.label(label)));
     None
@@ -185,12 +186,12 @@ pub(super) fn check_include<'a>(
 }
 
 /// The local values of a file that other files may use.
-pub(super) enum Exported {
+pub(super) enum ExportedLocals {
     All,
     Named(HashSet<String>),
 }
 
-impl Derived for Exported {
+impl Derived for ExportedLocals {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let readers = Readers::around(path, files);
 
@@ -205,7 +206,7 @@ impl Derived for Exported {
         }
 
         let mut names = HashSet::default();
-        for reader in readers.of(path) {
+        for reader in readers.readers_of(path) {
             match &*files.get::<UsedImports>(reader) {
                 UsedImports::Any => return Self::All,
                 UsedImports::Named(selected) => names.extend(selected.iter().cloned()),
@@ -215,7 +216,7 @@ impl Derived for Exported {
     }
 }
 
-impl Exported {
+impl ExportedLocals {
     pub(super) fn contains(&self, name: &str) -> bool {
         match self {
             Self::All => true,

@@ -60,13 +60,13 @@ impl Derived for UnitModule {
             _ => return Self::default(),
         };
 
-        let extended = with_added_files(&source, &unit, files);
-        let module = extended.as_ref().unwrap_or(&source);
+        let extended_module = with_added_files(&source, &unit, files);
+        let module = extended_module.as_ref().unwrap_or(&source);
 
         // A file that the unit adds can replace an output. With such files, only the names are known.
         let outputs = if !source.is_complete || !has_known_interface(module) {
             None
-        } else if extended.is_some() {
+        } else if extended_module.is_some() {
             Some(outputs_as_object(module, None))
         } else {
             Some(outputs_as_object(module, Some(&Interface::of(&source.directory, files))))
@@ -145,7 +145,7 @@ fn variables_in_tfvars(module: &Module, directory: &Path, files: Files<'_>) -> H
 }
 
 /// Returns why the inputs of the unit with the configuration at `path` are not checked, if they are not.
-pub(crate) fn unchecked_inputs(path: &Path, files: Files<'_>) -> Option<&'static str> {
+pub(crate) fn reason_for_unchecked_inputs(path: &Path, files: Files<'_>) -> Option<&'static str> {
     let unit = files.get::<Unit>(parent(path));
     let reason = if files.file_type(path).is_json {
         "the inputs in `terragrunt.hcl.json` are not compared with the module"
@@ -205,7 +205,7 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
     let Some(document) = checker.unit.parsed[0].document() else { return };
     let inputs = checker.unit.select("inputs").pop();
 
-    let mut found = check_names(checker, unit, &module, document, inputs);
+    let mut diagnostics = check_names(checker, unit, &module, document, inputs);
 
     // With a deep merge, an included file can add the attributes that an object lacks here.
     if let Some(inputs) = inputs
@@ -221,13 +221,18 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
             Severity::warning_if(has_own_files || may_be_overridden)
         };
         let inputs_type = checker.type_of(inputs);
-        found.extend(check_types(inputs, &inputs_type, &Interface::of(source, files), severity));
+        diagnostics.extend(check_types(
+            inputs,
+            &inputs_type,
+            &Interface::of(source, files),
+            severity,
+        ));
     }
 
     // An included or copied file runs with other files around it, so the diagnostics may not hold there.
     // This is checked last, since it searches the repository.
-    if !found.is_empty() && runs_in_place(path, files) {
-        checker.report_in(0, found);
+    if !diagnostics.is_empty() && runs_in_place(path, files) {
+        checker.report_in(0, diagnostics);
     }
 }
 
@@ -241,7 +246,7 @@ fn check_names<'a>(
 ) -> Vec<Diagnostic> {
     let files = checker.files;
     let path = &checker.unit.paths[0];
-    let mut found = Vec::new();
+    let mut diagnostics = Vec::new();
 
     // A misspelled input is reported in place of the variable that it leaves without a value.
     let mut missing = missing_variables(unit, module, files);
@@ -250,7 +255,7 @@ fn check_names<'a>(
         if !module.variables.contains(name) && !may_be_read(path, name, files) {
             let suggestion =
                 checker.searches.similar_name(name, module.variables.iter().map(String::as_str));
-            found.push(unknown_argument::ignored(input.name, name, suggestion));
+            diagnostics.push(unknown_argument::ignored(input.name, name, suggestion));
             missing.retain(|variable| Some(*variable) != suggestion);
         }
     }
@@ -258,16 +263,18 @@ fn check_names<'a>(
     // If the misspelled input comes from a file that the unit reads, it is reported in that file instead.
     if !missing.is_empty() {
         let elsewhere = misspellings(unit, &missing, files);
-        missing.retain(|variable| elsewhere.iter().all(|found| found.variable != *variable));
+        missing.retain(|variable| {
+            elsewhere.iter().all(|misspelling| misspelling.variable != *variable)
+        });
     }
 
     // A missing input is only a warning, since the environment or `-var-file` can set a variable.
     if !missing.is_empty()
         && let Some(item) = inputs.or(checker.unit.top_level().next())
     {
-        found.push(missing_argument::missing(item.key().span, "input", &missing).warning());
+        diagnostics.push(missing_argument::missing(item.key().span, "input", &missing).warning());
     }
-    found
+    diagnostics
 }
 
 /// Checks whether another configuration may read an input of the one at `path`.
@@ -275,12 +282,12 @@ fn may_be_read(path: &Path, name: &str, files: Files<'_>) -> bool {
     let selects_inputs = |reader: &Path| {
         let file = files.get::<ParsedFile>(reader);
         let Some(Document::Native { text, tokens, .. }) = file.document() else { return true };
-        selections(text, tokens).iter().any(|found| found.name == "inputs")
+        selections(text, tokens).iter().any(|selection| selection.name == "inputs")
     };
 
     let readers = Readers::around(path, files);
     readers
-        .of(path)
+        .readers_of(path)
         .iter()
         .any(|reader| has_word_in_code(reader, name, files) && selects_inputs(reader))
 }
@@ -289,35 +296,40 @@ fn may_be_read(path: &Path, name: &str, files: Files<'_>) -> bool {
 fn check_types(
     inputs: Item<'_>,
     inputs_type: &Type,
-    module: &Interface,
+    interface: &Interface,
     severity: impl Fn(&str) -> Severity,
 ) -> Vec<Diagnostic> {
-    let Some(whole) = inputs.value() else { return Vec::new() };
+    let Some(whole_value) = inputs.value() else { return Vec::new() };
     let entries = inputs.node.entries().unwrap_or_default();
-    let written: HashMap<_, _> =
+    let values_by_key: HashMap<_, _> =
         entries.into_iter().map(|(key, value)| (key.text, value)).collect();
 
-    let mut found = Vec::new();
+    let mut diagnostics = Vec::new();
     for field in inputs_type.fields().unwrap_or_default() {
-        let Some(target) = module.variable_type(&field.name) else { continue };
+        let Some(variable_type) = interface.variable_type(&field.name) else { continue };
 
         // Any text fits a string variable, and text that looks like code may fit any other.
         let text = convert(&field.of, &Type::STRING).ok();
-        if matches!(target.shape(), Shape::String(_)) || text.as_ref().is_some_and(may_be_code) {
+        if matches!(variable_type.shape(), Shape::String(_))
+            || text.as_ref().is_some_and(may_be_code)
+        {
             continue;
         }
 
         let given = match &text {
-            Some(text) if target.is_primitive() => text,
+            Some(text) if variable_type.is_primitive() => text,
             _ => &field.of,
         };
-        let given = if module.is_secret_variable(&field.name) { &given.hidden() } else { given };
+        let given = if interface.is_secret_variable(&field.name) { &given.hidden() } else { given };
 
-        let value = written.get(&*field.name).copied().unwrap_or(whole);
-        let wrong = mismatches(inputs.node.document(), &field.name, value, given, target);
-        found.extend(wrong.into_iter().map(|diagnostic| diagnostic.at_most(severity(&field.name))));
+        let value = values_by_key.get(&*field.name).copied().unwrap_or(whole_value);
+        let type_errors =
+            mismatches(inputs.node.document(), &field.name, value, given, variable_type);
+        diagnostics.extend(
+            type_errors.into_iter().map(|diagnostic| diagnostic.at_most(severity(&field.name))),
+        );
     }
-    found
+    diagnostics
 }
 
 /// Checks whether a string may be the source of a list, an object or `null`, such as `"[1, 2]"`.

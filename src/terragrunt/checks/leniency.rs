@@ -75,7 +75,7 @@ fn may_get_path_from_merge(block: Item<'_>, missing: &Diagnostic, files: Files<'
         return false;
     }
 
-    let units = Readers::around(path, files).units(path, files);
+    let units = Readers::around(path, files).units_using(path, files);
     units.iter().filter_map(|unit| unit.configs.first()).any(|own| may_merge_deeply(own, files))
 }
 

@@ -14,9 +14,9 @@ mod paths;
 mod read_inputs;
 mod stack;
 
-pub(super) use dependencies::{Dependencies, outputs};
-pub(super) use imports::imported_locals;
-pub(super) use inputs::unchecked_inputs;
+pub(super) use dependencies::{Dependencies, dependency_outputs};
+pub(super) use imports::resolve_import;
+pub(super) use inputs::reason_for_unchecked_inputs;
 
 use super::readers::{is_template, own_unit};
 use super::{Readers, STACK_FILE, Unit};
@@ -120,7 +120,9 @@ impl Rules for TerragruntRules {
                     None
                 }
             }
-            "values" => Some((imports::values(path, checker.files).unwrap_or(Type::UNKNOWN), 0)),
+            "values" => {
+                Some((imports::read_values_file(path, checker.files).unwrap_or(Type::UNKNOWN), 0))
+            }
             "each" | "count" if !attribute.top().select("expansion").is_empty() => {
                 Some(UNKNOWN_REFERENCE)
             }
@@ -172,7 +174,7 @@ impl Rules for TerragruntRules {
             return false;
         }
 
-        let units = Readers::around(item.path(), files).units(item.path(), files);
+        let units = Readers::around(item.path(), files).units_using(item.path(), files);
         units.is_empty() || units.iter().any(|unit| may_define(unit, kind.noun, name, files))
     }
 
@@ -180,37 +182,21 @@ impl Rules for TerragruntRules {
         // A local value may only exist to run a program, or for Atlantis, which reads some local values.
         FUNCTIONS_WITH_EFFECTS.iter().any(|function| item.node.has_name_in_code(function))
             || name.contains("atlantis")
-            || files.get::<imports::Exported>(item.path()).contains(name)
+            || files.get::<imports::ExportedLocals>(item.path()).contains(name)
     }
 
     fn check(&self, checker: &mut Checker<'_>) {
         let files = checker.files;
         let path = &checker.unit.paths[0];
-        let own = own_unit(path, files);
+        let unit = own_unit(path, files);
 
-        for item in checker.unit.top_level() {
-            match item.name() {
-                "inputs" | "generate" | "remote_state" => {
-                    checker.expect_kind(item, Type::is_keyed, "an object");
-                }
-                "terraform_version_constraint" | "terragrunt_version_constraint" => {
-                    checker.expect_versions(item);
-                }
-                "include" if own.is_none() && Readers::around(path, files).is_included(path) => {
-                    // Terragrunt allows only one level of includes.
-                    let nested = unknown_block::not_allowed(item.key(), "an included file");
-                    checker.report(item, nested);
-                }
-                _ => {}
-            }
-        }
-
+        check_top_level_items(checker, unit.is_some());
         if path.ends_with(STACK_FILE) {
             stack::check(checker);
         }
         paths::check(checker);
 
-        if let Some(unit) = own
+        if let Some(unit) = unit
             && checker.unit.is_complete
         {
             cycles::check(checker, &unit);
@@ -239,6 +225,30 @@ impl Rules for TerragruntRules {
                 None => Some(found),
             }
         })
+    }
+}
+
+/// Checks the values of the items at the top level, and reports nested includes. `is_unit` is whether the
+/// file is the own configuration of a unit.
+fn check_top_level_items(checker: &mut Checker<'_>, is_unit: bool) {
+    let files = checker.files;
+    let path = &checker.unit.paths[0];
+
+    for item in checker.unit.top_level() {
+        match item.name() {
+            "inputs" | "generate" | "remote_state" => {
+                checker.expect_kind(item, Type::is_keyed, "an object");
+            }
+            "terraform_version_constraint" | "terragrunt_version_constraint" => {
+                checker.expect_versions(item);
+            }
+            "include" if !is_unit && Readers::around(path, files).is_included(path) => {
+                // Terragrunt allows only one level of includes.
+                let nested = unknown_block::not_allowed(item.key(), "an included file");
+                checker.report(item, nested);
+            }
+            _ => {}
+        }
     }
 }
 
@@ -280,7 +290,7 @@ fn may_define(unit: &Unit, block_type: &str, label: &str, files: Files<'_>) -> b
         match file.valid_document() {
             Some(document) if !document.is_json() => {
                 let mut blocks = document.top_level().blocks(block_type, 1);
-                blocks.any(|block| block.label().is_none_or(|own| own.text == label))
+                blocks.any(|block| block.label().is_none_or(|written| written.text == label))
             }
             _ => true,
         }
@@ -288,5 +298,5 @@ fn may_define(unit: &Unit, block_type: &str, label: &str, files: Files<'_>) -> b
 
     unit.has_unknown_include
         || unit.configs.iter().any(may_have_block)
-        || unit.configs.first().is_some_and(|own| is_template(own, files))
+        || unit.configs.first().is_some_and(|config| is_template(config, files))
 }

@@ -27,7 +27,7 @@ pub(super) fn check(checker: &mut Checker<'_>) {
 
         let Some(tree) = tree_of(attribute.node) else { continue };
         for expression in listed_paths(tree.expression()) {
-            let Some(path) = missing_path(attribute, &tree, expression, checker.files) else {
+            let Some(path) = find_missing_path(attribute, &tree, expression, checker.files) else {
                 continue;
             };
 
@@ -55,7 +55,7 @@ fn severity_of_missing_path(attribute: Item<'_>, files: Files<'_>) -> Severity {
 }
 
 /// Returns the text of a path if it does not exist. In an included file, it has to be missing for all units.
-fn missing_path(
+fn find_missing_path(
     attribute: Item<'_>,
     tree: &ValueTree<'_>,
     expression: &Expression,
@@ -76,14 +76,14 @@ fn missing_path(
     };
 
     // Fast path: if the path exists for the file's own unit, there is no need to search for other units.
-    if let Some(own) = own_unit(file, files)
-        && missing_for(&own).is_none()
+    if let Some(unit) = own_unit(file, files)
+        && missing_for(&unit).is_none()
     {
         return None;
     }
 
     let mut missing = None;
-    for unit in Readers::around(file, files).units(file, files) {
+    for unit in Readers::around(file, files).units_using(file, files) {
         missing = Some(missing_for(&unit)?);
 
         // The path may exist where the template is copied to.
@@ -96,12 +96,12 @@ fn missing_path(
 
 /// Checks whether nothing is at a path, and nothing suggests that it is created later.
 pub(super) fn is_missing(unit: &Path, path: &str, files: Files<'_>) -> bool {
-    let whole = absolute(unit, path.as_ref());
-    files.locate(unit, &whole).is_none()
+    let absolute_path = absolute(unit, path.as_ref());
+    files.locate(unit, &absolute_path).is_none()
         && !path.contains(".terragrunt-stack")
-        && !files.is_skipped(&whole)
-        && !Stacks::may_create(unit, &whole, files)
-        && !may_be_in_submodule(unit, &whole, files)
+        && !files.is_skipped(&absolute_path)
+        && !Stacks::may_create(unit, &absolute_path, files)
+        && !may_be_in_submodule(unit, &absolute_path, files)
 }
 
 /// Checks whether a path may be in a Git submodule that is not checked out, which is an empty directory.
@@ -121,7 +121,7 @@ pub(super) fn has_certain_root(path: &Path, files: Files<'_>) -> bool {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum FileFunction {
     /// `find_in_parent_folders`.
-    Search,
+    FindInParents,
     /// A function that reads the contents of a file, such as `file`.
     ReadText,
     /// `read_terragrunt_config`.
@@ -131,7 +131,7 @@ enum FileFunction {
 impl FileFunction {
     fn named(name: &str) -> Option<Self> {
         match name {
-            "find_in_parent_folders" => Some(Self::Search),
+            "find_in_parent_folders" => Some(Self::FindInParents),
             "file" | "filebase64" | "sops_decrypt_file" | "templatefile" => Some(Self::ReadText),
             READ_CONFIG => Some(Self::ReadConfig),
             _ => None,
@@ -147,7 +147,7 @@ pub(super) fn check_call(call: Call<'_, '_>, files: Files<'_>) -> Option<Diagnos
     let name = required_file(call, function, unit, files)?;
 
     let diagnostic = match function {
-        FileFunction::Search => check_search(call, unit, &name, files)?,
+        FileFunction::FindInParents => check_find_in_parents(call, unit, &name, files)?,
         FileFunction::ReadText => {
             // Secrets and keys are often kept outside of the repository, or written by a script.
             let is_in_repository = !name.text.starts_with('~')
@@ -179,7 +179,7 @@ fn required_file(
     files: Files<'_>,
 ) -> Option<CertainText> {
     let arguments = &call.expression.args;
-    if arguments.is_empty() && function == FileFunction::Search {
+    if arguments.is_empty() && function == FileFunction::FindInParents {
         return Some(CertainText { text: "terragrunt.hcl".to_owned(), is_secret: false });
     }
 
@@ -194,25 +194,25 @@ fn required_file(
 }
 
 /// Checks that a file with this name is in a directory above `unit`.
-fn check_search(
+fn check_find_in_parents(
     call: Call<'_, '_>,
     unit: &Path,
     wanted: &CertainText,
     files: Files<'_>,
 ) -> Option<Diagnostic> {
     let name = wanted.text.as_str();
-    let above = || files.ancestors(unit).skip(1);
+    let parents = || files.ancestors(unit).skip(1);
 
     // The search may end above the project root, if that is guessed or is the unit itself.
-    if !has_certain_root(call.attribute.path(), files) || above().next().is_none() {
+    if !has_certain_root(call.attribute.path(), files) || parents().next().is_none() {
         return None;
     }
 
     // Fast path: `is_missing` also finds an existing file, but may search the repository first.
-    if above().any(|directory| files.locate(directory, name.as_ref()).is_some()) {
+    if parents().any(|directory| files.locate(directory, name.as_ref()).is_some()) {
         return None;
     }
-    if !above().all(|directory| is_missing(directory, name, files)) {
+    if !parents().all(|directory| is_missing(directory, name, files)) {
         return None;
     }
 

@@ -53,7 +53,9 @@ pub(super) fn check(checker: &mut Checker<'_>) {
 
     // Many units can read the same name.
     let mut diagnostics = BTreeMap::new();
-    for unit in readers.of(path).into_iter().flat_map(|reader| readers.units(reader, files)) {
+    for unit in
+        readers.readers_of(path).into_iter().flat_map(|reader| readers.units_using(reader, files))
+    {
         let module = files.get::<UnitModule>(&unit.directory);
         let missing = missing_variables(&unit, &module, files);
         if missing.is_empty() || !runs_in_place(&unit.configs[0], files) {

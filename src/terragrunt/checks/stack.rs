@@ -53,7 +53,9 @@ fn check_path<'a>(
 ) {
     let Some(attribute) = block.attribute("path") else { return };
     let inferred = checker.type_of(attribute).as_str().map(str::to_owned);
-    let Some(path) = inferred.or_else(|| component.text("path", checker.files)) else { return };
+    let Some(path) = inferred.or_else(|| component.evaluate_text("path", checker.files)) else {
+        return;
+    };
 
     let stack = parent(block.path());
     if path.is_empty()
@@ -131,8 +133,9 @@ fn check_values<'a>(checker: &mut Checker<'a>, block: Item<'a>, copied: &Path) {
     // Other files can read values too, so an unknown one is only reported if it looks like a typo.
     let mut found: Vec<Diagnostic> = Vec::new();
     for (key, _) in attribute.and_then(|attribute| attribute.node.entries()).unwrap_or_default() {
-        let unset = read.all.iter().map(String::as_str).filter(|name| given.field(name).is_none());
-        if !read.all.contains(&*key.text)
+        let unset =
+            read.names.iter().map(String::as_str).filter(|name| given.field(name).is_none());
+        if !read.names.contains(&*key.text)
             && let Some(similar) = checker.searches.similar_name(&key.text, unset)
         {
             let unknown = unknown_argument::of_stack(key.span, &key.text, similar);

@@ -29,8 +29,8 @@ impl Choices {
             self.taken.push(Choice { branch: 0, branch_count });
         }
 
-        // A condition that exceeded the limit in an earlier evaluation has no entry. This entry then belongs
-        // to a later condition, which shows in its different number of branches.
+        // If an earlier evaluation skipped this condition because of the limit, the entry belongs to a later
+        // one, which has a different number of branches.
         let choice = &self.taken[self.position];
         if choice.branch_count != branch_count {
             return None;

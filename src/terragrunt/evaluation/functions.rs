@@ -79,7 +79,7 @@ impl ConfigScope<'_, '_> {
     fn directory(&self, function: &str, label: Option<&str>) -> Option<PathBuf> {
         let Config { files, unit, file, .. } = self.config;
         let included_directory =
-            || parent(self.included(label).as_deref().unwrap_or(file)).to_owned();
+            || parent(self.included_file(label).as_deref().unwrap_or(file)).to_owned();
 
         Some(match function {
             "get_terragrunt_dir" => unit.to_owned(),
@@ -106,12 +106,12 @@ impl ConfigScope<'_, '_> {
     fn read_terragrunt_config(&self, call: &FuncCall, path: &Type) -> Option<Type> {
         let Config { files, unit, .. } = self.config;
         if let Some(path) = path.as_str() {
-            return self.read_config(&config_at(unit, path, files)?);
+            return self.evaluate_config(&config_at(unit, path, files)?);
         }
 
         let mut run = Run { has_empty_environment: true, ..self.nested_run() };
         let path = ConfigScope::new(self.config, &mut run).infer_in(self.source, call.args.get(0)?);
-        let config = self.read_config(&config_at(unit, path.as_str()?, files)?)?;
+        let config = self.evaluate_config(&config_at(unit, path.as_str()?, files)?)?;
         Some(config.marked(Marks::GUARD))
     }
 

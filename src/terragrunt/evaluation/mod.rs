@@ -28,7 +28,7 @@ pub(super) const UNKNOWN: &str = "\0";
 /// each can contain [`UNKNOWN`].
 pub(super) type Texts = Vec<String>;
 
-pub(super) fn unknown() -> Texts {
+pub(super) fn unknown_texts() -> Texts {
     vec![UNKNOWN.to_owned()]
 }
 
@@ -44,7 +44,7 @@ pub(super) struct Evaluator<'a> {
     /// The files that were read with `file` or `templatefile`.
     text_files: RefCell<Vec<PathBuf>>,
     /// The results of `read_terragrunt_config`.
-    read_configs: RefCell<HashMap<PathBuf, Type>>,
+    config_cache: RefCell<HashMap<PathBuf, Type>>,
 }
 
 impl<'a> Evaluator<'a> {
@@ -53,7 +53,7 @@ impl<'a> Evaluator<'a> {
             files,
             budget: Rc::new(StepBudget::for_size(0)),
             text_files: RefCell::default(),
-            read_configs: RefCell::default(),
+            config_cache: RefCell::default(),
         }
     }
 
@@ -64,9 +64,10 @@ impl<'a> Evaluator<'a> {
 
     /// If `value` is the `locals` object of a file that `read_terragrunt_config` has read, returns that file.
     pub(super) fn file_with_locals(&self, value: &Type) -> Option<PathBuf> {
-        let has_same_locals =
-            |config: &Type| config.field("locals").is_some_and(|own| own.shape() == value.shape());
-        let configs = self.read_configs.borrow();
+        let has_same_locals = |config: &Type| {
+            config.field("locals").is_some_and(|locals| locals.shape() == value.shape())
+        };
+        let configs = self.config_cache.borrow();
         configs
             .iter()
             .filter(|(_, config)| has_same_locals(config))
@@ -77,10 +78,10 @@ impl<'a> Evaluator<'a> {
 
     /// Returns the files whose text was read.
     pub(super) fn text_files(&self) -> Vec<PathBuf> {
-        let mut all = self.text_files.borrow().clone();
-        all.sort();
-        all.dedup();
-        all
+        let mut paths = self.text_files.borrow().clone();
+        paths.sort();
+        paths.dedup();
+        paths
     }
 }
 
@@ -131,7 +132,7 @@ impl Config<'_> {
     pub(super) fn texts_of(self, attribute: Node<'_>) -> Texts {
         match tree_of(attribute) {
             Some(tree) => self.texts(&tree, tree.expression()),
-            None => unknown(),
+            None => unknown_texts(),
         }
     }
 

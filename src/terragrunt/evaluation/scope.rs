@@ -70,14 +70,14 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
     }
 
     /// Evaluates an attribute in `file`, for the same unit.
-    fn attribute(&mut self, file: &Path, attribute: Node<'_>) -> Type {
+    fn evaluate_attribute(&mut self, file: &Path, attribute: Node<'_>) -> Type {
         let Some(tree) = tree_of(attribute) else { return Type::UNKNOWN };
         let config = Config { file, ..self.config };
         let value = ConfigScope::new(config, self.run).infer(&tree, tree.expression());
         if config.files.is_confidential(file) { value.hidden() } else { value }
     }
 
-    fn local(&mut self, file: &Path, name: &str) -> Option<Type> {
+    fn evaluate_local(&mut self, file: &Path, name: &str) -> Option<Type> {
         let key = (file.to_owned(), name.to_owned());
         if let Some(known) = self.run.locals.get(&key) {
             return Some(known.clone());
@@ -89,25 +89,25 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
 
         // If the local value refers to itself, the inner lookup finds this entry and ends the recursion.
         self.run.locals.insert(key.clone(), Type::UNKNOWN);
-        let value = self.attribute(file, attribute);
+        let value = self.evaluate_attribute(file, attribute);
         self.run.locals.insert(key, value.clone());
         Some(value)
     }
 
     /// Returns all local values of a file as an object.
-    fn locals(&mut self, file: &Path) -> Option<Type> {
+    fn evaluate_all_locals(&mut self, file: &Path) -> Option<Type> {
         let parsed = self.config.files.get::<ParsedFile>(file);
 
         let mut fields = Vec::new();
         for block in parsed.valid_document()?.top_level().blocks("locals", 0) {
             for local in block.items().iter() {
-                fields.push(Field::new(local.name(), self.local(file, &local.name())?));
+                fields.push(Field::new(local.name(), self.evaluate_local(file, &local.name())?));
             }
         }
         Some(Type::object(fields))
     }
 
-    fn inputs(&mut self, file: &Path) -> Option<Type> {
+    fn evaluate_inputs(&mut self, file: &Path) -> Option<Type> {
         let parsed = self.config.files.get::<ParsedFile>(file);
         let items = parsed.valid_document()?.top_level();
 
@@ -115,15 +115,15 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         if items.find("include").is_some() {
             return None;
         }
-        Some(self.attribute(file, items.attribute("inputs")?))
+        Some(self.evaluate_attribute(file, items.attribute("inputs")?))
     }
 
     /// Returns the file of the `include` block with this label, or of the first one.
-    pub(super) fn included(&self, label: Option<&str>) -> Option<PathBuf> {
+    pub(super) fn included_file(&self, label: Option<&str>) -> Option<PathBuf> {
         let Config { files, file, unit, .. } = self.config;
         let parsed = files.get::<ParsedFile>(file);
         let has_label = |block: &Node<'_>| match label {
-            Some(label) => block.label().is_some_and(|own| own.text == label),
+            Some(label) => block.label().is_some_and(|written| written.text == label),
             None => true,
         };
         let block = parsed.valid_document()?.top_level().blocks("include", 1).find(has_label)?;
@@ -136,28 +136,28 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
 
     /// Resolves `include.root.locals.name` and the like. The only `include` of a file needs no label.
     fn resolve_include(&mut self, reference: &Reference<'_>) -> Option<(Type, usize)> {
-        let label = key(reference, 0).filter(|name| !matches!(*name, "locals" | "inputs"));
-        let file = self.included(label)?;
+        let label = step_name(reference, 0).filter(|name| !matches!(*name, "locals" | "inputs"));
+        let file = self.included_file(label)?;
 
         // The index of the step that is `locals` or `inputs`.
         let part = usize::from(label.is_some());
-        match (key(reference, part)?, key(reference, part + 1)) {
-            ("locals", Some(name)) => Some((self.local(&file, name)?, part + 2)),
-            ("locals", None) => Some((self.locals(&file)?, part + 1)),
-            ("inputs", _) => Some((self.inputs(&file)?, part + 1)),
+        match (step_name(reference, part)?, step_name(reference, part + 1)) {
+            ("locals", Some(name)) => Some((self.evaluate_local(&file, name)?, part + 2)),
+            ("locals", None) => Some((self.evaluate_all_locals(&file)?, part + 1)),
+            ("inputs", _) => Some((self.evaluate_inputs(&file)?, part + 1)),
             _ => None,
         }
     }
 
     /// Returns the result of `read_terragrunt_config`, which evaluates a file in its own directory.
-    pub(super) fn read_config(&self, file: &Path) -> Option<Type> {
+    pub(super) fn evaluate_config(&self, file: &Path) -> Option<Type> {
         let evaluator = self.config.evaluator;
-        if let Some(known) = evaluator.read_configs.borrow().get(file) {
+        if let Some(known) = evaluator.config_cache.borrow().get(file) {
             return Some(known.clone());
         }
 
         // Files can read each other. This entry ends the recursion.
-        evaluator.read_configs.borrow_mut().insert(file.to_owned(), Type::UNKNOWN);
+        evaluator.config_cache.borrow_mut().insert(file.to_owned(), Type::UNKNOWN);
 
         let parsed = evaluator.files.get::<ParsedFile>(file);
         let items = parsed.valid_document().filter(|document| !document.is_json())?.top_level();
@@ -167,17 +167,17 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         // Only `locals` and `inputs` are evaluated. The other items are unknown.
         let mut fields: Vec<Field> =
             items.iter().map(|item| Field::new(item.name(), Type::UNKNOWN)).collect();
-        fields.push(Field::new("locals", scope.locals(file)?));
-        fields.push(Field::new("inputs", scope.inputs(file).unwrap_or(Type::UNKNOWN)));
+        fields.push(Field::new("locals", scope.evaluate_all_locals(file)?));
+        fields.push(Field::new("inputs", scope.evaluate_inputs(file).unwrap_or(Type::UNKNOWN)));
 
         let config = Type::object(fields);
-        evaluator.read_configs.borrow_mut().insert(file.to_owned(), config.clone());
+        evaluator.config_cache.borrow_mut().insert(file.to_owned(), config.clone());
         Some(config)
     }
 }
 
 /// Returns the name in a step such as `.name` or `["name"]`.
-fn key<'a>(reference: &Reference<'a>, step: usize) -> Option<&'a str> {
+fn step_name<'a>(reference: &Reference<'a>, step: usize) -> Option<&'a str> {
     match reference.steps.get(step)?.access {
         Access::Attribute(name) => Some(name),
         Access::Index(key) => key.as_str(),
@@ -192,8 +192,8 @@ impl Scope for ConfigScope<'_, '_> {
         }
 
         let file = self.config.file;
-        let resolved = match (reference.root, key(reference, 0)) {
-            ("local", Some(name)) => self.local(file, name).map(|value| (value, 1)),
+        let resolved = match (reference.root, step_name(reference, 0)) {
+            ("local", Some(name)) => self.evaluate_local(file, name).map(|value| (value, 1)),
             ("include", _) => self.resolve_include(reference),
             _ => None,
         };

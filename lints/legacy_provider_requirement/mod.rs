@@ -23,7 +23,7 @@ fn check(context: &ModuleContext<'_>) {
         uses(context).into_iter().map(|used| used.provider).collect::<HashSet<_>>()
     });
 
-    // An entry in an override file replaces the entry with the same name, so only the former is checked.
+    // An entry in an override file replaces the entry with the same name, so only the override is checked.
     let overridden: HashSet<_> = module
         .files
         .iter()

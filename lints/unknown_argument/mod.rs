@@ -77,7 +77,7 @@ fn check_argument(
         Absence::Certain | Absence::Probable => {}
         // A part that cannot be read may define the variable, so only a typo is reported.
         Absence::Possible if budget.spend() => {
-            let intended = module.misspelled_name(SymbolKind::Variable, name)?;
+            let intended = module.name_correction(SymbolKind::Variable, name)?;
             return Some(probable_typo(diagnostic, intended));
         }
         // The variable is probably in such a part, or the budget for the search for typos is spent.

@@ -64,7 +64,7 @@ fn evidence_of_mistake<'m>(
 ) -> (Absence, Option<&'m Symbol>) {
     let absence = module.absence(symbol.name());
     if matches!(absence, Absence::Probable | Absence::Possible) && budget.spend() {
-        (absence, module.misspelled(symbol))
+        (absence, module.typo_correction(symbol))
     } else {
         (absence, None)
     }
@@ -224,7 +224,7 @@ fn unknown_output(
         Absence::Certain | Absence::Probable => {}
         // A part that cannot be read may define the output, so only a typo is reported.
         Absence::Possible if budget.spend() => {
-            return Some(probable_typo(diagnostic, called.misspelled_name(Kind::Output, name)?));
+            return Some(probable_typo(diagnostic, called.name_correction(Kind::Output, name)?));
         }
         // The output is probably in such a part, or the budget for the search for typos is spent.
         Absence::Possible | Absence::Unlikely => return None,

@@ -91,7 +91,8 @@ impl TemplateFile {
 
     /// Parses the text of a file, if it could be read.
     pub(crate) fn new(content: Option<Arc<str>>) -> Self {
-        let text = content.clone().unwrap_or_default();
+        let is_read = content.is_some();
+        let text = content.unwrap_or_default();
         let wrapped = JsonTemplate::of(&text);
         let mut events = ObjectKeys::new(&wrapped.text, &wrapped.tokens);
         let errors = check_value(&wrapped.text, &wrapped.tokens, &mut events);
@@ -105,7 +106,7 @@ impl TemplateFile {
 
         let tree = match errors.first() {
             Some(error) => Err(error.span),
-            None if content.is_some() => Ok(recent_trees::expression(&excerpt.text)),
+            None if is_read => Ok(recent_trees::expression(&excerpt.text)),
             None => Ok(None),
         };
         let is_one_interpolation = only_interpolation.is_some();

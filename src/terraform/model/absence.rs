@@ -98,7 +98,7 @@ impl Module {
 
     /// Returns a defined symbol from which the undefined `symbol` differs by a typo. This is evidence of a
     /// mistake even if the module has gaps, so it is stricter than [`Self::intended`].
-    pub(crate) fn misspelled(&self, symbol: &Symbol) -> Option<&Symbol> {
+    pub(crate) fn typo_correction(&self, symbol: &Symbol) -> Option<&Symbol> {
         let (prefix, name) = symbol.address.rsplit_once('.')?;
         let is_close = |known: &&Symbol| match known.address.rsplit_once('.') {
             Some((known_prefix, known_name)) if known_prefix == prefix => is_typo(name, known_name),
@@ -110,9 +110,9 @@ impl Module {
         known.take(MAX_CANDIDATES).find(is_close)
     }
 
-    /// Like [`Self::misspelled`], for the name of a variable or an output.
-    pub(crate) fn misspelled_name(&self, kind: SymbolKind, name: &str) -> Option<&str> {
-        Some(self.misspelled(&Symbol::new(kind, &[name]))?.name())
+    /// Like [`Self::typo_correction`], for the name of a variable or an output.
+    pub(crate) fn name_correction(&self, kind: SymbolKind, name: &str) -> Option<&str> {
+        Some(self.typo_correction(&Symbol::new(kind, &[name]))?.name())
     }
 }
 

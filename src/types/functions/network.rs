@@ -39,7 +39,8 @@ impl Network {
             });
         }
 
-        let octets: Option<Vec<u8>> = address.split('.').map(|octet| octet.parse().ok()).collect();
+        let octets: Option<Vec<u8>> =
+            address.split('.').map(|octet| octet.parse::<u8>().ok()).collect();
         let address = u64::from(u32::from_be_bytes(octets?.try_into().ok()?));
         let host_bits = 32_u8.checked_sub(prefix_length)?;
         let start = address >> host_bits << host_bits;

@@ -75,7 +75,7 @@ impl Type {
     }
 
     /// Returns the text of a string that is known in part, with its gaps.
-    pub(super) fn as_partial(&self) -> Option<&str> {
+    pub(crate) fn as_partial(&self) -> Option<&str> {
         self.text().filter(|_| !self.is_constant())
     }
 

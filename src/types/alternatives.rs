@@ -1,8 +1,8 @@
 //! The type of an arbitrary element of a known collection, as in `local.settings[var.stage]`.
 //!
-//! Usually, the result has only the parts that all elements have in common. The objects in a data file can
-//! differ in their attributes, so an access is only reported if it fails for every element. For a data file,
-//! the result therefore has the attributes of all elements together.
+//! Usually, the result has only the parts that all elements have in common. The objects in a data file often
+//! differ in their attributes, so they are merged: for `{ a = 1 }` and `{ b = 2 }`, the result has both `a`
+//! and `b`. An access is then only reported if it fails for every element.
 
 use super::marks::Marks;
 use super::unify::{common, is_alike, is_same};
@@ -20,18 +20,16 @@ pub(super) fn any_of(values: &[&Type], is_from_file: bool) -> Type {
     }
 
     let non_null = || values.iter().copied().filter(|value| !value.is_null());
-    let Some(first) = non_null().next() else { return common([]) };
+    let Some(first) = non_null().next() else { return Type::UNKNOWN.marked(Marks::DEFERRED) };
 
-    // Maps are only combined key by key if none of the values is `null`.
-    if first.is_present()
-        && first.kind() == Some(Collection::Map)
-        && values.len() == non_null().count()
-    {
+    let has_null = values.iter().any(|value| value.is_null());
+    if first.is_present() && first.kind() == Some(Collection::Map) && !has_null {
         return any_map_of(values, is_from_file);
     }
 
     let is_object = |value: &Type| matches!(value.shape(), Shape::Object(_));
-    if !non_null().all(|value| is_object(value) && (is_from_file || is_alike(value, first))) {
+    let can_merge = |value: &Type| is_object(value) && (is_from_file || is_alike(value, first));
+    if !non_null().all(can_merge) {
         return common(non_null());
     }
 
@@ -44,6 +42,9 @@ pub(super) fn any_of(values: &[&Type], is_from_file: bool) -> Type {
     let fields = by_name
         .into_iter()
         .map(|(name, all)| Field::new(Arc::clone(name), any_of(&all, is_from_file)));
+
+    // An object that is read from a file is never `null`. This tells a merged one apart from it, in
+    // `Type::is_merged_element`.
     Type::object(fields).or_null()
 }
 
@@ -52,8 +53,9 @@ fn any_map_of(maps: &[&Type], is_from_file: bool) -> Type {
     let first = maps[0];
     let has_same_keys =
         |map: &&Type| is_same(map, first) && map.is_present() && map.names() == first.names();
-    let Some(fields) = first.fields().filter(|_| maps.iter().all(has_same_keys)) else {
-        return common(maps.iter().copied());
+    let fields = match first.fields() {
+        Some(fields) if maps.iter().all(has_same_keys) => fields,
+        _ => return common(maps.iter().copied()),
     };
 
     let combined = fields.iter().map(|field| {
@@ -77,12 +79,17 @@ impl Type {
         any_of(&elements, self.marks().has(Marks::FROM_FILE)).marked(Marks::DEFERRED)
     }
 
-    /// Replaces an arbitrary element of a data file by an object with unknown attributes. Such an
-    /// element lists the attributes of all elements, which is wrong wherever the object is used as
-    /// a whole.
-    pub(super) fn without_alternatives(self) -> Self {
+    /// Checks whether this is an object into which [`any_of`] has merged the objects of a data file.
+    fn is_merged_element(&self) -> bool {
         let is_object = matches!(self.shape(), Shape::Object(_));
-        if is_object && !self.is_present() && self.marks().has(Marks::FROM_FILE) {
+        let may_be_null = !self.is_present();
+        is_object && may_be_null && self.marks().has(Marks::FROM_FILE)
+    }
+
+    /// Replaces a merged element by an object with unknown attributes. It lists the attributes of all
+    /// elements, which is wrong wherever the object is used as a whole.
+    pub(super) fn without_alternatives(self) -> Self {
+        if self.is_merged_element() {
             return Self::collection(Collection::Mapping, Self::UNKNOWN).marked(self.marks());
         }
         self

@@ -62,8 +62,8 @@ impl Bound<'_> {
 #[derive(Clone)]
 pub(crate) struct Suggestion {
     pub(crate) member: Arc<Member>,
-    /// The index in [`Bindings::found`].
-    pub(crate) diagnostic: usize,
+    /// The index in [`Bindings::found`] of the diagnostic that has the fix.
+    pub(super) found_index: usize,
 }
 
 /// The bindings of all resources and arguments of a module. They do not borrow the syntax.
@@ -153,6 +153,11 @@ impl<'m> Bindings<'m> {
     /// Returns the suggestion for an unknown argument.
     pub(crate) fn suggestion(&self, argument: Node<'_>) -> Option<Suggestion> {
         self.suggestions.get(&NamePosition::new(argument.file, argument.name_span())).cloned()
+    }
+
+    /// Replaces the fix that makes a suggestion by a line of help.
+    pub(crate) fn withdraw_fix(&mut self, suggestion: &Suggestion) {
+        self.found[suggestion.found_index].diagnostic.fix_in_words();
     }
 
     /// Returns how certain a type error with `value` is. The type may come from the schema of another

@@ -151,7 +151,7 @@ impl<'m> BodyChecker<'_, 'm> {
             && let Some(member) = parent.get(edit.text.trim_matches('"'))
         {
             let suggestion =
-                Suggestion { member: Arc::clone(member), diagnostic: self.bindings.found.len() };
+                Suggestion { member: Arc::clone(member), found_index: self.bindings.found.len() };
             self.bindings.suggestions.insert(self.name_position(&attribute.name), suggestion);
         }
     }

@@ -310,10 +310,11 @@ impl<'m> Checker<'m> {
             return Presence::Set(Certainty::Always);
         }
 
-        // Discard the mistakes in the value, which are reported when the argument itself is checked.
-        let first_finding = self.findings.len();
-        let value = if body.is_generated { infer_constant(item).of } else { self.infer(item) };
-        self.findings.truncate(first_finding);
+        let value = if body.is_generated {
+            infer_constant(item).of
+        } else {
+            self.infer_without_reporting(item)
+        };
 
         if body.is_generated && item.is_json() {
             Presence::Dynamic

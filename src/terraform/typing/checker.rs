@@ -348,6 +348,14 @@ impl<'m> Checker<'m> {
         self.try_infer(attribute).unwrap_or(Type::UNKNOWN)
     }
 
+    /// Like [`Self::infer`], but discards the mistakes. They are reported when the attribute itself is checked.
+    pub(super) fn infer_without_reporting(&mut self, attribute: Node<'m>) -> Type {
+        let first_finding = self.findings.len();
+        let value = self.infer(attribute);
+        self.findings.truncate(first_finding);
+        value
+    }
+
     /// Like [`Self::infer`], but returns `None` if the value has no tree.
     pub(super) fn try_infer(&mut self, attribute: Node<'m>) -> Option<Type> {
         self.file = attribute.file;

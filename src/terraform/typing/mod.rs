@@ -16,7 +16,7 @@ mod interface;
 mod legacy;
 mod named_attributes;
 mod problems;
-mod provided;
+mod provider_schemas;
 mod query;
 mod read_files;
 mod references;

@@ -2,7 +2,7 @@
 //! `replace_triggered_by`, and in the assertions of tests.
 
 use super::checker::Checker;
-use super::provided::collection_of;
+use super::provider_schemas::collection_of;
 use crate::messages::unknown_attribute;
 use crate::syntax::document::Node;
 use crate::terraform::model::SymbolKind;

@@ -79,14 +79,7 @@ struct InScenario<'c, 'm> {
 
 impl<'m> Values<'m> for InScenario<'_, 'm> {
     fn value_of(&mut self, attribute: Node<'m>) -> Type {
-        let infer = || {
-            // Discard the mistakes in the value, which are reported when the argument itself is checked.
-            let first_finding = self.checker.findings.len();
-            let value = self.checker.infer(attribute);
-            self.checker.findings.truncate(first_finding);
-            value
-        };
-
+        let infer = || self.checker.infer_without_reporting(attribute);
         self.known.entry((attribute.file, attribute.value_span())).or_insert_with(infer).clone()
     }
 

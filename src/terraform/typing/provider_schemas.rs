@@ -103,6 +103,7 @@ impl<'m> Checker<'m> {
             problems = broken_rules(argument, value, member, schema_fit);
         }
         let deprecation = if member.is(flag::DEPRECATED) && !value.is_null() {
+            // Where a rename would be wrong, the argument is bound to a member without a new name.
             let can_rename = true;
             Some(schema_fit.deprecated(argument.name_span(), member, can_rename))
         } else {
@@ -173,10 +174,11 @@ impl<'m> Checker<'m> {
         if member.is(flag::READ_ONLY) {
             // Setting a read-only argument to `null` is valid. An unknown value may be `null` if a caller
             // provides it, or if it depends on a test such as `can(…)`.
-            let is_set = value.is_present()
-                || (!value.marks().has(Marks::GUARD)
-                    && callers(&self.module.directory, self.files).is_empty());
-            let certainty = if is_set { certainty } else { Certainty::Possible };
+            let is_guarded = value.marks().has(Marks::GUARD);
+            let has_callers = || !callers(&self.module.directory, self.files).is_empty();
+            let may_be_null = !value.is_present() && (is_guarded || has_callers());
+
+            let certainty = if may_be_null { Certainty::Possible } else { certainty };
             let diagnostic = unknown_attribute::read_only(argument.name_span(), &member.name);
             return failure(certainty, diagnostic);
         }
@@ -218,13 +220,9 @@ impl<'m> Checker<'m> {
     pub(super) fn withdraw_mistyped_fix(&mut self, argument: Node<'m>) {
         let Some(suggestion) = self.bindings.suggestion(argument) else { return };
 
-        let first_finding = self.findings.len();
-        let value = self.infer(argument);
-        // The caller infers the value again.
-        self.findings.truncate(first_finding);
-
+        let value = self.infer_without_reporting(argument);
         if convert(&value, &suggestion.member.constraint()).is_err() {
-            self.bindings.found[suggestion.diagnostic].diagnostic.fix_in_words();
+            self.bindings.withdraw_fix(&suggestion);
         }
     }
 
@@ -305,6 +303,7 @@ impl<'m> Checker<'m> {
                 && let Some(tree) = list.document().unquoted_tree(path)
                 && (tree.expression().is_variable() || tree.expression().is_traversal())
             {
+                // The type does not matter. Resolving the path collects its mistakes in the scope.
                 infer_tree(&mut scope, &tree);
             }
         }

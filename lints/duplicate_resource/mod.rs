@@ -29,6 +29,9 @@ declare_lint! {
 /// optional part, such as the destination of a route, is not checked, since that part can differ.
 const SCOPES: [&str; 2] = ["account_id", "region"];
 
+/// Functions with a different result in each call, so that equal expressions have different values.
+const IMPURE_FUNCTIONS: [&str; 3] = ["bcrypt", "timestamp", "uuid"];
+
 /// A resource that always has exactly one instance, and whose provider says what identifies it.
 struct Candidate<'a> {
     resource: &'a Declaration,
@@ -136,7 +139,7 @@ fn identity(
     })
 }
 
-/// Returns the form in which an argument is compared, or `None` if it is `null` or empty.
+/// Returns the form in which an argument is compared, or `None` if it is `null`, empty or random.
 fn key(argument: Node<'_>, instance: &Instance<'_>) -> Option<Key> {
     let value = instance.value_of(argument);
     if value.is_null() || value.as_str() == Some("") {
@@ -148,6 +151,9 @@ fn key(argument: Node<'_>, instance: &Instance<'_>) -> Option<Key> {
         return Some(Key::Value(text.to_owned()));
     }
 
+    if IMPURE_FUNCTIONS.iter().any(|function| argument.has_name_in_code(function)) {
+        return None;
+    }
     match argument.tree() {
         Some(tree) if !argument.is_json() => {
             Some(Key::Expression(Fingerprint::of(tree.expression())))

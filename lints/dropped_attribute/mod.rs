@@ -5,8 +5,9 @@ use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::parse::unwrapped;
+use crate::syntax::selections::words;
 use crate::terraform::model::{Declaration, Symbol, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::{listed, spelled};
@@ -78,8 +79,11 @@ fn referenced_local<'a>(
     context: &ModuleContext<'a>,
     argument: Node<'_>,
 ) -> Option<&'a Declaration> {
-    let source = argument.text(argument.value()?.without_parentheses().span());
-    context.module.named(SymbolKind::Local, &[source.strip_prefix("local.")?])
+    let ValueRef::Native(tokens) = argument.value()? else { return None };
+    let words: Vec<&str> = words(tokens).iter().map(|word| argument.text(word.span)).collect();
+
+    let ["local", ".", name] = words[..] else { return None };
+    context.module.named(SymbolKind::Local, &[name])
 }
 
 /// Returns the number of references to each symbol of the module.

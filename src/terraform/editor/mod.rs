@@ -222,11 +222,10 @@ pub(crate) fn inputs(directory: &Path, files: Files<'_>) -> Vec<Attribute> {
 fn describe_variable(variable: &Declaration, sources: &Sources<'_>) -> Attribute {
     let mut rules = AttributeRules::default();
     for item in sources.items(variable) {
-        let written = item.text(item.value_span());
         match &*item.name() {
             "type" => rules.of = schema_type(item).unwrap_or_default(),
-            "default" => rules.default = Some(shorten(written)),
-            "sensitive" => rules.sensitive = written != "false",
+            "default" => rules.default = Some(shorten(item.text(item.value_span()))),
+            "sensitive" => rules.sensitive = item.word() != "false",
             "description" => {
                 rules.description = infer_constant(item).of.as_str().map(str::to_owned);
             }

@@ -19,6 +19,7 @@ use crate::schema::match_body::Fault;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item, Node};
+use crate::types::infer_constant;
 use addresses::Quotes;
 use constants::Variables;
 use foldhash::HashSet;
@@ -306,7 +307,7 @@ impl<'t> Rules<'_, 't> {
             _ => return,
         };
 
-        let is_null = |item: &Node<'_>| item.text(item.value_span()) == "null";
+        let is_null = |item: &Node<'_>| infer_constant(*item).of.is_null();
         let items = self.document.items_of(0, block.body).iter();
         let mut sources =
             items.filter(|item| names.iter().any(|name| item.is(name)) && !is_null(item));
@@ -327,7 +328,7 @@ impl<'t> Rules<'_, 't> {
         }
 
         let suggestion = similar_name(&label.text, &schemas.names());
-        if REMOVED_PROVISIONERS.contains(&&*label.text) {
+        if block_type == "provisioner" && REMOVED_PROVISIONERS.contains(&&*label.text) {
             self.out.push(invalid_label::invalid_name(
                 label,
                 block_type,

@@ -164,3 +164,26 @@ fn a_variable_stays_if_the_call_in_a_template_sets_it() {
         &[("infra/main.tf", VARIABLE), ("infra/template/main.tf", call)],
     );
 }
+
+#[test]
+fn equal_expressions_with_a_random_part_are_different_names() {
+    let count = |name: &str| {
+        let role = |label| format!("resource \"aws_iam_role\" \"{label}\" {{\nname = {name}\n}}\n");
+        let main = [VARIABLE, &role("a"), &role("b")].concat();
+        diagnostics("duplicate-resource", &[("main.tf", &main)]).len()
+    };
+    assert_eq!(count("\"x-${var.v}\""), 1);
+    assert_eq!(count("\"x-${uuid()}\""), 0);
+}
+
+#[test]
+fn a_dropped_attribute_is_found_through_each_spelling_of_a_local_value() {
+    let variable = "variable \"v\" {\ntype = object({ a = number })\n}\n";
+    for reference in ["local.x", "(local.x)", "local /* c */ . x"] {
+        let call = format!("module \"m\" {{\nsource = \"./m\"\nv = {reference}\n}}\n");
+        let main = format!("locals {{\nx = {{ a = 1, b = 2 }}\n}}\n{call}");
+        let found =
+            diagnostics("dropped-attribute", &[("main.tf", &main), ("m/main.tf", variable)]);
+        assert_eq!(found.len(), 1, "{reference}");
+    }
+}

@@ -75,8 +75,13 @@ impl Type {
     }
 
     /// Returns the text of a string that is known in part, with its gaps.
-    pub(crate) fn as_partial(&self) -> Option<&str> {
+    pub(super) fn as_partial(&self) -> Option<&str> {
         self.text().filter(|_| !self.is_constant())
+    }
+
+    /// Checks whether this is an unknown string whose start is known, such as `"db://${var.host}"`.
+    pub(crate) fn has_known_prefix(&self) -> bool {
+        self.as_partial().is_some_and(|text| !text.starts_with(UNKNOWN_GAP))
     }
 
     /// Replaces the gap `directory`, such as the one for `path.module`, by an unknown gap in all strings of

@@ -190,8 +190,8 @@ impl Interface {
             let name = output.symbol.name();
             let output_type = match self.output_type(name) {
                 // Terraform can compare `"db://${aws_db_instance.a.id}"` with `""` before the apply. The
-                // known part is erased here, so the output must not count as late.
-                Some(value) if value.as_partial().is_some() => {
+                // known prefix is erased here, so the output must not count as late.
+                Some(value) if value.has_known_prefix() => {
                     value.erased().marked(value.marks()).unmarked(Marks::LATE)
                 }
                 Some(value) => value.erased().marked(value.marks()),

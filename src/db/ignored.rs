@@ -77,7 +77,7 @@ impl Files<'_> {
     /// Checks whether Git ignores what is missing at `path`, which starts at the directory `from`. A build
     /// probably creates it.
     pub(crate) fn is_build_product(self, from: &Path, path: &Path) -> bool {
-        // If all of `from` is ignored, that says nothing about one of its files.
+        // If `from` is ignored as a whole, its sources are ignored too, not only what a build creates.
         self.is_ignored_directory(&absolute(from, path)) && !self.is_ignored_directory(from)
     }
 

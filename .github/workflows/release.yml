@@ -16,6 +16,8 @@ defaults:
 jobs:
   test:
     uses: ./.github/workflows/test.yml
+    with:
+      all: true
 
   build:
     strategy:

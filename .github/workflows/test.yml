@@ -4,7 +4,13 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "41 2 * * *"
   workflow_call:
+    inputs:
+      all:
+        description: Also run the parts that otherwise run each night
+        type: boolean
   workflow_dispatch:
 
 permissions:
@@ -16,6 +22,12 @@ env:
 
 jobs:
   linux:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON((inputs.all || github.event_name == 'schedule')
+          && '["style", "tests", "long-tests", "program", "site", "other-systems", "fuzz", "packages"]'
+          || '["style", "tests", "long-tests", "program", "site"]') }}
     runs-on: ubuntu-24.04
     # `.ci/run` installs packages of Debian.
     container:
@@ -35,7 +47,7 @@ jobs:
           git config --global --add safe.directory '*'
           rustup component add clippy rustfmt
           apt-get update && apt-get install --yes python3-venv valgrind
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}
 
   api:
     runs-on: ubuntu-24.04

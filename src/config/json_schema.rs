@@ -2,6 +2,7 @@
 //! [`super::decode`] accepts. The lints and groups are passed by the caller.
 
 use super::decode::ALL_LANGUAGES;
+use super::style::{DEFAULT_LINE_WIDTH, LINE_WIDTHS, STYLE_NAMES};
 use super::{FmtSettings, LinkSettings, OptionDefault, OptionEntry};
 use crate::diagnostic::Level;
 use crate::languages;
@@ -22,7 +23,6 @@ pub struct Leveled<'a> {
 
 /// Returns the JSON Schema (draft 7) for a program with these lints and groups.
 pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
-    let fmt = FmtSettings::default();
     let link = LinkSettings::default();
     let mut languages = languages::names();
     languages.insert(0, ALL_LANGUAGES);
@@ -49,12 +49,7 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
                     "default": [ALL_LANGUAGES],
                 })),
             })),
-            "fmt": table("What `rf fmt` does beyond layout.", json!({
-                "order": switch("Put blocks and attributes in the language's order.", fmt.order),
-                "literals": switch("Write constant strings as direct literals.", fmt.literals),
-                "blank-lines": switch("Put blank lines around blocks.", fmt.blank_lines),
-                "terraform-order": switch("Sort the items in Terraform blocks.", false),
-            })),
+            "fmt": fmt(),
             "lints": described("The levels and options of lints and groups.", lints()),
             "link": table("Which dialects policies may refer to.", json!({
                 "dialects": described("Directories of dialects.", strings()),
@@ -79,10 +74,7 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
                 ),
                 "builtin-providers": switch("Use the built-in schemas of providers.", true),
             })),
-            "overrides": tables("Other levels for some files; later ones win.", json!({
-                "files": described("The files.", globs()),
-                "lints": described("Their levels and options.", lints()),
-            })),
+            "overrides": overrides(),
         },
         // Other names can only be those of custom lints.
         "if": {"properties": {"extend": false, "custom-lints": {"maxItems": 0}}},
@@ -101,6 +93,45 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
             },
         },
     })
+}
+
+fn fmt() -> Value {
+    let rootform = FmtSettings::default();
+    table(
+        "What `rf fmt` does beyond layout.",
+        json!({
+            "style": {
+                "enum": STYLE_NAMES,
+                "default": STYLE_NAMES[0],
+                "description": "`full` also splits long lines, and settles commas and blank lines.",
+            },
+            "line-width": {
+                "type": "integer",
+                "minimum": LINE_WIDTHS.start(),
+                "maximum": LINE_WIDTHS.end(),
+                "default": DEFAULT_LINE_WIDTH,
+                "description": "The width above which the full style splits a line.",
+            },
+            "order": switch("Put blocks and attributes in the language's order.", rootform.order),
+            "literals": switch("Write constant strings as direct literals.", rootform.literals),
+            "blank-lines": switch("Put blank lines around blocks.", rootform.blank_lines),
+            "terraform-order": switch("Sort the items in Terraform blocks.", false),
+        }),
+    )
+}
+
+fn overrides() -> Value {
+    let mut overrides = tables(
+        "Other settings for some files; later ones win.",
+        json!({
+            "files": described("The files.", globs()),
+            "lints": described("Their levels and options.", lints()),
+            "fmt": fmt(),
+        }),
+    );
+    overrides["items"]["required"] = json!(["files"]);
+    overrides["items"]["anyOf"] = json!([{"required": ["lints"]}, {"required": ["fmt"]}]);
+    overrides
 }
 
 /// Returns the property for a lint or group.

@@ -47,9 +47,15 @@ impl Deref for LoadedConfig {
 }
 
 impl LoadedConfig {
-    /// Returns all settings of the formatter.
-    pub(crate) fn style(&self) -> Style {
-        Style { rootform: self.settings.fmt, terraform_order: self.more.terraform_order }
+    /// Returns the settings of the formatter for the file at the absolute `path`.
+    pub(crate) fn style_for(&self, path: &Path) -> Style {
+        let mut table = self.more.fmt;
+        for rule in &self.more.fmt_overrides {
+            if rule.files.matches(self.for_globs(path)) {
+                table = rule.table.or(table);
+            }
+        }
+        table.style()
     }
 
     /// Adds globs that are relative to the absolute `directory` to `exclude`.
@@ -64,13 +70,16 @@ impl LoadedConfig {
     /// Returns its settings for a configuration in `directory` that extends it.
     fn passed_on_to(&self, directory: &Path) -> Decoded {
         let mut settings = self.settings.clone();
+        let mut more = self.more.clone();
+
         let of_schemas = settings.schemas.iter_mut().map(|rule| &mut rule.files);
         let of_overrides = settings.overrides.iter_mut().map(|rule| &mut rule.files);
+        let of_fmt_overrides = more.fmt_overrides.iter_mut().map(|rule| &mut rule.files);
         let own = [&mut settings.include, &mut settings.exclude].into_iter();
-        for globs in own.chain(of_schemas).chain(of_overrides) {
+        for globs in own.chain(of_schemas).chain(of_overrides).chain(of_fmt_overrides) {
             globs.move_between(&self.directory, directory);
         }
-        Decoded { settings, more: self.more.clone(), ..Decoded::default() }
+        Decoded { settings, more, ..Decoded::default() }
     }
 }
 

@@ -9,6 +9,7 @@ mod globs;
 mod json_schema;
 mod lints;
 mod loaded;
+mod style;
 #[cfg(test)]
 mod tests;
 
@@ -19,11 +20,13 @@ pub use json_schema::{Leveled, json_schema};
 pub use lints::{LintOption, LintSetting, OptionDefault, OptionEntry, OptionKind, OptionValue};
 
 pub(crate) use loaded::{LintFile, LoadedConfig};
+pub(crate) use style::Style;
 
 use crate::languages::Language;
 use crate::span::Span;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use style::{FmtOverride, FmtTable};
 
 /// The name of a configuration file.
 pub const FILE_NAME: &str = "rf-lint.toml";
@@ -100,20 +103,6 @@ impl Default for FmtSettings {
     }
 }
 
-/// The table `[fmt]`, of which the public [`FmtSettings`] only have a part.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct Style {
-    pub(crate) rootform: FmtSettings,
-    /// Whether the items in the blocks of Terraform are sorted.
-    pub(crate) terraform_order: bool,
-}
-
-impl From<FmtSettings> for Style {
-    fn from(rootform: FmtSettings) -> Self {
-        Self { rootform, ..Self::default() }
-    }
-}
-
 /// The dialects that policies can refer to.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct LinkSettings {
@@ -126,7 +115,9 @@ pub struct LinkSettings {
 /// The settings that are not a part of the public [`Settings`].
 #[derive(Clone)]
 pub(crate) struct MoreSettings {
-    terraform_order: bool,
+    fmt: FmtTable,
+    /// In the order of the file.
+    fmt_overrides: Vec<FmtOverride>,
     /// Absolute paths of exports of provider schemas.
     pub(crate) provider_schemas: Vec<PathBuf>,
     /// Whether the built-in provider schemas are used.
@@ -135,7 +126,12 @@ pub(crate) struct MoreSettings {
 
 impl Default for MoreSettings {
     fn default() -> Self {
-        Self { terraform_order: false, provider_schemas: Vec::new(), builtin_providers: true }
+        Self {
+            fmt: FmtTable::default(),
+            fmt_overrides: Vec::new(),
+            provider_schemas: Vec::new(),
+            builtin_providers: true,
+        }
     }
 }
 

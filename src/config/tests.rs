@@ -196,7 +196,7 @@ fn missing_keys_are_reported() {
         [
             "missing `path` in `[[schema]]`",
             "missing `files` in `[[overrides]]`",
-            "missing `lints` in `[[overrides]]`"
+            "missing `lints` or `fmt` in `[[overrides]]`"
         ]
     );
     assert_eq!(found[0].0, "[[schema]]");

@@ -1,6 +1,10 @@
-//! The formatter: canonical form, then layout, and checks that nothing was lost.
+//! The formatter: canonical form, then layout, and checks that nothing was lost. The optional [`full`] style
+//! also adds line breaks.
 
 pub mod canonical;
+mod document;
+mod full;
+mod gap;
 pub mod json;
 pub mod layout;
 pub(crate) mod skip;
@@ -12,6 +16,11 @@ use crate::syntax::lexer::lex;
 use crate::syntax::native::Reader;
 use crate::syntax::token::Token;
 use canonical::{Options, Rejection, terraform};
+use document::Document;
+use std::borrow::Cow;
+
+/// Maximum number of steps that change a text.
+const MAX_ROUNDS: usize = 16;
 
 /// Formats texts, and reuses its buffers.
 #[derive(Default)]
@@ -84,12 +93,47 @@ impl Formatter {
             Form::Rootform => {
                 canonical::format(text, &mut self.reader, style.rootform, &mut self.scratch)
             }
-            Form::Terraform | Form::Layout => self.lay_out(text, form, style),
+            Form::Terraform | Form::Layout if style.is_full => self.format_full(text, form, style),
+            Form::Terraform | Form::Layout => self.format_standard(text, form, style),
         };
         Formatted::of(formatted.map_err(|failure| self.cause(text, failure)))
     }
 
-    fn lay_out(
+    /// Applies the standard style, and then the steps of the full style until none changes the text.
+    fn format_full(
+        &mut self,
+        text: &str,
+        form: Form,
+        style: Style,
+    ) -> Result<Option<String>, Rejection> {
+        let mut current = Cow::Borrowed(text);
+        for _ in 0..MAX_ROUNDS {
+            // The steps measure lines, so they need the layout.
+            if let Some(standard) = self.format_standard(&current, form, style)? {
+                self.read_result(&standard)?;
+                current = Cow::Owned(standard);
+            }
+
+            let doc = Document::new(&current, &self.reader.tokens, &self.reader.outline);
+            let Some(next) = full::step(&doc, style.line_width) else {
+                return Ok((current != text).then(|| current.into_owned()));
+            };
+
+            let before = full::Contents::of(&current, &self.reader);
+            self.read_result(&next)?;
+            before.check(&full::Contents::of(&next, &self.reader))?;
+            current = Cow::Owned(next);
+        }
+        Err(Rejection::Unstable)
+    }
+
+    /// Reads a text that a step has written.
+    fn read_result(&mut self, text: &str) -> Result<(), Rejection> {
+        if self.reader.read(text).is_empty() { Ok(()) } else { Err(Rejection::Syntax) }
+    }
+
+    /// Applies what `terraform fmt` does to files of this form, and `terraform-order`.
+    fn format_standard(
         &mut self,
         text: &str,
         form: Form,

@@ -27,13 +27,13 @@ fn has_directive_above(text: &str, tokens: &[Token], name: usize) -> bool {
     above.clone().any(|n| {
         tokens[n].kind.is_comment()
             && is_directive(tokens[n].text(text))
-            && speaks_of(tokens, n, above.clone())
+            && applies_to_item(tokens, n, above.clone())
     })
 }
 
 /// Whether the comment of index `comment` can apply to an item: it starts one of the lines `above`
 /// the item, which are all tokens from the comment lines directly above up to its name.
-pub(crate) fn speaks_of(tokens: &[Token], comment: usize, above: Range<usize>) -> bool {
+pub(crate) fn applies_to_item(tokens: &[Token], comment: usize, above: Range<usize>) -> bool {
     let begins_line = comment == 0 || tokens[comment - 1].kind.ends_line();
     begins_line
         && above.contains(&comment)

@@ -108,7 +108,7 @@ impl SingleCheck {
 
         let checks_format = files.option::<RunOptions>().is_some_and(|run| run.checks_format);
         let unformatted = if checks_format && !is_attachment {
-            check_formatting(path, parsed, config.style(), files)
+            check_formatting(path, parsed, config.style_for(path), files)
         } else {
             None
         };

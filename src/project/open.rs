@@ -337,7 +337,7 @@ impl Project {
         self.unchecked.push(at);
 
         let style = match entry.config.path {
-            Some(_) => self.workspace.finder.loaded_for_file(&entry.path).style(),
+            Some(_) => self.workspace.finder.loaded_for_file(&entry.path).style_for(&key),
             None => Style::default(),
         };
         self.files.push(File {

@@ -14,19 +14,27 @@ pub(super) fn ended(doc: &Document) -> Option<String> {
     let uniform = doc.start() == 0 && is_uniform(doc.text);
     let converted = if uniform { None } else { Some(converted(doc)) };
     let text = converted.as_deref().unwrap_or(doc.text);
+
+    with_final_line_break(text, doc).or(converted).filter(|out| out != doc.text)
+}
+
+/// Returns `text`, which has the tokens of `doc`, with a line break as its last character. A text that only has
+/// white space becomes empty. Returns `None` if that changes nothing.
+pub(in crate::fmt) fn with_final_line_break(text: &str, doc: &Document) -> Option<String> {
     if text.bytes().all(|b| b.is_ascii_whitespace()) {
-        return if doc.text.is_empty() { None } else { Some(String::new()) };
+        return if text.is_empty() { None } else { Some(String::new()) };
     }
-    // Blank lines at the end are removed by `blank`. Spaces at the end of a comment are part of it.
-    let comment = doc.tokens.last().is_some_and(|t| t.kind == T::LineComment);
-    let trimmed = text.trim_end_matches([' ', '\t']).len();
-    let ends = text[..trimmed].ends_with('\n');
-    let end = if comment && !ends { text.len() } else { trimmed };
-    if ends && end == text.len() {
-        return converted.filter(|out| out != doc.text);
+
+    // Blank lines at the end are removed by another step.
+    let trimmed = text.trim_end_matches([' ', '\t']);
+    if trimmed.ends_with('\n') {
+        return (trimmed.len() < text.len()).then(|| trimmed.to_owned());
     }
-    let line_break = if ends { "" } else { doc.line_break };
-    Some([&text[..end], line_break].concat())
+
+    // Spaces at the end of a comment are part of it.
+    let ends_in_comment = doc.tokens.last().is_some_and(|t| t.kind == T::LineComment);
+    let last_line = if ends_in_comment { text } else { trimmed };
+    Some([last_line, doc.line_break].concat())
 }
 
 fn is_uniform(text: &str) -> bool {

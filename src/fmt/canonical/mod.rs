@@ -6,14 +6,13 @@
 //! `terraform`. A value is only parsed if its tokens show that a pass may change it.
 //!
 //! Labels, order, blank lines and line breaks only need tokens and the outline: `label`, `order`,
-//! `blank`, `ending`, and `gap` for the space between two items.
+//! `blank` and `ending`.
 //!
 //! Before a changed Rootform file is returned, `verify` compares it with the original, and `length`
 //! restores expressions that have become too long.
 
 mod blank;
-mod ending;
-mod gap;
+pub(super) mod ending;
 mod label;
 mod length;
 mod meaning;
@@ -28,21 +27,14 @@ mod verify;
 
 pub use crate::config::FmtSettings as Options;
 
-use super::{layout, skip};
+use super::document::Document;
+use super::{MAX_ROUNDS, gap, layout, skip};
 use crate::edit::apply;
 use crate::rootform::grammar::{STRUCTURE, Structure};
-use crate::source::text::{line_break, strip_bom};
-use crate::syntax::literal::trimmed;
 use crate::syntax::native::Reader;
-use crate::syntax::outline::Outline;
-use crate::syntax::token::{Token, TokenKind};
 use order::RootformOrder;
 use rootform::Values;
 use std::fmt;
-use std::ops::Range;
-
-/// Maximum number of steps that change a text.
-const MAX_ROUNDS: usize = 16;
 
 /// Why a formatted text is rejected. The original stays unchanged.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -96,64 +88,6 @@ impl fmt::Display for Rejection {
 }
 
 impl std::error::Error for Rejection {}
-
-/// A text with its tokens, outline and line breaks.
-struct Document<'a> {
-    text: &'a str,
-    tokens: &'a [Token],
-    outline: &'a Outline,
-    line_break: &'static str,
-}
-
-impl<'a> Document<'a> {
-    fn new(text: &'a str, tokens: &'a [Token], outline: &'a Outline) -> Self {
-        Self { text, tokens, outline, line_break: line_break(text) }
-    }
-
-    /// Returns the start of the text, after a byte order mark.
-    fn start(&self) -> usize {
-        self.text.len() - strip_bom(self.text).len()
-    }
-
-    /// Returns the name or the type of the item of this index.
-    fn name(&self, index: usize) -> &'a str {
-        self.tokens[self.outline.item(index).name].text(self.text)
-    }
-
-    /// Returns the tokens of the value of this attribute, without comments around it.
-    fn value(&self, index: usize) -> &'a [Token] {
-        trimmed(&self.tokens[self.outline.item(index).inside(self.tokens)])
-    }
-
-    /// Returns those of `items`, a range of the outline, that are not skipped or in a skipped item.
-    fn unskipped(&self, items: Range<usize>) -> impl Iterator<Item = usize> {
-        let mut next = items.start;
-        std::iter::from_fn(move || {
-            while next < items.end && skip::is_skipped(self.text, self.tokens, self.outline, next) {
-                next = self.outline.after(next);
-            }
-            next += 1;
-            (next <= items.end).then_some(next - 1)
-        })
-    }
-
-    /// Whether the items of this block are in the line of its brace.
-    fn is_one_line(&self, block: usize) -> bool {
-        let Some(brace) = self.outline.item(block).brace else { return true };
-        !self.tokens[gap::line_end(self.tokens, brace + 1) - 1].kind.ends_line()
-    }
-
-    /// Whether this item is a block that spans lines.
-    fn spans_lines(&self, index: usize) -> bool {
-        let item = self.outline.item(index);
-        item.is_block()
-            && self.tokens[item.tokens()].iter().any(|t| match t.kind {
-                TokenKind::Newline | TokenKind::LineComment | TokenKind::OpenHeredoc => true,
-                TokenKind::BlockComment => t.text(self.text).contains('\n'),
-                _ => false,
-            })
-    }
-}
 
 /// Formats the Rootform source `text`. Returns `None` if that changes nothing.
 ///

@@ -18,7 +18,7 @@ use super::format::{self, SkipPlacement};
 use super::parse::Scope;
 use super::{Cover, Directives, parse, tflint};
 use crate::edit::Edit;
-use crate::fmt::skip::speaks_of;
+use crate::fmt::skip::applies_to_item;
 use crate::lints::missing_required_version;
 use crate::source::text::{BOM, has_bom};
 use crate::span::Span;
@@ -172,7 +172,9 @@ impl<'a> Locator<'a> {
         }
 
         let is_valid = match self.items.starting_at(next) {
-            Some(item) => speaks_of(self.tokens, comment, self.cursor.comments_above(item.name)),
+            Some(item) => {
+                applies_to_item(self.tokens, comment, self.cursor.comments_above(item.name))
+            }
             // Outside of attributes, code that does not start an item is a syntax error.
             None => !self.items.is_in_attribute(comment),
         };

@@ -1,8 +1,11 @@
 //! Decodes TOML into [`Settings`]. Unknown keys and wrong types are errors, and all of them are
 //! reported. Written by hand over the parsed document, because serde would stop at the first error.
 
+mod fmt;
+
 use super::globs::BadGlobs;
 use super::lints::{LintOption, LintSetting, OptionValue};
+use super::style::FmtOverride;
 use super::{
     ConfigError, Globs, Located, MoreSettings, Override, SchemaMapping, SchemaRule, Settings,
 };
@@ -94,13 +97,16 @@ impl Decoder<'_> {
                     *custom_lints = paths.iter().map(|path| self.normalized(path)).collect();
                 }
                 "files" => self.files(value, settings),
-                "fmt" => self.fmt(value, settings, more),
+                "fmt" => {
+                    more.fmt = self.fmt(value, "in `[fmt]`").or(more.fmt);
+                    settings.fmt = more.fmt.style().rootform;
+                }
                 "lints" => settings.lints.extend(self.lints(name, value)),
                 "link" => self.link(value, settings),
                 "schema" => self.schemas(value, settings),
                 "schema-map" => self.schema_map(value, settings),
                 "terraform" => self.terraform(value, more),
-                "overrides" => self.overrides(value, settings),
+                "overrides" => self.overrides(value, settings, more),
                 _ => self.unknown(key, "at the top level", &KEYS),
             }
         }
@@ -141,20 +147,6 @@ impl Decoder<'_> {
         Some(selected)
     }
 
-    fn fmt(&mut self, value: &Value<'_>, settings: &mut Settings, more: &mut MoreSettings) {
-        const KEYS: [&str; 4] = ["order", "literals", "blank-lines", "terraform-order"];
-        for (key, value) in self.table("fmt", value) {
-            let name = key.get_ref().as_ref();
-            match name {
-                "order" => self.bool(name, value, &mut settings.fmt.order),
-                "literals" => self.bool(name, value, &mut settings.fmt.literals),
-                "blank-lines" => self.bool(name, value, &mut settings.fmt.blank_lines),
-                "terraform-order" => self.bool(name, value, &mut more.terraform_order),
-                _ => self.unknown(key, "in `[fmt]`", &KEYS),
-            }
-        }
-    }
-
     fn link(&mut self, value: &Value<'_>, settings: &mut Settings) {
         for (key, value) in self.table("link", value) {
             match key.get_ref().as_ref() {
@@ -162,7 +154,9 @@ impl Decoder<'_> {
                     let dialects = self.strings("dialects", value).into_iter();
                     settings.link.dialects.extend(dialects.map(|dialect| self.absolute(dialect)));
                 }
-                "complete" => self.bool("complete", value, &mut settings.link.complete),
+                "complete" => {
+                    settings.link.complete = self.bool("complete", value).unwrap_or_default();
+                }
                 _ => self.unknown(key, "in `[link]`", &["dialects", "complete"]),
             }
         }
@@ -177,7 +171,9 @@ impl Decoder<'_> {
                     paths.extend(self.string(name, value));
                 }
                 "provider-schemas" => paths = self.strings(name, value),
-                "builtin-providers" => self.bool(name, value, &mut more.builtin_providers),
+                "builtin-providers" => {
+                    more.builtin_providers = self.bool(name, value).unwrap_or_default();
+                }
                 _ => self.unknown(
                     key,
                     "in `[terraform]`",
@@ -222,19 +218,31 @@ impl Decoder<'_> {
         }
     }
 
-    fn overrides(&mut self, value: &Value<'_>, settings: &mut Settings) {
+    fn overrides(&mut self, value: &Value<'_>, settings: &mut Settings, more: &mut MoreSettings) {
         for entry in self.array_of_tables("overrides", value) {
             let mut files = None;
             let mut lints = None;
+            let mut fmt = None;
             for (key, value) in self.table("overrides", entry) {
                 match key.get_ref().as_ref() {
                     "files" => files = Some(self.globs("files", value, Globs::new)),
                     "lints" => lints = Some(self.lints("lints", value)),
-                    _ => self.unknown(key, "in `[[overrides]]`", &["files", "lints"]),
+                    "fmt" => fmt = Some(self.fmt(value, "in `fmt`")),
+                    _ => self.unknown(key, "in `[[overrides]]`", &["files", "lints", "fmt"]),
                 }
             }
-            self.required(entry, "`[[overrides]]`", &["files", "lints"]);
-            if let (Some(files), Some(lints)) = (files, lints) {
+
+            self.required(entry, "`[[overrides]]`", &["files"]);
+            if lints.is_none() && fmt.is_none() && entry.get_ref().is_table() {
+                let message = "missing `lints` or `fmt` in `[[overrides]]`";
+                self.errors.push(self.error(entry, message.to_owned()));
+            }
+
+            let Some(files) = files else { continue };
+            if let Some(table) = fmt {
+                more.fmt_overrides.push(FmtOverride { files: files.clone(), table });
+            }
+            if let Some(lints) = lints {
                 settings.overrides.push(Override { files, lints });
             }
         }
@@ -328,11 +336,12 @@ impl Decoder<'_> {
         &[]
     }
 
-    fn bool(&mut self, name: &str, value: &Value<'_>, setting: &mut bool) {
-        match value.get_ref() {
-            DeValue::Boolean(flag) => *setting = *flag,
-            _ => self.mismatch(name, "a boolean", value),
-        }
+    fn bool(&mut self, name: &str, value: &Value<'_>) -> Option<bool> {
+        let DeValue::Boolean(flag) = value.get_ref() else {
+            self.mismatch(name, "a boolean", value);
+            return None;
+        };
+        Some(*flag)
     }
 
     fn string(&mut self, name: &str, value: &Value<'_>) -> Option<Located<String>> {

@@ -1,6 +1,6 @@
 //! Gaps: the comments and blank lines between the items of a body.
 
-use super::Document;
+use super::document::Document;
 use crate::syntax::token::{Token, TokenKind as T};
 use std::ops::Range;
 

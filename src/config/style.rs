@@ -1,0 +1,83 @@
+//! The table `[fmt]`, and the [`Style`] that it results in for a file.
+
+use super::{FmtSettings, Globs};
+use std::ops::RangeInclusive;
+
+pub(super) const DEFAULT_LINE_WIDTH: usize = 100;
+
+/// The values that `line-width` can have. Hardly any attribute fits into less, and no screen shows more.
+pub(super) const LINE_WIDTHS: RangeInclusive<usize> = 10..=1000;
+
+/// The values that `style` can have.
+pub(super) const STYLE_NAMES: [&str; 2] = ["standard", "full"];
+
+/// All settings of the formatter, of which the public [`FmtSettings`] only have a part.
+#[derive(Clone, Copy)]
+pub(crate) struct Style {
+    pub(crate) rootform: FmtSettings,
+    /// Whether the items in the blocks of Terraform are sorted.
+    pub(crate) terraform_order: bool,
+    /// Whether line breaks, commas and blank lines are formatted too.
+    pub(crate) is_full: bool,
+    /// The width above which the full style splits a line.
+    pub(crate) line_width: usize,
+}
+
+impl Default for Style {
+    fn default() -> Self {
+        FmtTable::default().style()
+    }
+}
+
+impl From<FmtSettings> for Style {
+    fn from(rootform: FmtSettings) -> Self {
+        Self { rootform, ..Self::default() }
+    }
+}
+
+/// The keys that are set in `[fmt]`, or in the `fmt` of an override.
+#[derive(Clone, Copy, Default)]
+pub(super) struct FmtTable {
+    pub(super) is_full: Option<bool>,
+    pub(super) line_width: Option<usize>,
+    pub(super) order: Option<bool>,
+    pub(super) literals: Option<bool>,
+    pub(super) blank_lines: Option<bool>,
+    pub(super) terraform_order: Option<bool>,
+}
+
+/// The `fmt` of an override.
+#[derive(Clone)]
+pub(super) struct FmtOverride {
+    pub(super) files: Globs,
+    pub(super) table: FmtTable,
+}
+
+impl FmtTable {
+    /// Adds the keys of `base` that this table does not set.
+    pub(super) fn or(self, base: Self) -> Self {
+        Self {
+            is_full: self.is_full.or(base.is_full),
+            line_width: self.line_width.or(base.line_width),
+            order: self.order.or(base.order),
+            literals: self.literals.or(base.literals),
+            blank_lines: self.blank_lines.or(base.blank_lines),
+            terraform_order: self.terraform_order.or(base.terraform_order),
+        }
+    }
+
+    /// Returns the style with the defaults for all keys that are not set.
+    pub(super) fn style(self) -> Style {
+        let default = FmtSettings::default();
+        Style {
+            rootform: FmtSettings {
+                order: self.order.unwrap_or(default.order),
+                literals: self.literals.unwrap_or(default.literals),
+                blank_lines: self.blank_lines.unwrap_or(default.blank_lines),
+            },
+            terraform_order: self.terraform_order.unwrap_or(false),
+            is_full: self.is_full.unwrap_or(false),
+            line_width: self.line_width.unwrap_or(DEFAULT_LINE_WIDTH),
+        }
+    }
+}

@@ -1,0 +1,304 @@
+//! Where the expressions in a long line can be split, according to their trees. Expressions are identified by the
+//! range of their tokens.
+
+use crate::fmt::document::Document;
+use crate::syntax::literal::span_of;
+use crate::syntax::parse;
+use foldhash::HashMap;
+use hcl_edit::Span as _;
+use hcl_edit::expr::{
+    BinaryOp, BinaryOperator, Conditional, Expression, ForExpr, FuncCall, Traversal,
+    TraversalOperator,
+};
+use std::ops::Range;
+
+/// The expressions that can be split. All others are missing: strings, references, arithmetic, most
+/// comparisons, and brackets that are empty or contain only one such expression.
+#[derive(Default)]
+pub(super) struct Expressions(HashMap<Range<usize>, Splittable>);
+
+pub(super) struct Splittable {
+    pub(super) shape: Shape,
+    pub(super) place: Place,
+}
+
+pub(super) enum Shape {
+    /// A list, an object or a `for`.
+    Collection,
+    Parentheses,
+    Call {
+        /// The token `(`.
+        open: usize,
+        /// The only argument, or the second of two if the first is a literal, a string or a reference. It can
+        /// start in the line of the call: `toset([`, `merge(var.tags, {`.
+        trailing_argument: Option<Range<usize>>,
+    },
+    /// `!x`, `-x` or `length([for …]) == 0`, which are split in this operand.
+    Operation(Range<usize>),
+    Conditional {
+        question: usize,
+        colon: usize,
+        false_branch: Range<usize>,
+    },
+    /// Operands that are all joined by `&&`, or all by `||`. The numbers are the first tokens after the operators.
+    Logic(Vec<usize>),
+}
+
+/// What the surroundings of an expression allow if it is alone in a long line.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Place {
+    /// It can be split at its operators, because nothing beside it could be mistaken for an operand: it is a
+    /// condition, the value of a `for` without a key, or all that is in a call, an index or parentheses.
+    Enclosed,
+    /// It needs new parentheses before it is split at its operators.
+    Open,
+    /// It is not split: it is an operand of a comparison, or in the header or filter of a `for`.
+    Fixed,
+}
+
+impl Place {
+    /// Returns the place of an operand of the expression in this place. Only brackets end [`Place::Fixed`].
+    fn of_operand(self, usual: Self) -> Self {
+        if self == Self::Fixed { Self::Fixed } else { usual }
+    }
+}
+
+impl Expressions {
+    /// Parses the expression with these tokens, and adds it with all that it contains.
+    pub(super) fn add(&mut self, doc: &Document, tokens: Range<usize>, place: Place) {
+        let span = span_of(&doc.tokens[tokens]);
+        if let Some(tree) = parse::expression(&doc.text[span.range()]) {
+            Walker { doc, offset: span.start as usize, found: self }.visit(&tree, place);
+        }
+    }
+
+    pub(super) fn get(&self, tokens: &Range<usize>) -> Option<&Splittable> {
+        self.0.get(tokens)
+    }
+}
+
+/// A walk over one tree. Its methods return `None` if a node has no span.
+struct Walker<'a> {
+    doc: &'a Document<'a>,
+    /// The byte of the document at which the spans of the tree start.
+    offset: usize,
+    found: &'a mut Expressions,
+}
+
+impl Walker<'_> {
+    /// Adds `expr` and the expressions in it, as far as they can be split. Returns its tokens.
+    fn visit(&mut self, expr: &Expression, place: Place) -> Option<Range<usize>> {
+        // hcl-edit has no reliable spans for operations, so they return the range of their operands.
+        match expr {
+            Expression::BinaryOp(operation) => return self.visit_operation(operation, place),
+            Expression::Conditional(conditional) => {
+                return self.visit_conditional(conditional, place);
+            }
+            _ => {}
+        }
+
+        let shape = match expr {
+            Expression::Array(list) => {
+                let elements = self.visit_all(list.iter(), Place::Open)?;
+                self.is_worth_splitting(&elements).then_some(Shape::Collection)
+            }
+            Expression::Object(object) => {
+                let values =
+                    self.visit_all(object.iter().map(|(_, value)| value.expr()), Place::Open)?;
+                (!values.is_empty()).then_some(Shape::Collection)
+            }
+            Expression::ForExpr(for_expr) => {
+                self.visit_for(for_expr)?;
+                Some(Shape::Collection)
+            }
+            Expression::Parenthesis(parentheses) => {
+                let inner = self.visit(parentheses.inner(), Place::Enclosed)?;
+                self.can_split(&inner).then_some(Shape::Parentheses)
+            }
+            Expression::FuncCall(call) => {
+                let argument_place =
+                    if call.args.len() == 1 { Place::Enclosed } else { Place::Open };
+                let arguments = self.visit_all(call.args.iter(), argument_place)?;
+                self.shape_of_call(call, &arguments)
+            }
+            Expression::UnaryOp(operation) => {
+                let operand = self.visit(&operation.expr, place)?;
+                self.can_split(&operand).then_some(Shape::Operation(operand))
+            }
+            Expression::Traversal(traversal) => {
+                self.visit_traversal(traversal)?;
+                None
+            }
+            _ => None,
+        };
+
+        let tokens = self.tokens_of(expr.span()?);
+        Some(self.record(tokens, shape, place))
+    }
+
+    fn visit_all<'e>(
+        &mut self,
+        items: impl Iterator<Item = &'e Expression>,
+        place: Place,
+    ) -> Option<Vec<Range<usize>>> {
+        items.map(|item| self.visit(item, place)).collect()
+    }
+
+    fn visit_for(&mut self, for_expr: &ForExpr) -> Option<()> {
+        self.visit(&for_expr.intro.collection_expr, Place::Fixed)?;
+
+        let value_place = if for_expr.key_expr.is_some() { Place::Open } else { Place::Enclosed };
+        self.visit_all(for_expr.key_expr.iter(), Place::Open)?;
+        self.visit(&for_expr.value_expr, value_place)?;
+
+        if let Some(filter) = &for_expr.cond {
+            self.visit(&filter.expr, Place::Fixed)?;
+        }
+        Some(())
+    }
+
+    /// Visits the parts of `a[b].c`, which is never split itself. Its author may have split them.
+    fn visit_traversal(&mut self, traversal: &Traversal) -> Option<()> {
+        self.visit(&traversal.expr, Place::Fixed)?;
+
+        for operator in &traversal.operators {
+            if let TraversalOperator::Index(index) = operator.value() {
+                self.visit(index, Place::Enclosed)?;
+            }
+        }
+        Some(())
+    }
+
+    fn visit_conditional(
+        &mut self,
+        conditional: &Conditional,
+        place: Place,
+    ) -> Option<Range<usize>> {
+        let condition = self.visit(&conditional.cond_expr, place.of_operand(Place::Enclosed))?;
+        let true_branch = self.visit(&conditional.true_expr, place.of_operand(Place::Open))?;
+        let false_branch = self.visit(&conditional.false_expr, place.of_operand(Place::Open))?;
+
+        let tokens = condition.start..false_branch.end;
+        let shape = Shape::Conditional {
+            question: self.doc.next_code(condition.end - 1)?,
+            colon: self.doc.next_code(true_branch.end - 1)?,
+            false_branch,
+        };
+        Some(self.record(tokens, Some(shape), place))
+    }
+
+    fn visit_operation(&mut self, operation: &BinaryOp, place: Place) -> Option<Range<usize>> {
+        let operator = *operation.operator.value();
+        if matches!(operator, BinaryOperator::And | BinaryOperator::Or) {
+            let mut operands = Vec::new();
+            add_operands(operation, &mut operands);
+            let operands = self.visit_all(operands.into_iter(), place.of_operand(Place::Open))?;
+
+            let tokens = operands.first()?.start..operands.last()?.end;
+            let later_starts = operands[1..].iter().map(|operand| operand.start).collect();
+            return Some(self.record(tokens, Some(Shape::Logic(later_starts)), place));
+        }
+
+        let BinaryOp { lhs_expr: left, rhs_expr: right, .. } = operation;
+        let left_tokens = self.visit(left, Place::Fixed)?;
+        let right_tokens = self.visit(right, Place::Fixed)?;
+        let tokens = left_tokens.start..right_tokens.end;
+
+        // Any other operand would hide the operator after a closing bracket.
+        let shape = if !is_comparison(operator) {
+            None
+        } else if is_wrapped_for(left) && is_word(right) {
+            Some(Shape::Operation(left_tokens))
+        } else if is_word(left) && is_wrapped_for(right) {
+            Some(Shape::Operation(right_tokens))
+        } else {
+            None
+        };
+        Some(self.record(tokens, shape, place))
+    }
+
+    fn shape_of_call(&self, call: &FuncCall, arguments: &[Range<usize>]) -> Option<Shape> {
+        if !self.is_worth_splitting(arguments) {
+            return None;
+        }
+
+        let trailing_argument = match arguments {
+            [only] => Some(only.clone()),
+            [_, second] if call.args.get(0).is_some_and(is_simple) => Some(second.clone()),
+            _ => None,
+        };
+        let open = (0..arguments[0].start).rfind(|&token| self.doc.tokens[token].kind.opens())?;
+        Some(Shape::Call { open, trailing_argument })
+    }
+
+    /// Checks whether a list or a call with these items is split. A single string gains nothing from its own line.
+    fn is_worth_splitting(&self, items: &[Range<usize>]) -> bool {
+        match items {
+            [] => false,
+            [only] => self.can_split(only),
+            _ => true,
+        }
+    }
+
+    fn can_split(&self, tokens: &Range<usize>) -> bool {
+        self.found.0.contains_key(tokens)
+    }
+
+    /// Adds the expression with these `tokens` if it has a shape, and returns them.
+    fn record(&mut self, tokens: Range<usize>, shape: Option<Shape>, place: Place) -> Range<usize> {
+        if let Some(shape) = shape {
+            self.found.0.insert(tokens.clone(), Splittable { shape, place });
+        }
+        tokens
+    }
+
+    fn tokens_of(&self, span: Range<usize>) -> Range<usize> {
+        let index_at = |byte| {
+            self.doc
+                .tokens
+                .partition_point(|token| (token.span.start as usize) < self.offset + byte)
+        };
+        index_at(span.start)..index_at(span.end)
+    }
+}
+
+/// Adds `a`, `b` and `c` of `a && b && c` to `operands`.
+fn add_operands<'e>(operation: &'e BinaryOp, operands: &mut Vec<&'e Expression>) {
+    for side in [&operation.lhs_expr, &operation.rhs_expr] {
+        match side {
+            Expression::BinaryOp(inner) if inner.operator.value() == operation.operator.value() => {
+                add_operands(inner, operands);
+            }
+            _ => operands.push(side),
+        }
+    }
+}
+
+fn is_comparison(operator: BinaryOperator) -> bool {
+    use BinaryOperator::{Eq, Greater, GreaterEq, Less, LessEq, NotEq};
+    matches!(operator, Eq | NotEq | Less | LessEq | Greater | GreaterEq)
+}
+
+/// Checks whether `expr` is a `for`, possibly within calls of one argument: `length(flatten([for …]))`.
+fn is_wrapped_for(expr: &Expression) -> bool {
+    match expr {
+        Expression::ForExpr(_) => true,
+        Expression::FuncCall(call) => call.args.len() == 1 && call.args.iter().all(is_wrapped_for),
+        _ => false,
+    }
+}
+
+/// Checks whether `expr` is a literal or a single name.
+fn is_word(expr: &Expression) -> bool {
+    use Expression::{Bool, Null, Number, String, Variable};
+    matches!(expr, Null(_) | Bool(_) | Number(_) | String(_) | Variable(_))
+}
+
+/// Checks whether `expr` is a literal, a string or a reference.
+fn is_simple(expr: &Expression) -> bool {
+    match expr {
+        Expression::StringTemplate(_) => true,
+        Expression::Traversal(traversal) => traversal.expr.is_variable(),
+        _ => is_word(expr),
+    }
+}

@@ -1,0 +1,171 @@
+//! Rows: the lines that a long line would be split into, and their widths.
+
+use super::brackets::Bracket;
+use crate::edit::Edit;
+use crate::fmt::document::Document;
+use std::ops::Range;
+
+/// Number of spaces that the layout adds for the contents of brackets.
+const INDENT: usize = 2;
+
+/// A long line, or a part of it that would be a line of its own.
+#[derive(Clone)]
+pub(super) struct Row<'a> {
+    pub(super) tokens: Range<usize>,
+    pub(super) parent: Parent<'a>,
+    /// Whether step 1 will add a comma to it, as to the last row in a list.
+    pub(super) gets_comma: bool,
+    indent: usize,
+    new_parenthesis: Option<Parenthesis>,
+}
+
+/// What directly contains the tokens of a row, which decides how it is split further.
+#[derive(Clone, Copy)]
+pub(super) enum Parent<'a> {
+    /// A body: the row is an attribute.
+    Body,
+    /// The body around a block that is in one line: the row is this block.
+    BodyOfBlock,
+    Bracket(&'a Bracket),
+    /// New parentheses: the row is the expression that needs them.
+    NewParentheses,
+    /// A conditional, `&&` or `||`: the row is an operand with its operator.
+    Operation,
+    /// Nothing, because the row opens or closes a bracket. It is not split further.
+    Unbalanced,
+}
+
+#[derive(Clone, Copy)]
+enum Parenthesis {
+    /// `(` after the tokens of the row.
+    Opening,
+    /// `)` before the tokens of the row.
+    Closing,
+}
+
+/// A row that is split after an opening and before a closing bracket.
+pub(super) struct Opened<'a> {
+    pub(super) head: Row<'a>,
+    pub(super) inside: Row<'a>,
+    pub(super) tail: Row<'a>,
+}
+
+impl<'a> Row<'a> {
+    /// Creates the row for a whole line, whose `tokens` do not include its line break.
+    pub(super) fn of_line(doc: &Document, tokens: Range<usize>, parent: Parent<'a>) -> Self {
+        let line_start = doc.tokens[..tokens.start].last().map_or(0, |token| token.span.end);
+        let indent = (doc.tokens[tokens.start].span.start - line_start) as usize;
+        Self { tokens, parent, gets_comma: false, indent, new_parenthesis: None }
+    }
+
+    /// Splits the row before each of the tokens `starts`. All parts have its indentation.
+    pub(super) fn cut(
+        &self,
+        starts: impl IntoIterator<Item = usize>,
+        parent: Parent<'a>,
+    ) -> Vec<Self> {
+        let mut rows = Vec::new();
+        let mut start = self.tokens.start;
+        for end in starts {
+            rows.push(Self { tokens: start..end, parent, gets_comma: false, ..*self });
+            start = end;
+        }
+        rows.push(Self { tokens: start..self.tokens.end, parent, ..*self });
+        rows
+    }
+
+    /// Moves the tokens `inside` of a pair of brackets into an indented row.
+    pub(super) fn open(&self, inside: Range<usize>, parent: Parent<'a>) -> Opened<'a> {
+        let edge = Self { parent: Parent::Unbalanced, tokens: self.tokens.clone(), ..*self };
+        Opened {
+            head: Self { tokens: self.tokens.start..inside.start, gets_comma: false, ..edge },
+            tail: Self { tokens: inside.end..self.tokens.end, ..edge },
+            inside: Self {
+                tokens: inside,
+                parent,
+                gets_comma: false,
+                indent: self.indent + INDENT,
+                ..edge
+            },
+        }
+    }
+
+    /// Moves the tokens of an `expression` into an indented row, between new parentheses.
+    pub(super) fn parenthesize(&self, expression: Range<usize>) -> Vec<Self> {
+        let Opened { mut head, inside, mut tail } = self.open(expression, Parent::NewParentheses);
+        head.new_parenthesis = Some(Parenthesis::Opening);
+        tail.new_parenthesis = Some(Parenthesis::Closing);
+        vec![head, inside, tail]
+    }
+
+    /// Checks whether all of `tokens` are in the row.
+    pub(super) fn holds(&self, tokens: &Range<usize>) -> bool {
+        self.tokens.start <= tokens.start && tokens.end <= self.tokens.end
+    }
+}
+
+/// Adds the edits that turn a line into `rows`.
+pub(super) fn add_edits(doc: &Document, rows: &[Row], edits: &mut Vec<Edit>) {
+    // Several insertions at one offset keep their order.
+    let mut insert_before = |token: usize, text: &str| {
+        edits.push(Edit::insert(doc.tokens[token - 1].span.end as usize, text));
+    };
+
+    for (index, row) in rows.iter().enumerate() {
+        if index > 0 {
+            insert_before(row.tokens.start, doc.line_break);
+        }
+        match row.new_parenthesis {
+            Some(Parenthesis::Opening) => insert_before(row.tokens.end, " ("),
+            Some(Parenthesis::Closing) => insert_before(row.tokens.start, ")"),
+            None => {}
+        }
+    }
+}
+
+/// The columns of the tokens of one line, without its indentation and the spaces that align `=`.
+pub(super) struct Columns {
+    /// The index of the first token.
+    first: usize,
+    of_tokens: Vec<Range<usize>>,
+}
+
+impl Columns {
+    pub(super) fn of(doc: &Document, line: Range<usize>) -> Self {
+        let mut of_tokens = Vec::with_capacity(line.len());
+        let mut column = 0;
+        let mut previous_end = doc.tokens[line.start].span.start;
+        for token in &doc.tokens[line.clone()] {
+            let start = column + usize::from(token.span.start > previous_end);
+            column = start + token.text(doc.text).chars().count();
+            previous_end = token.span.end;
+            of_tokens.push(start..column);
+        }
+        Self { first: line.start, of_tokens }
+    }
+
+    /// Returns the width of `row` after the layout.
+    pub(super) fn width(&self, row: &Row) -> usize {
+        let Range { start, end } = row.tokens;
+
+        // A new parenthesis has the same space beside it as the expression that it replaces in the row.
+        let code = match row.new_parenthesis {
+            None => self.of_token(end - 1).end - self.of_token(start).start,
+            Some(Parenthesis::Opening) => self.of_token(end).start - self.of_token(start).start + 1,
+            Some(Parenthesis::Closing) => {
+                self.of_token(end - 1).end - self.of_token(start - 1).end + 1
+            }
+        };
+        row.indent + code + usize::from(row.gets_comma)
+    }
+
+    /// Returns the width that `row` would have if it only had these `tokens`.
+    pub(super) fn width_of_part(&self, row: &Row, tokens: Range<usize>) -> usize {
+        let gets_comma = row.gets_comma && tokens.end == row.tokens.end;
+        self.width(&Row { tokens, gets_comma, ..*row })
+    }
+
+    fn of_token(&self, token: usize) -> &Range<usize> {
+        &self.of_tokens[token - self.first]
+    }
+}

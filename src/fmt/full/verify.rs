@@ -1,0 +1,71 @@
+//! Checks that a step of the full style has only changed punctuation and line breaks.
+
+use super::Attribute;
+use crate::edit::{Edit, apply};
+use crate::fmt::canonical::Rejection;
+use crate::span::Span;
+use crate::syntax::fingerprint::Fingerprint;
+use crate::syntax::native::Reader;
+use crate::syntax::parse;
+use crate::syntax::token::TokenKind as T;
+
+/// Checks whether the value of `attribute` has the same tree after `edits`. This is false if hcl-edit cannot
+/// parse it, so such a value stays as it is.
+pub(super) fn keeps_tree(attribute: &Attribute, edits: &[Edit]) -> bool {
+    let Attribute { doc, value, .. } = attribute;
+
+    // A new parenthesis is inserted directly after the `=`.
+    let span = Span {
+        start: doc.tokens[value.start - 1].span.end,
+        end: doc.tokens[value.end - 1].span.end,
+    };
+    let mut own_edits = Vec::new();
+    for edit in edits.iter().filter(|edit| span.covers(edit.span)) {
+        let relative =
+            Span { start: edit.span.start - span.start, end: edit.span.end - span.start };
+        own_edits.push(Edit::replace(relative, edit.text.as_str()));
+    }
+
+    let tree = |text: &str| Some(Fingerprint::of(&parse::expression(text.trim_start())?));
+    let before = &doc.text[span.range()];
+    match (tree(before), apply(before, &own_edits)) {
+        (Some(expected), Some(after)) => tree(&after) == Some(expected),
+        _ => false,
+    }
+}
+
+/// Everything in a document that the full style must keep, besides the trees of its values.
+pub(in crate::fmt) struct Contents<'a> {
+    item_count: usize,
+    comments: Vec<&'a str>,
+    /// The texts of all other tokens, without the punctuation that the style changes.
+    code: Vec<&'a str>,
+}
+
+impl<'a> Contents<'a> {
+    pub(in crate::fmt) fn of(text: &'a str, reader: &Reader) -> Self {
+        let mut comments = Vec::new();
+        let mut code = Vec::new();
+        for token in &reader.tokens {
+            match token.kind {
+                T::Newline | T::Comma | T::OpenParen | T::CloseParen => {}
+                // The comment at the end of a file may get a line break.
+                T::LineComment | T::BlockComment => comments.push(token.text(text).trim_end()),
+                T::Colon => code.push("="),
+                _ => code.push(token.text(text)),
+            }
+        }
+        Self { item_count: reader.outline.len(), comments, code }
+    }
+
+    /// Checks that `after` has the same contents.
+    pub(in crate::fmt) fn check(&self, after: &Contents) -> Result<(), Rejection> {
+        if self.comments != after.comments {
+            return Err(Rejection::Comments { item: String::new() });
+        }
+        if self.item_count != after.item_count || self.code != after.code {
+            return Err(Rejection::Meaning { item: String::new() });
+        }
+        Ok(())
+    }
+}

@@ -44,8 +44,8 @@ fn is_always(argument: Node<'_>, test: fn(&Type) -> bool, context: &ModuleContex
     possible.is_some_and(|values| values.iter().all(test))
 }
 
-/// Returns `false` for the values that the old arguments treat as not set: `null`, `""`, 0 and `false`.
-/// It also returns `false` for `true`.
+/// Checks that a value is none of `null`, `""` and 0, which the old arguments treat as not set. Booleans are
+/// rejected too, since these arguments take strings or numbers.
 fn is_set(value: &Type) -> bool {
     value.is_never_null()
         && !matches!(value.as_str(), Some("" | "0"))

@@ -6,6 +6,7 @@
 
 mod body;
 mod conversion;
+mod links;
 mod obstacles;
 mod order;
 
@@ -114,6 +115,7 @@ impl<'a> Setting<'a> {
             }
             (Destination::Nowhere(_), [old]) => {
                 let document = self.block.document();
+                // The first removal gives up if the argument has comments. The second one keeps them.
                 let edit = plain_removal(document, old.extent())
                     .or_else(|| removal::attribute(document, old.extent()))?;
                 Some(Fix::risky("remove it, since this is the default", [edit]))
@@ -166,9 +168,9 @@ impl<'a> Setting<'a> {
         runs.into_iter().map(|run| removal_with_comments(self.text, self.tokens, run)).collect()
     }
 
-    /// Returns the unformatted text of the new resource that contains `setting`. It has one instance for
+    /// Returns the unformatted text of the new resource that contains `fragments`. It has one instance for
     /// each instance of the old resource.
-    fn new_resource(&self, companion: Companion, setting: Vec<Fragment>) -> String {
+    fn new_resource(&self, companion: Companion, fragments: Vec<Fragment>) -> String {
         let copy = |item: Node<'_>| Fragment::line(item.text(item.extent()));
 
         // The link is the argument that refers to the old resource, such as
@@ -186,7 +188,7 @@ impl<'a> Setting<'a> {
         }
         body.push(Fragment::line(&link).after_blank_line());
         body.extend(self.block.attribute("region").map(copy));
-        body.extend(setting);
+        body.extend(fragments);
         if let Some(lifecycle) = self.block.items().blocks("lifecycle", 0).next()
             && let Some(enabled) = lifecycle.attribute("enabled")
         {

@@ -1,10 +1,10 @@
 //! Finds reasons to withhold the fix of a migration: other code that could behave differently afterwards,
 //! such as an expression that reads the old setting.
 //!
-//! A setting often moves to a new resource, its companion, such as `aws_s3_bucket_versioning`. The link of
-//! a companion is the argument that names the resource it belongs to: `bucket = aws_s3_bucket.logs.id`.
+//! A setting often moves to a new resource, its companion, which names the old one in a [link](super::links).
 
 use super::Setting;
+use super::links::Links;
 use super::order::Dependents;
 use crate::db::Files;
 use crate::providers::migrations::{Companion, Destination, NeededBy};
@@ -12,7 +12,6 @@ use crate::syntax::comments::without_comments;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::group;
-use crate::syntax::parse::unwrapped;
 use crate::syntax::selections::selections;
 use crate::syntax::token::TokenKind;
 use crate::terraform::model::{
@@ -21,8 +20,7 @@ use crate::terraform::model::{
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::Locks;
 use crate::text::find_word;
-use foldhash::{HashMap, HashSet};
-use hcl_edit::expr::{Expression, TraversalOperator};
+use foldhash::HashMap;
 
 /// The arguments in which a reference is not a use of the attributes of the resource.
 const ADDRESS_LISTS: [&str; 2] = ["depends_on", "replace_triggered_by"];
@@ -178,19 +176,26 @@ fn has_conflicting_item(setting: &Setting<'_>) -> bool {
 /// Returns the oldest major version of a provider that a module locks or allows. If the module does neither,
 /// returns the oldest one among its direct and indirect callers.
 fn oldest_major(module: &Module, address: &str, files: Files<'_>) -> Option<u64> {
-    let asked_by = |user: &Module| {
-        let locks = files.get::<Locks>(&user.directory);
-        match locks.providers.iter().find(|lock| lock.address == address) {
-            Some(lock) => Some(lock.version.major),
-            None => user.requirements.oldest(address).map(|version| version.major),
-        }
-    };
-
     // No caller can use a version that the module itself excludes.
-    asked_by(module).or_else(|| {
-        let users = reachable(&module.directory, |directory| callers(directory, files));
-        users.iter().filter_map(|user| asked_by(&files.get(user))).min()
-    })
+    if let Some(major) = own_oldest_major(module, address, files) {
+        return Some(major);
+    }
+
+    let directories = reachable(&module.directory, |directory| callers(directory, files));
+    directories
+        .iter()
+        .filter_map(|caller| own_oldest_major(&files.get(caller), address, files))
+        .min()
+}
+
+/// Returns the major version of a provider in the lock file of a module, or else the oldest one that its
+/// constraints allow.
+fn own_oldest_major(module: &Module, address: &str, files: Files<'_>) -> Option<u64> {
+    let locks = files.get::<Locks>(&module.directory);
+    match locks.providers.iter().find(|lock| lock.address == address) {
+        Some(lock) => Some(lock.version.major),
+        None => module.requirements.oldest(address).map(|version| version.major),
+    }
 }
 
 /// Returns whether the `ignore_changes` of a resource may cover the item `name`.
@@ -267,69 +272,4 @@ fn is_selected_nearby(name: &str, context: &ModuleContext<'_>) -> bool {
     let neighbors = [callers(&module.directory, files), local_calls(&module.directory, files)];
     has_selection(module)
         || neighbors.iter().flat_map(|all| all.iter()).any(|other| has_selection(&files.get(other)))
-}
-
-/// The values of the link argument, such as `bucket`, in all resources of one type in a module.
-#[derive(Default)]
-struct Links {
-    /// The addresses in values such as `aws_s3_bucket.logs.id`.
-    addresses: HashSet<String>,
-    /// The literal values, such as `"logs"`.
-    names: HashSet<String>,
-    /// Whether a value has another form, so that it could name any resource.
-    has_unknown: bool,
-}
-
-impl Links {
-    fn of(companion: Companion, context: &ModuleContext<'_>) -> Self {
-        let mut links = Self::default();
-
-        for resource in context.module.symbols(SymbolKind::Resource) {
-            if resource.symbol.type_name() != Some(companion.resource_type) {
-                continue;
-            }
-
-            let items = context.sources().items(resource);
-            let link = items.into_iter().find(|item| item.is(companion.link) && !item.is_json());
-            match link.and_then(Node::tree) {
-                Some(tree) => links.add(unwrapped(tree.expression()), context.module),
-                None => links.has_unknown = true,
-            }
-        }
-        links
-    }
-
-    fn add(&mut self, value: &Expression, module: &Module) {
-        if let Some(name) = value.as_str() {
-            self.names.insert(name.to_owned());
-        } else if let Some(address) = address_in(value, module) {
-            self.addresses.insert(address);
-        } else {
-            self.has_unknown = true;
-        }
-    }
-
-    /// Returns whether a link may point to the resource of `setting`, which has its own name in an argument
-    /// that is called `link` too: `bucket = "logs"`.
-    fn may_include(&self, setting: &Setting<'_>, link: &str) -> bool {
-        let has_name = match setting.block.attribute(link).and_then(Node::literal) {
-            Some(name) => self.names.contains(&*name.text),
-            // A name that is not a literal could equal any of them.
-            None => !self.names.is_empty(),
-        };
-        self.has_unknown || has_name || self.addresses.contains(&*setting.resource.symbol.address)
-    }
-}
-
-/// Returns the address of the resource or the module call that `value` starts with, such as
-/// `aws_s3_bucket.logs` for `aws_s3_bucket.logs.id`.
-pub(super) fn address_in(value: &Expression, module: &Module) -> Option<String> {
-    let traversal = value.as_traversal()?;
-    let TraversalOperator::GetAttr(name) = traversal.operators.first()?.value() else {
-        return None;
-    };
-
-    let address = format!("{}.{}", traversal.expr.as_variable()?.as_str(), name.as_str());
-    let kind = module.symbol(&address)?.symbol.kind;
-    matches!(kind, SymbolKind::Resource | SymbolKind::Module).then_some(address)
 }

@@ -3,11 +3,9 @@
 //! A setting that moves to a new resource is applied later than before. Resources that wait for the old
 //! resource do not wait for the new one, so an object could be uploaded before its bucket is encrypted.
 
-use super::Setting;
-use super::obstacles::address_in;
+use super::{Setting, links};
 use crate::providers::migrations::{Destination, NeededBy};
 use crate::syntax::document::Node;
-use crate::syntax::parse::unwrapped;
 use crate::terraform::model::{Declaration, SymbolKind, callers};
 use crate::terraform::pass::ModuleContext;
 use foldhash::HashSet;
@@ -104,12 +102,7 @@ impl<'a> Dependents<'a> {
             return false;
         }
 
-        let items = self.context.sources().items(other);
-        let link = items.into_iter().find(|item| item.is(companion.link) && !item.is_json());
-        let Some(tree) = link.and_then(Node::tree) else { return false };
-
-        let linked = address_in(unwrapped(tree.expression()), self.context.module);
-        linked.as_deref() == Some(&setting.resource.symbol.address)
+        links::refers_to(other, companion.link, setting.resource, self.context)
     }
 }
 

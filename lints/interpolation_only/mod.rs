@@ -3,16 +3,16 @@
 //! Such a template is called a wrapper: `"${var.name}"` wraps the expression `var.name`.
 
 mod edits;
+mod rootform;
 
 use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Fix, Safety};
 use crate::languages::{Language, Semantics};
 use crate::lint::declare_lint;
-use crate::rootform::passes::{Source, SourcePass};
-use crate::schema::Value;
-use crate::syntax::document::{Document, ValueRef};
-use crate::syntax::literal::{elements, group, is_trivia, layers, span_of, wrapped};
+use crate::rootform::passes::SourcePass;
+use crate::syntax::document::Document;
+use crate::syntax::literal::{group, is_trivia, span_of, wrapped};
 use crate::syntax::token::{Token, TokenKind as T};
 use crate::text::file_contains;
 use edits::{Place, innermost, unwrapping};
@@ -23,76 +23,14 @@ declare_lint! {
     summary: "quoted template with only an interpolation: `\"${x}\"`",
     languages: [All],
     fix: Either,
-    passes: [SourcePass(in_rootform), DocumentPass(in_other)],
+    passes: [SourcePass(rootform::check), DocumentPass(check)],
 }
 
 const MESSAGE: &str = "unnecessary interpolation around a single expression";
 
-/// Checks a Rootform source, where a wrapper around a whole attribute value or list item has no
-/// meaning. Templates elsewhere in an expression are reported as errors.
-fn in_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
-    let Document::Native { text, tokens: all, .. } = source.document else { return };
-    if !source.document.may_hold("${") {
-        return;
-    }
-
-    for body in source.bodies() {
-        for (attribute, expected) in body.attributes() {
-            let ValueRef::Native(tokens) = attribute.value else { continue };
-            let next = all.partition_point(|token| token.span.start < attribute.span.end);
-            let place = match all.get(next) {
-                Some(token) if token.kind == T::Newline => Place::EndOfLine,
-                _ => Place::Other,
-            };
-            check_rootform_value(text, expected, tokens, place, out);
-        }
-    }
-}
-
-/// Checks a value and, if the schema expects a list, its items.
-fn check_rootform_value(
-    text: &str,
-    expected: &Value,
-    tokens: &[Token],
-    place: Place,
-    out: &mut Vec<Diagnostic>,
-) {
-    // If the value is a list: the schema of its items, and their ranges in `tokens`.
-    let list = match expected {
-        Value::Any => return,
-        Value::List(item) | Value::OneOrList(item) => match elements(text, tokens) {
-            Some(ranges) => Some((item, ranges)),
-            None if matches!(expected, Value::List(_)) => return,
-            None => None,
-        },
-        _ => None,
-    };
-
-    // The wrapper can be inside of parentheses.
-    let layers = layers(tokens);
-    if let Some(depth) = layers.iter().position(|layer| layer.is_wrapper) {
-        let wrapper = &tokens[layers[depth].tokens.clone()];
-        // The formatter replaces a constant with its value, so it cannot keep a comment in parentheses there.
-        let is_constant = matches!(expected, Value::Static | Value::Enum(_));
-        let place = if is_constant && !is_string(innermost(wrapper)) {
-            Place::Computed
-        } else if depth > 0 {
-            Place::Listed
-        } else {
-            place
-        };
-        out.push(around_whole_value(text, wrapper, place, Safety::Safe));
-    }
-
-    let Some((item, ranges)) = list else { return };
-    for range in ranges {
-        check_rootform_value(text, item, &tokens[range], Place::Listed, out);
-    }
-}
-
-/// Checks other HCL, where the meaning of a template depends on the program that reads the file.
-fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
-    // `in_rootform` checks these files, since it knows which parts of them are expressions.
+/// Checks HCL other than Rootform. The meaning of a template then depends on the program that reads the file.
+fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
+    // `rootform::check` checks these files, since it knows which parts of them are expressions.
     if language.semantics == Semantics::Rootform {
         return;
     }
@@ -103,19 +41,13 @@ fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnosti
     }
 
     let mut next = 0;
-    while next + 1 < tokens.len() {
-        let start = next;
+    while next < tokens.len() {
+        let (before, rest) = tokens.split_at(next);
         next += 1;
-        if tokens[start].kind != T::OpenQuote || tokens[next].kind != T::OpenInterpolation {
-            continue;
-        }
+        let Some(wrapper) = leading_wrapper(rest) else { continue };
+        let after = &rest[wrapper.len()..];
 
-        let length = group(&tokens[start..]).unwrap_or(1);
-        let (wrapper, after) = tokens[start..].split_at(length);
-        if wrapped(wrapper).is_none() {
-            continue;
-        }
-        if !is_whole_value(text, &tokens[..start], wrapper, after) {
+        if !is_whole_value(text, before, wrapper, after) {
             if language.semantics == Semantics::Terraform {
                 out.push(in_key_or_operand(wrapper, after));
             }
@@ -135,6 +67,17 @@ fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnosti
             next = tokens.partition_point(|token| token.span.start < first.span.start);
         }
     }
+}
+
+/// Returns the tokens of the wrapper that `tokens` start with, if there is one.
+fn leading_wrapper(tokens: &[Token]) -> Option<&[Token]> {
+    let [first, second, ..] = tokens else { return None };
+    if first.kind != T::OpenQuote || second.kind != T::OpenInterpolation {
+        return None;
+    }
+
+    let template = &tokens[..group(tokens)?];
+    wrapped(template).is_some().then_some(template)
 }
 
 /// Returns `Safe` if an expression means the same without its wrapper. The tokens `after` follow the wrapper.
@@ -179,7 +122,7 @@ fn may_index_key(after: &[Token]) -> bool {
 
 /// Checks whether the expression is a single quoted string or heredoc.
 fn is_string(tokens: &[Token]) -> bool {
-    tokens.first().is_some_and(|t| matches!(t.kind, T::OpenQuote | T::OpenHeredoc))
+    tokens.first().is_some_and(|first| matches!(first.kind, T::OpenQuote | T::OpenHeredoc))
         && group(tokens) == Some(tokens.len())
 }
 

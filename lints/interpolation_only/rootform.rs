@@ -1,0 +1,77 @@
+//! Wrappers in Rootform sources.
+//!
+//! A wrapper around a whole attribute value or list item has no meaning there. Templates elsewhere in an
+//! expression are reported as errors.
+
+use super::edits::{Place, innermost};
+use super::{around_whole_value, is_string};
+use crate::diagnostic::Diagnostic;
+use crate::edit::Safety;
+use crate::rootform::passes::Source;
+use crate::schema::Value;
+use crate::syntax::document::{Document, ValueRef};
+use crate::syntax::literal::{elements, layers};
+use crate::syntax::token::{Token, TokenKind};
+
+pub(super) fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
+    let Document::Native { text, tokens, .. } = source.document else { return };
+    if !source.document.may_hold("${") {
+        return;
+    }
+
+    for body in source.bodies() {
+        for (attribute, expected) in body.attributes() {
+            let ValueRef::Native(value) = attribute.value else { continue };
+            let next = tokens.partition_point(|token| token.span.start < attribute.span.end);
+            let place = match tokens.get(next) {
+                Some(token) if token.kind == TokenKind::Newline => Place::EndOfLine,
+                _ => Place::Other,
+            };
+            check_value(text, expected, value, place, out);
+        }
+    }
+}
+
+/// Checks a value and, if the schema expects a list, its items.
+fn check_value(
+    text: &str,
+    expected: &Value,
+    value: &[Token],
+    place: Place,
+    out: &mut Vec<Diagnostic>,
+) {
+    if let Value::List(expected_item) | Value::OneOrList(expected_item) = expected
+        && let Some(items) = elements(text, value)
+    {
+        out.extend(check_wrapper(text, expected, value, place));
+        for item in items {
+            check_value(text, expected_item, &value[item], Place::Listed, out);
+        }
+    } else if !matches!(expected, Value::Any | Value::List(_)) {
+        out.extend(check_wrapper(text, expected, value, place));
+    }
+}
+
+/// Reports the outermost wrapper around a whole value. It can be inside of parentheses.
+fn check_wrapper(
+    text: &str,
+    expected: &Value,
+    value: &[Token],
+    place: Place,
+) -> Option<Diagnostic> {
+    let layers = layers(value);
+    let depth = layers.iter().position(|layer| layer.is_wrapper)?;
+    let wrapper = &value[layers[depth].tokens.clone()];
+    let is_in_parentheses = depth > 0;
+
+    // The formatter replaces a constant with its value, so it cannot keep a comment in parentheses there.
+    let is_constant = matches!(expected, Value::Static | Value::Enum(_));
+    let place = if is_constant && !is_string(innermost(wrapper)) {
+        Place::Computed
+    } else if is_in_parentheses {
+        Place::Listed
+    } else {
+        place
+    };
+    Some(around_whole_value(text, wrapper, place, Safety::Safe))
+}

@@ -1,6 +1,6 @@
 //! `legacy-provider-requirement`: a provider requirement in the style from before Terraform 0.13.
 
-use super::unpinned_provider::uses;
+use super::unpinned_provider::uses::used_providers;
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::span::Span;
@@ -19,9 +19,7 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     let module = context.module;
-    let used = LazyCell::new(|| {
-        uses(context).into_iter().map(|used| used.provider).collect::<HashSet<_>>()
-    });
+    let used = LazyCell::new(|| used_providers(context));
 
     // An entry in an override file replaces the entry with the same name, so only the override is checked.
     let overridden: HashSet<_> = module

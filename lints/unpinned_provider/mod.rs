@@ -1,17 +1,17 @@
 //! `unpinned-provider`: a Terraform provider in use without a version constraint.
 
+pub(super) mod uses;
+
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
 use crate::lint::{TflintComments, declare_lint};
 use crate::span::Span;
-use crate::syntax::lexer::lex;
-use crate::syntax::selections::words;
-use crate::syntax::token::TokenKind;
-use crate::terraform::model::{Definition, Module, Reference, SymbolKind};
+use crate::terraform::model::{Definition, Module};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::file_contains;
 use foldhash::HashSet;
 use std::cell::LazyCell;
+use uses::provider_uses;
 
 declare_lint! {
     name: "unpinned-provider",
@@ -104,54 +104,8 @@ fn ignored_for_tflint(context: &ModuleContext<'_>) -> HashSet<Box<str>> {
 
     let texts = |file| context.related(file);
     let mut comments = TflintComments::new(&texts);
-    let ignored =
-        uses(context).into_iter().filter(|used| comments.suppress(NAME, used.file, used.span));
+    let ignored = provider_uses(context)
+        .into_iter()
+        .filter(|used| comments.suppress(NAME, used.file, used.span));
     ignored.map(|used| used.provider).collect()
-}
-
-/// A place that uses or configures a provider.
-pub(super) struct ProviderUse {
-    pub(super) provider: Box<str>,
-    file: usize,
-    span: Span,
-}
-
-/// Returns all places in the module that use or configure a provider.
-pub(super) fn uses(context: &ModuleContext<'_>) -> Vec<ProviderUse> {
-    let mut found = Vec::new();
-    let mut add = |provider: &str, file, span| {
-        found.push(ProviderUse { provider: provider.into(), file, span });
-    };
-
-    // Resources, data sources and `provider` blocks.
-    for (file, definition) in context.module.definitions() {
-        if let Some(name) = definition.provider_name() {
-            add(name, file, definition.header);
-        }
-    }
-
-    // References such as `aws.west`.
-    for (file, Reference { symbol, span, .. }) in context.references().all() {
-        if symbol.kind == SymbolKind::Provider {
-            add(symbol.type_name().unwrap_or(symbol.name()), file, *span);
-        }
-    }
-
-    // Calls such as `provider::aws::arn_parse(…)`.
-    for file in 0..context.module.files.len() {
-        let text = context.text(file);
-        if !file_contains(&text, "::") {
-            continue;
-        }
-
-        for window in words(&lex(&text)).windows(3) {
-            if let [keyword, colons, name] = window
-                && keyword.text(&text) == "provider"
-                && colons.kind == TokenKind::DoubleColon
-            {
-                add(name.text(&text), file, keyword.span.to(colons.span));
-            }
-        }
-    }
-    found
 }

@@ -1,10 +1,9 @@
 //! `unused-provider`: required provider that the module does not use.
 
-use super::unpinned_provider::uses;
+use super::unpinned_provider::uses::used_providers;
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use foldhash::HashSet;
 
 declare_lint! {
     name: "unused-provider",
@@ -22,7 +21,7 @@ fn check(context: &ModuleContext<'_>) {
         return;
     }
 
-    let used: HashSet<_> = uses(context).into_iter().map(|used| used.provider).collect();
+    let used = used_providers(context);
     for (index, file) in module.files.iter().enumerate() {
         let required = file.required_providers.iter().map(|provider| &provider.name);
         for unused in required.filter(|provider| !used.contains(&provider.name)) {

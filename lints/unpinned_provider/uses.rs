@@ -1,0 +1,62 @@
+//! The places at which a module uses its providers. Other lints about providers need them too.
+
+use crate::span::Span;
+use crate::syntax::lexer::lex;
+use crate::syntax::selections::words;
+use crate::syntax::token::TokenKind;
+use crate::terraform::model::{Reference, SymbolKind};
+use crate::terraform::pass::ModuleContext;
+use crate::text::file_contains;
+use foldhash::HashSet;
+
+/// A place that uses or configures a provider.
+pub(super) struct ProviderUse {
+    pub(super) provider: Box<str>,
+    pub(super) file: usize,
+    pub(super) span: Span,
+}
+
+/// Returns the names of the providers that the module uses or configures.
+pub(crate) fn used_providers(context: &ModuleContext<'_>) -> HashSet<Box<str>> {
+    provider_uses(context).into_iter().map(|used| used.provider).collect()
+}
+
+/// Returns all places in the module that use or configure a provider.
+pub(super) fn provider_uses(context: &ModuleContext<'_>) -> Vec<ProviderUse> {
+    let mut found = Vec::new();
+    let mut add = |provider: &str, file, span| {
+        found.push(ProviderUse { provider: provider.into(), file, span });
+    };
+
+    // Resources, data sources and `provider` blocks.
+    for (file, definition) in context.module.definitions() {
+        if let Some(name) = definition.provider_name() {
+            add(name, file, definition.header);
+        }
+    }
+
+    // References such as `aws.west`.
+    for (file, Reference { symbol, span, .. }) in context.references().all() {
+        if symbol.kind == SymbolKind::Provider {
+            add(symbol.type_name().unwrap_or(symbol.name()), file, *span);
+        }
+    }
+
+    // Calls such as `provider::aws::arn_parse(…)`.
+    for file in 0..context.module.files.len() {
+        let text = context.text(file);
+        if !file_contains(&text, "::") {
+            continue;
+        }
+
+        for window in words(&lex(&text)).windows(3) {
+            if let [keyword, colons, name] = window
+                && keyword.text(&text) == "provider"
+                && colons.kind == TokenKind::DoubleColon
+            {
+                add(name.text(&text), file, keyword.span.to(colons.span));
+            }
+        }
+    }
+    found
+}

@@ -1,7 +1,8 @@
 //! `duplicate-resource`: two resources that manage the same object in the cloud.
 //!
-//! A provider can define an identity for a resource type: the values that tell its objects apart, such as the
-//! `name` of a log group. Two resources with the same identity manage the same object.
+//! The identity of a resource is the values that tell its object from others, such as the `name` of a log
+//! group. Two resources with the same identity manage the same object. The provider lists the parts of an
+//! identity in the identity schema of a resource type.
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
@@ -60,33 +61,36 @@ fn check(context: &ModuleContext<'_>) {
     let mut by_type: IndexMap<&str, Vec<&Declaration>> = IndexMap::new();
     for resource in context.module.symbols(SymbolKind::Resource) {
         if resource.repetition.is_none() && context.module.is_reliable(resource) {
-            by_type
-                .entry(resource.symbol.type_name().unwrap_or_default())
-                .or_default()
-                .push(resource);
+            let type_name = resource.symbol.type_name().unwrap_or_default();
+            by_type.entry(type_name).or_default().push(resource);
         }
     }
 
     for resources in by_type.values().filter(|resources| resources.len() > 1) {
         let candidates: Vec<_> =
-            resources.iter().filter_map(|resource| candidate(resource, context)).collect();
+            resources.iter().filter_map(|resource| to_candidate(resource, context)).collect();
         let scenarios: BTreeSet<usize> = candidates
             .iter()
             .flat_map(|candidate| context.scenarios_of(candidate.resource))
             .collect();
 
         // Compare the values that hold for all inputs, and then those of each scenario (a set of inputs).
-        compare(&candidates, None, context);
+        report_duplicates(&candidates, None, context);
         for scenario in scenarios {
-            compare(&candidates, Some(scenario), context);
+            report_duplicates(&candidates, Some(scenario), context);
         }
     }
 }
 
 /// Returns a resource with the arguments that identify its object, or `None` if it cannot be compared.
-fn candidate<'a>(resource: &'a Declaration, context: &ModuleContext<'a>) -> Option<Candidate<'a>> {
-    let identity =
-        context.typing().identity(resource).filter(|found| found.contains(flag::REQUIRED))?;
+fn to_candidate<'a>(
+    resource: &'a Declaration,
+    context: &ModuleContext<'a>,
+) -> Option<Candidate<'a>> {
+    let identity_schema = context.typing().identity(resource)?;
+    if !identity_schema.contains(flag::REQUIRED) {
+        return None;
+    }
 
     // With `enabled`, OpenTofu may not create it.
     let items = context.sources().items(resource);
@@ -95,7 +99,7 @@ fn candidate<'a>(resource: &'a Declaration, context: &ModuleContext<'a>) -> Opti
     }
 
     let mut arguments = Vec::new();
-    for part in identity.members() {
+    for part in identity_schema.members() {
         if part.is(flag::REQUIRED) {
             // The part must be in the schema of the resource, and the resource must set it.
             context.schema(resource)?.get(&part.name)?;
@@ -108,11 +112,15 @@ fn candidate<'a>(resource: &'a Declaration, context: &ModuleContext<'a>) -> Opti
 }
 
 /// Reports the resources of one type that have the identity of an earlier one in a scenario.
-fn compare<'a>(candidates: &[Candidate<'a>], scenario: Option<usize>, context: &ModuleContext<'a>) {
+fn report_duplicates<'a>(
+    candidates: &[Candidate<'a>],
+    scenario: Option<usize>,
+    context: &ModuleContext<'a>,
+) {
     let mut first_by_identity: HashMap<Identity, &Candidate<'_>> = HashMap::default();
     for candidate in candidates {
         let instance = context.in_scenario(candidate.resource, scenario);
-        let Some(identity) = identity(candidate, &instance, context) else { continue };
+        let Some(identity) = identity_of(candidate, &instance, context) else { continue };
 
         match first_by_identity.entry(identity) {
             Entry::Occupied(first) => report(candidate, first.get(), &instance, context),
@@ -123,15 +131,14 @@ fn compare<'a>(candidates: &[Candidate<'a>], scenario: Option<usize>, context: &
     }
 }
 
-/// Returns the identity of a resource, or `None` if an identifying argument is `null` or empty. The cloud
-/// then chooses a name.
-fn identity(
+/// Returns the identity of a resource, or `None` if an identifying argument has no [`Key`].
+fn identity_of(
     candidate: &Candidate<'_>,
     instance: &Instance<'_>,
     context: &ModuleContext<'_>,
 ) -> Option<Identity> {
-    let arguments = candidate.arguments.iter().map(|argument| key(*argument, instance));
-    let optional = |name: &str| key(context.argument(candidate.resource, name)?, instance);
+    let arguments = candidate.arguments.iter().map(|argument| key_of(*argument, instance));
+    let optional = |name: &str| key_of(context.argument(candidate.resource, name)?, instance);
     Some(Identity {
         arguments: arguments.collect::<Option<_>>()?,
         provider: optional("provider"),
@@ -139,8 +146,9 @@ fn identity(
     })
 }
 
-/// Returns the form in which an argument is compared, or `None` if it is `null`, empty or random.
-fn key(argument: Node<'_>, instance: &Instance<'_>) -> Option<Key> {
+/// Returns the form in which an argument is compared, or `None` if it is random, `null` or empty. In the
+/// last two cases, the cloud chooses a name.
+fn key_of(argument: Node<'_>, instance: &Instance<'_>) -> Option<Key> {
     let value = instance.value_of(argument);
     if value.is_null() || value.as_str() == Some("") {
         return None;
@@ -172,7 +180,6 @@ fn report(
     let Some((file, span)) = second.arguments.iter().map(place).min() else { return };
 
     let names: Vec<_> = second.arguments.iter().map(|argument| argument.name()).collect();
-    let names: Vec<&str> = names.iter().map(|name| &**name).collect();
     let other = first.resource;
     let message = format!("this resource manages the same object as `{}`", other.symbol.address);
     let diagnostic = Diagnostic::new(NAME, span, message)

@@ -94,13 +94,12 @@ impl Checker<'_> {
             return;
         }
 
-        let help = match similar_name(word, known) {
-            // A suggestion would reveal a secret word.
-            Some(suggestion) if !place.is_secret => did_you_mean(suggestion),
-            // Only the operators are too many to list.
-            _ if known.len() < OPERATORS.len() => format!("use {}", listed(known, "or")),
-            _ => "use an operator such as `StringEquals`".to_owned(),
-        };
+        let help =
+            typo_help(place, word, known).unwrap_or_else(|| format!("use {}", listed(known, "or")));
+        self.report_unknown(place, noun, word, help);
+    }
+
+    fn report_unknown(&self, place: Place, noun: &str, word: &str, help: String) {
         self.report_text(place, word, format!("unknown {noun} {}", place.quote(word)), help);
     }
 
@@ -172,7 +171,10 @@ impl Checker<'_> {
                 entry.key.trim_start_matches("ForAllValues:").trim_start_matches("ForAnyValue:");
             let operator = operator.trim_end_matches("IfExists");
             if !OPERATORS.iter().any(|known| known.eq_ignore_ascii_case(operator)) {
-                self.expect_one_of(entry.place, "condition operator", operator, &OPERATORS);
+                // The operators are too many to list.
+                let help = typo_help(entry.place, operator, &OPERATORS)
+                    .unwrap_or_else(|| "use an operator such as `StringEquals`".to_owned());
+                self.report_unknown(entry.place, "condition operator", operator, help);
             }
         }
     }
@@ -259,6 +261,15 @@ impl Checker<'_> {
             }
         }
     }
+}
+
+/// Returns a help that suggests the `known` word of which `word` is probably a misspelling.
+fn typo_help(place: Place, word: &str, known: &[&str]) -> Option<String> {
+    // A suggestion would reveal a secret word.
+    if place.is_secret {
+        return None;
+    }
+    similar_name(word, known).map(did_you_mean)
 }
 
 /// The keys that the statements of one kind of policy must and must not have. A key such as `Action` also

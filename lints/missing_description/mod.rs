@@ -6,7 +6,8 @@ use crate::lint::declare_lint;
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::passes::{Source, SourcePass};
 use crate::rootform::typing::SymbolKind;
-use crate::syntax::document::Item;
+use crate::schema::BodyId;
+use crate::syntax::document::{Block, Document, Item};
 use crate::terraform::model::Details;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 
@@ -29,23 +30,20 @@ const HELP: &str = "add a `description` that explains it in one sentence";
 /// Checks the concepts, contexts and relations of a Rootform file.
 fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let schema = &STRUCTURE.schema;
-    let file = schema.body(STRUCTURE.file);
+    let top_level = schema.body(STRUCTURE.file);
 
     // This reads the document, since the model leaves out invalid descriptions, which would look missing.
-    for item in source.document.items(source.document.root(), schema, file) {
+    for item in source.document.items(source.document.root(), schema, top_level) {
         let Item::Block(block) = item else { continue };
         let Some(kind) = SymbolKind::from_word(&block.block_type.text) else { continue };
-        let Some(declared) = file.block(&block.block_type.text) else { continue };
-        let is_broken = source.file.broken.iter().any(|broken| broken.span == block.span);
-        if kind == SymbolKind::Rule || is_broken {
+        let Some(declared) = top_level.block(&block.block_type.text) else { continue };
+        // A rule cannot have a description.
+        if kind == SymbolKind::Rule {
             continue;
         }
 
-        let body = schema.body(declared.body);
-        let has_description = source.document.items(block.body, schema, body).iter().any(|item| {
-            matches!(item, Item::Attribute(attribute) if attribute.name.text == "description")
-        });
-        if has_description {
+        let is_broken = source.file.broken.iter().any(|broken| broken.span == block.span);
+        if is_broken || has_description(source.document, &block, declared.body) {
             continue;
         }
 
@@ -57,9 +55,21 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
 }
 
+/// Checks whether a Rootform `block`, which has this `body` in the grammar, sets `description`.
+fn has_description<'t>(document: Document<'t>, block: &Block<'t>, body: BodyId) -> bool {
+    let schema = &STRUCTURE.schema;
+    let items = document.items(block.body, schema, schema.body(body));
+    items.iter().any(|item| match item {
+        Item::Attribute(attribute) => attribute.name.text == "description",
+        Item::Block(_) => false,
+    })
+}
+
 /// Checks the variables and outputs of a Terraform module.
 fn check_terraform(context: &ModuleContext<'_>) {
-    let wanted = context.options.text("terraform");
+    let selection = context.options.text("terraform");
+    let checks_variables = selection != "outputs";
+    let checks_outputs = selection != "variables";
 
     for declaration in &context.module.declarations {
         // An address that is defined several times is reported once.
@@ -68,8 +78,8 @@ fn check_terraform(context: &ModuleContext<'_>) {
         }
 
         let lacks_description = match declaration.details {
-            Details::Variable(variable) => wanted != "outputs" && !variable.has_description,
-            Details::Output { has_description } => wanted != "variables" && !has_description,
+            Details::Variable(variable) => checks_variables && !variable.has_description,
+            Details::Output { has_description } => checks_outputs && !has_description,
             _ => false,
         };
         if lacks_description {

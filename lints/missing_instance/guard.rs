@@ -39,12 +39,12 @@ struct Operand {
     alternatives: Vec<Guard>,
 }
 
-/// An expression that is compared by its fingerprint, and not by its source.
+/// An expression that is compared by its fingerprint, and not by its text.
 #[derive(Clone)]
 struct Term {
     fingerprint: Fingerprint,
-    /// The source with single spaces, for messages.
-    source: String,
+    /// The expression as it is written, with single spaces, for messages.
+    text: String,
 }
 
 /// The tree of the value of an attribute, with the index of its file.
@@ -58,7 +58,7 @@ impl Source<'_> {
     fn term(self, expression: &Expression) -> Term {
         let written = expression.span().and_then(|range| self.tree.source().get(range));
         let words: Vec<&str> = written.unwrap_or_default().split_whitespace().collect();
-        Term { fingerprint: Fingerprint::of(expression), source: words.join(" ") }
+        Term { fingerprint: Fingerprint::of(expression), text: words.join(" ") }
     }
 
     pub(super) fn span_of(self, part: &impl hcl_edit::Span) -> Span {
@@ -137,14 +137,14 @@ impl fmt::Display for Guard {
                 f.write_str(" && ")?;
             }
 
-            let source = &term.source;
+            let text = &term.text;
             match (compared, holds) {
-                (Some(compared), true) => write!(f, "{source} == {}", compared.source),
-                (Some(compared), false) => write!(f, "{source} != {}", compared.source),
-                (None, true) if source.contains("||") => write!(f, "({source})"),
-                (None, true) => f.write_str(source),
-                (None, false) if source.contains(' ') => write!(f, "!({source})"),
-                (None, false) => write!(f, "!{source}"),
+                (Some(compared), true) => write!(f, "{text} == {}", compared.text),
+                (Some(compared), false) => write!(f, "{text} != {}", compared.text),
+                (None, true) if text.contains("||") => write!(f, "({text})"),
+                (None, true) => f.write_str(text),
+                (None, false) if text.contains(' ') => write!(f, "!({text})"),
+                (None, false) => write!(f, "!{text}"),
             }?;
         }
         Ok(())
@@ -179,12 +179,12 @@ impl<'a> Reader<'_, 'a> {
         Some((attribute.file, attribute.tree()?))
     }
 
-    /// Returns whether a value of `count` or `for_each` gives no instances, if that is known.
-    fn gives_no_instances(&self, source: Source<'_>, repetition: &Expression) -> Option<bool> {
+    /// Returns whether a value of `count` or `for_each` gives any instances, if that is known.
+    fn gives_instances(&self, source: Source<'_>, repetition: &Expression) -> Option<bool> {
         let value = self.value(source, repetition);
         match value.as_number() {
-            Some(count) => Some(count.is_zero()),
-            None if value.is_present() => Some(value.length()? == 0),
+            Some(count) => Some(!count.is_zero()),
+            None if value.is_present() => Some(value.length()? > 0),
             None => None,
         }
     }
@@ -199,13 +199,13 @@ impl<'a> Reader<'_, 'a> {
 
         let Expression::Conditional(choice) = value else {
             // A value that always gives instances needs no condition.
-            return if self.gives_no_instances(source, value)? { None } else { Some(()) };
+            return if self.gives_instances(source, value)? { Some(()) } else { None };
         };
 
         // Instances only exist if the branch that is not empty is taken.
-        let (holds, taken) = if self.gives_no_instances(source, &choice.false_expr) == Some(true) {
+        let (holds, taken) = if self.gives_instances(source, &choice.false_expr) == Some(false) {
             (true, &choice.true_expr)
-        } else if self.gives_no_instances(source, &choice.true_expr) == Some(true) {
+        } else if self.gives_instances(source, &choice.true_expr) == Some(false) {
             (false, &choice.false_expr)
         } else {
             return None;

@@ -10,6 +10,7 @@ mod uses;
 use crate::diagnostic::Diagnostic;
 use crate::eval::Number;
 use crate::lint::declare_lint;
+use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Repetition};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::Marks;
@@ -52,20 +53,31 @@ fn check_use(
     user: &Declaration,
     context: &ModuleContext<'_>,
 ) -> Option<Diagnostic> {
-    let Use { used, index, file, span, .. } = *found;
-    let address = &used.symbol.address;
-    let count = context.sources().items(used).into_iter().find(|item| item.is("count"))?;
+    let count = context.sources().items(found.used).into_iter().find(|item| item.is("count"))?;
+    let value = context.value_of(count);
+    let Some(instance_count) = value.as_number().and_then(Number::as_index) else {
+        return check_conditions(found, user, count, context);
+    };
 
     // With a constant `count`, a larger index certainly fails, unless the use is conditional or Terraform
     // only learns the `count` when it has all inputs.
-    let value = context.value_of(count);
-    if let Some(count) = value.as_number().and_then(Number::as_index) {
-        let is_certain = found.guard.is_empty() && !value.marks().has(Marks::DEFERRED);
-        if index >= count as u64 && is_certain {
-            return Some(messages::beyond_count(span, address, index, count));
-        }
+    let is_certain = found.guard.is_empty() && !value.marks().has(Marks::DEFERRED);
+    if found.index < instance_count as u64 || !is_certain {
         return None;
     }
+    let address = &found.used.symbol.address;
+    Some(messages::beyond_count(found.span, address, found.index, instance_count))
+}
+
+/// Returns a diagnostic if the conditions around a use do not imply the one in the `count` of the used block.
+fn check_conditions(
+    found: &Use<'_>,
+    user: &Declaration,
+    count: Node<'_>,
+    context: &ModuleContext<'_>,
+) -> Option<Diagnostic> {
+    let Use { used, index, file, span, .. } = *found;
+    let address = &used.symbol.address;
 
     // A condition only tells whether the first instance exists, so other indexes are skipped. So is a use
     // that is already reported for a scenario, or whose instance exists in all scenarios that evaluate it.

@@ -1,23 +1,23 @@
 //! `near-limit`: a value that is close to a limit of Rootform or AWS.
 
-use crate::analysis::Options;
+use crate::analysis::LintOptions;
 use crate::config::{OptionDefault, OptionEntry};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::lint::declare_lint;
 use crate::messages::limit_exceeded::Measure;
 use crate::rootform::expression::{ParsedExpr, Size};
-use crate::rootform::model::{Policy, Rule};
+use crate::rootform::model::{Member, Policy, Rule};
 use crate::rootform::passes::{
     Presentation, PresentationPass, RootContext, RootPass, Source, SourcePass,
 };
 use crate::rootform::regroup::regrouping;
-use crate::rootform::root::{self, Root};
+use crate::rootform::root::{Root, RootKind};
 use crate::rootform::typing::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
 use crate::rootform::value::{MAX_ITEMS, MAX_LABEL, MAX_PRESENTATION, MAX_STRING, MAX_TEXT};
 use crate::span::Span;
 use crate::syntax::json;
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::policies;
+use crate::terraform::policies::Limit;
 use crate::text::grouped;
 
 declare_lint! {
@@ -35,14 +35,14 @@ declare_lint! {
         SourcePass(check_source),
         RootPass(check_root),
         PresentationPass(check_presentation),
-        ModulePass(check_sizes),
+        ModulePass(check_terraform),
     ],
 }
 
 /// Checks the texts, expressions and lists in a Rootform file.
 fn check_source(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
-    let mut checker =
-        Checker { text: source.document.text(), percent: percent(source.options), out };
+    let percent = percent_option(DECLARATION.options_in(source.options));
+    let mut checker = Checker { text: source.document.text(), percent, out };
 
     for definition in &source.file.definitions {
         if let Some(field) = &definition.description {
@@ -58,7 +58,8 @@ fn check_source(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
 
     for rule in &source.file.rules {
-        checker.check_rule(rule);
+        checker.check_predicates(rule);
+        checker.check_paths(rule);
     }
     for policy in &source.file.policies {
         checker.check_policy(policy);
@@ -68,15 +69,16 @@ fn check_source(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 /// Checks the totals over all files of a policy pack, and reports them at its manifest.
 fn check_root(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
     let Some((file, span)) = root.manifest() else { return };
-    if root.kind != root::RootKind::Pack {
+    if root.kind != RootKind::Pack {
         return;
     }
 
+    let percent = percent_option(DECLARATION.options_in(context.options));
     for total in root.totals() {
-        if is_near(total.count, total.limit, percent(context.options)) {
-            let message = message("this policy pack", total.count, total.limit, total.what);
+        if is_near(total.count, total.limit, percent) {
             let diagnostic =
-                Diagnostic::new(NAME, span, message).help("split it into several policy packs");
+                near_limit(span, "this policy pack", total.count, total.limit, total.what)
+                    .help("split it into several policy packs");
             out.push(FileDiagnostic { file, diagnostic });
         }
     }
@@ -85,7 +87,8 @@ fn check_root(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnost
 /// Checks the size of a `presentation.json` and of its labels.
 fn check_presentation(file: &Presentation<'_>, out: &mut Vec<Diagnostic>) {
     let text = file.text;
-    let mut checker = Checker { text, percent: percent(file.options), out };
+    let percent = percent_option(DECLARATION.options_in(file.options));
+    let mut checker = Checker { text, percent, out };
     checker.check_bytes(Span::at(0), "this file", text.len(), MAX_PRESENTATION);
 
     // `invalid-presentation` reports a file that is malformed or too large.
@@ -104,19 +107,20 @@ fn check_presentation(file: &Presentation<'_>, out: &mut Vec<Diagnostic>) {
 }
 
 /// Checks the policies and the user data in a Terraform module.
-fn check_sizes(context: &ModuleContext<'_>) {
-    let percent = usize::try_from(context.options.integer("percent")).unwrap_or(100);
-    for &policies::Size { file, name, least, limit, instance } in &context.policies().sizes {
-        if is_near(least, limit.max, percent) {
-            let message = message("this value", least, limit.max, limit.unit);
-            context.report_in(instance, file, Diagnostic::new(NAME, name, message));
+fn check_terraform(context: &ModuleContext<'_>) {
+    let percent = percent_option(context.options);
+    for size in &context.policies().sizes {
+        let Limit { max, unit, .. } = size.limit;
+        if is_near(size.least, max, percent) {
+            let diagnostic = near_limit(size.name, "this value", size.least, max, unit);
+            context.report_in(size.instance, size.file, diagnostic);
         }
     }
 }
 
 /// Returns the percentage of a limit from which values are reported.
-fn percent(options: &Options) -> usize {
-    usize::try_from(DECLARATION.options_in(options).integer("percent")).unwrap_or(100)
+fn percent_option(options: LintOptions<'_>) -> usize {
+    usize::try_from(options.integer("percent")).unwrap_or(100)
 }
 
 /// Checks whether `count` is close to `limit` but does not exceed it.
@@ -139,8 +143,7 @@ impl Checker<'_> {
     /// Adds a diagnostic if the `count` of `what` at `span` is close to `limit`.
     fn check_count(&mut self, span: Span, what: &str, count: usize, limit: usize, unit: &str) {
         if is_near(count, limit, self.percent) {
-            let message = message(what, count, limit, unit);
-            self.out.push(Diagnostic::new(NAME, span, message));
+            self.out.push(near_limit(span, what, count, limit, unit));
         }
     }
 
@@ -151,33 +154,42 @@ impl Checker<'_> {
 
         let Some(Size { depth, nodes }) = size else { return };
         if is_near(depth, MAX_DEPTH, self.percent) {
-            let message = message("this expression", depth, MAX_DEPTH, Measure::Depth.unit());
+            let diagnostic =
+                near_limit(span, "this expression", depth, MAX_DEPTH, Measure::Depth.unit());
             // The fix adds parentheses to a long chain of `&&` or `||`, if that lowers the depth enough.
             let is_low = |depth| depth <= MAX_DEPTH && !is_near(depth, MAX_DEPTH, self.percent);
             let fix = regrouping(self.text, parsed, is_low);
-            self.out.push(Diagnostic::new(NAME, span, message).fix_if_any(fix));
+            self.out.push(diagnostic.fix_if_any(fix));
         }
         self.check_count(span, "this expression", nodes, MAX_NODES, Measure::Nodes.unit());
     }
 
-    fn check_rule(&mut self, rule: &Rule) {
-        let members = rule.composition.iter().flat_map(|composition| &composition.members);
-
-        // The predicates in the `match` blocks of the rule and of its members.
-        let matches = members.clone().map(|member| &member.matching);
-        for matching in std::iter::once(&rule.matching).chain(matches).flatten() {
+    /// Checks the predicates in the `match` blocks of a rule and of its members.
+    fn check_predicates(&mut self, rule: &Rule) {
+        let of_members = members(rule).filter_map(|member| member.matching.as_ref());
+        for matching in rule.matching.iter().chain(of_members) {
             if let Some(field) = &matching.predicate {
                 self.check_expression(&field.value.parsed, field.value.size);
             }
         }
+    }
 
-        // The paths in `via` and `by`. Emissions are the `context`, `relation` and `contribution` blocks.
-        let emissions = rule.emissions.iter();
-        let by = emissions.clone().filter_map(|emission| emission.matching.as_ref()?.by.as_ref());
-        let via = emissions.map(|emission| &emission.via).chain(members.map(|member| &member.via));
-        let paths = via.flatten().map(|field| &field.value).chain(by.flat_map(|by| &by.value));
-        for path in paths {
-            self.check_expression(&path.parsed, None);
+    /// Checks the paths in `via` and `by`. Emissions are the `context`, `relation` and `contribution` blocks.
+    fn check_paths(&mut self, rule: &Rule) {
+        let of_emissions = rule.emissions.iter().filter_map(|emission| emission.via.as_ref());
+        let of_members = members(rule).filter_map(|member| member.via.as_ref());
+        for via in of_emissions.chain(of_members) {
+            self.check_expression(&via.value.parsed, None);
+        }
+
+        for emission in &rule.emissions {
+            if let Some(matching) = &emission.matching
+                && let Some(by) = &matching.by
+            {
+                for path in &by.value {
+                    self.check_expression(&path.parsed, None);
+                }
+            }
         }
     }
 
@@ -201,9 +213,15 @@ impl Checker<'_> {
     }
 }
 
-/// Returns a message such as "this message has 1,000 of at most 1,024 bytes".
-fn message(what: &str, count: usize, limit: usize, unit: &str) -> String {
-    format!("{what} has {} of at most {} {unit}", grouped(count), grouped(limit))
+/// Returns the members in the `composition` block of a rule.
+fn members<'r, 't>(rule: &'r Rule<'t>) -> impl Iterator<Item = &'r Member<'t>> {
+    rule.composition.iter().flat_map(|composition| &composition.members)
+}
+
+/// Returns a diagnostic such as "this message has 1,000 of at most 1,024 bytes".
+fn near_limit(span: Span, what: &str, count: usize, limit: usize, unit: &str) -> Diagnostic {
+    let message = format!("{what} has {} of at most {} {unit}", grouped(count), grouped(limit));
+    Diagnostic::new(NAME, span, message)
 }
 
 #[cfg(test)]

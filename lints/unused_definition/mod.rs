@@ -45,8 +45,8 @@ fn check_rootform(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDia
 
         // An unknown name that is similar to this one is probably a misspelling, which is reported
         // instead.
-        let is_misspelling = |(other, unknown): &(SymbolKind, &str)| {
-            *other == kind && similar_name(unknown, &[name]).is_some()
+        let is_misspelling = |&(unknown_kind, unknown_name): &(SymbolKind, &str)| {
+            unknown_kind == kind && similar_name(unknown_name, &[name]).is_some()
         };
         if used.contains(&(kind, name)) || unknown.iter().any(is_misspelling) {
             continue;

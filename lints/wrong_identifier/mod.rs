@@ -12,7 +12,7 @@ use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::Type;
 use foldhash::HashMap;
-use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
+use hcl_edit::expr::{Expression, TraversalOperator};
 use std::sync::LazyLock;
 
 declare_lint! {
@@ -96,20 +96,32 @@ fn check(context: &ModuleContext<'_>) {
 
 fn check_argument(argument: Node<'_>, context: &ModuleContext<'_>) {
     let name = argument.name();
-    let expected = BY_ARGUMENT.get(&*name).copied();
+    if let Some(expected) = BY_ARGUMENT.get(&*name) {
+        if context.schema_of_argument(argument).is_some() {
+            check_values(argument, expected, context);
+            check_references(argument, context, |found| check_identifier(found, expected, &name));
+        }
+        return;
+    }
+
     // An argument that is not in the table is only reported if it needs an ARN and gets a `name`. Searching
     // the text first saves looking up the schema.
-    if expected.is_none() && !argument.text(argument.value_span()).contains("name") {
-        return;
+    if argument.text(argument.value_span()).contains("name")
+        && context.schema_of_argument(argument).is_some_and(needs_arn)
+    {
+        check_references(argument, context, |found| {
+            (found.attribute == "name").then(|| wrong_attribute(found, "arn", &name))
+        });
     }
-    let Some(member) = context.schema_of_argument(argument) else { return };
+}
 
-    if let Some(expected) = expected {
-        check_values(argument, expected, context);
-    } else if !needs_arn(member) {
-        return;
-    }
-
+/// Applies `check` to the reference that is the value of an argument, or to each one in its list, and reports
+/// the results.
+fn check_references(
+    argument: Node<'_>,
+    context: &ModuleContext<'_>,
+    check: impl Fn(&IdentifierReference<'_>) -> Option<Diagnostic>,
+) {
     let Some(tree) = argument.tree().filter(|_| !argument.is_json()) else { return };
     let values: Vec<&Expression> = match unwrapped(tree.expression()) {
         Expression::Array(elements) => elements.iter().collect(),
@@ -117,17 +129,9 @@ fn check_argument(argument: Node<'_>, context: &ModuleContext<'_>) {
     };
 
     for value in values {
-        let Some(reference) = IdentifierReference::parse(unwrapped(value), &tree, context) else {
-            continue;
-        };
-        let found = match expected {
-            Some(expected) => check_reference(&reference, expected, &name, &tree),
-            None if reference.attribute == "name" => {
-                Some(wrong_attribute(&reference, "arn", &name))
-            }
-            None => None,
-        };
-        if let Some(diagnostic) = found {
+        if let Some(reference) = IdentifierReference::parse(unwrapped(value), &tree, context)
+            && let Some(diagnostic) = check(&reference)
+        {
             context.report(argument.file, diagnostic);
         }
     }
@@ -145,9 +149,9 @@ fn check_values(argument: Node<'_>, expected: &Identifier, context: &ModuleConte
 
     for value in context.values_of(argument) {
         let texts = value.parts().chain([&*value]).filter_map(Type::as_str);
-        let mut found = texts.filter_map(identifier_of);
-        if let Some(found) = found.find(|found| found.resource_type != expected.resource_type) {
-            let message = wrong_type(&argument.name(), expected, found.resource_type);
+        let mut types = texts.filter_map(identifier_of).map(|identifier| identifier.resource_type);
+        if let Some(found) = types.find(|found| *found != expected.resource_type) {
+            let message = wrong_type(&argument.name(), expected, found);
             context.report_value(&value, Diagnostic::new(NAME, value.span, message));
         }
     }
@@ -155,18 +159,18 @@ fn check_values(argument: Node<'_>, expected: &Identifier, context: &ModuleConte
 
 /// Returns the kind of an ID of EC2, which has 8 or 17 digits after its prefix.
 fn identifier_of(text: &str) -> Option<&'static Identifier> {
-    let (word, digits) = text.split_at(text.find('-')? + 1);
+    let (prefix, digits) = text.split_at(text.find('-')? + 1);
     if !matches!(digits.len(), 8 | 17) || !digits.bytes().all(|digit| digit.is_ascii_hexdigit()) {
         return None;
     }
-    IDENTIFIERS.iter().find(|identifier| identifier.prefix == Some(word))
+    IDENTIFIERS.iter().find(|identifier| identifier.prefix == Some(prefix))
 }
 
 /// A reference to the `id`, `arn` or `name` of an AWS resource or data source, such as `aws_vpc.main.arn`.
 struct IdentifierReference<'e> {
-    traversal: &'e Traversal,
-    kind: SymbolKind,
     resource_type: &'e str,
+    /// The span of `aws_vpc.main` or `data.aws_vpc.main`.
+    address_span: Span,
     attribute: &'e str,
     attribute_span: Span,
 }
@@ -195,28 +199,26 @@ impl<'e> IdentifierReference<'e> {
         let TraversalOperator::GetAttr(last_name) = traversal.operators.last()?.value() else {
             return None;
         };
+
+        // After `data`, the label is the second step. After the type of a resource, it is the first.
+        let label_step = match kind {
+            SymbolKind::Data => &traversal.operators[1],
+            _ => &traversal.operators[0],
+        };
         Some(Self {
-            traversal,
-            kind,
             resource_type,
+            address_span: tree.span_of(&traversal.expr).to(tree.span_of(label_step)),
             attribute,
             attribute_span: tree.span_of(last_name),
         })
     }
-
-    /// Returns the span of `aws_vpc.main` or `data.aws_vpc.main`.
-    fn address_span(&self, tree: &ValueTree<'_>) -> Span {
-        let label = &self.traversal.operators[usize::from(self.kind == SymbolKind::Data)];
-        tree.span_of(&self.traversal.expr).to(tree.span_of(label))
-    }
 }
 
 /// Checks a reference in an `argument` that needs the `expected` identifier.
-fn check_reference(
+fn check_identifier(
     reference: &IdentifierReference<'_>,
     expected: &Identifier,
     argument: &str,
-    tree: &ValueTree<'_>,
 ) -> Option<Diagnostic> {
     if reference.resource_type == expected.resource_type {
         // `id` is right for all types: the `id` of a log group is its name.
@@ -232,7 +234,7 @@ fn check_reference(
     }
 
     let message = wrong_type(argument, expected, reference.resource_type);
-    Some(Diagnostic::new(NAME, reference.address_span(tree), message))
+    Some(Diagnostic::new(NAME, reference.address_span, message))
 }
 
 fn wrong_attribute(

@@ -120,6 +120,7 @@ struct OneBlock<'s, 'a> {
 impl Scope for OneBlock<'_, '_> {
     fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
         match (reference.root, item_name(reference)) {
+            // Only this item is converted, so the first step counts as a part of the name.
             (SELF, Some(name)) => (self.objects.item(self.block, name, 0), 1),
             (SELF, None) => (self.objects.object(self.block, 0), 0),
             // `labels` is the only other name that `Condition::new` accepts.

@@ -4,17 +4,20 @@
 
 mod block;
 mod condition;
+mod pattern;
 
 pub(crate) use block::{BlockSchema, KnownBlock};
 pub(crate) use condition::Condition;
+pub(crate) use pattern::BlockPattern;
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Level};
 use crate::omission::{OmissionKind, Omissions};
-use crate::schema::{BodyId, Item, Labels, Schema};
+use crate::schema::{BodyId, Schema};
 use crate::span::Name;
 use crate::syntax::document::{Items, Node};
-use crate::types::{NoScope, StepBudget, Type, infer_attribute, may_equal};
+use crate::types::{NoScope, StepBudget, Type, infer_attribute};
 use condition::Violation;
+use pattern::{declares_match, part_matches};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -31,55 +34,6 @@ pub(crate) struct CustomLint {
     pub(crate) help: Option<String>,
     /// The text of its `lint` block; `None` if the file is outside of the repository.
     pub(crate) source: Option<String>,
-}
-
-/// The marker that [`may_equal`] matches with any text.
-const WILDCARD: &str = "\0";
-
-/// A path of block types and labels, such as `job.*.group`.
-pub(crate) struct BlockPattern {
-    /// The texts between the dots, with a [`WILDCARD`] for each `*`.
-    parts: Vec<String>,
-}
-
-impl BlockPattern {
-    /// Parses a pattern. Returns `None` if a part is empty.
-    pub(crate) fn parse(text: &str) -> Option<Self> {
-        let parts: Vec<String> = text.split('.').map(|part| part.replace('*', WILDCARD)).collect();
-        parts.iter().all(|part| !part.is_empty()).then_some(Self { parts })
-    }
-}
-
-/// Checks whether a body declares a block that the `parts` of a pattern match.
-fn declares_match(parts: &[String], schema: &Schema, body: BodyId) -> bool {
-    let Some((block_type, rest)) = parts.split_first() else { return true };
-
-    schema.body(body).items.iter().any(|item| {
-        let Item::Block(block) = item else { return false };
-        if !part_matches(block_type, &block.block_type) {
-            return false;
-        }
-
-        // Providers and plugins define the blocks in an open body, and the variants of a body are not
-        // searched. So any nested block is assumed to be possible.
-        let inside = schema.body(block.body);
-        if inside.open || !inside.variants.is_empty() {
-            return true;
-        }
-
-        let mut label_counts = match block.labels {
-            Labels::Exactly(count) => count..=count,
-            Labels::Optional => 0..=1,
-        };
-        label_counts.any(|count| {
-            let after_labels = rest.get(count..).unwrap_or_default();
-            declares_match(after_labels, schema, block.body)
-        })
-    })
-}
-
-fn part_matches(part: &str, name: &str) -> bool {
-    if part.contains(WILDCARD) { may_equal(part, name) } else { part == name }
 }
 
 impl CustomLint {
@@ -154,14 +108,15 @@ impl Candidate<'_> {
     /// Matches the type and the labels of a block, and returns the candidate without these parts. If no part
     /// is left, the lint applies to that block.
     fn enter(self, block_type: &str, labels: &[Name<'_>]) -> Option<Self> {
-        let mut pairs = self.parts[1..].iter().zip(labels);
+        let after_type = &self.parts[1..];
+        let mut pairs = after_type.iter().zip(labels);
         let is_match = self.matches_type(block_type)
             && pairs.all(|(part, label)| part_matches(part, &label.text));
         if !is_match {
             return None;
         }
 
-        let parts = self.parts.get(1 + labels.len()..).unwrap_or_default();
+        let parts = after_type.get(labels.len()..).unwrap_or_default();
         Some(Self { parts, ..self })
     }
 }

@@ -17,9 +17,12 @@ pub(crate) const FILE_NAME: &str = "rf-baseline.jsonl";
 
 const VERSION: u64 = 1;
 
-/// The keys of known diagnostics, by relative paths with `/`.
+/// The known diagnostics of a repository.
 #[derive(Default)]
-pub(crate) struct Baseline(pub(crate) BTreeMap<String, Vec<Key>>);
+pub(crate) struct Baseline {
+    /// The keys of each file, by its relative path with `/` as the separator.
+    pub(crate) files: BTreeMap<String, Vec<Key>>,
+}
 
 /// The first line of the file.
 #[derive(Deserialize)]
@@ -53,7 +56,7 @@ impl Baseline {
             let Line::<String, Key> { path, mut key } =
                 serde_json::from_str(line).map_err(|_| invalid_line(line, number, "an entry"))?;
             key.lint = String::from(renamed::current(&key.lint));
-            baseline.0.entry(path).or_default().push(key);
+            baseline.files.entry(path).or_default().push(key);
         }
         Ok(baseline)
     }
@@ -61,7 +64,7 @@ impl Baseline {
     /// Returns the sorted text of the file.
     pub(crate) fn into_text(self) -> String {
         let mut text = format!("{{\"version\":{VERSION}}}\n");
-        for (path, mut keys) in self.0 {
+        for (path, mut keys) in self.files {
             keys.sort_unstable();
             for key in keys {
                 text += &serde_json::to_string(&Line { path: &path, key }).unwrap_or_default();
@@ -135,33 +138,40 @@ impl Comparison {
     }
 }
 
-/// Pairs each of the `known` keys of a file with at most one of the `found` ones. Returns for each
-/// found key whether it is known, and the known keys that remain.
+/// The result of [`pair`].
+pub(crate) struct Pairing<'k> {
+    /// For each found key, whether it was paired with a known one.
+    pub(crate) is_known: Vec<bool>,
+    /// The known keys that were not paired.
+    pub(crate) unmatched: Vec<&'k Key>,
+}
+
+/// Pairs each of the `known` keys of a file with at most one of the `found` ones.
 pub(crate) fn pair<'k>(
     known: impl IntoIterator<Item = &'k Key>,
     found: &[Option<Key>],
-) -> (Vec<bool>, Vec<&'k Key>) {
+) -> Pairing<'k> {
     let mut is_known = vec![false; found.len()];
-    let mut remaining: Vec<&Key> = known.into_iter().collect();
+    let mut unmatched: Vec<&Key> = known.into_iter().collect();
 
     for comparison in Comparison::ALL {
         // The indices are pushed in reverse, so that `pop` returns the first.
-        let mut unpaired: HashMap<_, Vec<usize>> = HashMap::default();
+        let mut candidates: HashMap<_, Vec<usize>> = HashMap::default();
         for (index, key) in found.iter().enumerate().rev() {
             if let Some(key) = key
                 && !is_known[index]
             {
-                unpaired.entry(comparison.fields(key)).or_default().push(index);
+                candidates.entry(comparison.fields(key)).or_default().push(index);
             }
         }
 
-        remaining.retain(|&key| {
-            let partner = unpaired.get_mut(&comparison.fields(key)).and_then(Vec::pop);
+        unmatched.retain(|&key| {
+            let partner = candidates.get_mut(&comparison.fields(key)).and_then(Vec::pop);
             if let Some(index) = partner {
                 is_known[index] = true;
             }
             partner.is_none()
         });
     }
-    (is_known, remaining)
+    Pairing { is_known, unmatched }
 }

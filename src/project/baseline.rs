@@ -6,7 +6,7 @@
 use super::Project;
 use super::file::{File, FileDiagnostics, Purpose, State};
 use crate::analysis::FileReport;
-use crate::baseline::{Baseline, FILE_NAME, Key, pair};
+use crate::baseline::{Baseline, FILE_NAME, Key, Pairing, pair};
 use crate::db::{ParsedFile, parent};
 use crate::lint::settings::Settings;
 use crate::source::temp_file::write_whole;
@@ -41,7 +41,7 @@ impl Baselines {
         for (root, baseline) in self.by_root.iter().rev() {
             let Ok(relative) = file.key.strip_prefix(root) else { continue };
             let name = relative.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
-            let entries = baseline.0.get(&name).map(Vec::as_slice).unwrap_or_default();
+            let entries = baseline.files.get(&name).map(Vec::as_slice).unwrap_or_default();
             return Some(FileBaseline { root, name, entries });
         }
         None
@@ -55,39 +55,37 @@ impl Baselines {
         }
 
         let found_keys = compute_keys(file, found, found.sensitive);
-        let (is_known, _) = match_entries(entries, &found_keys, file, found);
-        let mut is_known = is_known.into_iter();
+        let mut is_known = match_entries(entries, &found_keys, file, found).is_known.into_iter();
         found.diagnostics.retain(|_| is_known.next() != Some(true));
     }
 }
 
-/// Pairs the `known` entries of a file with the keys of its diagnostics. Like [`pair`], returns for each
-/// diagnostic whether it has an entry, and the entries that remain.
+/// Pairs the `known` entries of a file with the keys of its diagnostics.
 fn match_entries<'k>(
     known: &'k [Key],
     found_keys: &[Option<Key>],
     file: &File,
     found: &FileDiagnostics<'_>,
-) -> (Vec<bool>, Vec<&'k Key>) {
-    let (mut is_known, remaining) = pair(known, found_keys);
-    if remaining.is_empty() || found.sensitive.is_empty() {
-        return (is_known, remaining);
+) -> Pairing<'k> {
+    let first_try = pair(known, found_keys);
+    if first_try.unmatched.is_empty() || found.sensitive.is_empty() {
+        return first_try;
     }
 
     // A key only hashes the source up to the first secret. An entry that was recorded before the value
     // became secret has the hash of the whole source, so the unpaired diagnostics are tried again with that.
     let mut keys_with_secrets = compute_keys(file, found, &[]);
-    for (key, is_known) in keys_with_secrets.iter_mut().zip(&is_known) {
+    for (key, is_known) in keys_with_secrets.iter_mut().zip(&first_try.is_known) {
         if *is_known {
             *key = None;
         }
     }
 
-    let (is_known_with_secrets, remaining) = pair(remaining, &keys_with_secrets);
-    for (is_known, is_known_with_secrets) in is_known.iter_mut().zip(is_known_with_secrets) {
-        *is_known |= is_known_with_secrets;
+    let mut pairing = pair(first_try.unmatched, &keys_with_secrets);
+    for (is_known, was_known) in pairing.is_known.iter_mut().zip(first_try.is_known) {
+        *is_known |= was_known;
     }
-    (is_known, remaining)
+    pairing
 }
 
 /// Returns the key of each diagnostic, without the `secrets`. A syntax error has none.
@@ -192,14 +190,7 @@ impl Project {
 
         let mut result = self.start_comparison();
         let comparisons = self.map(&self.files, |file| self.compare_file(file));
-
-        // A diagnostic without a key is a syntax error, which stops some checks in the whole unit.
-        let mut broken_units = BTreeSet::new();
-        for (file, comparison) in self.files.iter().zip(&comparisons) {
-            if comparison.found_keys.contains(&None) {
-                broken_units.insert(file.unit().unwrap_or(&file.key));
-            }
-        }
+        let broken_units = self.units_with_syntax_errors(&comparisons);
 
         for (file, FileComparison { found_keys, unmatched }) in self.files.iter().zip(comparisons) {
             let Some(baseline) = self.baselines.for_file(file) else { continue };
@@ -209,6 +200,7 @@ impl Project {
             }
             result.hidden += baseline.entries.len() - unmatched.len();
 
+            // A syntax error stops some checks in the whole unit.
             let is_fully_checked = !is_skipped
                 && self.reports_everything_in(file)
                 && !broken_units.contains(file.unit().unwrap_or(&file.key));
@@ -224,9 +216,22 @@ impl Project {
             }
 
             let updated = result.updated.entry(baseline.root.to_owned()).or_default();
-            updated.0.insert(baseline.name, entries);
+            updated.files.insert(baseline.name, entries);
         }
         result
+    }
+
+    /// Returns the paths of the units with a syntax error, given the comparison of each file. A file without
+    /// a unit counts as its own.
+    fn units_with_syntax_errors(&self, comparisons: &[FileComparison<'_>]) -> BTreeSet<&Path> {
+        let mut units = BTreeSet::new();
+        for (file, comparison) in self.files.iter().zip(comparisons) {
+            let has_syntax_error = comparison.found_keys.contains(&None);
+            if has_syntax_error {
+                units.insert(file.unit().unwrap_or(&file.key));
+            }
+        }
+        units
     }
 
     /// Checks whether a run can report all diagnostics of a file. It cannot if the rest of the unit is not
@@ -243,14 +248,14 @@ impl Project {
         let mut result = Comparison::default();
         for (root, baseline) in &self.baselines.by_root {
             let updated = result.updated.entry(root.clone()).or_default();
-            for (name, entries) in &baseline.0 {
+            for (name, entries) in &baseline.files {
                 let path = root.join(name);
                 let is_searched =
                     self.searched.iter().any(|directory| path.starts_with(&directory.real));
                 if is_searched && matches!(path.try_exists(), Ok(false)) {
                     result.fixed += entries.len();
                 } else {
-                    updated.0.insert(name.clone(), entries.clone());
+                    updated.files.insert(name.clone(), entries.clone());
                 }
             }
         }
@@ -265,7 +270,7 @@ impl Project {
         };
 
         let found_keys = compute_keys(file, &diagnostics, diagnostics.sensitive);
-        let (_, unmatched) = match_entries(entries, &found_keys, file, &diagnostics);
+        let Pairing { unmatched, .. } = match_entries(entries, &found_keys, file, &diagnostics);
         FileComparison { found_keys, unmatched }
     }
 
@@ -275,7 +280,10 @@ impl Project {
         let write = |root: &Path, baseline: Baseline| {
             let path = root.join(FILE_NAME);
             let shown_path = self.workspace.files().shown(&path);
-            match write_whole(&path, true, |file| file.write_all(baseline.into_text().as_bytes())) {
+
+            let text = baseline.into_text();
+            let overwrite = true;
+            match write_whole(&path, overwrite, |file| file.write_all(text.as_bytes())) {
                 Ok(()) => Ok(shown_path.to_owned()),
                 Err(error) => {
                     Err(format!("cannot write `{}`: {}", shown_path.display(), sentence(&error)))

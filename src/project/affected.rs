@@ -2,8 +2,10 @@
 //!
 //! A unit is a set of files that are checked together, such as a Terraform module. The files are its members.
 
-use super::analyzers;
 use super::checked::CheckedFile;
+use super::discover::FileEntry;
+use super::file::Purpose;
+use super::{Project, analyzers};
 use crate::analysis::Analyzer;
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
@@ -14,12 +16,65 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::ptr;
 
+impl Project {
+    /// Adds the files that the requested files can break, so that their errors are reported too: the other
+    /// files of the same units, and the files of dependent units.
+    pub(crate) fn add_affected(&mut self) {
+        let affected = self.affected_paths();
+        if affected.is_empty() || !self.is_on_disk() {
+            return;
+        }
+
+        for entry in self.entries_unless_ignored(&affected) {
+            self.add(entry, Purpose::Affected);
+        }
+    }
+
+    /// Returns the paths of the files that the files of the project can break. Files that were given but are
+    /// removed, excluded or unreadable count as changed too.
+    fn affected_paths(&self) -> BTreeSet<PathBuf> {
+        let unreadable: Vec<_> =
+            self.problems.iter().map(|problem| self.key(&problem.path)).collect();
+
+        let mut changed: Vec<&Path> = self.files.iter().map(|file| &*file.key).collect();
+        changed.extend(self.changed.iter().flatten().chain(&unreadable).map(PathBuf::as_path));
+        affected(&changed, self.workspace.files())
+    }
+
+    /// Returns entries for those of the `paths` that a search of their repository finds, so that ignore files
+    /// and `exclude` apply.
+    fn entries_unless_ignored(&self, paths: &BTreeSet<PathBuf>) -> Vec<FileEntry> {
+        let files = self.workspace.files();
+        let mut roots: Vec<_> = paths.iter().map(|path| files.repository(parent(path))).collect();
+        roots.dedup();
+
+        let (discovered, links) = self.discover(&roots);
+        let discovered_paths: HashSet<_> =
+            discovered.files.into_iter().chain(links).map(|entry| entry.path).collect();
+
+        // A search never finds attachments, such as `.terraform.lock.hcl`, so only `exclude` applies to them.
+        let is_attachment = |path: &Path| {
+            analyzers::of(path, files).is_some_and(|analyzer| analyzer.is_attachment(path))
+        };
+
+        let mut entries = Vec::new();
+        for path in paths {
+            if discovered_paths.contains(path) || (is_attachment(path) && !files.is_excluded(path))
+            {
+                let shown_path = files.shown(path).to_owned();
+                entries.push(FileEntry { named: false, ..self.named_entry(shown_path) });
+            }
+        }
+        entries
+    }
+}
+
 /// Returns the members of all units that the `changed` files can break:
 ///
 /// - the units that contain or read a changed file,
 /// - the units that depend on those, directly or indirectly, such as the callers of a changed module,
 /// - the units that get their inputs from a changed unit, such as the modules that it calls.
-pub(crate) fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
+fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
     let graph = Graph::new(changed, files);
 
     let mut units = graph.transitive_dependents(graph.directly_affected(changed, files));
@@ -141,7 +196,7 @@ impl Graph {
         let is_removed = |path: &&Path| files.locate(parent(path), path).is_none();
         let removed_directories = path.ancestors().skip(1).take_while(is_removed);
         let changed: Vec<&Path> = [path].into_iter().chain(removed_directories).collect();
-        let candidates = self.candidates(&changed, files);
+        let candidates = self.candidates(path, &changed, files);
 
         // The results are not needed: the cache records what each check reads.
         for member in candidates.iter().flat_map(|unit| &unit.members) {
@@ -153,14 +208,15 @@ impl Graph {
         candidates.into_iter().filter(has_read).map(|unit| unit.path.clone()).collect()
     }
 
-    /// Returns the units that may read one of `paths`, which are a file and its removed directories.
+    /// Returns the units that may read `file`. `changed` are its path and those of its removed directories.
     ///
     /// A unit may do so if a member is in a directory above the file, or mentions the last component of one
-    /// of the paths. The dependencies of these units are included.
-    fn candidates(&self, paths: &[&Path], files: Files<'_>) -> Vec<&Unit> {
-        let names: Vec<&str> = paths.iter().filter_map(|path| path.file_name()?.to_str()).collect();
+    /// of these paths. The dependencies of these units are included.
+    fn candidates(&self, file: &Path, changed: &[&Path], files: Files<'_>) -> Vec<&Unit> {
+        let names: Vec<&str> =
+            changed.iter().filter_map(|path| path.file_name()?.to_str()).collect();
         let may_read = |member: &PathBuf| {
-            paths[0].starts_with(parent(member))
+            file.starts_with(parent(member))
                 || names.iter().any(|name| files.may_contain(member, name))
         };
 

@@ -4,86 +4,17 @@
 //! of a unit that a search for HCL files does not find, such as `.terraform.lock.hcl`.
 
 use super::checked::CheckedFile;
-use super::discover::{FileEntry, LeavesOut, by_path, discover};
-use super::file::{File, FileDiagnostics, Purpose, State};
+use super::discover::{FileEntry, LeavesOut, discover};
+use super::file::{Purpose, State};
 use super::schedule::Outcome;
-use super::secrets::{Redactor, Secrets, spans_to_hide};
-use super::{Problem, Project, analyzers};
+use super::{Problem, Project};
 use crate::analysis::UnitReport;
-use crate::db::{Storage, Text, parent};
-use crate::lint::Level;
+use crate::db::{Storage, Text};
 use crate::rootform::root::Root;
-use crate::span::Span;
-use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 impl Project {
-    /// Returns the diagnostics of the last check, in the order of the paths. Files without any are
-    /// left out.
-    pub fn diagnostics(&self) -> impl Iterator<Item = FileDiagnostics<'_>> {
-        let files: Vec<&File> =
-            self.files.iter().filter(|file| file.may_have_diagnostics()).collect();
-        let results = self.map(&files, |file| self.reported_diagnostics(file));
-
-        let mut seen = HashSet::default();
-        let mut reported = Vec::new();
-        for (file, found) in files.into_iter().zip(results) {
-            let Some(mut found) = found else { continue };
-
-            // Through symlinks, a file can be checked under several paths. A path that was not requested
-            // does not repeat a diagnostic, unless it is an error from the unit that this path belongs to.
-            if file.entry.is_shared || !file.is_requested() {
-                let real = self.workspace.files().real_path(&file.key);
-                let unit_errors: HashSet<_> = file.unit_errors().map(|error| error.span).collect();
-                found.diagnostics.retain(|(_, diagnostic)| {
-                    let span = diagnostic.span;
-                    let is_first = seen.insert((real.clone(), span, diagnostic.message.clone()));
-                    is_first || file.is_requested() || unit_errors.contains(&span)
-                });
-            }
-
-            if file.is_requested() || !found.diagnostics.is_empty() {
-                reported.push(found);
-            }
-        }
-
-        reported.sort_by(|a, b| by_path(a.path, b.path));
-        reported.into_iter()
-    }
-
-    /// Returns the diagnostics of a file that are not in a baseline.
-    pub(super) fn reported_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
-        let mut found = self.redacted_diagnostics(file)?;
-        self.baselines.hide(file, &mut found);
-        found
-            .diagnostics
-            .extend(file.unformatted().map(|diagnostic| (Level::Deny, diagnostic.clone())));
-        Some(found)
-    }
-
-    /// Returns all diagnostics of a file, without its secrets.
-    pub(super) fn redacted_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
-        let mut found = file.diagnostics(self.has_whole_units())?;
-        let files = self.workspace.files();
-        let mut redactor = Redactor::new(&file.key, found.text, found.sensitive, files);
-        for (_, diagnostic) in &mut found.diagnostics {
-            redactor.redact(diagnostic);
-        }
-        Some(found)
-    }
-
-    /// Returns the spans of the secrets in the current text of a file, in order.
-    pub(super) fn secrets(&self, file: &File) -> Vec<Span> {
-        self.workspace.files().get::<Secrets>(&file.key).0.clone()
-    }
-
-    /// Returns the spans of the secrets in `text`, the content of the file at `path`, for quoting it in
-    /// output about the file at `subject`.
-    pub(crate) fn secrets_seen_from(&self, subject: &Path, path: &Path, text: &str) -> Vec<Span> {
-        spans_to_hide(&self.key(subject), &self.key(path), text, self.workspace.files())
-    }
-
     /// Checks the files that the changes since the last check affect.
     pub fn check(&mut self) {
         self.mark_outdated_files();
@@ -200,46 +131,6 @@ impl Project {
     /// Checks whether `problem` is about the absolute `path`.
     fn is_about(&self, problem: &Problem, path: &Path) -> bool {
         self.workspace.finder.absolute(&problem.path) == path
-    }
-
-    /// Adds the files that the requested files can break, so that their errors are reported too: the other
-    /// files of the same units, and the files of dependent units.
-    pub(crate) fn add_affected(&mut self) {
-        let files = self.workspace.files();
-        let unreadable: Vec<_> =
-            self.problems.iter().map(|problem| self.key(&problem.path)).collect();
-        let others = self.changed.iter().flatten().chain(&unreadable);
-        let changed: Vec<&Path> =
-            self.files.iter().map(|file| &*file.key).chain(others.map(PathBuf::as_path)).collect();
-        let affected = super::affected::affected(&changed, files);
-
-        // An affected file is only added if a search of its repository finds it, so that ignore files and
-        // `exclude` apply. A search never finds attachments, so these are only tested against `exclude`.
-        let mut roots: Vec<_> =
-            affected.iter().map(|path| files.repository(parent(path))).collect();
-        roots.dedup();
-        if roots.is_empty() || !self.is_on_disk() {
-            return;
-        }
-        let (discovered, links) = self.discover(&roots);
-        let discovered_paths: HashSet<_> =
-            discovered.files.into_iter().chain(links).map(|entry| entry.path).collect();
-
-        let is_attachment = |path: &Path| {
-            analyzers::of(path, files).is_some_and(|analyzer| analyzer.is_attachment(path))
-        };
-        let wanted = affected.iter().filter(|path| {
-            discovered_paths.contains(*path) || (is_attachment(path) && !files.is_excluded(path))
-        });
-        let entries: Vec<_> = wanted
-            .map(|path| FileEntry {
-                named: false,
-                ..self.named_entry(files.shown(path).to_owned())
-            })
-            .collect();
-        for entry in entries {
-            self.add(entry, Purpose::Affected);
-        }
     }
 
     /// Returns the dialects that contain requested files, with their directories.

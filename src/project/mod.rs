@@ -10,6 +10,7 @@ mod analyzers;
 mod baseline;
 mod check;
 mod checked;
+mod diagnostics;
 pub mod discover;
 pub mod discovery_error;
 mod editor;

@@ -1,0 +1,78 @@
+//! The diagnostics of the last check as they are reported: without secrets, without those in a baseline,
+//! and without repetitions for files that have several paths.
+
+use super::Project;
+use super::discover::by_path;
+use super::file::{File, FileDiagnostics};
+use super::secrets::{Redactor, Secrets, spans_to_hide};
+use crate::lint::Level;
+use crate::span::Span;
+use foldhash::HashSet;
+use std::path::Path;
+
+impl Project {
+    /// Returns the diagnostics of the last check, in the order of the paths. Files without any are
+    /// left out.
+    pub fn diagnostics(&self) -> impl Iterator<Item = FileDiagnostics<'_>> {
+        let files: Vec<&File> =
+            self.files.iter().filter(|file| file.may_have_diagnostics()).collect();
+        let results = self.map(&files, |file| self.reported_diagnostics(file));
+
+        let mut seen = HashSet::default();
+        let mut reported = Vec::new();
+        for (file, found) in files.into_iter().zip(results) {
+            let Some(mut found) = found else { continue };
+
+            // Through symlinks, a file can be checked under several paths. A path that was not requested
+            // does not repeat a diagnostic, unless it is an error from the unit that this path belongs to.
+            if file.entry.is_shared || !file.is_requested() {
+                let real = self.workspace.files().real_path(&file.key);
+                let unit_errors: HashSet<_> = file.unit_errors().map(|error| error.span).collect();
+                found.diagnostics.retain(|(_, diagnostic)| {
+                    let span = diagnostic.span;
+                    let is_first = seen.insert((real.clone(), span, diagnostic.message.clone()));
+                    is_first || file.is_requested() || unit_errors.contains(&span)
+                });
+            }
+
+            if file.is_requested() || !found.diagnostics.is_empty() {
+                reported.push(found);
+            }
+        }
+
+        reported.sort_by(|a, b| by_path(a.path, b.path));
+        reported.into_iter()
+    }
+
+    /// Returns the diagnostics of a file that are not in a baseline.
+    pub(super) fn reported_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
+        let mut found = self.redacted_diagnostics(file)?;
+        self.baselines.hide(file, &mut found);
+        found
+            .diagnostics
+            .extend(file.unformatted().map(|diagnostic| (Level::Deny, diagnostic.clone())));
+        Some(found)
+    }
+
+    /// Returns all diagnostics of a file, without its secrets.
+    pub(super) fn redacted_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
+        let mut found = file.diagnostics(self.has_whole_units())?;
+        let files = self.workspace.files();
+        let mut redactor = Redactor::new(&file.key, found.text, found.sensitive, files);
+        for (_, diagnostic) in &mut found.diagnostics {
+            redactor.redact(diagnostic);
+        }
+        Some(found)
+    }
+
+    /// Returns the spans of the secrets in the current text of a file, in order.
+    pub(super) fn secrets(&self, file: &File) -> Vec<Span> {
+        self.workspace.files().get::<Secrets>(&file.key).0.clone()
+    }
+
+    /// Returns the spans of the secrets in `text`, the content of the file at `path`, for quoting it in
+    /// output about the file at `subject`.
+    pub(crate) fn secrets_seen_from(&self, subject: &Path, path: &Path, text: &str) -> Vec<Span> {
+        spans_to_hide(&self.key(subject), &self.key(path), text, self.workspace.files())
+    }
+}

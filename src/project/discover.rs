@@ -3,13 +3,14 @@
 //! read.
 
 use super::discovery_error::{Problem, ProblemKind};
+use super::duplicates::{ResolvedFile, deduplicate};
 use super::walk::{FoundFile, OutsideFile, Root, walk};
 use crate::config::{Config, ConfigFinder};
 use crate::languages::{FileType, is_template, needs_content};
 use crate::source::Source;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, HashMap};
-use std::ffi::{OsStr, OsString};
+use std::ffi::OsStr;
 use std::path::{Component, Path, PathBuf, is_separator};
 use std::sync::Arc;
 use std::{fs, io};
@@ -177,8 +178,8 @@ struct Search<'a> {
     options: &'a Options<'a>,
     /// The directories in the list of paths.
     roots: Vec<Root>,
-    /// The files in the list of paths, with their canonical paths.
-    named_files: Vec<(FileEntry, PathBuf)>,
+    /// The files in the list of paths.
+    named_files: Vec<ResolvedFile>,
     problems: Vec<Problem>,
     /// The canonical paths of the directories of the `named_files`.
     canonical_directories: HashMap<PathBuf, PathBuf>,
@@ -214,30 +215,51 @@ impl<'a> Search<'a> {
         path: &Path,
     ) -> Result<(), ProblemKind> {
         let (metadata, is_link) = read_metadata(given)?;
+        let absolute = self.options.finder.absolute(path);
 
-        let finder = self.options.finder;
-        let absolute = finder.absolute(path);
-        let is_skipped = || metadata.is_file() && is_skipped(path, &finder.for_file(path));
-        let is_excluded =
-            || finder.excludes(&absolute) || belongs_to_tool(finder.relative(&absolute));
-        if self.options.force_exclude && (is_excluded() || is_skipped()) {
+        if self.options.force_exclude && self.is_excluded(path, &absolute, &metadata) {
             self.excluded = true;
-            return Ok(());
+            Ok(())
+        } else if metadata.is_dir() {
+            self.add_root(argument, path, absolute)
+        } else if metadata.is_file() {
+            self.add_named_file(argument, path, &absolute, is_link)
+        } else {
+            Err(ProblemKind::NotRegular)
         }
+    }
 
-        if metadata.is_dir() {
-            // The walker would treat a single `-` as standard input.
-            let path = if path == Path::new("-") { &absolute.clone() } else { path };
-            if self.roots.iter().all(|root| root.path != path) {
-                let canonical = fs::canonicalize(path).map_err(ProblemKind::RootUnreadable)?;
-                self.roots.push(Root { path: path.to_owned(), absolute, canonical, argument });
-            }
-            return Ok(());
-        }
-        if !metadata.is_file() {
-            return Err(ProblemKind::NotRegular);
-        }
+    /// Checks whether [`Options::force_exclude`] applies to a given path.
+    fn is_excluded(&self, path: &Path, absolute: &Path, metadata: &fs::Metadata) -> bool {
+        let finder = self.options.finder;
+        finder.excludes(absolute)
+            || belongs_to_tool(finder.relative(absolute))
+            || (metadata.is_file() && is_skipped(path, &finder.for_file(path)))
+    }
 
+    fn add_root(
+        &mut self,
+        argument: usize,
+        path: &Path,
+        absolute: PathBuf,
+    ) -> Result<(), ProblemKind> {
+        // The walker would treat a single `-` as standard input.
+        let path = if path == Path::new("-") { &absolute } else { path };
+
+        if self.roots.iter().all(|root| root.path != path) {
+            let canonical = fs::canonicalize(path).map_err(ProblemKind::RootUnreadable)?;
+            self.roots.push(Root { path: path.to_owned(), absolute, canonical, argument });
+        }
+        Ok(())
+    }
+
+    fn add_named_file(
+        &mut self,
+        argument: usize,
+        path: &Path,
+        absolute: &Path,
+        is_link: bool,
+    ) -> Result<(), ProblemKind> {
         let canonical = if is_link {
             fs::canonicalize(path).map_err(ProblemKind::Unreadable)?
         } else {
@@ -246,13 +268,13 @@ impl<'a> Search<'a> {
         let entry = FileEntry {
             path: path.to_owned(),
             file_type: FileType::of(path),
-            config: finder.for_directory(absolute.parent().unwrap_or(&absolute)),
+            config: self.options.finder.for_directory(absolute.parent().unwrap_or(absolute)),
             argument,
             named: true,
             target: is_link.then(|| canonical.clone()),
             is_shared: false,
         };
-        self.named_files.push((entry, canonical));
+        self.named_files.push(ResolvedFile { entry, canonical });
         Ok(())
     }
 
@@ -293,7 +315,7 @@ impl<'a> Search<'a> {
         let mut files: Vec<FileEntry> = if may_have_duplicates {
             let found = walked.files.into_iter().map(|found| {
                 let canonical = canonical_path(&found, &self.roots);
-                (into_entry(found, &self.roots), canonical)
+                ResolvedFile { entry: into_entry(found, &self.roots), canonical }
             });
             deduplicate(self.named_files.into_iter().chain(found), &mut duplicates)
         } else {
@@ -336,38 +358,6 @@ fn canonical_path(found: &FoundFile, roots: &[Root]) -> PathBuf {
     let root = &roots[found.root];
     let relative = found.path.strip_prefix(&root.path).unwrap_or(&found.path);
     root.canonical.join(relative)
-}
-
-/// Keeps the best entry for each canonical path, and adds the rest to `duplicates`.
-fn deduplicate(
-    files: impl Iterator<Item = (FileEntry, PathBuf)>,
-    duplicates: &mut Vec<FileEntry>,
-) -> Vec<FileEntry> {
-    let mut by_canonical: foldhash::HashMap<OsString, FileEntry> = HashMap::default();
-    for (file, canonical) in files {
-        let Some(best) = by_canonical.get_mut(canonical.as_os_str()) else {
-            by_canonical.insert(canonical.into(), file);
-            continue;
-        };
-
-        // These describe all paths of the file, whichever is kept.
-        let argument = file.argument.min(best.argument);
-        let named = file.named || best.named;
-        let is_shared = best.is_shared || file.target.is_some() || best.target.is_some();
-
-        let worse = if has_better_path(&file, best) { std::mem::replace(best, file) } else { file };
-        duplicates.push(worse);
-        best.argument = argument;
-        best.named = named;
-        best.is_shared = is_shared;
-    }
-    by_canonical.into_values().collect()
-}
-
-/// Compares two paths of a file: one without symlinks is better, then the shorter, then the first.
-fn has_better_path(file: &FileEntry, other: &FileEntry) -> bool {
-    let rank = |entry: &FileEntry| (entry.target.is_some(), entry.path.components().count());
-    rank(file).cmp(&rank(other)).then_with(|| by_path(&file.path, &other.path)).is_lt()
 }
 
 /// Returns a problem for each symlink to a directory outside of its root that contains sources.

@@ -13,6 +13,7 @@ mod checked;
 mod diagnostics;
 pub mod discover;
 pub mod discovery_error;
+mod duplicates;
 mod editor;
 mod file;
 mod file_list;

@@ -102,25 +102,20 @@ impl Project {
 
             let causes_errors = self.apply_round(&round);
             if !fixed.is_empty() {
-                // The fixes of this round may rely on fixes that an earlier round made in other files, so
-                // the files of each unit have to be written together.
-                let units = round.iter().filter_map(|fix| self.files[fix.file].unit());
-                self.interdependent.extend(units.map(Path::to_owned));
+                self.mark_interdependent(&round);
             }
 
             let mut has_undone = false;
             for (fix, causes_errors) in round.into_iter().zip(causes_errors) {
-                let PendingFix { file, before, counts, .. } = fix;
                 if causes_errors && !selection.is_migration {
-                    self.set_file_text(file, &before.text);
-                    let lints = lints_to_reject(&counts);
-                    undone.entry(self.files[file].entry.path.clone()).or_default().extend(&lints);
-                    self.files[file].rejected_fixes.extend(lints);
+                    let rejected = self.undo(&fix);
+                    let path = self.files[fix.file].entry.path.clone();
+                    undone.entry(path).or_default().extend(rejected);
                     has_undone = true;
                 } else {
-                    let entry =
-                        fixed.entry(file).or_insert(FixedFile { original: before, fix_count: 0 });
-                    entry.fix_count += counts.values().sum::<usize>();
+                    let unfixed = FixedFile { original: fix.before, fix_count: 0 };
+                    let file = fixed.entry(fix.file).or_insert(unfixed);
+                    file.fix_count += fix.counts.values().sum::<usize>();
                 }
             }
             if has_undone {
@@ -151,6 +146,22 @@ impl Project {
                 || (has_unsafe_fix && regressions.has_new_type_warnings(file))
         };
         round.iter().map(causes_errors).collect()
+    }
+
+    /// Records that the files of each unit in `round` have to be written together. After the first round, a
+    /// fix may rely on earlier fixes in other files.
+    fn mark_interdependent(&mut self, round: &[PendingFix]) {
+        let units = round.iter().filter_map(|fix| self.files[fix.file].unit());
+        self.interdependent.extend(units.map(Path::to_owned));
+    }
+
+    /// Restores the text from before `fix`. Returns the lints whose fixes are no longer applied to the file.
+    fn undo(&mut self, fix: &PendingFix) -> BTreeSet<&'static str> {
+        self.set_file_text(fix.file, &fix.before.text);
+
+        let rejected = lints_to_reject(&fix.counts);
+        self.files[fix.file].rejected_fixes.extend(&rejected);
+        rejected
     }
 
     /// Returns the change from the original text of a file to its current one, if they differ.

@@ -3,7 +3,7 @@
 //! The paths in calls such as `templatefile("${path.module}/${var.name}.hcl", {})` are turned into globs, and
 //! a file that matches one of the globs is a template.
 
-use crate::db::{Derived, Entry, Files, Listing, parent};
+use crate::db::{Derived, Files, Listing, parent};
 use crate::languages::FileType;
 use crate::source::absolute;
 use crate::syntax::comments::without_comments;
@@ -57,30 +57,43 @@ impl Derived for RenderedFrom {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let listing = files.get::<Listing>(directory);
-        let can_render =
-            |entry: &&Entry| entry.file_type.is_some_and(|file_type| file_type != FileType::HCL);
-        let sources = listing.entries.iter().filter(can_render);
-        let mut texts: Vec<Arc<str>> =
-            sources.filter_map(|entry| files.text(&entry.path)).collect();
+        let mut texts = texts_with_known_language(directory, files);
         if !texts.iter().any(|text| file_contains(text, "template")) {
             return Self { globs: Vec::new() };
         }
 
         // `template_file` and `templatestring` take the text of a template, which often passes through a
         // local value. So any call of `file` may read a template.
-        let has_text_renderer = |code: &str| {
-            file_contains(code, "\"template_file\"") || file_contains(code, "templatestring")
+        let functions: &[&str] = if texts.iter().any(|text| uses_text_renderer(text)) {
+            &["templatefile", "file"]
+        } else {
+            &["templatefile"]
         };
-        let renders_text = texts
-            .iter()
-            .any(|text| has_text_renderer(text) && has_text_renderer(&without_comments(text)));
-        let functions: &[&str] =
-            if renders_text { &["templatefile", "file"] } else { &["templatefile"] };
         texts.retain(|text| functions.iter().any(|name| file_contains(text, name)));
 
         Self { globs: globs_of_calls(directory, &texts, functions) }
     }
+}
+
+/// Returns the texts of the files in `directory` that are more than plain HCL, such as those of Terraform.
+fn texts_with_known_language(directory: &Path, files: Files<'_>) -> Vec<Arc<str>> {
+    let mut texts = Vec::new();
+    for entry in &files.get::<Listing>(directory).entries {
+        if entry.file_type.is_some_and(|file_type| file_type != FileType::HCL) {
+            texts.extend(files.text(&entry.path));
+        }
+    }
+    texts
+}
+
+/// Checks whether `text` mentions `"template_file"` or `templatestring` outside of comments.
+fn uses_text_renderer(text: &str) -> bool {
+    let mentions_renderer = |code: &str| {
+        file_contains(code, "\"template_file\"") || file_contains(code, "templatestring")
+    };
+
+    // The first search only avoids removing the comments from most files.
+    mentions_renderer(text) && mentions_renderer(&without_comments(text))
 }
 
 /// Returns globs for the paths that the files in `directory`, with these `texts`, pass to `functions`.
@@ -110,7 +123,9 @@ fn quoted_argument<'t>(text: &str, tokens: &'t [Token], functions: &[&str]) -> O
     if !is_call || !functions.contains(&name.text(text)) {
         return None;
     }
-    argument.get(1..group(argument)? - 1)
+
+    let closing_quote = group(argument)? - 1;
+    argument.get(1..closing_quote)
 }
 
 /// Returns a glob for the absolute paths that the string with the tokens `parts` can evaluate to.
@@ -124,8 +139,10 @@ fn glob(directory: &Path, text: &str, parts: &[Token]) -> Option<String> {
 
     // `${var.directory}/app.hcl` can be in any directory, and becomes `**/app.hcl`. This requires the rest of
     // the path to be literal; otherwise the glob would match unrelated files.
-    if pattern.starts_with("*/") && !pattern[1..].contains('*') {
-        return Some(format!("*{pattern}"));
+    if let Some(rest) = pattern.strip_prefix("*/")
+        && !rest.contains('*')
+    {
+        return Some(format!("**/{rest}"));
     }
 
     let directory = globset::escape(&directory.to_string_lossy().replace(MAIN_SEPARATOR, "/"));

@@ -163,11 +163,10 @@ impl Requirements {
         let mut all = Constraint::default();
         self.constrain(address, &mut all);
 
-        let is_upper_bound = |operator| {
-            matches!(operator, Operator::Less | Operator::LessOrEqual | Operator::NotEqual)
+        let is_lower_bound = |operator| {
+            !matches!(operator, Operator::Less | Operator::LessOrEqual | Operator::NotEqual)
         };
-        let lower_bounds =
-            all.clauses.into_iter().filter(|clause| !is_upper_bound(clause.operator));
+        let lower_bounds = all.clauses.into_iter().filter(|clause| is_lower_bound(clause.operator));
         lower_bounds.map(|clause| clause.version).max()
     }
 

@@ -63,6 +63,10 @@ impl ExpressionVisitor<'_> {
         root: &str,
         mut steps: impl Iterator<Item = Step<'s>>,
     ) {
+        if !self.is_in_test {
+            return;
+        }
+
         let mut next_name = || match steps.next()? {
             Step::Attribute(name) | Step::Key(name) => Some(name),
             Step::Index | Step::Splat => None,
@@ -70,7 +74,6 @@ impl ExpressionVisitor<'_> {
 
         // The source of the module that has the output. `None` is the module of the enclosing `run` block.
         let source = match root {
-            _ if !self.is_in_test => return,
             "output" => None,
             "run" => {
                 let Some(label) = next_name() else { return };
@@ -92,8 +95,10 @@ impl ExpressionVisitor<'_> {
         }
     }
 
-    /// Visits a collection of which only the elements or keys are used. If it is part of the value of a
-    /// module call, as in `for m in module.app`, returns the use that stands for one element.
+    /// Visits a collection of which only the elements or keys are used.
+    ///
+    /// If it is a module call or a part of its value, returns a [`CallUse`] that selects one element, and is
+    /// not recorded yet. In `[for m in module.app : m.id]`, that is `m`, to which the caller appends `.id`.
     pub(super) fn visit_collection(&mut self, collection: &Expression) -> Option<CallUse> {
         let collection = argument_of("values", collection).unwrap_or(collection);
         let first = self.found.call_uses.len();

@@ -130,14 +130,18 @@ impl ExpressionVisitor<'_> {
         if let Some(binding) = self.binding(root.text) {
             let Some(mut element) = binding.element.clone() else { return };
 
-            // This consumes the `key` or `value` of an iterator, which is not a selector of the element.
-            let is_key = binding.is_iterator
-                && steps.next().and_then(Step::attribute).is_some_and(|name| name.text == "key");
-            if !is_key {
-                element.call.span = root.span;
-                element.selectors.extend(steps.map(Step::selector));
-                self.found.call_uses.push(element);
+            // In `each.value.id`, the selectors of the element start after `value`. `each.key` does not use
+            // the element.
+            if binding.is_iterator
+                && let Some(Step::Attribute(field)) = steps.next()
+                && field.text == "key"
+            {
+                return;
             }
+
+            element.call.span = root.span;
+            element.selectors.extend(steps.map(Step::selector));
+            self.found.call_uses.push(element);
             return;
         }
 
@@ -204,6 +208,7 @@ impl ExpressionVisitor<'_> {
         true
     }
 
+    /// Returns `text` with the span of `node` in the file.
     fn word<'e>(&self, text: &'e str, node: &impl hcl_edit::Span) -> Word<'e> {
         Word { text, span: self.tree.map(|tree| tree.span_of(node)).unwrap_or_default() }
     }
@@ -211,19 +216,22 @@ impl ExpressionVisitor<'_> {
     fn read_step<'e>(&self, operator: &'e TraversalOperator) -> Step<'e> {
         match operator {
             TraversalOperator::GetAttr(name) => Step::Attribute(self.word(name, name)),
-            TraversalOperator::Index(Expression::String(key)) => {
-                let Span { start, end } = self.word(key, key).span;
-                // With escapes, the span is not that of the name.
-                let has_escapes = (end - start) as usize != key.len() + 2;
-                if !key.is_empty() && !has_escapes {
-                    Step::Key(Word { text: key, span: Span { start: start + 1, end: end - 1 } })
-                } else {
-                    Step::Index
-                }
-            }
+            TraversalOperator::Index(Expression::String(key)) => self.read_string_index(key),
             TraversalOperator::Index(_) | TraversalOperator::LegacyIndex(_) => Step::Index,
             TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_) => Step::Splat,
         }
+    }
+
+    /// Reads `["name"]`. It is only a [`Step::Key`] if the text between the quotes is the name itself, so
+    /// that the name has a span.
+    fn read_string_index<'e>(&self, key: &'e Decorated<String>) -> Step<'e> {
+        let Span { start, end } = self.word(key, key).span;
+        let quoted_length = key.len() + 2;
+        let has_escapes = (end - start) as usize != quoted_length;
+        if key.is_empty() || has_escapes {
+            return Step::Index;
+        }
+        Step::Key(Word { text: key, span: Span { start: start + 1, end: end - 1 } })
     }
 
     /// Visits the collection of a `for`, and then its body with the names of the key and the value.

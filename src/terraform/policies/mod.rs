@@ -1,6 +1,7 @@
 //! The policies of AWS IAM in a module, and other values whose size AWS limits.
 
 mod actions;
+mod arguments;
 mod origin;
 mod part;
 mod reader;
@@ -14,6 +15,7 @@ use super::pass::{Instance, InstanceId, ModuleContext};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::types::known_parts;
+use arguments::PolicyArgument;
 use reader::{POLICY_DOCUMENT, Reader, defining_declaration};
 
 /// What a policy is attached to, which decides what its statements need.
@@ -39,48 +41,6 @@ pub(crate) struct Limit {
     /// Whether it is a hard limit, as opposed to a quota that AWS raises on request.
     pub(crate) is_fixed: bool,
 }
-
-#[expect(clippy::unnecessary_wraps, reason = "it is for the rows of a table")]
-const fn characters(what: &'static str, max: usize, is_fixed: bool) -> Option<Limit> {
-    Some(Limit { what, unit: "characters without white space", max, is_fixed })
-}
-
-/// The arguments that take a policy: the resource type, the name of the argument, the kind of the policy and
-/// its size limit. Sorted by resource type.
-const POLICY_ARGUMENTS: [(&str, &str, Kind, Option<Limit>); 17] = [
-    ("aws_ecr_repository_policy", "policy", Kind::Resource, None),
-    ("aws_efs_file_system_policy", "policy", Kind::Resource, None),
-    (
-        "aws_iam_group_policy",
-        "policy",
-        Kind::Identity,
-        characters("the inline policies of a group", 5_120, true),
-    ),
-    ("aws_iam_policy", "policy", Kind::Identity, characters("a managed policy", 6_144, true)),
-    ("aws_iam_role", "assume_role_policy", Kind::Trust, characters("a trust policy", 2_048, false)),
-    (
-        "aws_iam_role_policy",
-        "policy",
-        Kind::Identity,
-        characters("the inline policies of a role", 10_240, true),
-    ),
-    (
-        "aws_iam_user_policy",
-        "policy",
-        Kind::Identity,
-        characters("the inline policies of a user", 2_048, true),
-    ),
-    ("aws_kms_key", "policy", Kind::Resource, characters("a key policy", 32_768, true)),
-    ("aws_kms_key_policy", "policy", Kind::Resource, characters("a key policy", 32_768, true)),
-    ("aws_organizations_policy", "content", Kind::ServiceControl, None),
-    ("aws_s3_bucket_policy", "policy", Kind::Resource, characters("a bucket policy", 20_480, true)),
-    ("aws_secretsmanager_secret_policy", "policy", Kind::Resource, None),
-    ("aws_sns_topic", "policy", Kind::Resource, None),
-    ("aws_sns_topic_policy", "policy", Kind::Resource, None),
-    ("aws_sqs_queue", "policy", Kind::Resource, None),
-    ("aws_sqs_queue_policy", "policy", Kind::Resource, None),
-    ("aws_ssoadmin_permission_set_inline_policy", "inline_policy", Kind::Identity, None),
-];
 
 /// The limit for the `user_data` of an instance.
 pub(super) const USER_DATA: Limit =
@@ -156,17 +116,16 @@ impl Policies {
         }
     }
 
-    /// Adds the policy of a resource whose type is in [`POLICY_ARGUMENTS`].
+    /// Adds the policy of a resource whose type has a [`PolicyArgument`].
     fn add_resource_policy<'a>(
         &mut self,
         type_name: &str,
         resource: &'a Declaration,
         context: &ModuleContext<'a>,
     ) {
-        let Ok(row) = POLICY_ARGUMENTS.binary_search_by_key(&type_name, |(name, ..)| name) else {
+        let Some(&PolicyArgument { name, kind, limit, .. }) = PolicyArgument::of(type_name) else {
             return;
         };
-        let (_, name, kind, limit) = POLICY_ARGUMENTS[row];
         let Some(argument) = context.argument(resource, name) else { return };
 
         for instance in instances_with_policy(resource, argument, context) {
@@ -228,13 +187,5 @@ impl Policy {
     pub(crate) fn statements(&self) -> impl Iterator<Item = &Part> {
         let statements = self.document.get("Statement").into_iter().flat_map(Part::elements);
         statements.filter(|statement| matches!(statement.value, Value::Object(_)))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn arguments_are_sorted_by_type() {
-        assert!(super::POLICY_ARGUMENTS.is_sorted_by_key(|(name, ..)| name));
     }
 }

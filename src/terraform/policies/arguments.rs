@@ -1,0 +1,71 @@
+//! The arguments of resources that take a policy, with the limits for their sizes.
+
+use super::{Kind, Limit};
+
+/// The unit in which the size of a policy is limited.
+const UNIT: &str = "characters without white space";
+
+/// All known arguments, sorted by resource type.
+static POLICY_ARGUMENTS: [PolicyArgument; 17] = [
+    argument("aws_ecr_repository_policy", "policy", Kind::Resource),
+    argument("aws_efs_file_system_policy", "policy", Kind::Resource),
+    argument("aws_iam_group_policy", "policy", Kind::Identity)
+        .with_limit("the inline policies of a group", 5_120),
+    argument("aws_iam_policy", "policy", Kind::Identity).with_limit("a managed policy", 6_144),
+    argument("aws_iam_role", "assume_role_policy", Kind::Trust).with_quota("a trust policy", 2_048),
+    argument("aws_iam_role_policy", "policy", Kind::Identity)
+        .with_limit("the inline policies of a role", 10_240),
+    argument("aws_iam_user_policy", "policy", Kind::Identity)
+        .with_limit("the inline policies of a user", 2_048),
+    argument("aws_kms_key", "policy", Kind::Resource).with_limit("a key policy", 32_768),
+    argument("aws_kms_key_policy", "policy", Kind::Resource).with_limit("a key policy", 32_768),
+    argument("aws_organizations_policy", "content", Kind::ServiceControl),
+    argument("aws_s3_bucket_policy", "policy", Kind::Resource)
+        .with_limit("a bucket policy", 20_480),
+    argument("aws_secretsmanager_secret_policy", "policy", Kind::Resource),
+    argument("aws_sns_topic", "policy", Kind::Resource),
+    argument("aws_sns_topic_policy", "policy", Kind::Resource),
+    argument("aws_sqs_queue", "policy", Kind::Resource),
+    argument("aws_sqs_queue_policy", "policy", Kind::Resource),
+    argument("aws_ssoadmin_permission_set_inline_policy", "inline_policy", Kind::Identity),
+];
+
+/// An argument whose value is a policy, such as `assume_role_policy` of an `aws_iam_role`.
+pub(super) struct PolicyArgument {
+    resource_type: &'static str,
+    pub(super) name: &'static str,
+    pub(super) kind: Kind,
+    pub(super) limit: Option<Limit>,
+}
+
+/// Creates an argument without a limit for its size.
+const fn argument(resource_type: &'static str, name: &'static str, kind: Kind) -> PolicyArgument {
+    PolicyArgument { resource_type, name, kind, limit: None }
+}
+
+impl PolicyArgument {
+    /// Returns the argument that takes a policy in a type of resource, if there is one.
+    pub(super) fn of(resource_type: &str) -> Option<&'static Self> {
+        let index =
+            POLICY_ARGUMENTS.binary_search_by_key(&resource_type, |row| row.resource_type).ok()?;
+        Some(&POLICY_ARGUMENTS[index])
+    }
+
+    /// Sets a hard limit. `what` is the name of the policy in messages.
+    const fn with_limit(self, what: &'static str, max: usize) -> Self {
+        Self { limit: Some(Limit { what, unit: UNIT, max, is_fixed: true }), ..self }
+    }
+
+    /// Like [`Self::with_limit`], for a limit that AWS raises on request.
+    const fn with_quota(self, what: &'static str, max: usize) -> Self {
+        Self { limit: Some(Limit { what, unit: UNIT, max, is_fixed: false }), ..self }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn arguments_are_sorted_by_type() {
+        assert!(super::POLICY_ARGUMENTS.is_sorted_by_key(|row| row.resource_type));
+    }
+}

@@ -38,7 +38,7 @@ impl NamePosition {
 pub(super) struct Binding {
     pub(super) member: Arc<Member>,
     /// The index in [`Matches::schema_fits`].
-    pub(super) schema_fit: usize,
+    pub(super) schema_fit_index: usize,
 }
 
 /// A [`Binding`] with its [`SchemaFit`].
@@ -76,7 +76,10 @@ pub(crate) struct Matches {
 impl Matches {
     fn get(&self, file: usize, name: Span) -> Option<Bound<'_>> {
         let binding = self.names.get(&NamePosition::new(file, name))?;
-        Some(Bound { schema_fit: &self.schema_fits[binding.schema_fit], member: &binding.member })
+        Some(Bound {
+            schema_fit: &self.schema_fits[binding.schema_fit_index],
+            member: &binding.member,
+        })
     }
 
     pub(crate) fn of_resource(&self, resource: &Declaration) -> Option<Bound<'_>> {
@@ -181,25 +184,26 @@ impl<'m> Bindings<'m> {
         let files = self.files;
 
         // An override file can select another provider.
-        let merged =
-            module.symbol(&definition.symbol.address).filter(|merged| !merged.overrides.is_empty());
-        let provider = match merged {
-            Some(merged) => merged.provider_name(),
+        let declaration = module.symbol(&definition.symbol.address);
+        let overridden = declaration.filter(|declaration| !declaration.overrides.is_empty());
+        let local_name = match overridden {
+            Some(declaration) => declaration.provider_name(),
             None => definition.provider_name(),
         };
-        let Some(provider) = provider else { return };
-        let Some(schema_fit) = self.find_schema_fit(block, definition, provider) else { return };
+        let Some(local_name) = local_name else { return };
+
+        let Some(schema_fit) = self.find_schema_fit(block, definition, local_name) else { return };
         let Some(member) = self.resolve_type(block, definition, &schema_fit) else { return };
 
-        let fit_index = self.add_schema_fit(&schema_fit);
+        let schema_fit_index = self.add_schema_fit(&schema_fit);
         self.matches.to_mut().names.insert(
             NamePosition::new(block.file, definition.name),
-            Binding { member: Arc::clone(&member), schema_fit: fit_index },
+            Binding { member: Arc::clone(&member), schema_fit_index },
         );
 
         let merging = if module.files[block.file].role == Role::Override {
             Merging::Overrides
-        } else if merged.is_some() {
+        } else if overridden.is_some() {
             Merging::IsOverridden
         } else {
             Merging::None
@@ -209,7 +213,7 @@ impl<'m> Bindings<'m> {
             LazyCell::new(|| definition.provider().is_none() || is_used(definition, module, files));
         let name_in_messages = match definition.symbol.type_name() {
             Some(type_name) if definition.resource().is_some() => type_name,
-            _ => provider,
+            _ => local_name,
         };
 
         let mut checker = BodyChecker {
@@ -217,7 +221,7 @@ impl<'m> Bindings<'m> {
             file: block.file,
             document: block.document(),
             schema_fit: &schema_fit,
-            fit_index,
+            schema_fit_index,
             address: &definition.symbol.address,
             merging,
             is_checked: &|| *is_checked,
@@ -253,13 +257,13 @@ impl<'m> Bindings<'m> {
             return;
         };
 
-        let fit_index = self.add_schema_fit(&schema_fit);
+        let schema_fit_index = self.add_schema_fit(&schema_fit);
         let mut checker = BodyChecker {
             bindings: self,
             file: block.file,
             document: block.document(),
             schema_fit: &schema_fit,
-            fit_index,
+            schema_fit_index,
             address: &label.text,
             merging: Merging::None,
             is_checked: &|| true,
@@ -271,7 +275,7 @@ impl<'m> Bindings<'m> {
         }
     }
 
-    /// Stores a [`SchemaFit`], and returns its index for [`Binding::schema_fit`].
+    /// Stores a [`SchemaFit`], and returns its index for [`Binding::schema_fit_index`].
     fn add_schema_fit(&mut self, schema_fit: &SchemaFit) -> usize {
         let schema_fits = &mut self.matches.to_mut().schema_fits;
         schema_fits.push(schema_fit.clone());

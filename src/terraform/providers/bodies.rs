@@ -61,7 +61,8 @@ pub(super) struct BodyChecker<'a, 'm> {
     pub(super) file: usize,
     pub(super) document: Document<'m>,
     pub(super) schema_fit: &'a SchemaFit,
-    pub(super) fit_index: usize,
+    /// The index of `schema_fit` in [`super::Matches`], which each [`Binding`] stores.
+    pub(super) schema_fit_index: usize,
     /// The address of the block, for the list of arguments that are not checked.
     pub(super) address: &'a str,
     pub(super) merging: Merging,
@@ -135,29 +136,25 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             self.report_faults(&matched);
         }
 
-        let meta_arguments = self.meta_arguments();
-        // A meta-argument hides a member of the provider with the same name.
-        let provider_member =
-            |name: &str| if meta_arguments.contains(&name) { None } else { member.get(name) };
         for (declared, attribute) in &matched.contents.attributes {
-            if let Some(member) = provider_member(&declared.name) {
-                self.bind_attribute(attribute, member, &matched);
+            if let Some(argument) = self.provider_member(member, &declared.name) {
+                self.bind_attribute(attribute, argument, &matched);
             }
         }
 
         // An override file can replace the nested blocks, so mistakes in them are then only warnings.
         let max_severity = Severity::warning_if(self.merging == Merging::IsOverridden);
         self.with_max_severity(max_severity, |checker| {
-            for (declared, block) in &matched.contents.blocks {
-                if let Some(member) = provider_member(&declared.block_type) {
-                    checker.check_block_type(&block.block_type, member, Severity::Error);
-                    checker.check_body(block, &member.name, member);
-                }
-            }
+            checker.check_written_blocks(&matched.contents, member);
             checker.check_dynamic_blocks(&matched.dynamic_blocks, member);
         });
 
         self.path.pop();
+    }
+
+    /// Returns the member `name` of the current body, unless a meta-argument with that name hides it.
+    fn provider_member(&self, parent: &'a Member, name: &str) -> Option<&'a Arc<Member>> {
+        if self.meta_arguments().contains(&name) { None } else { parent.get(name) }
     }
 
     /// Records that `member` defines an argument.
@@ -181,7 +178,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         }
 
         let position = self.name_position(&attribute.name);
-        let binding = Binding { member, schema_fit: self.fit_index };
+        let binding = Binding { member, schema_fit_index: self.schema_fit_index };
         self.bindings.matches.to_mut().names.insert(position, binding);
     }
 
@@ -201,7 +198,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             && with_new_name.count() <= 1
     }
 
-    /// Reports a block whose type is read-only or deprecated.
+    /// Reports a block whose type is deprecated, or is read-only. The latter has at most `read_only_severity`.
     fn check_block_type(
         &mut self,
         block_type: &Name<'_>,
@@ -216,6 +213,16 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             let diagnostic =
                 deprecated_block::of_provider(block_type.span, "block", &member.name, replacement);
             self.report(self.schema_fit.with_newest_schema(diagnostic));
+        }
+    }
+
+    /// Checks the nested blocks that are not `dynamic`.
+    fn check_written_blocks(&mut self, contents: &BodyContents<'m, '_>, parent: &'a Member) {
+        for (declared, block) in &contents.blocks {
+            if let Some(member) = self.provider_member(parent, &declared.block_type) {
+                self.check_block_type(&block.block_type, member, Severity::Error);
+                self.check_body(block, &member.name, member);
+            }
         }
     }
 

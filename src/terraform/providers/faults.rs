@@ -167,7 +167,9 @@ impl<'m> BodyChecker<'_, 'm> {
 
     /// Records an unknown name that is not reported.
     fn record_unchecked_argument(&mut self, name: &Name<'_>) {
-        let path = [&[self.address], &self.path[1..], &[&*name.text]].concat().join(".");
+        // The path starts with the type of the resource, which the address already contains.
+        let nested_blocks = &self.path[1..];
+        let path = [&[self.address], nested_blocks, &[&*name.text]].concat().join(".");
         self.bindings.omissions.add(
             OmissionKind::Arguments,
             &self.schema_fit.unchecked_reason(),

@@ -160,52 +160,70 @@ impl<'m> Providers<'m> {
 
     /// Returns the distinct constraints for a provider in all the ways in which the module is run.
     fn find_constraints(&self, name: &str) -> Vec<Constraint> {
-        let Self { module, files, .. } = *self;
-        let address = module.requirements.address(name);
-
+        let address = self.module.requirements.address(name);
         let standalone_run = Run {
-            modules: vec![Arc::clone(&module.requirements)],
-            locks: files.get(&module.directory),
+            modules: vec![Arc::clone(&self.module.requirements)],
+            locks: self.files.get(&self.module.directory),
         };
-        let mut standalone_constraints = Vec::new();
-        standalone_run.add_versions(&address, &mut standalone_constraints);
+        let mut own_constraints = Vec::new();
+        standalone_run.add_versions(&address, &mut own_constraints);
 
-        // Skip the search of the repository if no caller or deployment can change the version. Callers
-        // ignore the lock file of a module, so it only decides if a backend shows that this is a root module.
+        // Skip the search of the repository if no caller or deployment can change the version.
+        if address == CORE || self.is_pinned(&own_constraints, &standalone_run.locks) {
+            return own_constraints;
+        }
+
+        let Some(in_runs) = self.constraints_in_runs(name, &address) else {
+            // Nothing is known about the version.
+            return vec![Constraint::default()];
+        };
+        let constraints = if in_runs.is_empty() { own_constraints } else { in_runs };
+
+        let allows_any_version = constraints.iter().all(|constraint| constraint.clauses.is_empty());
+        if allows_any_version
+            && let Some(constraint) = self.unsupported_ancestor_constraint(&address)
+        {
+            return vec![constraint];
+        }
+        constraints
+    }
+
+    /// Checks whether the module's own `constraints` for a provider select its version, whatever runs the
+    /// module. `locks` is the lock file of the module.
+    fn is_pinned(&self, constraints: &[Constraint], locks: &Locks) -> bool {
         let is_exact = |constraint: &Constraint| {
             constraint.clauses.iter().any(|clause| clause.operator == Operator::Equal)
         };
-        let holds_for_callers = standalone_run.locks.providers.is_empty() || module.has_backend();
-        let is_pinned =
-            standalone_constraints.iter().all(is_exact) && holds_for_callers && !module.is_deployed;
-        if address == CORE || is_pinned {
-            return standalone_constraints;
-        }
 
+        // Callers ignore the lock file of a module, so it only decides if a backend shows that this is a root
+        // module.
+        let holds_for_callers = locks.providers.is_empty() || self.module.has_backend();
+        constraints.iter().all(is_exact) && holds_for_callers && !self.module.is_deployed
+    }
+
+    /// Returns the distinct constraints for a provider in the [`Runs`] of the module and of its callers,
+    /// direct or not. Searches the repository.
+    ///
+    /// Returns `None` if the module does not declare the local `name`, and a caller passes a different
+    /// provider under it, as in `google = google-beta`.
+    fn constraints_in_runs(&self, name: &str, address: &str) -> Option<Vec<Constraint>> {
+        let Self { module, files, .. } = *self;
         let is_declared = module.requirements.declared.contains_key(name);
+
         let mut constraints = Vec::new();
         for root in reachable(&module.directory, |called| callers(called, files)) {
             for run in &files.get::<Runs>(&root).runs {
-                run.add_versions(&address, &mut constraints);
+                run.add_versions(address, &mut constraints);
             }
 
             let passes_other_provider = || {
                 files.get::<Requirements>(&root).replaced.iter().any(|replaced| replaced == name)
             };
             if !is_declared && root != module.directory && passes_other_provider() {
-                // A caller passes a different provider under this name, as in `google = google-beta`, so
-                // nothing is known about its version.
-                return vec![Constraint::default()];
+                return None;
             }
         }
-
-        let constraints = if constraints.is_empty() { standalone_constraints } else { constraints };
-        if constraints.iter().all(|constraint| constraint.clauses.is_empty())
-            && let Some(constraint) = self.unsupported_ancestor_constraint(&address)
-        {
-            return vec![constraint];
-        }
-        constraints
+        Some(constraints)
     }
 
     /// Returns the constraint on a provider in the nearest directory above the module, if there is no schema

@@ -4,6 +4,7 @@
 //! withhold a report or a fix.
 
 mod copies;
+mod copy_commands;
 mod script;
 
 pub(crate) use copies::is_in_copied_file;

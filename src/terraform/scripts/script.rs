@@ -1,5 +1,6 @@
 //! The search of one script for names of variables, and for files that it copies.
 
+use super::copy_commands::copied_paths;
 use crate::db::{Derived, Files};
 use crate::text::file_contains;
 use foldhash::HashSet;
@@ -11,42 +12,19 @@ use std::sync::LazyLock;
 const TERRAFORM_MARKERS: [&str; 7] =
     ["erraform", "ERRAFORM", "erragrunt", "tofu", "TF_VAR_", "-var", ".tf"];
 
-/// Commands and functions that can put a file into another directory.
-const COPY_COMMANDS: [&str; 14] = [
-    "cat",
-    "COPY",
-    "Copy-Item",
-    "copy",
-    "copy2",
-    "copyfile",
-    "copyFileSync",
-    "cp",
-    "install",
-    "ln",
-    "mv",
-    "rsync",
-    "symlink",
-    "xcopy",
-];
-
-/// The ends of the paths of files that can define or use names.
-const MODULE_FILE_SUFFIXES: [&str; 5] = [".tf", ".tf*", ".tf.json", ".tofu", ".tofu.json"];
-
-/// The ends of paths that stand for all files of a directory.
-const WHOLE_DIRECTORY_SUFFIXES: [&str; 4] = ["/", "/.", "/*", "/*.*"];
-
 /// Compiles a regular expression in which classes such as `\w` only match ASCII.
 fn ascii_regex(source: &str) -> Regex {
     Regex::new(&format!("(?-u){source}")).expect("the pattern is valid")
 }
 
-/// `TF_VAR_name`, and what follows if the name is computed, as in `TF_VAR_$key` or `"TF_VAR_" + key`.
+/// `TF_VAR_name`, or the start of a computed name. That has no `name`, as in `TF_VAR_$key` or
+/// `"TF_VAR_" + key`, or it has a `suffix`, as in `TF_VAR_size_$key`.
 static ENVIRONMENT: LazyLock<Regex> =
-    LazyLock::new(|| ascii_regex(r#"TF_VAR_(?:([\w-]+)([${])?|([${%\\"']))"#));
+    LazyLock::new(|| ascii_regex(r#"TF_VAR_(?:(?<name>[\w-]+)(?<suffix>[${])?|[${%\\"'])"#));
 
 /// `-var name=`, with any quotes in between, or the start of a computed name.
 static ARGUMENT: LazyLock<Regex> = LazyLock::new(|| {
-    ascii_regex(r#"\B-var[\s=,\\"']+(?:f["'])?(?:([\w-]+)\\?["']?=|[\w-]*([${%]))"#)
+    ascii_regex(r#"\B-var[\s=,\\"']+(?:f["'])?(?:(?<name>[\w-]+)\\?["']?=|[\w-]*[${%])"#)
 });
 
 /// The name in `name = …`, `name: …` or `["name"] = …`.
@@ -80,11 +58,10 @@ impl Names {
         self.addresses.extend(other.addresses.iter().cloned());
     }
 
+    /// Adds the names that the `text` of a script passes to Terraform or assigns a value to.
     fn add_variables(&mut self, text: &str) {
         for found in ENVIRONMENT.captures_iter(text) {
-            let name = found.get(1);
-            let computed_suffix = found.get(2);
-            match (name, computed_suffix) {
+            match (found.name("name"), found.name("suffix")) {
                 (Some(name), None) => {
                     self.passed.insert(name.as_str().into());
                 }
@@ -93,7 +70,7 @@ impl Names {
         }
 
         for found in ARGUMENT.captures_iter(text) {
-            match found.get(1) {
+            match found.name("name") {
                 Some(name) => {
                     self.passed.insert(name.as_str().into());
                 }
@@ -140,58 +117,6 @@ impl Script {
             script.copied = copied_paths(text);
         }
         script
-    }
-}
-
-/// Returns the paths of the Terraform files that a script may copy. If the script has a copy command
-/// anywhere, every such path in it counts.
-fn copied_paths(text: &str) -> Vec<String> {
-    let is_separator = |c: char| c.is_whitespace() || ";|&<>,=[]`".contains(c);
-    // Join continued lines, and remove quotes.
-    let text = text.replace("\\\r\n", " ").replace("\\\n", " ").replace(['"', '\''], "");
-
-    let mut paths = Vec::new();
-    let mut has_command = false;
-    for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
-        let words: Vec<&str> = line.split(is_separator).filter(|word| !word.is_empty()).collect();
-
-        // A loop or a variable can name the file on a different line than the command.
-        let files = words.iter().map(|word| without_call(word));
-        let files = files.filter(|word| MODULE_FILE_SUFFIXES.iter().any(|end| word.ends_with(end)));
-        paths.extend(files.map(str::to_owned));
-
-        let Some(command_index) = words.iter().position(|word| is_copy_command(word)) else {
-            continue;
-        };
-        has_command = true;
-
-        // The last argument is the destination.
-        let [sources @ .., _] = &words[command_index + 1..] else { continue };
-        for source in sources {
-            if let Some(directory) =
-                WHOLE_DIRECTORY_SUFFIXES.iter().find_map(|end| source.strip_suffix(end))
-            {
-                paths.push(format!("{directory}/*.tf"));
-            }
-        }
-    }
-
-    if has_command { paths } else { Vec::new() }
-}
-
-/// Checks for a word such as `cp`, `@cp` or `shutil.copy(a.tf`.
-fn is_copy_command(word: &str) -> bool {
-    let before_arguments = word.trim_start_matches(['$', '(']).split('(').next().unwrap_or(word);
-    let name = before_arguments.rsplit(['.', '@', '/']).next().unwrap_or(word);
-    COPY_COMMANDS.contains(&name)
-}
-
-/// Returns the path in a word such as `copy(a.tf)`. A variable such as `$(DIR)` stays.
-fn without_call(word: &str) -> &str {
-    let word = word.trim_end_matches([')', ':']);
-    match word.rsplit_once('(') {
-        Some((_, argument)) if !argument.contains(')') => argument,
-        _ => word,
     }
 }
 

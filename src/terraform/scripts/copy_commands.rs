@@ -1,0 +1,78 @@
+//! Finds the paths of the Terraform files that a script may copy, such as `../shared/*.tf` in
+//! `cp ../shared/*.tf .`.
+
+/// Commands and functions that can put a file into another directory.
+const COPY_COMMANDS: [&str; 14] = [
+    "cat",
+    "COPY",
+    "Copy-Item",
+    "copy",
+    "copy2",
+    "copyfile",
+    "copyFileSync",
+    "cp",
+    "install",
+    "ln",
+    "mv",
+    "rsync",
+    "symlink",
+    "xcopy",
+];
+
+/// The ends of the paths of files that can define or use names.
+const MODULE_FILE_SUFFIXES: [&str; 5] = [".tf", ".tf*", ".tf.json", ".tofu", ".tofu.json"];
+
+/// The ends of paths that stand for all files of a directory.
+const WHOLE_DIRECTORY_SUFFIXES: [&str; 4] = ["/", "/.", "/*", "/*.*"];
+
+/// Returns the paths of the Terraform files that a script may copy. If the script has a copy command
+/// anywhere, every such path in it counts.
+pub(super) fn copied_paths(text: &str) -> Vec<String> {
+    let is_separator = |c: char| c.is_whitespace() || ";|&<>,=[]`".contains(c);
+    // Join continued lines, and remove quotes.
+    let text = text.replace("\\\r\n", " ").replace("\\\n", " ").replace(['"', '\''], "");
+
+    let mut paths = Vec::new();
+    let mut has_command = false;
+    for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
+        let words: Vec<&str> = line.split(is_separator).filter(|word| !word.is_empty()).collect();
+
+        // A loop or a variable can name the file on a different line than the command.
+        let files = words.iter().map(|word| without_call(word));
+        let files = files.filter(|word| MODULE_FILE_SUFFIXES.iter().any(|end| word.ends_with(end)));
+        paths.extend(files.map(str::to_owned));
+
+        let Some(command_index) = words.iter().position(|word| is_copy_command(word)) else {
+            continue;
+        };
+        has_command = true;
+
+        // The last argument is the destination.
+        let [sources @ .., _] = &words[command_index + 1..] else { continue };
+        paths.extend(sources.iter().filter_map(|source| files_of_directory(source)));
+    }
+
+    if has_command { paths } else { Vec::new() }
+}
+
+/// Returns a pattern such as `shared/*.tf` for a path that stands for a whole directory, such as `shared/.`.
+fn files_of_directory(path: &str) -> Option<String> {
+    let directory = WHOLE_DIRECTORY_SUFFIXES.iter().find_map(|end| path.strip_suffix(end))?;
+    Some(format!("{directory}/*.tf"))
+}
+
+/// Checks for a word such as `cp`, `@cp` or `shutil.copy(a.tf`.
+fn is_copy_command(word: &str) -> bool {
+    let before_arguments = word.trim_start_matches(['$', '(']).split('(').next().unwrap_or(word);
+    let name = before_arguments.rsplit(['.', '@', '/']).next().unwrap_or(word);
+    COPY_COMMANDS.contains(&name)
+}
+
+/// Returns the path in a word such as `copy(a.tf)`. A variable such as `$(DIR)` stays.
+fn without_call(word: &str) -> &str {
+    let word = word.trim_end_matches([')', ':']);
+    match word.rsplit_once('(') {
+        Some((_, argument)) if !argument.contains(')') => argument,
+        _ => word,
+    }
+}

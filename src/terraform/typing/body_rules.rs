@@ -35,6 +35,12 @@ enum GroupRule {
     AtLeastOne,
 }
 
+/// A member of a group that is [`Presence::Set`].
+struct SetMember {
+    name: Span,
+    certainty: Certainty,
+}
+
 /// The body of a resource or of a nested block, with its schema.
 struct Body<'a, 'm> {
     items: &'a [Node<'m>],
@@ -202,16 +208,16 @@ impl<'m> Checker<'m> {
     /// Reports the members that are set although they conflict with `item`.
     fn check_conflicts(&mut self, body: &Body<'_, 'm>, item: Node<'m>, name: &str, rules: &Rules) {
         for other in rules.conflicts.iter().filter_map(|other| body.item(other)) {
-            // If both members list the conflict, it is only reported in the turn of the later one.
-            let is_later = other.name_span() < item.name_span();
-            if !is_later && body.lists_conflict(&other.name(), name) {
+            // If both members list the conflict, it is reported once, when the later one is checked.
+            let is_item_later = other.name_span() < item.name_span();
+            if !is_item_later && body.lists_conflict(&other.name(), name) {
                 continue;
             }
 
             if let Presence::Set(certainty) = self.infer_presence(body, name)
                 && let Presence::Set(other_certainty) = self.infer_presence(body, &other.name())
             {
-                let (first, second) = if is_later { (other, item) } else { (item, other) };
+                let (first, second) = if is_item_later { (other, item) } else { (item, other) };
                 let diagnostic = conflicting_attributes::conflict(&first.key(), &second.key());
                 self.report_broken_rule(body, certainty.min(other_certainty), diagnostic);
             }
@@ -247,11 +253,11 @@ impl<'m> Checker<'m> {
         }
 
         let blocks: Vec<_> = body.written_blocks(&member.name).collect();
-        let first_excess = (0..blocks.len()).find(|index| f64::from(*index as u32) >= max);
-        let Some(allowed) = first_excess else { return };
+        let allowed = (0..blocks.len()).take_while(|index| f64::from(*index as u32) < max).count();
+        let Some(first_excess) = blocks.get(allowed) else { return };
 
         let diagnostic = too_many_blocks::too_many(
-            blocks[allowed].header(),
+            first_excess.header(),
             &member.name,
             Some(&body.schema.name),
             (blocks.len(), allowed),
@@ -263,16 +269,26 @@ impl<'m> Checker<'m> {
     /// Checks how many of the members in `group` are set.
     fn check_group(&mut self, body: &Body<'_, 'm>, group: &[String], rule: GroupRule) {
         let written: Vec<&String> = group.iter().filter(|name| body.may_have(name)).collect();
-        let mut items = written.iter().filter_map(|name| body.item(name));
+
         // A scenario has nothing new to report if it does not affect any member of the group.
+        let mut items = written.iter().filter_map(|name| body.item(name));
         if self.is_planning() && !items.any(|item| self.is_in_focus(item)) {
             return;
         }
 
-        let presences: Vec<Presence> =
-            written.iter().map(|name| self.infer_presence(body, name)).collect();
-        let is_none_set = presences.iter().all(|presence| *presence == Presence::Absent);
-        if is_none_set && !body.has_unknown_item() {
+        let mut are_all_absent = true;
+        let mut set_members = Vec::new();
+        for name in &written {
+            let presence = self.infer_presence(body, name);
+            are_all_absent &= presence == Presence::Absent;
+            if let Presence::Set(certainty) = presence
+                && let Some(item) = body.item(name)
+            {
+                set_members.push(SetMember { name: item.name_span(), certainty });
+            }
+        }
+
+        if are_all_absent && !body.has_unknown_item() {
             let diagnostic = attribute_group::missing(body.header, group, Some(&body.schema.name));
             // Members that are written are absent because they evaluate to `null`.
             let certainty =
@@ -280,21 +296,12 @@ impl<'m> Checker<'m> {
             return self.report_broken_rule(body, certainty, diagnostic);
         }
 
-        let mut set = Vec::new();
-        for (name, presence) in written.iter().zip(presences) {
-            if let Presence::Set(certainty) = presence
-                && let Some(item) = body.item(name)
-            {
-                set.push((item.name_span(), certainty));
-            }
-        }
-        set.sort_unstable();
-
+        set_members.sort_unstable_by_key(|member| member.name);
         if rule == GroupRule::ExactlyOne
-            && let [(first, first_certainty), (second, second_certainty), ..] = set[..]
+            && let [first, second, ..] = &set_members[..]
         {
-            let diagnostic = attribute_group::several(first, second, group);
-            self.report_broken_rule(body, first_certainty.min(second_certainty), diagnostic);
+            let diagnostic = attribute_group::several(first.name, second.name, group);
+            self.report_broken_rule(body, first.certainty.min(second.certainty), diagnostic);
         }
     }
 
@@ -310,15 +317,18 @@ impl<'m> Checker<'m> {
             return Presence::Set(Certainty::Always);
         }
 
+        // In a generated body, only constants are inferred. That would take a template in JSON for plain text.
+        if body.is_generated && item.is_json() {
+            return Presence::Dynamic;
+        }
+
         let value = if body.is_generated {
             infer_constant(item).of
         } else {
             self.infer_without_reporting(item)
         };
 
-        if body.is_generated && item.is_json() {
-            Presence::Dynamic
-        } else if value.is_null() {
+        if value.is_null() {
             Presence::Absent
         } else if !value.is_present() {
             Presence::Unknown

@@ -123,6 +123,7 @@ impl<'m> Checker<'m> {
         let tree = argument.document().template_tree(argument.value()?)?;
         let value = unwrapped(tree.expression());
         let ["var", name] = reference_names(value)?[..] else { return None };
+        // `reference_names` skips indexes, so `var.a[0]` has the same names as `var.a`.
         if value.as_traversal()?.operators.len() != 1 {
             return None;
         }

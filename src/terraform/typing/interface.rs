@@ -245,6 +245,7 @@ impl Input {
         functions: &'static Functions,
         budget: &Rc<StepBudget>,
     ) -> Option<Rejection> {
+        // The index of the file does not matter, since nothing is reported or recorded in it.
         let block = validation.file.document()?.node(0, validation.block)?;
         let condition = block.attribute("condition")?;
         let infer_with = |value: &Type| {

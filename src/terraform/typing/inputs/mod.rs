@@ -1,23 +1,22 @@
 //! Checks the values that module calls and `*.tfvars` files give to variables, against their types and
 //! validations.
 
+mod conversion;
+
+pub(super) use conversion::convert_attribute;
+
 use super::FUNCTIONS;
 use super::checker::Checker;
 use super::context::Evaluation;
 use super::interface::{Forward, Input, Rejection};
-use crate::messages::{failed_validation, unknown_attribute, wrong_type};
-use crate::schema::evaluate::place;
-use crate::schema::types::fit::Step;
+use crate::messages::{failed_validation, wrong_type};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{
     FileDefinitions, Purpose, Role, SymbolKind, hidden_value_files, is_loaded_automatically,
     is_placeholder,
 };
-use crate::types::{
-    Certainty, Inferred, Key, Marks, Problem, Scope, Type, convert, infer_constant,
-    misspelled_attributes,
-};
+use crate::types::{Certainty, Inferred, Marks, Scope, Type, infer_constant};
 use foldhash::HashSet;
 use std::ffi::OsStr;
 use std::path::Path;
@@ -52,72 +51,6 @@ impl Given {
     }
 }
 
-/// The result of converting the value of an attribute.
-pub(super) struct Conversion {
-    /// The converted value, unless it does not fit.
-    value: Option<Type>,
-    pub(super) problems: Vec<Problem>,
-}
-
-/// Converts the `value` of an attribute to `target`. The problems are the parts that do not fit, and the
-/// misspelled attributes that the conversion drops.
-pub(super) fn convert_attribute(attribute: Node<'_>, value: &Type, target: &Type) -> Conversion {
-    let text = attribute.document().text();
-    let is_secret = value.all_marks().has(Marks::SECRET);
-    let span_of = |path: &[Key]| match attribute.value() {
-        Some(whole) => place(text, whole, &Step::path(path)),
-        None => attribute.name_span(),
-    };
-    // Messages must not show the keys of a secret.
-    let name_of = |path: &[Key]| {
-        format!("{}{}", attribute.name(), Key::written(if is_secret { &[] } else { path }))
-    };
-
-    let mut problems = Vec::new();
-    let misspelled = if is_secret { Vec::new() } else { misspelled_attributes(value, target) };
-    for (path, suggestion) in misspelled {
-        let span = span_of(&path);
-        let key = path.last().and_then(|key| key_before(text, span, key));
-        let diagnostic = unknown_attribute::dropped(
-            key.unwrap_or(span),
-            &name_of(&path),
-            &suggestion,
-            key.is_some(),
-        );
-        problems.push(Problem {
-            diagnostic,
-            certainty: Certainty::Always,
-            is_reported_in_try: true,
-        });
-    }
-
-    let mismatches = match convert(value, target) {
-        Ok(converted) => return Conversion { value: Some(converted), problems },
-        Err(mismatches) => mismatches,
-    };
-    for mismatch in &mismatches {
-        let path = &mismatch.path;
-        let diagnostic =
-            wrong_type::mismatch(span_of(path), &name_of(path), &mismatch.reason, None);
-        let certainty = if mismatch.is_certain { Certainty::Always } else { Certainty::Possible };
-        problems.push(Problem { diagnostic, certainty, is_reported_in_try: false });
-    }
-    Conversion { value: None, problems }
-}
-
-/// Returns the span of `key` if it is written right before the value at `span`.
-fn key_before(text: &str, span: Span, key: &Key) -> Option<Span> {
-    let Key::Name(name) = key else { return None };
-    let before = text[..span.start as usize].trim_end().strip_suffix(['=', ':'])?;
-    let before_key = before.trim_end().trim_end_matches('"').strip_suffix(&**name)?;
-
-    // The name can be the end of a longer key.
-    if before_key.ends_with(|c: char| c.is_alphanumeric() || c == '_' || c == '-') {
-        return None;
-    }
-    Some(Span::new(before_key.len(), before_key.len() + name.len()))
-}
-
 /// Returns a sort key for the order in which Terraform loads the automatic `*.tfvars` files:
 /// `terraform.tfvars` is first, and the others follow by name.
 pub(super) fn load_order(path: &Path) -> (bool, &OsStr) {
@@ -144,20 +77,6 @@ pub(super) fn without_placeholders(value: Type) -> Type {
 }
 
 impl Checker<'_> {
-    /// Converts the value of an attribute to `target`, and reports the parts that do not fit.
-    pub(super) fn convert_or_report(
-        &mut self,
-        attribute: Node<'_>,
-        value: &Type,
-        target: &Type,
-    ) -> Option<Type> {
-        let Conversion { value, problems } = convert_attribute(attribute, value, target);
-        for problem in problems {
-            self.report_problem(problem);
-        }
-        value
-    }
-
     /// Checks the value that an attribute gives a variable, and returns it after its conversion. Returns
     /// an unknown value if it is invalid, and `null` if the default of the variable replaces it.
     pub(super) fn check_passed_value(

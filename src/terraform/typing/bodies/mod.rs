@@ -1,27 +1,19 @@
-//! Checks the bodies of blocks: arguments, nested and `dynamic` blocks, conditions and outputs. Also
-//! checks the top-level blocks that have no value: `import`, `check`, `provider` and `action`.
+//! Checks the bodies of blocks: arguments, nested and `dynamic` blocks, and conditions.
 
-use super::checker::{Checker, find, flag};
+mod other_blocks;
+mod outputs;
+
+use super::checker::Checker;
 use super::context::{BlockIterator, Context, Evaluation, Section};
-use crate::diagnostic::Severity;
 use crate::messages::invalid_reference::terraform as invalid_reference;
-use crate::messages::{exposed_value, wrong_type};
+use crate::messages::wrong_type;
 use crate::syntax::document::{Dynamic, Node, ValueRef};
 use crate::syntax::token::TokenKind;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::providers;
-use crate::types::{Certainty, Marks, Scope, Type, convert, infer};
+use crate::types::{Certainty, Scope, Type, convert, infer};
 
 /// Maximum depth of nested blocks that are checked.
 const MAX_DEPTH: usize = 32;
-
-/// The `sensitive` and `ephemeral` arguments of an output. Each is `None` if it is not a literal, and nothing
-/// is reported about it then.
-#[derive(Clone, Copy)]
-struct OutputFlags {
-    is_sensitive: Option<bool>,
-    is_ephemeral: Option<bool>,
-}
 
 /// Checks whether a value is a string or a number, or a list of them, without any expression.
 fn is_literal(value: ValueRef<'_>) -> bool {
@@ -236,163 +228,5 @@ impl<'m> Checker<'m> {
     fn resolves_to_itself(&self, declaration: &Declaration) -> bool {
         let named = self.declaration(declaration.symbol.kind, &[declaration.symbol.name()]);
         named.is_some_and(|named| named.id == declaration.id)
-    }
-
-    /// Checks an `output` block, and records the type of its value for callers.
-    pub(super) fn check_output(&mut self, output: &Declaration, items: &[Node<'m>]) {
-        for &item in items {
-            match &*item.name() {
-                "depends_on" => self.add_dependencies(item),
-                "precondition" => self.check_conditions(item, Section::Condition),
-                _ => {}
-            }
-        }
-
-        let Some(attribute) = find(items, "value") else { return };
-        let target = find(items, "type").map(|declared| self.constraint(declared));
-        self.context.exported = Some(attribute.value_span());
-        let value = self.infer(attribute);
-
-        let flags = OutputFlags {
-            is_sensitive: flag(items, "sensitive", false),
-            is_ephemeral: flag(items, "ephemeral", false),
-        };
-        self.report_exposed_output(output, attribute, &value, flags);
-
-        let marks = value.all_marks();
-        let converted = match target {
-            Some(target) => {
-                self.convert_or_report(attribute, &value, &target).unwrap_or(Type::UNKNOWN)
-            }
-            None => value,
-        };
-        self.record_output_type(output, converted, marks, flags);
-    }
-
-    /// Reports an output that exposes an ephemeral or sensitive value, or is ephemeral in a root module.
-    fn report_exposed_output(
-        &mut self,
-        output: &Declaration,
-        attribute: Node<'_>,
-        value: &Type,
-        flags: OutputFlags,
-    ) {
-        let OutputFlags { is_sensitive, is_ephemeral } = flags;
-        let span = attribute.value_span();
-        let marks = value.all_marks();
-
-        // The ephemeral value comes first, since it is a mistake in any module, not only in a root module.
-        if marks.has(Marks::EPHEMERAL) && is_ephemeral == Some(false) {
-            let place = "an output without `ephemeral = true`";
-            self.fail(Certainty::of(value), exposed_value::ephemeral(span, place));
-        } else if is_ephemeral == Some(true) {
-            self.report_in_root(output.file, exposed_value::ephemeral_output(output.name));
-        } else if marks.has(Marks::SENSITIVE) && is_sensitive == Some(false) {
-            // The mark can come from a schema that is not that of the provider version in use.
-            let is_guess = marks.has(Marks::DEFERRED) && self.bindings.has_guessed;
-            let diagnostic = exposed_value::sensitive_output(span, output.symbol.name());
-            self.report_in_root(attribute.file, diagnostic.at_most(Severity::warning_if(is_guess)));
-        }
-    }
-
-    /// Records the type that callers see. `marks` are those of the value and its parts before the conversion
-    /// to the declared type.
-    fn record_output_type(
-        &mut self,
-        output: &Declaration,
-        value: Type,
-        marks: Marks,
-        flags: OutputFlags,
-    ) {
-        let OutputFlags { is_sensitive, is_ephemeral } = flags;
-
-        // Marks on parts do not count here, since the plans of callers mark a listed output as a whole.
-        if value.marks().has(Marks::SENSITIVE) && is_sensitive == Some(false) {
-            self.unmarked_sensitive_outputs.push(output.id);
-        }
-
-        // Callers only see the marks that the output declares.
-        let kept = Marks::SENSITIVE.when(is_sensitive == Some(true))
-            | Marks::EPHEMERAL.when(is_ephemeral == Some(true) && marks.has(Marks::EPHEMERAL));
-        self.declaration_values[output.id] =
-            Some(value.unmarked(Marks::SENSITIVE | Marks::EPHEMERAL).marked(kept));
-    }
-
-    /// Checks the `import`, `check`, `provider` and `action` blocks of a file.
-    pub(super) fn check_other_blocks(&mut self, file: usize) {
-        for item in self.sources.top_level(file) {
-            match &*item.name() {
-                "import" => self.check_each_block(item, 0, Self::check_import),
-                "check" => self.check_each_block(item, 1, Self::check_assertions),
-                "provider" => self.check_each_block(item, 1, Self::check_provider),
-                "action" => self.check_each_block(item, 2, Self::check_action),
-                _ => {}
-            }
-        }
-    }
-
-    /// Runs `check` in a new context for each block of a top-level item. In JSON, an item can have several.
-    fn check_each_block(
-        &mut self,
-        item: Node<'m>,
-        label_count: usize,
-        check: fn(&mut Self, Node<'m>),
-    ) {
-        for block in item.blocks(label_count) {
-            self.context = Context::default();
-            check(self, block);
-        }
-    }
-
-    fn check_import(&mut self, block: Node<'m>) {
-        self.context.each =
-            block.attribute("for_each").map(|for_each| self.check_iteration(for_each));
-
-        if let Some(id) = block.attribute("id") {
-            let value = self.infer(id);
-            self.expect_type(id, &value, &Type::STRING);
-        }
-
-        let skipped = ["for_each", "to", "provider", "id", "identity"];
-        self.check_items_except(block.items().iter(), &skipped);
-        self.check_identity(block);
-    }
-
-    fn check_assertions(&mut self, check: Node<'m>) {
-        self.context.limit(Evaluation::Validated);
-        for assertion in check.items().iter().filter(|item| item.is("assert")) {
-            self.check_conditions(assertion, Section::Condition);
-        }
-    }
-
-    fn check_provider(&mut self, block: Node<'m>) {
-        let definitions = &self.module.files[block.file].definitions;
-        let is_used = match definitions.iter().find(|other| other.node == Some(block.id())) {
-            Some(definition) => providers::is_used(definition, self.module, self.files),
-            None => false,
-        };
-
-        // Terraform may never look at the arguments of an unused provider.
-        if !is_used {
-            self.context.is_in_unused_provider = true;
-            self.context.limit(Evaluation::Sometimes);
-        }
-
-        self.check_provider_or_action_body(block);
-    }
-
-    fn check_action(&mut self, block: Node<'m>) {
-        self.context.is_in_action = true;
-        self.check_provider_or_action_body(block);
-    }
-
-    /// Checks the body of a provider or an action.
-    fn check_provider_or_action_body(&mut self, block: Node<'m>) {
-        let items: Vec<_> = block.items().iter().collect();
-        self.check_repetition(&items);
-        self.check_items_except(
-            items.into_iter(),
-            &["count", "for_each", "alias", "version", "provider"],
-        );
     }
 }

@@ -4,6 +4,7 @@
 //! unknown values of their types. Callers only read its [`Interface`]. After that, it is evaluated
 //! in its [`Scenarios`].
 
+mod block_references;
 mod bodies;
 mod body_rules;
 mod calls;
@@ -11,6 +12,7 @@ mod checker;
 mod context;
 mod custom;
 mod cycles;
+mod ignored_changes;
 mod inputs;
 mod interface;
 mod legacy;

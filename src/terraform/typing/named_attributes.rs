@@ -1,8 +1,8 @@
 //! Finds unknown attributes of resources in references whose values are not inferred: in
 //! `replace_triggered_by`, and in the assertions of tests.
 
+use super::block_references::collection_of;
 use super::checker::Checker;
-use super::provider_schemas::collection_of;
 use crate::messages::unknown_attribute;
 use crate::syntax::document::Node;
 use crate::terraform::model::SymbolKind;

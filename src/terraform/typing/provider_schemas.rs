@@ -1,21 +1,16 @@
-//! Checks values against the schemas of providers: the arguments of resources, references to their
-//! attributes, `ignore_changes`, and the `identity` of an `import` block.
+//! Checks the arguments of resources, and the `identity` of an `import` block, against the schemas of
+//! providers.
 
 use super::checker::Checker;
 use super::inputs::convert_attribute;
-use super::resources::open_object;
 use super::value_rules::broken_rules;
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::messages::{exposed_value, invalid_address, missing_attribute, unknown_attribute};
+use crate::messages::{exposed_value, missing_attribute, unknown_attribute};
 use crate::providers::{Leaf, Member, flag};
 use crate::syntax::document::Node;
 use crate::terraform::address::Address;
-use crate::terraform::model::{Declaration, Repetition, SymbolKind, callers};
+use crate::terraform::model::{SymbolKind, callers};
 use crate::terraform::providers::{Bound, SchemaFit};
-use crate::types::{
-    Access, Certainty, Collection, Marks, Problem, Reference, Scope, Step, Type, convert,
-    infer_tree,
-};
+use crate::types::{Certainty, Collection, Marks, Problem, Type, convert};
 
 /// The flags of arguments that need more checks than that of their type.
 const NEEDS_MORE_CHECKS: u32 = flag::READ_ONLY | flag::DEPRECATED | flag::VALUE_RULES;
@@ -32,14 +27,6 @@ fn accepts_literal(member: &Member, argument: Node<'_>) -> bool {
         [] => !is_list(),
         [Collection::List | Collection::Set] => is_list(),
         _ => false,
-    }
-}
-
-/// Returns the collection that holds the instances of a repeated resource.
-pub(super) const fn collection_of(repetition: Repetition) -> Collection {
-    match repetition {
-        Repetition::Count => Collection::List,
-        Repetition::ForEach => Collection::Map,
     }
 }
 
@@ -224,108 +211,5 @@ impl<'m> Checker<'m> {
         if convert(&value, &suggestion.member.constraint()).is_err() {
             self.bindings.withdraw_fix(&suggestion);
         }
-    }
-
-    /// Returns the type of one instance of a resource, and checks the steps of a reference to it after
-    /// the first `address_steps`. For `self`, which is a single instance, `address_steps` is 0.
-    pub(super) fn resolve_resource_instance(
-        &mut self,
-        resource: &Declaration,
-        reference: &Reference<'_>,
-        address_steps: usize,
-        problems: &mut Vec<Problem>,
-    ) -> Type {
-        let marks = Marks::EPHEMERAL.when(resource.symbol.kind == SymbolKind::Ephemeral);
-        let Some(Bound { schema_fit, member }) = self.bindings.matches.of_resource(resource) else {
-            return open_object().marked(marks);
-        };
-
-        let is_self = address_steps == 0;
-        let instances = if is_self { None } else { resource.repetition.map(collection_of) };
-        let steps = &reference.steps[address_steps..];
-        let address = reference.span_to(address_steps);
-        let mut followed = schema_fit.follow(member, instances, Some(address), steps);
-
-        // An output with the whole resource also exports its deprecated attributes.
-        let is_exported_whole =
-            instances.is_none() && steps.is_empty() && self.context.exported == Some(address);
-        if is_exported_whole && followed.deprecation.is_none() {
-            followed.deprecation = schema_fit.exported(address, member);
-        }
-
-        // Editors also offer the attributes of a version that may not be the one in use.
-        let mut instance = followed.instance;
-        if instance.is_none() && self.query.is_some() {
-            instance = Some(member.value());
-        }
-        self.bindings.has_guessed |= schema_fit.is_uncertain() && instance.is_some();
-
-        if let Some(diagnostic) = followed.deprecation {
-            self.report(diagnostic);
-        }
-        // After a splat or a computed index, Terraform only finds the mistake if it evaluates the path.
-        match followed.mistake {
-            Some(diagnostic) if followed.is_computed => problems.push(Problem {
-                diagnostic,
-                certainty: Certainty::Possible,
-                is_reported_in_try: false,
-            }),
-            Some(diagnostic) => self.report(diagnostic),
-            None => {}
-        }
-
-        instance.unwrap_or_else(open_object).marked(marks)
-    }
-
-    /// Checks the paths in `ignore_changes`, which can be quoted.
-    pub(super) fn check_ignored_changes(&mut self, list: Node<'m>) {
-        self.file = list.file;
-        let paths = list.elements().unwrap_or_default();
-        let resource =
-            self.context.owner.and_then(|owner| self.bindings.matches.of_resource(owner));
-        let unquoted = |span| list.text(span).trim_matches('"');
-
-        // The keyword `all` cannot be in a list, but a few resources have an attribute with this name.
-        if paths.iter().any(|path| unquoted(path.span()) == "all")
-            && resource.is_none_or(|resource| resource.member.get("all").is_none())
-        {
-            // Without a schema, this resource may have such an attribute.
-            let severity = Severity::error_if(resource.is_some());
-            let diagnostic = invalid_address::all_in_list(list.value_span(), list.is_json());
-            return self.report(diagnostic.at_most(severity));
-        }
-
-        let Some(resource) = resource else { return };
-        let mut scope = ResourceScope { resource, diagnostics: Vec::new() };
-        for path in paths {
-            let is_attribute = resource.member.get(unquoted(path.span())).is_some();
-            if !is_attribute
-                && let Some(tree) = list.document().unquoted_tree(path)
-                && (tree.expression().is_variable() || tree.expression().is_traversal())
-            {
-                // The type does not matter. Resolving the path collects its mistakes in the scope.
-                infer_tree(&mut scope, &tree);
-            }
-        }
-
-        for diagnostic in scope.diagnostics {
-            self.report(diagnostic);
-        }
-    }
-}
-
-/// A scope in which the names are the attributes of a resource.
-struct ResourceScope<'a> {
-    resource: Bound<'a>,
-    diagnostics: Vec<Diagnostic>,
-}
-
-impl Scope for ResourceScope<'_> {
-    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
-        let first = Step { access: Access::Attribute(reference.root), span: reference.span };
-        let steps = [&[first], reference.steps].concat();
-        let Bound { schema_fit, member } = self.resource;
-        self.diagnostics.extend(schema_fit.follow(member, None, None, &steps).mistake);
-        (Type::UNKNOWN, reference.steps.len())
     }
 }

@@ -1,21 +1,14 @@
-//! Checks repeated blocks: the values of `count` and `for_each`, the types of their iterators, and the
-//! instance keys in references such as `aws_instance.web[0]`.
+//! Checks the values of `count` and `for_each`, and gives `count.index`, `each` and the iterators of `dynamic`
+//! blocks their types.
 
 use super::checker::{Checker, find};
 use super::context::Evaluation;
-use super::resources::{as_created, open_object};
-use crate::diagnostic::Diagnostic;
 use crate::eval::Number;
-use crate::messages::invalid_reference::terraform as invalid_reference;
-use crate::messages::{exposed_value, invalid_repetition, late_repetition, missing_instance};
+use crate::messages::{exposed_value, invalid_repetition, late_repetition};
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::token::TokenKind;
-use crate::terraform::model::{Declaration, Repetition};
-use crate::types::{
-    Access, Certainty, Collection, Field, Marks, Problem, Reference, Scope, Shape, Type, convert,
-};
-use hcl_edit::expr::Expression;
+use crate::types::{Certainty, Collection, Field, Marks, Scope, Shape, Type, convert};
 
 /// Returns the object with the `key` and the `value` of an element of `collection`.
 fn iterator_type(key: Type, collection: &Type) -> Type {
@@ -110,20 +103,20 @@ impl<'m> Checker<'m> {
         let has_strings = || matches!(value.element().shape(), Shape::String(_) | Shape::Unknown);
         // The elements of a set are its keys, so they have to be known in the plan too.
         let key_marks = if is_set { value.all_marks() } else { value.marks() };
+        let without_fix = |found: &str| invalid_repetition::for_each(span, found, false);
 
         let mut certainty = Certainty::Always;
         let diagnostic = if value.is_null() {
-            invalid_repetition::for_each(span, "`null`", false)
+            without_fix("`null`")
         } else if value.is_primitive() || (value.is_sequence() && !is_set) {
             let can_convert = value.is_sequence() && has_strings() && can_be_wrapped(attribute);
             invalid_repetition::for_each(span, value.noun(), can_convert)
         } else if is_set && !has_strings() && value.length() != Some(0) {
             // An empty set is valid whatever its type is, and a set that is not known may be empty.
             certainty = if value.is_present() { Certainty::Always } else { Certainty::Possible };
-            let found = format!("a set with {}", value.element().noun());
-            invalid_repetition::for_each(span, &found, false)
+            without_fix(&format!("a set with {}", value.element().noun()))
         } else if is_set && value.parts().any(Type::is_null) {
-            invalid_repetition::for_each(span, "a set with `null`", false)
+            without_fix("a set with `null`")
         } else if value.marks().has(Marks::SENSITIVE) {
             if !self.is_planning() {
                 certainty = Certainty::of(&value);
@@ -173,165 +166,5 @@ impl<'m> Checker<'m> {
         self.context.limit(evaluation);
 
         iterator_type(value.key().marked(Marks::DEFERRED), &value)
-    }
-
-    /// Returns the type of one instance of a call.
-    pub(super) fn call_instance(&self, call: &Declaration) -> Type {
-        match self.graph.called(call.id) {
-            Some(called) => called.instance(),
-            None => open_object(),
-        }
-    }
-
-    /// Returns the value of a resource or a module call whose address ends after `address_steps` steps of
-    /// a reference.
-    pub(super) fn resolve_block(
-        &mut self,
-        declaration: &Declaration,
-        reference: &Reference<'_>,
-        address_steps: usize,
-        problems: &mut Vec<Problem>,
-    ) -> Type {
-        let is_call = declaration.call().is_some();
-        let instance = if is_call {
-            self.call_instance(declaration)
-        } else {
-            let instance =
-                self.resolve_resource_instance(declaration, reference, address_steps, problems);
-            as_created(instance, declaration, reference)
-        };
-
-        // `declaration_values` only has the instances of a resource or a call in a scenario.
-        if let Some(planned) = &self.declaration_values[declaration.id]
-            && let Some(diagnostic) =
-                index_beyond_count(declaration, planned, reference, address_steps)
-        {
-            problems.push(Problem {
-                diagnostic,
-                certainty: Certainty::Always,
-                is_reported_in_try: false,
-            });
-            return Type::UNKNOWN;
-        }
-
-        if let Some(problem) =
-            instance_key_problem(declaration, reference, address_steps, &instance)
-        {
-            // Terraform checks references to resources before it evaluates anything, so even `try` does
-            // not hide the mistake.
-            if problem.certainty == Certainty::Always && !is_call {
-                return self.report_invalid(problem.diagnostic);
-            }
-            problems.push(problem);
-            return Type::UNKNOWN;
-        }
-
-        // A scenario records the whole value of a call, but only the instance keys of a resource.
-        match (&self.declaration_values[declaration.id], declaration.repetition) {
-            (Some(planned), _) if is_call => planned.clone(),
-            (Some(keys), _) => with_instances(keys, &instance),
-            (None, Some(repetition)) => any_instances(repetition, instance),
-            (None, None) => instance,
-        }
-    }
-}
-
-/// Returns the value of a repeated block whose keys are not known.
-pub(super) fn any_instances(repetition: Repetition, instance: Type) -> Type {
-    match repetition {
-        Repetition::Count => Type::collection(Collection::Sequence, instance),
-        Repetition::ForEach => Type::collection(Collection::Mapping, instance),
-    }
-}
-
-/// Returns the tuple or the object `keys` with `instance` for each of its elements.
-pub(super) fn with_instances(keys: &Type, instance: &Type) -> Type {
-    let instances = match keys.fields() {
-        Some(fields) => Type::object(fields.iter().map(|field| field.with(instance.clone()))),
-        None => Type::tuple(keys.parts().map(|_| instance.clone())),
-    };
-    instances.marked(keys.marks())
-}
-
-/// Returns the diagnostic for an index that no instance has, such as `aws_instance.web[2]` with
-/// `count = 2`.
-fn index_beyond_count(
-    declaration: &Declaration,
-    instances: &Type,
-    reference: &Reference<'_>,
-    address_steps: usize,
-) -> Option<Diagnostic> {
-    let index = match reference.steps.get(address_steps)?.access {
-        Access::Index(Expression::Number(index)) => index.as_u64()?,
-        Access::LegacyIndex(index) => index,
-        _ => return None,
-    };
-    let count = instances.items()?.len();
-    if index < count as u64 {
-        return None;
-    }
-
-    let span = reference.span_to(address_steps + 1);
-    Some(missing_instance::beyond_count(span, &declaration.symbol.address, index, count))
-}
-
-/// Returns the problem of a reference that lacks an instance key although its declaration is repeated,
-/// or that has one although it is not.
-fn instance_key_problem(
-    declaration: &Declaration,
-    reference: &Reference<'_>,
-    address_steps: usize,
-    instance: &Type,
-) -> Option<Problem> {
-    let is_call = declaration.call().is_some();
-    let address = &declaration.symbol.address;
-    let rest = &reference.steps[address_steps..];
-    let access = rest.first()?.access;
-    let span = || reference.span_to(address_steps + 1);
-    let failure = |certainty, diagnostic: Diagnostic| {
-        Some(Problem { diagnostic, certainty, is_reported_in_try: false })
-    };
-
-    let Some(repetition) = declaration.repetition else {
-        let certainty = certainty_of_instance_key(access, is_call)?;
-        return failure(certainty, invalid_reference::unexpected_key(span(), address));
-    };
-
-    let missing = || invalid_reference::missing_key(span(), address, repetition.argument());
-    let selects_attribute = rest.len() == 2 && reference.name(address_steps + 1).is_some();
-    match access {
-        Access::Attribute(_) if !is_call || repetition == Repetition::Count => {
-            failure(Certainty::Always, missing())
-        }
-        // On a call with `for_each`, the `id` in `module.db.id` can also be the key of an instance. It is
-        // only suspicious if the module has an output with this name.
-        Access::Attribute(name) if rest.len() == 1 && instance.field(name).is_some() => {
-            failure(Certainty::Possible, missing())
-        }
-        // A splat such as `aws_instance.web[*].id` does not iterate over a map.
-        Access::Splat | Access::LegacySplat
-            if repetition == Repetition::ForEach && selects_attribute =>
-        {
-            let diagnostic =
-                invalid_reference::splat_of_map(span(), reference.span_to(address_steps));
-            failure(Certainty::Possible, diagnostic)
-        }
-        _ => None,
-    }
-}
-
-/// Returns how certain it is that the step after an address is an instance key, such as `[0]` or
-/// `[count.index]`. Returns `None` if the step may select an attribute or an output.
-fn certainty_of_instance_key(access: Access<'_>, is_call: bool) -> Option<Certainty> {
-    // On a call, a string or `each.key` can be the name of an output: `module.db["id"]`.
-    match access {
-        Access::LegacyIndex(_) | Access::Index(Expression::Number(_)) => Some(Certainty::Always),
-        Access::Index(Expression::String(_)) if !is_call => Some(Certainty::Always),
-        Access::Index(Expression::Traversal(key)) => match key.expr.as_variable()?.as_str() {
-            "count" => Some(Certainty::Possible),
-            "each" if !is_call => Some(Certainty::Possible),
-            _ => None,
-        },
-        _ => None,
     }
 }

@@ -1,0 +1,233 @@
+//! Resolves references to resources and module calls, such as `aws_instance.web[0].id`, and checks their
+//! instance keys and attributes.
+
+use super::checker::Checker;
+use super::resources::{as_created, open_object};
+use crate::diagnostic::Diagnostic;
+use crate::messages::invalid_reference::terraform as invalid_reference;
+use crate::messages::missing_instance;
+use crate::terraform::model::{Declaration, Repetition, SymbolKind};
+use crate::terraform::providers::Bound;
+use crate::types::{Access, Certainty, Collection, Marks, Problem, Reference, Type};
+use hcl_edit::expr::Expression;
+
+impl Checker<'_> {
+    /// Returns the type of one instance of a call.
+    pub(super) fn call_instance(&self, call: &Declaration) -> Type {
+        match self.graph.called(call.id) {
+            Some(called) => called.instance(),
+            None => open_object(),
+        }
+    }
+
+    /// Returns the value of a resource or a module call whose address ends after `address_steps` steps of
+    /// a reference.
+    pub(super) fn resolve_block(
+        &mut self,
+        declaration: &Declaration,
+        reference: &Reference<'_>,
+        address_steps: usize,
+        problems: &mut Vec<Problem>,
+    ) -> Type {
+        let is_call = declaration.call().is_some();
+        let instance = if is_call {
+            self.call_instance(declaration)
+        } else {
+            let instance =
+                self.resolve_resource_instance(declaration, reference, address_steps, problems);
+            as_created(instance, declaration, reference)
+        };
+
+        // The instances of a resource or a call are only known in a scenario.
+        if let Some(planned) = &self.declaration_values[declaration.id]
+            && let Some(diagnostic) =
+                index_beyond_count(declaration, planned, reference, address_steps)
+        {
+            problems.push(Problem {
+                diagnostic,
+                certainty: Certainty::Always,
+                is_reported_in_try: false,
+            });
+            return Type::UNKNOWN;
+        }
+
+        if let Some(problem) =
+            instance_key_problem(declaration, reference, address_steps, &instance)
+        {
+            // Terraform checks references to resources before it evaluates anything, so even `try` does
+            // not hide the mistake.
+            if problem.certainty == Certainty::Always && !is_call {
+                return self.report_invalid(problem.diagnostic);
+            }
+            problems.push(problem);
+            return Type::UNKNOWN;
+        }
+
+        // A scenario records the whole value of a call, but only the instance keys of a resource.
+        match (&self.declaration_values[declaration.id], declaration.repetition) {
+            (Some(planned), _) if is_call => planned.clone(),
+            (Some(keys), _) => with_instances(keys, &instance),
+            (None, Some(repetition)) => any_instances(repetition, instance),
+            (None, None) => instance,
+        }
+    }
+
+    /// Returns the type of one instance of a resource, and checks the steps of a reference to it after
+    /// the first `address_steps`. For `self`, which is a single instance, `address_steps` is 0.
+    pub(super) fn resolve_resource_instance(
+        &mut self,
+        resource: &Declaration,
+        reference: &Reference<'_>,
+        address_steps: usize,
+        problems: &mut Vec<Problem>,
+    ) -> Type {
+        let marks = Marks::EPHEMERAL.when(resource.symbol.kind == SymbolKind::Ephemeral);
+        let Some(Bound { schema_fit, member }) = self.bindings.matches.of_resource(resource) else {
+            return open_object().marked(marks);
+        };
+
+        let is_self = address_steps == 0;
+        let instances = if is_self { None } else { resource.repetition.map(collection_of) };
+        let steps = &reference.steps[address_steps..];
+        let address = reference.span_to(address_steps);
+        let mut followed = schema_fit.follow(member, instances, Some(address), steps);
+
+        // An output with the whole resource also exports its deprecated attributes.
+        let is_exported_whole =
+            instances.is_none() && steps.is_empty() && self.context.exported == Some(address);
+        if is_exported_whole && followed.deprecation.is_none() {
+            followed.deprecation = schema_fit.exported(address, member);
+        }
+
+        // Editors also offer the attributes of a version that may not be the one in use.
+        let mut instance = followed.instance;
+        if instance.is_none() && self.query.is_some() {
+            instance = Some(member.value());
+        }
+        self.bindings.has_guessed |= schema_fit.is_uncertain() && instance.is_some();
+
+        if let Some(diagnostic) = followed.deprecation {
+            self.report(diagnostic);
+        }
+        // After a splat or a computed index, Terraform only finds the mistake if it evaluates the path.
+        match followed.mistake {
+            Some(diagnostic) if followed.is_computed => problems.push(Problem {
+                diagnostic,
+                certainty: Certainty::Possible,
+                is_reported_in_try: false,
+            }),
+            Some(diagnostic) => self.report(diagnostic),
+            None => {}
+        }
+
+        instance.unwrap_or_else(open_object).marked(marks)
+    }
+}
+
+/// Returns the collection that holds the instances of a repeated resource.
+pub(super) const fn collection_of(repetition: Repetition) -> Collection {
+    match repetition {
+        Repetition::Count => Collection::List,
+        Repetition::ForEach => Collection::Map,
+    }
+}
+
+/// Returns the value of a repeated block whose keys are not known.
+pub(super) fn any_instances(repetition: Repetition, instance: Type) -> Type {
+    match repetition {
+        Repetition::Count => Type::collection(Collection::Sequence, instance),
+        Repetition::ForEach => Type::collection(Collection::Mapping, instance),
+    }
+}
+
+/// Returns the tuple or the object `keys` with `instance` for each of its elements.
+pub(super) fn with_instances(keys: &Type, instance: &Type) -> Type {
+    let instances = match keys.fields() {
+        Some(fields) => Type::object(fields.iter().map(|field| field.with(instance.clone()))),
+        None => Type::tuple(keys.parts().map(|_| instance.clone())),
+    };
+    instances.marked(keys.marks())
+}
+
+/// Returns the diagnostic for an index that no instance has, such as `aws_instance.web[2]` with
+/// `count = 2`.
+fn index_beyond_count(
+    declaration: &Declaration,
+    instances: &Type,
+    reference: &Reference<'_>,
+    address_steps: usize,
+) -> Option<Diagnostic> {
+    let index = match reference.steps.get(address_steps)?.access {
+        Access::Index(Expression::Number(index)) => index.as_u64()?,
+        Access::LegacyIndex(index) => index,
+        _ => return None,
+    };
+    let count = instances.items()?.len();
+    if index < count as u64 {
+        return None;
+    }
+
+    let span = reference.span_to(address_steps + 1);
+    Some(missing_instance::beyond_count(span, &declaration.symbol.address, index, count))
+}
+
+/// Returns the problem of a reference that lacks an instance key although its declaration is repeated,
+/// or that has one although it is not.
+fn instance_key_problem(
+    declaration: &Declaration,
+    reference: &Reference<'_>,
+    address_steps: usize,
+    instance: &Type,
+) -> Option<Problem> {
+    let is_call = declaration.call().is_some();
+    let address = &declaration.symbol.address;
+    let rest = &reference.steps[address_steps..];
+    let access = rest.first()?.access;
+    let span = || reference.span_to(address_steps + 1);
+    let failure = |certainty, diagnostic: Diagnostic| {
+        Some(Problem { diagnostic, certainty, is_reported_in_try: false })
+    };
+
+    let Some(repetition) = declaration.repetition else {
+        let certainty = certainty_of_instance_key(access, is_call)?;
+        return failure(certainty, invalid_reference::unexpected_key(span(), address));
+    };
+
+    let missing = || invalid_reference::missing_key(span(), address, repetition.argument());
+    let selects_attribute = rest.len() == 2 && reference.name(address_steps + 1).is_some();
+    match access {
+        Access::Attribute(_) if !is_call || repetition == Repetition::Count => {
+            failure(Certainty::Always, missing())
+        }
+        // On a call with `for_each`, the `id` in `module.db.id` can also be the key of an instance. It is
+        // only suspicious if the module has an output with this name.
+        Access::Attribute(name) if rest.len() == 1 && instance.field(name).is_some() => {
+            failure(Certainty::Possible, missing())
+        }
+        // A splat such as `aws_instance.web[*].id` does not iterate over a map.
+        Access::Splat | Access::LegacySplat
+            if repetition == Repetition::ForEach && selects_attribute =>
+        {
+            let diagnostic =
+                invalid_reference::splat_of_map(span(), reference.span_to(address_steps));
+            failure(Certainty::Possible, diagnostic)
+        }
+        _ => None,
+    }
+}
+
+/// Returns how certain it is that the step after an address is an instance key, such as `[0]` or
+/// `[count.index]`. Returns `None` if the step may select an attribute or an output.
+fn certainty_of_instance_key(access: Access<'_>, is_call: bool) -> Option<Certainty> {
+    // On a call, a string or `each.key` can be the name of an output: `module.db["id"]`.
+    match access {
+        Access::LegacyIndex(_) | Access::Index(Expression::Number(_)) => Some(Certainty::Always),
+        Access::Index(Expression::String(_)) if !is_call => Some(Certainty::Always),
+        Access::Index(Expression::Traversal(key)) => match key.expr.as_variable()?.as_str() {
+            "count" => Some(Certainty::Possible),
+            "each" if !is_call => Some(Certainty::Possible),
+            _ => None,
+        },
+        _ => None,
+    }
+}

@@ -59,38 +59,12 @@ impl<'m> Checker<'m> {
     /// Reads a `variable` block, checks its default, and records its type and requirements.
     pub(super) fn declare_variable(&mut self, variable: &'m Declaration) {
         let items = self.sources.items(variable);
-        let is_set = |name| flag(&items, name, false) == Some(true);
-        let default = find(&items, "default");
-        let constraint = match find(&items, "type") {
-            Some(declared) => self.constraint(declared),
-            None => Type::UNKNOWN,
-        };
+        let input = self.read_input(variable, &items);
 
-        let blocks =
-            items.iter().filter(|item| item.is("validation")).flat_map(|item| item.blocks(0));
-        let validation = |block: Node<'_>| Validation {
-            file: Arc::clone(self.sources.parsed(block.file)),
-            block: block.id(),
-        };
-        let input = Input {
-            name: variable.symbol.name().into(),
-            constraint,
-            marks: Marks::SENSITIVE.when(is_set("sensitive"))
-                | Marks::EPHEMERAL.when(is_set("ephemeral")),
-            is_secret: is_set("sensitive") || is_set("ephemeral"),
-            is_nullable: flag(&items, "nullable", true) != Some(false),
-            has_default: default.is_some(),
-            may_be_ephemeral: flag(&items, "ephemeral", false) != Some(false),
-            validations: blocks.map(validation).collect(),
-            forwards: Vec::new(),
-            exposure: OnceLock::new(),
-        };
-
-        let is_never_null = flag(&items, "nullable", true) == Some(false);
         if input.is_secret {
             self.add_secret_variable(variable);
         }
-        if let Some(default) = default
+        if let Some(default) = find(&items, "default")
             && let Some(valid) = self.check_default(default, &input)
         {
             self.given.defaults.insert(variable.id, valid);
@@ -98,8 +72,43 @@ impl<'m> Checker<'m> {
 
         let value = input.constraint.without_defaults().marked(input.marks);
         self.declaration_values[variable.id] =
-            Some(if is_never_null { value.not_null() } else { value });
+            Some(if input.is_nullable { value } else { value.not_null() });
         self.inputs.to_mut()[variable.id] = Some(Box::new(input));
+    }
+
+    /// Returns what the items of a `variable` block require of its value. Reports an invalid `type`.
+    fn read_input(&mut self, variable: &Declaration, items: &[Node<'m>]) -> Input {
+        let constraint = match find(items, "type") {
+            Some(declared) => self.constraint(declared),
+            None => Type::UNKNOWN,
+        };
+
+        // Each of these is `None` if its value is not a literal, and so may be true or false.
+        let sensitive = flag(items, "sensitive", false);
+        let ephemeral = flag(items, "ephemeral", false);
+        let nullable = flag(items, "nullable", true);
+        let is_sensitive = sensitive == Some(true);
+        let is_ephemeral = ephemeral == Some(true);
+
+        let blocks =
+            items.iter().filter(|item| item.is("validation")).flat_map(|item| item.blocks(0));
+        let validation = |block: Node<'_>| Validation {
+            file: Arc::clone(self.sources.parsed(block.file)),
+            block: block.id(),
+        };
+
+        Input {
+            name: variable.symbol.name().into(),
+            constraint,
+            marks: Marks::SENSITIVE.when(is_sensitive) | Marks::EPHEMERAL.when(is_ephemeral),
+            is_secret: is_sensitive || is_ephemeral,
+            is_nullable: nullable != Some(false),
+            has_default: find(items, "default").is_some(),
+            may_be_ephemeral: ephemeral != Some(false),
+            validations: blocks.map(validation).collect(),
+            forwards: Vec::new(),
+            exposure: OnceLock::new(),
+        }
     }
 
     /// Checks a default against the type and the validations of its variable, and returns it if it is valid.

@@ -56,13 +56,13 @@ impl<'a> Causes<'a> {
             return Vec::new();
         }
 
-        let mut suspects = self.suspects(declaration, file, span);
+        let mut direct_causes = self.direct_causes(declaration, file, span);
         if declaration.variable().is_some() {
-            suspects.insert(0, declaration.id);
+            direct_causes.insert(0, declaration.id);
         }
 
         // A value that is written for this scenario explains more than a default.
-        let mut variables = self.variables_behind(suspects);
+        let mut variables = self.variables_behind(direct_causes);
         variables.sort_by_key(|id| self.scenario.given(*id).is_none());
         variables.truncate(MAX_CAUSES);
 
@@ -95,7 +95,7 @@ impl<'a> Causes<'a> {
 
     /// Returns the refined declarations that the expression at a span refers to. If there are none, returns
     /// the target of the nearest reference in the same attribute, or in `count` or `for_each`.
-    fn suspects(&self, declaration: &Declaration, file: usize, span: Span) -> Vec<usize> {
+    fn direct_causes(&self, declaration: &Declaration, file: usize, span: Span) -> Vec<usize> {
         let references = || self.references(declaration.id).filter(|edge| edge.file == file);
         let inside: Vec<usize> =
             references().filter(|edge| span.covers(edge.span)).map(Edge::target).collect();

@@ -70,9 +70,10 @@ pub(super) enum Unset {
     /// Something that is not known may set it.
     #[default]
     Unknown,
-    /// Its default, unless that only stands for the real value: it is `null`, empty or a placeholder, or a
-    /// script passes the variable.
+    /// Its default, unless that is meant to be replaced: it is `null`, empty or a placeholder such as
+    /// `"CHANGE_ME"`, or a script passes the variable. This applies to root modules.
     RealDefault,
+    /// Its default, whatever that is. This applies to called modules.
     Default,
 }
 

@@ -147,6 +147,7 @@ impl ValueFiles {
 
         let (shared, unshared): (Vec<&Layer>, Vec<&Layer>) =
             self.selected.iter().partition(|file| self.is_shared(file));
+        // If there are only shared files, each of them counts as an environment.
         let environments = if unshared.is_empty() { shared.clone() } else { unshared.clone() };
         let with_file = move |file: &Layer| {
             let mut scenario = Scenario { environment: Some(file.path.clone()), ..base.clone() };
@@ -159,12 +160,18 @@ impl ValueFiles {
 }
 
 /// Returns one layer for all files that may be selected together with `file`, as `common.tfvars` is with
-/// `live.tfvars`: they are `shared`, or set none of its variables. Their values are unknown.
-fn companion_layer(file: &Layer, shared: &[&Layer], others: &[&Layer]) -> Option<Layer> {
+/// `live.tfvars`. These are the `shared` files, and the `unshared` ones that set none of its variables.
+///
+/// It is not known whether they are really selected, so the variables that only they set have unknown values.
+fn companion_layer(file: &Layer, shared: &[&Layer], unshared: &[&Layer]) -> Option<Layer> {
     let mut variables: HashSet<usize> = file.given.iter().map(|given| given.variable).collect();
-    let is_disjoint =
-        |other: &&&Layer| other.given.iter().all(|given| !variables.contains(&given.variable));
-    let companions: Vec<&&Layer> = shared.iter().chain(others.iter().filter(is_disjoint)).collect();
+
+    let mut companions = shared.to_vec();
+    for &other in unshared {
+        if other.given.iter().all(|given| !variables.contains(&given.variable)) {
+            companions.push(other);
+        }
+    }
 
     let mut given = Vec::new();
     for Given { variable, .. } in companions.iter().flat_map(|other| other.given.iter()) {

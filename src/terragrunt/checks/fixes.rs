@@ -3,7 +3,7 @@
 use crate::db::Files;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
-use crate::syntax::document::Node;
+use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::unwrapped;
 use crate::table_checker::Item;
 use crate::terragrunt::Readers;
@@ -11,12 +11,14 @@ use crate::terragrunt::settings::{has_word_in_code, may_merge_deeply};
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Expression, ForIntro, FuncCall, TraversalOperator};
 use hcl_edit::visit::{Visit, visit_expr, visit_for_intro, visit_func_call};
+use std::path::Path;
 
-/// The deprecated switch, which `MERGE_STRATEGY` replaces.
+/// The deprecated boolean attribute of a `dependency` block.
 pub(super) const MERGE_SWITCH: &str = "mock_outputs_merge_with_state";
+/// The attribute that replaces [`MERGE_SWITCH`].
 pub(super) const MERGE_STRATEGY: &str = "mock_outputs_merge_strategy_with_state";
 
-/// The labels that are tried for an `include`.
+/// The labels for an `include` without one. The fix takes the first that no other `include` has.
 const LABELS: [&str; 4] = ["root", "parent", "base", "common"];
 
 /// Returns the fix that replaces the [`MERGE_SWITCH`] by a strategy.
@@ -27,14 +29,10 @@ pub(super) fn merge_strategy(switch: Item<'_>, files: Files<'_>) -> Option<Fix> 
         _ => return None,
     };
 
-    // Any strategy takes precedence over the switch, also one on the other side of a deep merge.
-    let units = Readers::around(switch.path(), files).units_using(switch.path(), files);
-    let may_be_overruled = units.iter().any(|unit| {
-        let mut others = unit.configs.iter().filter(|path| *path != switch.path());
-        unit.configs.first().is_some_and(|own| may_merge_deeply(own, files))
-            && others.any(|path| has_word_in_code(path, MERGE_STRATEGY, files))
-    });
-    if may_be_overruled || switch.parent()?.attribute(MERGE_STRATEGY).is_some() {
+    // A strategy takes precedence over the switch. If there already is one, the switch may have no effect.
+    if may_merge_with_strategy(switch.path(), files)
+        || switch.parent()?.attribute(MERGE_STRATEGY).is_some()
+    {
         return None;
     }
 
@@ -43,13 +41,29 @@ pub(super) fn merge_strategy(switch: Item<'_>, files: Files<'_>) -> Option<Fix> 
     Some(Fix::risky(format!("write `{MERGE_STRATEGY} = {strategy}`"), edits))
 }
 
-/// Returns the fix that adds a label to an `include` and to the references to it.
+/// Checks whether a unit may deeply merge the file at `path` with another one that sets [`MERGE_STRATEGY`].
+fn may_merge_with_strategy(path: &Path, files: Files<'_>) -> bool {
+    for unit in Readers::around(path, files).units_using(path, files) {
+        let Some(own_config) = unit.configs.first() else { continue };
+        let mut others = unit.configs.iter().filter(|config| *config != path);
+        if may_merge_deeply(own_config, files)
+            && others.any(|config| has_word_in_code(config, MERGE_STRATEGY, files))
+        {
+            return true;
+        }
+    }
+    false
+}
+
+/// Returns the fix that adds a label to an `include` and to the references to it: `include {` becomes
+/// `include "root" {`, and `include.locals` becomes `include.root.locals`.
 pub(super) fn include_label(include: Item<'_>) -> Option<Fix> {
     let document = include.node.document();
     let labels: Vec<_> = document.top_level().blocks("include", 1).map(Node::label).collect();
 
-    let is_ambiguous = labels.iter().filter(|label| label.is_none()).count() > 1;
-    if is_ambiguous {
+    // With several blocks without a label, it is not known which one a reference means.
+    let unlabeled_count = labels.iter().filter(|label| label.is_none()).count();
+    if unlabeled_count > 1 {
         return None;
     }
 
@@ -57,35 +71,46 @@ pub(super) fn include_label(include: Item<'_>) -> Option<Fix> {
     let label = LABELS.into_iter().find(is_free)?;
 
     let mut edits = vec![Edit::insert(include.key().span.end as usize, format!(" \"{label}\""))];
-    let mut is_unfixable = false;
-    document.visit_trees(
-        |source| source.contains("include") || source.contains("get_parent"),
-        |tree| {
-            let mut uses =
-                IncludeUses { is_only_include: labels.len() == 1, ..IncludeUses::default() };
-            uses.visit_expr(tree.expression());
-            is_unfixable |= uses.is_unfixable;
-            for span in uses.label_spans {
-                edits.push(Edit::replace(tree.place(span), format!(".{label}")));
-            }
-        },
-    );
-
-    if is_unfixable {
-        return None;
-    }
+    let is_only_include = labels.len() == 1;
+    edits.extend(reference_edits(document, label, is_only_include)?);
     Some(Fix::risky(format!("add the label `{label}`"), edits))
 }
 
-/// The references to the `include` without a label in an expression.
+/// Returns the edits that add `label` to the references to the `include` without one, or `None` if a use of
+/// the block cannot be rewritten.
+fn reference_edits(
+    document: Document<'_>,
+    label: &str,
+    is_only_include: bool,
+) -> Option<Vec<Edit>> {
+    let may_use_include =
+        |source: &str| source.contains("include") || source.contains("get_parent");
+
+    let mut edits = Vec::new();
+    let mut is_unfixable = false;
+    document.visit_trees(may_use_include, |tree| {
+        let mut uses = IncludeUses { is_only_include, ..IncludeUses::default() };
+        uses.visit_expr(tree.expression());
+
+        is_unfixable |= uses.is_unfixable;
+        for span in uses.label_spans {
+            edits.push(Edit::replace(tree.place(span), format!(".{label}")));
+        }
+    });
+
+    if is_unfixable { None } else { Some(edits) }
+}
+
+/// A visitor that finds the uses of the `include` without a label in an expression.
 #[derive(Default)]
 struct IncludeUses {
-    /// Whether the file has no other `include` block. Otherwise the references are written `include[""]`.
+    /// Whether the file has no other `include` block. A reference is then written `include.locals`, and
+    /// otherwise `include[""].locals`.
     is_only_include: bool,
     /// The spans that `.label` replaces: each `[""]`, or the empty span after `include`.
     label_spans: Vec<Span>,
-    /// Whether a loop variable is named `include`, or a function such as `path_relative_to_include` selects
-    /// the block by its empty label.
+    /// Whether the edits would be wrong or incomplete: a loop variable named `include` shadows the block, or
+    /// a call such as `path_relative_to_include("")` selects the block by its empty label.
     is_unfixable: bool,
 }
 

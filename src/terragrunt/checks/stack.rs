@@ -2,7 +2,7 @@
 
 use super::paths::{has_certain_root, is_missing};
 use crate::db::parent;
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::Severity;
 use crate::messages::{
     duplicate_definition, invalid_source, invalid_value, missing_argument, unknown_argument,
 };
@@ -85,11 +85,7 @@ fn check_source<'a>(checker: &mut Checker<'a>, block: Item<'a>, component: Compo
     let diagnostic = if is_missing(stack, &source, files) {
         let last_name = source.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
         invalid_source::not_found(attribute.span(), last_name)
-    } else if lacks(name)
-        && lacks(&format!("{name}.json"))
-        && block.attribute("no_validation").is_none()
-        && block.attribute("no_dot_terragrunt_stack").is_none()
-    {
+    } else if lacks(name) && lacks(&format!("{name}.json")) && !may_skip_validation(block) {
         invalid_value::expected(attribute.span(), "source", &format!("a directory with `{name}`"))
     } else {
         return;
@@ -103,6 +99,12 @@ fn check_source<'a>(checker: &mut Checker<'a>, block: Item<'a>, component: Compo
     // A computed path can depend on where the repository starts, so only a literal one is an error.
     let is_certain = attribute.node.literal().is_some() && has_certain_root(block.path(), files);
     checker.report(attribute, diagnostic.at_most(Severity::error_if(is_certain)));
+}
+
+/// Checks whether a block has a setting with which Terragrunt accepts a source without a configuration.
+fn may_skip_validation(block: Item<'_>) -> bool {
+    block.attribute("no_validation").is_some()
+        || block.attribute("no_dot_terragrunt_stack").is_some()
 }
 
 /// Compares the values of a block with those that the `copied` configuration reads.
@@ -123,31 +125,32 @@ fn check_values<'a>(checker: &mut Checker<'a>, block: Item<'a>, copied: &Path) {
     }
 
     let read = ReadValues::of(copied, checker.files);
-    let mut missing: Vec<&str> = read
-        .required
-        .iter()
-        .map(String::as_str)
-        .filter(|name| given.field(name).is_none())
-        .collect();
+    let is_unset = |name: &&str| given.field(name).is_none();
+    let mut missing: Vec<&str> =
+        read.required.iter().map(String::as_str).filter(is_unset).collect();
 
-    // Other files can read values too, so an unknown one is only reported if it looks like a typo.
-    let mut found: Vec<Diagnostic> = Vec::new();
+    let mut diagnostics = Vec::new();
     for (key, _) in attribute.and_then(|attribute| attribute.node.entries()).unwrap_or_default() {
-        let unset =
-            read.names.iter().map(String::as_str).filter(|name| given.field(name).is_none());
-        if !read.names.contains(&*key.text)
-            && let Some(similar) = checker.searches.similar_name(&key.text, unset)
-        {
-            let unknown = unknown_argument::of_stack(key.span, &key.text, similar);
-            // The typo is an error if it leaves a required value unset, and is reported in its place.
-            found.push(unknown.at_most(Severity::error_if(missing.contains(&similar))));
-            missing.retain(|name| *name != similar);
+        if read.names.contains(&*key.text) {
+            continue;
         }
+
+        // Other files can read values too, so an unknown one is only reported if it looks like a typo.
+        let unset_names = read.names.iter().map(String::as_str).filter(is_unset);
+        let Some(intended) = checker.searches.similar_name(&key.text, unset_names) else {
+            continue;
+        };
+
+        // The typo is an error if it leaves a required value unset, and is reported in its place.
+        let severity = Severity::error_if(missing.contains(&intended));
+        let unknown = unknown_argument::of_stack(key.span, &key.text, intended);
+        diagnostics.push(unknown.at_most(severity));
+        missing.retain(|name| *name != intended);
     }
 
     if !missing.is_empty() {
         let span = attribute.map_or(block.span(), |attribute| attribute.key().span);
-        found.push(missing_argument::missing(span, "value", &missing));
+        diagnostics.push(missing_argument::missing(span, "value", &missing));
     }
-    checker.report_in(block.file, found);
+    checker.report_in(block.file, diagnostics);
 }

@@ -1,7 +1,7 @@
 //! Reports cycles of dependencies between units.
 
-use super::Dependencies;
 use super::dependencies::Dependency;
+use super::{CHECKED_FILE, Dependencies};
 use crate::analysis::cycles::{Cycle, TooManyVertices, components, shortest_cycle};
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
@@ -20,9 +20,9 @@ const MAX_VISITED: usize = 32;
 pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
     let files = checker.files;
     if let Some(cycle) = find_cycle(unit, files)
-        && runs_in_place(&checker.unit.paths[0], files)
+        && runs_in_place(&checker.unit.paths[CHECKED_FILE], files)
     {
-        checker.report_in(0, [cycle]);
+        checker.report_in(CHECKED_FILE, [cycle]);
     }
 }
 

@@ -1,21 +1,18 @@
-//! Checks references to the local values of other files, as in `include.root.locals.x` and
-//! `local.env.locals.x`, and finds the local values of a file that others may use.
+//! Resolves and checks references to values in other files: `include.root.locals.x`, `local.env.locals.x`
+//! and `values.x`.
 
 use super::INCLUDE;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::messages::unknown_symbol;
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::parse::unwrapped;
-use crate::syntax::selections::words;
-use crate::syntax::token::TokenKind;
 use crate::table_checker::{
     Checker, Item, LOCAL, Mention, failure, fits_step, named_step, unknown_name,
 };
 use crate::terragrunt::evaluation::{CertainText, tree_of};
 use crate::terragrunt::readers::{READ_CONFIG, config_at, own_unit, runs_in_place};
-use crate::terragrunt::{Readers, STACK_FILE};
 use crate::types::{Field, Marks, Problem, Reference, Type, infer_constant};
-use foldhash::{HashMap, HashSet};
+use foldhash::HashMap;
 use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};
 
@@ -183,81 +180,4 @@ pub(super) fn check_include<'a>(
     let help = "add `expose = true` to the `include` block";
     problems.push(failure(unknown_symbol::unavailable(reference.span_to(1), &address, help)));
     None
-}
-
-/// The local values of a file that other files may use.
-pub(super) enum ExportedLocals {
-    All,
-    Named(HashSet<String>),
-}
-
-impl Derived for ExportedLocals {
-    fn derive(path: &Path, files: Files<'_>) -> Self {
-        let readers = Readers::around(path, files);
-
-        // All local values count as used if the file may have readers that are not known. That is so if it is
-        // a shared file without any known reader, if generated units read it, or if symlinks lead to it.
-        let is_shared = own_unit(path, files).is_none() && !path.ends_with(STACK_FILE);
-        if (is_shared && !readers.is_used(path))
-            || readers.is_read_by_generated_units(path)
-            || files.aliases(path).len() > 1
-        {
-            return Self::All;
-        }
-
-        let mut names = HashSet::default();
-        for reader in readers.readers_of(path) {
-            match &*files.get::<UsedImports>(reader) {
-                UsedImports::Any => return Self::All,
-                UsedImports::Named(selected) => names.extend(selected.iter().cloned()),
-            }
-        }
-        Self::Named(names)
-    }
-}
-
-impl ExportedLocals {
-    pub(super) fn contains(&self, name: &str) -> bool {
-        match self {
-            Self::All => true,
-            Self::Named(names) => names.contains(name),
-        }
-    }
-}
-
-/// The local values of other files that a file may use.
-enum UsedImports {
-    Any,
-    /// The names after `.locals.`.
-    Named(Vec<String>),
-}
-
-impl Derived for UsedImports {
-    fn derive(path: &Path, files: Files<'_>) -> Self {
-        let file = files.get::<ParsedFile>(path);
-        let Some(Document::Native { text, tokens, .. }) = file.document() else { return Self::Any };
-
-        let tokens = words(tokens);
-        let mut names = Vec::new();
-        for (index, window) in tokens.windows(2).enumerate() {
-            let [before, word] = window else { continue };
-            // The word can be selected as in `x.locals`, `x["locals"]` or `lookup(x, "locals")`.
-            let may_select =
-                matches!(before.kind, TokenKind::Dot | TokenKind::OpenBracket | TokenKind::Comma);
-            if !may_select || word.text(text) != "locals" {
-                continue;
-            }
-
-            match &tokens[index + window.len()..] {
-                [dot, name, ..]
-                    if dot.kind == TokenKind::Dot && name.kind == TokenKind::Identifier =>
-                {
-                    names.push(name.text(text).to_owned());
-                }
-                // The object is used as a whole, or with a key in brackets.
-                _ => return Self::Any,
-            }
-        }
-        Self::Named(names)
-    }
 }

@@ -1,17 +1,16 @@
 //! Compares the inputs of a unit with the variables of its local module, and reports unknown inputs,
 //! missing inputs and wrong types.
 
+use super::CHECKED_FILE;
 use super::read_inputs::misspellings;
-use crate::db::{Derived, Files, ParsedFile, parent};
+use super::unit_module::UnitModule;
+use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{missing_argument, unknown_argument};
 use crate::syntax::document::Document;
 use crate::syntax::selections::selections;
 use crate::table_checker::{Checker, Item, mismatches};
-use crate::terraform::deployment::{Generated, UNKNOWN_NAME};
-use crate::terraform::model::{
-    FileDefinitions, Module, ModuleFile, SymbolKind, hidden_value_files, module_paths,
-};
+use crate::terraform::model::module_paths;
 use crate::terraform::scripts::Scripts;
 use crate::terraform::typing::Interface;
 use crate::terragrunt::known_inputs::UnitInputs;
@@ -19,130 +18,9 @@ use crate::terragrunt::readers::{is_template, runs_in_place};
 use crate::terragrunt::settings::{ExtraArguments, has_word_in_code, may_merge_deeply};
 use crate::terragrunt::symbols::ModuleNames;
 use crate::terragrunt::{Readers, Unit};
-use crate::types::{Field, Shape, Type, convert};
+use crate::types::{Shape, Type, convert};
 use foldhash::{HashMap, HashSet};
-use std::collections::BTreeSet;
 use std::path::Path;
-
-/// The module of the unit in a directory, with the files that the unit adds to it.
-#[derive(Default)]
-pub(super) struct UnitModule {
-    /// The outputs as an object. `None` unless the whole module is known.
-    pub(super) outputs: Option<Type>,
-    pub(super) variables: BTreeSet<String>,
-    /// The variables without a default.
-    required: BTreeSet<String>,
-    /// The variables that `*.tfvars` files set.
-    set_by_tfvars: HashSet<String>,
-}
-
-/// Checks whether a file may define or set a variable, or define an output.
-fn affects_interface(file: &FileDefinitions) -> bool {
-    let is_in_interface = |kind| matches!(kind, SymbolKind::Variable | SymbolKind::Output);
-    file.is_broken()
-        || !file.values.is_empty()
-        || file.definitions.iter().any(|definition| is_in_interface(definition.symbol.kind))
-}
-
-/// Like [`affects_interface`], without parsing the file. Most generated files only configure providers.
-fn may_affect_interface(file: &Generated) -> bool {
-    file.text.contains("variable")
-        || file.text.contains("output")
-        || file.text.lines().any(|line| line.starts_with(UNKNOWN_NAME))
-        || file.name.to_string_lossy().contains(".tfvars")
-}
-
-impl Derived for UnitModule {
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let unit = files.get::<Unit>(directory);
-        let source = match unit.module() {
-            Some(source) if !unit.is_partial => files.get::<Module>(source),
-            _ => return Self::default(),
-        };
-
-        let extended_module = with_added_files(&source, &unit, files);
-        let module = extended_module.as_ref().unwrap_or(&source);
-
-        // A file that the unit adds can replace an output. With such files, only the names are known.
-        let outputs = if !source.is_complete || !has_known_interface(module) {
-            None
-        } else if extended_module.is_some() {
-            Some(outputs_as_object(module, None))
-        } else {
-            Some(outputs_as_object(module, Some(&Interface::of(&source.directory, files))))
-        };
-
-        let mut variables = BTreeSet::new();
-        let mut required = BTreeSet::new();
-        for declaration in module.symbols(SymbolKind::Variable) {
-            let name = declaration.symbol.name();
-            variables.insert(name.to_owned());
-            if declaration.variable().is_some_and(|variable| !variable.has_default) {
-                required.insert(name.to_owned());
-            }
-        }
-
-        let set_by_tfvars = variables_in_tfvars(module, directory, files);
-        Self { outputs, variables, required, set_by_tfvars }
-    }
-}
-
-/// Returns the module with the files that a unit generates or copies into it, or `None` if there are none.
-/// Generated files only count if they affect its variables or outputs.
-fn with_added_files(source: &Module, unit: &Unit, files: Files<'_>) -> Option<Module> {
-    let generated = unit.generated.iter().filter(|file| may_affect_interface(file));
-    let mut added: Vec<_> = generated.map(|file| ModuleFile::generated(file, files)).collect();
-    added.retain(|file| affects_interface(file));
-
-    if source.directory != unit.directory {
-        added.extend(files.get::<Module>(&unit.directory).files.iter().map(ModuleFile::copied));
-    }
-
-    if added.is_empty() {
-        return None;
-    }
-    Some(source.with_files(source.files.iter().cloned().chain(added).collect()))
-}
-
-/// Checks whether the names of all variables and outputs in the files of a module are known.
-fn has_known_interface(module: &Module) -> bool {
-    if module.files.iter().any(|file| file.is_broken()) {
-        return false;
-    }
-
-    let mut declarations =
-        module.symbols(SymbolKind::Variable).chain(module.symbols(SymbolKind::Output));
-    !declarations.any(|declaration| declaration.symbol.name().contains(UNKNOWN_NAME))
-}
-
-/// Returns an object with a field for each output. Without an `interface`, their types are unknown.
-fn outputs_as_object(module: &Module, interface: Option<&Interface>) -> Type {
-    Type::object(module.symbols(SymbolKind::Output).map(|output| {
-        let name = output.symbol.name();
-        match interface.and_then(|interface| interface.output_type(name)) {
-            Some(output_type) => Field::new(name, output_type.outline()),
-            None => Field::new(name, Type::UNKNOWN),
-        }
-    }))
-}
-
-/// Returns the variables that the `*.tfvars` files of a module, and of the unit in `directory`, set.
-fn variables_in_tfvars(module: &Module, directory: &Path, files: Files<'_>) -> HashSet<String> {
-    let mut names = HashSet::default();
-    let mut add = |file: &FileDefinitions| {
-        names.extend(file.values.iter().map(|value| value.name.name.to_string()));
-    };
-
-    for file in &module.files {
-        add(file);
-    }
-    for directory in [directory, &module.directory] {
-        for path in hidden_value_files(directory, files) {
-            add(&files.get(&path));
-        }
-    }
-    names
-}
 
 /// Returns why the inputs of the unit with the configuration at `path` are not checked, if they are not.
 pub(crate) fn reason_for_unchecked_inputs(path: &Path, files: Files<'_>) -> Option<&'static str> {
@@ -195,14 +73,14 @@ pub(super) fn missing_variables<'m>(
 /// Checks the inputs in the own configuration of a unit.
 pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
     let files = checker.files;
-    let path = &checker.unit.paths[0];
+    let path = &checker.unit.paths[CHECKED_FILE];
     let module = files.get::<UnitModule>(&unit.directory);
     let Some(source) = unit.module() else { return };
     if module.outputs.is_none() {
         return;
     }
 
-    let Some(document) = checker.unit.parsed[0].document() else { return };
+    let Some(document) = checker.unit.parsed[CHECKED_FILE].document() else { return };
     let inputs = checker.unit.select("inputs").pop();
 
     let mut diagnostics = check_names(checker, unit, &module, document, inputs);
@@ -232,7 +110,7 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
     // An included or copied file runs with other files around it, so the diagnostics may not hold there.
     // This is checked last, since it searches the repository.
     if !diagnostics.is_empty() && runs_in_place(path, files) {
-        checker.report_in(0, diagnostics);
+        checker.report_in(CHECKED_FILE, diagnostics);
     }
 }
 
@@ -245,7 +123,7 @@ fn check_names<'a>(
     inputs: Option<Item<'a>>,
 ) -> Vec<Diagnostic> {
     let files = checker.files;
-    let path = &checker.unit.paths[0];
+    let path = &checker.unit.paths[CHECKED_FILE];
     let mut diagnostics = Vec::new();
 
     // A misspelled input is reported in place of the variable that it leaves without a value.

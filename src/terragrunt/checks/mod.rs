@@ -5,6 +5,8 @@
 
 mod cycles;
 mod dependencies;
+mod dependency_references;
+mod exported_locals;
 mod fixes;
 mod imports;
 mod inputs;
@@ -13,6 +15,7 @@ mod merging;
 mod paths;
 mod read_inputs;
 mod stack;
+mod unit_module;
 
 pub(super) use dependencies::{Dependencies, dependency_outputs};
 pub(super) use imports::resolve_import;
@@ -29,6 +32,7 @@ use crate::table_checker::{
     Call, Checker, Definer, Item, Judge, Kind, LOCAL, Rules, Tool, failure, functions, object,
 };
 use crate::types::{Problem, Reference, Type};
+use exported_locals::ExportedLocals;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
@@ -51,6 +55,10 @@ const FEATURE: Kind = Kind {
     fixed: Some("the command line sets it by its name"),
     ..Kind::block("feature", &[Definer::label("feature")])
 };
+
+/// The index of the configuration among the files of a [`Checker`]. It is the only one, since each
+/// configuration is checked on its own.
+const CHECKED_FILE: usize = 0;
 
 /// The names that a reference in a stack can start with in some version, besides `local`.
 const STACK_ROOTS: [&str; 5] = ["count", "each", "stack", "unit", "values"];
@@ -131,7 +139,7 @@ impl Rules for TerragruntRules {
                 Some(UNKNOWN_REFERENCE)
             }
             "dependency" => {
-                let output = dependencies::check_reference(checker, attribute, reference, problems);
+                let output = dependency_references::check(checker, attribute, reference, problems);
                 Some(output.unwrap_or(UNKNOWN_REFERENCE))
             }
             "include" => {
@@ -182,12 +190,12 @@ impl Rules for TerragruntRules {
         // A local value may only exist to run a program, or for Atlantis, which reads some local values.
         FUNCTIONS_WITH_EFFECTS.iter().any(|function| item.node.has_name_in_code(function))
             || name.contains("atlantis")
-            || files.get::<imports::ExportedLocals>(item.path()).contains(name)
+            || files.get::<ExportedLocals>(item.path()).contains(name)
     }
 
     fn check(&self, checker: &mut Checker<'_>) {
         let files = checker.files;
-        let path = &checker.unit.paths[0];
+        let path = &checker.unit.paths[CHECKED_FILE];
         let unit = own_unit(path, files);
 
         check_top_level_items(checker, unit.is_some());
@@ -209,7 +217,7 @@ impl Rules for TerragruntRules {
 
     fn judge<'a>(&self, checker: &Checker<'a>) -> Judge<'a> {
         let files = checker.files;
-        let is_json = checker.unit.parsed[0].file_type.is_json;
+        let is_json = checker.unit.parsed[CHECKED_FILE].file_type.is_json;
 
         Box::new(move |item, found| {
             // In JSON, the attributes of an `include` without a label look like labels.
@@ -232,7 +240,7 @@ impl Rules for TerragruntRules {
 /// file is the own configuration of a unit.
 fn check_top_level_items(checker: &mut Checker<'_>, is_unit: bool) {
     let files = checker.files;
-    let path = &checker.unit.paths[0];
+    let path = &checker.unit.paths[CHECKED_FILE];
 
     for item in checker.unit.top_level() {
         match item.name() {

@@ -4,7 +4,9 @@
 //! Such a file often has values for several modules. So a name is only reported if it resembles a variable
 //! that a unit needs and does not get.
 
-use super::inputs::{UnitModule, missing_variables};
+use super::CHECKED_FILE;
+use super::inputs::missing_variables;
+use super::unit_module::UnitModule;
 use crate::db::Files;
 use crate::messages::unknown_argument;
 use crate::span::Span;
@@ -48,7 +50,7 @@ pub(super) fn misspellings(unit: &Unit, missing: &[&str], files: Files<'_>) -> V
 /// Checks a file that is not the configuration of a unit.
 pub(super) fn check(checker: &mut Checker<'_>) {
     let files = checker.files;
-    let path = &checker.unit.paths[0];
+    let path = &checker.unit.paths[CHECKED_FILE];
     let readers = Readers::around(path, files);
 
     // Many units can read the same name.
@@ -72,5 +74,5 @@ pub(super) fn check(checker: &mut Checker<'_>) {
             diagnostics.entry(found.span).or_insert(diagnostic);
         }
     }
-    checker.report_in(0, diagnostics.into_values().collect::<Vec<_>>());
+    checker.report_in(CHECKED_FILE, diagnostics.into_values().collect::<Vec<_>>());
 }

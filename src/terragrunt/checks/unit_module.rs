@@ -1,0 +1,134 @@
+//! The variables and outputs of the module that a unit runs, including those in the files that the unit
+//! generates or copies into it.
+
+use crate::db::{Derived, Files};
+use crate::terraform::deployment::{Generated, UNKNOWN_NAME};
+use crate::terraform::model::{
+    FileDefinitions, Module, ModuleFile, SymbolKind, hidden_value_files,
+};
+use crate::terraform::typing::Interface;
+use crate::terragrunt::Unit;
+use crate::types::{Field, Type};
+use foldhash::HashSet;
+use std::collections::BTreeSet;
+use std::path::Path;
+
+/// The module of the unit in a directory, with the files that the unit adds to it.
+#[derive(Default)]
+pub(super) struct UnitModule {
+    /// The outputs as an object. `None` unless the whole module is known.
+    pub(super) outputs: Option<Type>,
+    pub(super) variables: BTreeSet<String>,
+    /// The variables without a default.
+    pub(super) required: BTreeSet<String>,
+    /// The variables that `*.tfvars` files set.
+    pub(super) set_by_tfvars: HashSet<String>,
+}
+
+/// Checks whether a file may define or set a variable, or define an output.
+fn affects_interface(file: &FileDefinitions) -> bool {
+    let is_in_interface = |kind| matches!(kind, SymbolKind::Variable | SymbolKind::Output);
+    file.is_broken()
+        || !file.values.is_empty()
+        || file.definitions.iter().any(|definition| is_in_interface(definition.symbol.kind))
+}
+
+/// Like [`affects_interface`], without parsing the file. Most generated files only configure providers.
+fn may_affect_interface(file: &Generated) -> bool {
+    file.text.contains("variable")
+        || file.text.contains("output")
+        || file.text.lines().any(|line| line.starts_with(UNKNOWN_NAME))
+        || file.name.to_string_lossy().contains(".tfvars")
+}
+
+impl Derived for UnitModule {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let unit = files.get::<Unit>(directory);
+        let source = match unit.module() {
+            Some(source) if !unit.is_partial => files.get::<Module>(source),
+            _ => return Self::default(),
+        };
+
+        let extended_module = with_added_files(&source, &unit, files);
+        let module = extended_module.as_ref().unwrap_or(&source);
+
+        // A file that the unit adds can replace an output. With such files, only the names are known.
+        let outputs = if !source.is_complete || !has_known_interface(module) {
+            None
+        } else if extended_module.is_some() {
+            Some(outputs_as_object(module, None))
+        } else {
+            Some(outputs_as_object(module, Some(&Interface::of(&source.directory, files))))
+        };
+
+        let mut variables = BTreeSet::new();
+        let mut required = BTreeSet::new();
+        for declaration in module.symbols(SymbolKind::Variable) {
+            let name = declaration.symbol.name();
+            variables.insert(name.to_owned());
+            if declaration.variable().is_some_and(|variable| !variable.has_default) {
+                required.insert(name.to_owned());
+            }
+        }
+
+        let set_by_tfvars = variables_in_tfvars(module, directory, files);
+        Self { outputs, variables, required, set_by_tfvars }
+    }
+}
+
+/// Returns the module with the files that a unit generates or copies into it, or `None` if there are none.
+/// Generated files only count if they affect its variables or outputs.
+fn with_added_files(source: &Module, unit: &Unit, files: Files<'_>) -> Option<Module> {
+    let generated = unit.generated.iter().filter(|file| may_affect_interface(file));
+    let mut added: Vec<_> = generated.map(|file| ModuleFile::generated(file, files)).collect();
+    added.retain(|file| affects_interface(file));
+
+    if source.directory != unit.directory {
+        added.extend(files.get::<Module>(&unit.directory).files.iter().map(ModuleFile::copied));
+    }
+
+    if added.is_empty() {
+        return None;
+    }
+    Some(source.with_files(source.files.iter().cloned().chain(added).collect()))
+}
+
+/// Checks whether the names of all variables and outputs in the files of a module are known.
+fn has_known_interface(module: &Module) -> bool {
+    if module.files.iter().any(|file| file.is_broken()) {
+        return false;
+    }
+
+    let mut declarations =
+        module.symbols(SymbolKind::Variable).chain(module.symbols(SymbolKind::Output));
+    !declarations.any(|declaration| declaration.symbol.name().contains(UNKNOWN_NAME))
+}
+
+/// Returns an object with a field for each output. Without an `interface`, their types are unknown.
+fn outputs_as_object(module: &Module, interface: Option<&Interface>) -> Type {
+    Type::object(module.symbols(SymbolKind::Output).map(|output| {
+        let name = output.symbol.name();
+        match interface.and_then(|interface| interface.output_type(name)) {
+            Some(output_type) => Field::new(name, output_type.outline()),
+            None => Field::new(name, Type::UNKNOWN),
+        }
+    }))
+}
+
+/// Returns the variables that the `*.tfvars` files of a module, and of the unit in `directory`, set.
+fn variables_in_tfvars(module: &Module, directory: &Path, files: Files<'_>) -> HashSet<String> {
+    let mut names = HashSet::default();
+    let mut add = |file: &FileDefinitions| {
+        names.extend(file.values.iter().map(|value| value.name.name.to_string()));
+    };
+
+    for file in &module.files {
+        add(file);
+    }
+    for directory in [directory, &module.directory] {
+        for path in hidden_value_files(directory, files) {
+            add(&files.get(&path));
+        }
+    }
+    names
+}

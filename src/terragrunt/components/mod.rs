@@ -1,0 +1,74 @@
+//! The `unit` and `stack` blocks of a stack: which configuration each one copies, and where to.
+
+mod read_values;
+
+pub(super) use read_values::ReadValues;
+
+use super::STACK_FILE;
+use super::evaluation::{CertainText, tree_of};
+use crate::db::{Files, ParsedFile, parent};
+use crate::syntax::document::{Document, Node};
+use std::path::{Path, PathBuf};
+
+/// A `unit` or a `stack` block.
+#[derive(Clone, Copy)]
+pub(super) struct Component<'a> {
+    pub(super) block: Node<'a>,
+    /// The file that contains it.
+    pub(super) stack: &'a Path,
+}
+
+impl<'a> Component<'a> {
+    /// Returns the `unit` blocks of a stack, followed by its `stack` blocks.
+    pub(super) fn all(stack: &'a Path, document: Document<'a>) -> impl Iterator<Item = Self> {
+        let items = document.top_level();
+        items
+            .blocks("unit", 1)
+            .chain(items.blocks("stack", 1))
+            .map(move |block| Self { block, stack })
+    }
+
+    /// Returns the name of the file that its source must contain.
+    pub(super) fn file_name(self) -> &'static str {
+        if self.block.is("stack") { STACK_FILE } else { "terragrunt.hcl" }
+    }
+
+    /// Returns the text of an attribute, if it is certain.
+    pub(super) fn evaluate_text(self, name: &str, files: Files<'_>) -> Option<String> {
+        let tree = tree_of(self.block.attribute(name)?)?;
+        let value =
+            CertainText::of(&tree, tree.expression(), self.stack, parent(self.stack), files)?;
+        Some(value.text)
+    }
+
+    /// Returns its `source`, if that is a local path without a query such as `?ref=v1`.
+    pub(super) fn local_source(self, files: Files<'_>) -> Option<String> {
+        let source = self.evaluate_text("source", files)?;
+        let is_local = source.starts_with('.') || Path::new(&source).has_root();
+        if is_local && !source.contains('?') { Some(source) } else { None }
+    }
+
+    /// Returns the configuration that it copies, if that is local.
+    pub(super) fn configuration(self, files: Files<'_>) -> Option<PathBuf> {
+        let directory = files.directory(parent(self.stack), self.local_source(files)?)?;
+        files.file(&directory, self.file_name())
+    }
+
+    /// Returns the directory of its copy. If `path` is not known, the name `unit` takes its place.
+    pub(super) fn destination(self, files: Files<'_>) -> PathBuf {
+        let path = self.evaluate_text("path", files).unwrap_or_else(|| "unit".to_owned());
+        parent(self.stack).join(".terragrunt-stack").join(path)
+    }
+}
+
+/// Returns the local configuration that each block of a stack copies, or `None` for a block without one.
+/// The result is empty unless `path` is a stack.
+pub(super) fn copied_configurations(path: &Path, files: Files<'_>) -> Vec<Option<PathBuf>> {
+    let file = files.get::<ParsedFile>(path);
+    match file.document() {
+        Some(document) if path.ends_with(STACK_FILE) => {
+            Component::all(path, document).map(|component| component.configuration(files)).collect()
+        }
+        _ => Vec::new(),
+    }
+}

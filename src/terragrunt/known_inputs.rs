@@ -77,6 +77,7 @@ fn affects_variables(generated: &Generated, files: Files<'_>) -> bool {
     }
 }
 
+/// The collector of the objects in [`UnitInputs`].
 struct InputReader<'a> {
     evaluator: &'a Evaluator<'a>,
     objects: Vec<Inputs>,
@@ -101,6 +102,7 @@ impl InputReader<'_> {
         }
     }
 
+    /// Adds an object whose keys are not known, so that it may set any variable.
     fn add_unknown(&mut self, config: Config<'_>) {
         self.objects.push(Inputs {
             path: config.file.to_owned(),
@@ -123,6 +125,11 @@ impl InputReader<'_> {
             return;
         }
 
+        self.add_object(config, tree, part);
+    }
+
+    /// Evaluates an expression, and adds its attributes as inputs.
+    fn add_object(&mut self, config: Config<'_>, tree: &ValueTree<'_>, part: &Expression) {
         let value = config.value(tree, part);
         let fields = match value.fields() {
             Some(fields) if value.is_present() => fields,
@@ -133,18 +140,19 @@ impl InputReader<'_> {
         // `read_terragrunt_config(…).locals`, the keys are written in the file that is read.
         let locals_file =
             if part.is_object() { None } else { self.evaluator.file_with_locals(&value) };
-        let (path, places) = match locals_file {
+        let (path, spans_by_name) = match locals_file {
             Some(path) => {
-                let places = places_of_locals(&path, config.files);
-                (path, places)
+                let spans_by_name = spans_of_locals(&path, config.files);
+                (path, spans_by_name)
             }
-            None => (config.file.to_owned(), places_of_keys(tree, part)),
+            None => (config.file.to_owned(), spans_of_keys(tree, part)),
         };
 
         let whole_span = tree.span_of(part);
+        let fallback = InputSpans { name_span: whole_span, value_span: whole_span };
         let input = |field: &Field| {
-            let (name_span, value_span) =
-                places.get(&*field.name).copied().unwrap_or((whole_span, whole_span));
+            let InputSpans { name_span, value_span } =
+                spans_by_name.get(&*field.name).copied().unwrap_or(fallback);
             let value = field.of.clone().marked(value.marks());
             Input { name: Arc::clone(&field.name), value, name_span, value_span }
         };
@@ -156,20 +164,32 @@ impl InputReader<'_> {
     }
 }
 
-/// Returns the spans of the name and of the value of each key of an object that is written out.
-fn places_of_keys(tree: &ValueTree<'_>, object: &Expression) -> HashMap<String, (Span, Span)> {
-    keys(object)
-        .map(|key| (key.name.to_owned(), (tree.place(key.span), tree.span_of(key.value))))
-        .collect()
+/// The place where an input is written.
+#[derive(Clone, Copy)]
+struct InputSpans {
+    name_span: Span,
+    value_span: Span,
 }
 
-/// Like [`places_of_keys`], for the local values of a file.
-fn places_of_locals(path: &Path, files: Files<'_>) -> HashMap<String, (Span, Span)> {
+/// Returns the spans for each key of an object that is written out.
+fn spans_of_keys(tree: &ValueTree<'_>, object: &Expression) -> HashMap<String, InputSpans> {
+    let entries = keys(object).map(|key| {
+        let spans =
+            InputSpans { name_span: tree.place(key.span), value_span: tree.span_of(key.value) };
+        (key.name.to_owned(), spans)
+    });
+    entries.collect()
+}
+
+/// Returns the spans for each local value of the file at `path`.
+fn spans_of_locals(path: &Path, files: Files<'_>) -> HashMap<String, InputSpans> {
     let file = files.get::<ParsedFile>(path);
-    let blocks =
-        file.document().into_iter().flat_map(|document| document.top_level().blocks("locals", 0));
-    let locals = blocks.flat_map(|block| block.items().iter());
-    locals
-        .map(|local| (local.name().into_owned(), (local.name_span(), local.value_span())))
-        .collect()
+    let Some(document) = file.document() else { return HashMap::default() };
+
+    let locals = document.top_level().blocks("locals", 0).flat_map(|block| block.items().iter());
+    let entries = locals.map(|local| {
+        let spans = InputSpans { name_span: local.name_span(), value_span: local.value_span() };
+        (local.name().into_owned(), spans)
+    });
+    entries.collect()
 }

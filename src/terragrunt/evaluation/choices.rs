@@ -1,11 +1,14 @@
-//! The branches that one evaluation takes at conditions that are not known.
+//! Enumerates the branches of conditions whose values are not known.
+//!
+//! To find all values of `x ? "a" : "b"`, it is evaluated twice, once with each branch.
 
 /// Maximum number of evaluations of one expression.
 const MAX_ALTERNATIVES: usize = 16;
 
-/// A path through the conditions of an expression, in the order in which they are evaluated.
+/// The branches that one evaluation takes, in the order in which it reaches the conditions.
 ///
-/// The first path takes the first branch everywhere. [`Self::next`] then counts up like an odometer.
+/// With two conditions of two branches each, the first evaluation takes the branches `[0, 0]`.
+/// [`Self::next`] then gives `[0, 1]`, `[1, 0]` and `[1, 1]`.
 #[derive(Default)]
 pub(super) struct Choices {
     taken: Vec<Choice>,
@@ -39,7 +42,7 @@ impl Choices {
         Some(choice.branch)
     }
 
-    /// Returns the path after this one, unless it is the last.
+    /// Returns the choices for the next evaluation, or `None` if all combinations have been taken.
     pub(super) fn next(mut self) -> Option<Self> {
         self.position = 0;
         while let Some(last) = self.taken.last_mut() {

@@ -10,6 +10,7 @@ mod components;
 mod editor;
 mod evaluation;
 mod known_inputs;
+mod module_rename;
 mod orchestrator;
 mod readers;
 mod rename;

@@ -308,6 +308,11 @@ fn may_call_module(text: &str) -> bool {
     text.contains("module") && find_word(&without_comments(text), "module").is_some()
 }
 
+/// Checks whether a text contains the name of a directory.
+pub(super) fn mentions_directory(text: &str, directory: &Path) -> bool {
+    directory.file_name().is_some_and(|name| find_word(text, &name.to_string_lossy()).is_some())
+}
+
 fn is_terraform_file(name: &str) -> bool {
     let native_name = name.trim_end_matches(".json");
     [".tf", ".tofu", ".tfvars"].iter().any(|extension| native_name.ends_with(extension))

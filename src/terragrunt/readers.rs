@@ -2,6 +2,7 @@
 //!
 //! A reader of a file can see its values, through `read_terragrunt_config` or an exposed `include`.
 //! [`Reads`] has the files that one unit reads, and [`Readers`] is the reverse index for a repository.
+//! [`runs_in_place`] uses it to decide whether a configuration is evaluated in its own directory.
 
 use super::components::Component;
 use super::evaluation::{Config, Evaluator, Texts, UNKNOWN, tree_of, unknown_texts};

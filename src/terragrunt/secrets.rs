@@ -14,28 +14,19 @@ use std::path::{Path, PathBuf};
 /// unchanged.
 pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     let file = files.get::<ParsedFile>(path);
-    let text = &*file.text;
-
     let units = Readers::around(path, files).units_using(path, files);
     let modules: HashSet<PathBuf> = units.iter().flat_map(|unit| unit.modules.clone()).collect();
     let names = SecretNames::new(modules.into_iter().collect(), path, files);
 
-    // Inputs are often collected in `locals`, under the same names. A name in any other block is unrelated
-    // to the variables. A file with syntax errors is searched as a whole.
-    let parts: Vec<Span> = match file.valid_document() {
-        Some(document) => {
-            let items = document.top_level().iter();
-            let wanted = items.filter(|item| item.is("inputs") || item.is("locals"));
-            wanted.map(Node::extent).collect()
-        }
-        None => vec![Span::new(0, text.len())],
-    };
+    // `named_values` does not search inside of a value that it returns. So `inputs` itself must not match,
+    // even if a secret variable has that name.
+    let is_secret = |name: &str| name != "inputs" && names.contains(name);
 
     let mut spans = Vec::new();
     let mut passed_locals = HashSet::default();
-    for part in &parts {
-        let source = &text[part.range()];
-        for value in named_values(source, |name| name != "inputs" && names.contains(name)) {
+    for part in parts_with_inputs(&file) {
+        let source = &file.text[part.range()];
+        for value in named_values(source, is_secret) {
             if value.has_literal {
                 spans.push(value.span.shifted(part.start));
             }
@@ -46,6 +37,7 @@ pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
         }
     }
 
+    // For `password = local.key`, the secret is written in the definition of `key`.
     let Some(document) = file.document() else { return spans };
     for local in document.top_level().blocks("locals", 0).flat_map(|block| block.items().iter()) {
         if passed_locals.contains(&*local.name()) && local.literal().is_some() {
@@ -53,4 +45,14 @@ pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
         }
     }
     spans
+}
+
+/// Returns the parts of a file in which inputs can be set. For a file with syntax errors, that is all of it.
+fn parts_with_inputs(file: &ParsedFile) -> Vec<Span> {
+    let Some(document) = file.valid_document() else { return vec![Span::new(0, file.text.len())] };
+
+    // Inputs are often collected in `locals`, under the same names. A name in any other block is unrelated
+    // to the variables.
+    let items = document.top_level().iter();
+    items.filter(|item| item.is("inputs") || item.is("locals")).map(Node::extent).collect()
 }

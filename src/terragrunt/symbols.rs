@@ -161,13 +161,19 @@ fn dependency_modules_in(
 
 /// Returns the name of the output in `.outputs.NAME` or `.outputs["NAME"]` at the start of `tokens`.
 fn selected_output(text: &str, tokens: &[Token]) -> Option<Token> {
-    /// The number of tokens in `.outputs["NAME"]`.
-    const MAX_TOKENS: usize = 7;
+    let word = |token: &Token| token.text(text);
+    let [dot, outputs, selector @ ..] = tokens else { return None };
+    if word(dot) != "." || word(outputs) != "outputs" {
+        return None;
+    }
 
-    let words: Vec<&str> = tokens.iter().take(MAX_TOKENS).map(|token| token.text(text)).collect();
-    match words[..] {
-        [".", "outputs", ".", _, ..] if tokens[3].kind == TokenKind::Identifier => Some(tokens[3]),
-        [".", "outputs", "[", "\"", _, "\"", "]"] => Some(tokens[4]),
+    match selector {
+        [dot, name, ..] if word(dot) == "." && name.kind == TokenKind::Identifier => Some(*name),
+        [open, open_quote, name, close_quote, close, ..]
+            if [open, open_quote, close_quote, close].map(word) == ["[", "\"", "\"", "]"] =>
+        {
+            Some(*name)
+        }
         _ => None,
     }
 }

@@ -5,7 +5,6 @@ use super::partial::{known_parts, may_equal};
 use super::set_order::set_elements;
 use super::unify::{is_same, unify};
 use super::value::{Collection, Field, Shape, Type};
-use crate::suggest::similar_name;
 use crate::text::counted;
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -300,46 +299,4 @@ fn may_parse_as(partial: &str, target: &Type) -> bool {
         Shape::Bool(_) => ["true", "false", "1", "0"].iter().any(|word| may_equal(partial, word)),
         _ => known_parts(partial).flat_map(str::chars).all(|c| NUMBER_CHARACTERS.contains(c)),
     }
-}
-
-/// Finds attributes that a conversion of `value` to `target` drops, and whose name is similar to
-/// that of an optional attribute that is not set. Returns the path of each, and the suggested name.
-pub(crate) fn misspelled_attributes(value: &Type, target: &Type) -> Vec<(Vec<Key>, String)> {
-    let mut found = Vec::new();
-    if target.is_primitive() || target.is_unknown() {
-        return found;
-    }
-
-    for (at, part) in value.parts().enumerate() {
-        let name = value.fields().map(|fields| &fields[at].name);
-        let key = || name.map_or(Key::Index(at), |name| Key::Name(Arc::clone(name)));
-        let of = match target.shape() {
-            Shape::Collection(_, elements) => Some(&elements.of),
-            Shape::Tuple(types) => types.get(at),
-            _ => name.and_then(|name| target.field(name)),
-        };
-
-        if let Some(of) = of {
-            for (mut path, suggestion) in misspelled_attributes(part, of) {
-                path.insert(0, key());
-                found.push((path, suggestion));
-            }
-        } else if let (Some(name), Some(fields)) = (name, target.fields()) {
-            let unset = unset_optional_names(value, fields);
-            if let Some(suggestion) = similar_name(name, &unset) {
-                found.push((vec![key()], suggestion.to_owned()));
-            }
-        }
-
-        if found.len() >= MAX_MISMATCHES {
-            break;
-        }
-    }
-    found
-}
-
-/// Returns the names of the optional `fields` that `value` does not have.
-fn unset_optional_names<'f>(value: &Type, fields: &'f [Field]) -> Vec<&'f str> {
-    let is_unset = |field: &&Field| field.default.is_some() && value.field(&field.name).is_none();
-    fields.iter().filter(is_unset).map(|field| &*field.name).collect()
 }

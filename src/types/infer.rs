@@ -121,7 +121,7 @@ impl<'a> Inference<'a> {
     }
 
     /// Downgrades the problems from index `start` on, unless their code is always evaluated. They
-    /// become [`Certainty::Possible`], and in guarded code only the static ones are kept.
+    /// become [`Certainty::Possible`]. Guarded code only keeps those with [`Problem::is_reported_in_try`].
     pub(super) fn downgrade_problems(&mut self, start: usize, reach: Reach) {
         if reach == Reach::Always || self.problems.len() <= start {
             return;

@@ -56,7 +56,7 @@ impl<'a> Inference<'a> {
         &mut self,
         variables: LoopVariables<'a>,
         collection: &'a Expression,
-        mut body: impl FnMut(&mut Self) -> T,
+        body: impl FnMut(&mut Self) -> T,
     ) -> Option<Iterations<T>> {
         let value = self.infer_expression(collection);
         let is_invalid = value.is_null() || value.is_primitive();
@@ -66,56 +66,74 @@ impl<'a> Inference<'a> {
             self.fail(Certainty::of(&value), wrong_type::in_expression(span, &"`for`", &reason));
         }
 
-        let marks = value.marks();
-        let mut run_body = |this: &mut Self, key: Type, item: Type| {
-            let outer = this.bound.len();
-            let inherited = marks & Marks::INHERITED;
-            if let Some(name) = variables.key {
-                this.bound.push((name, key.marked(inherited)));
-            }
-            this.bound.push((variables.value, item.marked(inherited)));
-
-            let result = body(this);
-            this.bound.truncate(outer);
-            result
-        };
-
         // The elements of a secret must not appear in messages.
+        let marks = value.marks();
         let has_usable_elements = value.is_present() && !marks.has(Marks::CONFIDENTIAL);
         let length = if has_usable_elements { value.length() } else { None };
-
-        // If the elements cannot be visited one by one, the body is checked once for any element.
-        if self.fuel == 0 || !matches!(length, Some(1..=MAX_ITERATIONS)) {
-            // The body never runs for an empty collection, and a guard may exist to make it empty.
-            let is_empty = length == Some(0);
-            let is_guarded = is_empty || marks.has(Marks::GUARD);
-            let reach = if is_guarded { Reach::Guarded } else { Reach::Sometimes };
-            let result =
-                self.with_reach(reach, |this| run_body(this, value.key(), value.element()));
-            if is_invalid {
-                return None;
-            }
-
-            let results = if is_empty { Vec::new() } else { vec![result] };
-            return Some(Iterations { results, is_exact: is_empty, marks });
+        if self.fuel > 0 && matches!(length, Some(1..=MAX_ITERATIONS)) {
+            return self.iterate_known_elements(variables, &value, body);
         }
 
+        // Otherwise the body is checked once, for an arbitrary element. It never runs for an empty
+        // collection, and a guard may exist to make the collection empty.
+        let is_empty = length == Some(0);
+        let is_guarded = is_empty || marks.has(Marks::GUARD);
+        let reach = if is_guarded { Reach::Guarded } else { Reach::Sometimes };
+        let result = self.with_reach(reach, |this| {
+            this.run_iteration(variables, &value, value.key(), value.element(), body)
+        });
+        if is_invalid {
+            return None;
+        }
+
+        let results = if is_empty { Vec::new() } else { vec![result] };
+        Some(Iterations { results, is_exact: is_empty, marks })
+    }
+
+    /// Runs `body` for each known element of `collection`. Returns `None` if it fails or uses up the fuel.
+    fn iterate_known_elements<T>(
+        &mut self,
+        variables: LoopVariables<'a>,
+        collection: &Type,
+        mut body: impl FnMut(&mut Self) -> T,
+    ) -> Option<Iterations<T>> {
         let start = self.problems.len();
         let mut results = Vec::new();
-        for (at, item) in value.parts().enumerate() {
-            let key = match value.fields() {
+        for (at, item) in collection.parts().enumerate() {
+            let key = match collection.fields() {
                 Some(fields) => Type::string(Arc::clone(&fields[at].name)),
-                None if value.kind() == Some(Collection::Set) => item.clone(),
+                None if collection.kind() == Some(Collection::Set) => item.clone(),
                 None => Type::count(at),
             };
-            results.push(run_body(self, key, item.clone()));
+            results.push(self.run_iteration(variables, collection, key, item.clone(), &mut body));
 
             // Stopping at the first problem avoids reporting it again for each element.
             if self.problems.len() > start || self.fuel == 0 {
                 return None;
             }
         }
-        Some(Iterations { results, is_exact: true, marks })
+        Some(Iterations { results, is_exact: true, marks: collection.marks() })
+    }
+
+    /// Runs `body` with `variables` set to one `key` and `item` of `collection`.
+    fn run_iteration<T>(
+        &mut self,
+        variables: LoopVariables<'a>,
+        collection: &Type,
+        key: Type,
+        item: Type,
+        body: impl FnOnce(&mut Self) -> T,
+    ) -> T {
+        let outer_count = self.bound.len();
+        let inherited = collection.marks() & Marks::INHERITED;
+        if let Some(name) = variables.key {
+            self.bound.push((name, key.marked(inherited)));
+        }
+        self.bound.push((variables.value, item.marked(inherited)));
+
+        let result = body(self);
+        self.bound.truncate(outer_count);
+        result
     }
 
     pub(super) fn infer_for_expression(&mut self, expr: &'a ForExpr) -> Type {

@@ -18,11 +18,13 @@ mod functions;
 mod infer;
 mod loops;
 mod marks;
+mod misspellings;
 mod operators;
 mod partial;
 mod scope;
 mod set_order;
 mod source;
+mod splat;
 mod table;
 mod template;
 mod template_file;
@@ -33,9 +35,10 @@ mod value;
 
 pub(crate) use budget::StepBudget;
 pub(crate) use constraint::declared_type;
-pub(crate) use convert::{Key, Mismatch, convert, misspelled_attributes};
+pub(crate) use convert::{Key, Mismatch, convert};
 pub(crate) use functions::{Functions, STANDARD_FUNCTIONS, STANDARD_TABLE, Signature, decode_yaml};
 pub(crate) use marks::Marks;
+pub(crate) use misspellings::misspelled_attributes;
 pub(crate) use partial::{known_parts, may_equal};
 pub(crate) use scope::{
     Access, Certainty, File, FileRequest, NoScope, Problem, Reference, Scope, Step,

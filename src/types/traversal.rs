@@ -1,18 +1,35 @@
-//! Inference of names, attributes, indexes and splats.
+//! Inference of names, attributes and indexes.
 
 use super::infer::{Inference, Reach};
 use super::marks::Marks;
 use super::partial::may_equal;
 use super::scope::{Access, Certainty, Reference, Step};
+use super::splat::steps_inside_splat;
 use super::value::{Collection, Field, Type};
+use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_index, unknown_attribute};
 use crate::span::Span;
 use hcl_edit::Decorated;
 use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
-use std::convert::identity;
 
 /// Maximum nesting depth of splats whose result is inferred.
 const MAX_SPLAT_DEPTH: u8 = 8;
+
+/// Steps that are applied to a value one after the other, such as `.zones[0]`.
+#[derive(Clone, Copy)]
+pub(super) struct StepChain<'s, 'a> {
+    pub(super) steps: &'s [Step<'a>],
+    /// Number of splats around the steps.
+    splat_depth: u8,
+    /// Whether the scope knows that the last step results in a string that is not empty.
+    is_never_empty: bool,
+}
+
+impl<'s, 'a> StepChain<'s, 'a> {
+    const fn new(steps: &'s [Step<'a>]) -> Self {
+        Self { steps, splat_depth: 0, is_never_empty: false }
+    }
+}
 
 /// Reduces the elements of a data file to the attribute that the `next` steps select, if `key` is
 /// unknown. For `local.data[var.key].port`, only the ports then have to be combined.
@@ -33,22 +50,35 @@ fn keep_selected_attribute(value: Type, key: &Type, next: &[Step<'_>]) -> Type {
         .marked(value.marks())
 }
 
-/// Returns how many of the `next` steps a splat applies to each element: all for `[*]`, and only
-/// attributes and legacy indexes for `.*`.
-fn steps_inside_splat(splat: Access<'_>, next: &[Step<'_>]) -> usize {
-    if matches!(splat, Access::Splat) {
-        return next.len();
-    }
-    next.iter()
-        .take_while(|step| matches!(step.access, Access::Attribute(_) | Access::LegacyIndex(_)))
-        .count()
-}
-
 /// Returns whether `key` is a partly known string that cannot be any of the known keys of `value`.
 fn matches_no_key(value: &Type, key: &Type) -> bool {
     let Some(partial) = key.as_partial() else { return false };
     let Some(fields) = value.fields() else { return false };
     fields.iter().all(|field| !may_equal(partial, &field.name))
+}
+
+/// Returns the diagnostic for the attribute `name`, which `value` does not have.
+fn missing_attribute(value: &Type, name: &str, span: Span) -> Diagnostic {
+    if value.is_null() {
+        return unknown_attribute::of_other_value(span, name, "`null`", false);
+    }
+    if value.fields().is_none() {
+        let has_keyed_elements = value.is_sequence() && value.element().is_keyed();
+        return unknown_attribute::of_other_value(span, name, value.noun(), has_keyed_elements);
+    }
+
+    // The message must not list names that are part of a secret value.
+    let is_secret = value.marks().has(Marks::HIDDEN | Marks::CONFIDENTIAL.when(value.is_present()));
+    let names = if is_secret { Vec::new() } else { value.names() };
+    unknown_attribute::of_object(span, name, &names)
+}
+
+/// Returns the diagnostic for the string `key`, which `value` does not have. It shows no secret names.
+fn missing_key(value: &Type, key: &Type, span: Span) -> Diagnostic {
+    let is_key_secret = key.marks().has(Marks::SECRET) || value.marks().has(Marks::CONFIDENTIAL);
+    let visible_name = if is_key_secret { None } else { key.as_str() };
+    let visible_keys = if value.marks().has(Marks::HIDDEN) { Vec::new() } else { value.names() };
+    invalid_index::unknown_key(span, visible_name, &visible_keys)
 }
 
 impl<'a> Inference<'a> {
@@ -61,7 +91,7 @@ impl<'a> Inference<'a> {
         }
 
         let value = self.infer_expression(&traversal.expr);
-        self.apply_steps(value, span, &steps, 0, identity)
+        self.apply_steps(value, span, StepChain::new(&steps))
     }
 
     /// Converts an operator of the tree to a step with a span in the file.
@@ -91,20 +121,18 @@ impl<'a> Inference<'a> {
 
         let rest = steps.get(name_steps..).unwrap_or_default();
         let is_never_empty = !rest.is_empty() && self.scope.is_never_empty(root, steps);
-        let finish = if is_never_empty { Type::not_empty } else { identity };
-        self.apply_steps(value, span, rest, 0, finish)
+        self.apply_steps(value, span, StepChain { is_never_empty, ..StepChain::new(rest) })
     }
 
-    /// Applies steps to the value at `span`. `splat_depth` is the number of splats around them, and
-    /// `finish` adds what else is known of the result of the last step.
-    fn apply_steps(
+    /// Applies steps to the value at `span`, and passes the result of each to the scope.
+    pub(super) fn apply_steps(
         &mut self,
         mut value: Type,
         mut span: Span,
-        steps: &[Step<'a>],
-        splat_depth: u8,
-        finish: fn(Type) -> Type,
+        chain: StepChain<'_, 'a>,
     ) -> Type {
+        let StepChain { steps, splat_depth, is_never_empty } = chain;
+
         let mut rest = steps;
         while let Some((step, after)) = rest.split_first() {
             rest = after;
@@ -130,14 +158,16 @@ impl<'a> Inference<'a> {
                 Access::Splat | Access::LegacySplat => {
                     let (inside, outside) = rest.split_at(steps_inside_splat(step.access, rest));
                     rest = outside;
-                    self.infer_splat(&value, span.to(step.span), inside, splat_depth + 1)
+                    let inside =
+                        StepChain { splat_depth: splat_depth + 1, ..StepChain::new(inside) };
+                    self.infer_splat(&value, span.to(step.span), inside)
                 }
             };
 
             // A part has the marks of the whole, but is not itself an object that the plan creates.
             value = part.marked(value.marks().without(Marks::CREATED));
-            if rest.is_empty() {
-                value = finish(value);
+            if is_never_empty && rest.is_empty() {
+                value = value.not_empty();
             }
 
             let last_applied = &steps[steps.len() - rest.len() - 1];
@@ -153,25 +183,20 @@ impl<'a> Inference<'a> {
         let late =
             Marks::LATE.when(value.marks().has(Marks::CREATED) && matches!(name, "id" | "arn"));
 
-        let diagnostic = match value.field(name) {
-            _ if value.is_null() => unknown_attribute::of_other_value(span, name, "`null`", false),
-            Some(part) => return part.clone().marked(late),
-            None if value.fields().is_some() => {
-                // The message must not list names that are part of a secret value.
-                let is_secret =
-                    value.marks().has(Marks::HIDDEN | Marks::CONFIDENTIAL.when(value.is_present()));
-                let names = if is_secret { Vec::new() } else { value.names() };
-                unknown_attribute::of_object(span, name, &names)
+        if !value.is_null() {
+            if let Some(part) = value.field(name) {
+                return part.clone().marked(late);
             }
-            None if value.is_unknown() => return Type::UNKNOWN,
-            None if value.is_keyed() => return value.element().marked(late),
-            None => {
-                let has_keyed_elements = value.is_sequence() && value.element().is_keyed();
-                unknown_attribute::of_other_value(span, name, value.noun(), has_keyed_elements)
+            if value.is_unknown() {
+                return Type::UNKNOWN;
             }
-        };
+            // If the keys of a map are unknown, any name can be one of them.
+            if value.is_keyed() && value.fields().is_none() {
+                return value.element().marked(late);
+            }
+        }
 
-        self.fail(Certainty::of(value), diagnostic)
+        self.fail(Certainty::of(value), missing_attribute(value, name, span))
     }
 
     /// Infers `value[key]`, where `span` is that of the index.
@@ -226,120 +251,36 @@ impl<'a> Inference<'a> {
         }
 
         let deferred = Marks::DEFERRED.when(certainty != Certainty::Always);
-        match (value.length(), key.as_str(), key.as_number()) {
-            (Some(_), Some(name), _) => {
-                if let Some(element) = value.field(name) {
-                    return element.clone().marked(deferred);
-                }
+        let length = value.length();
+        if let Some(name) = key.as_str()
+            && length.is_some()
+        {
+            return match value.field(name) {
+                Some(element) => element.clone().marked(deferred),
+                None => self.fail(certainty, missing_key(value, key, span)),
+            };
+        }
 
-                let is_key_secret =
-                    key.marks().has(Marks::SECRET) || value.marks().has(Marks::CONFIDENTIAL);
-                let visible_name = if is_key_secret { None } else { Some(name) };
-                let visible_keys =
-                    if value.marks().has(Marks::HIDDEN) { Vec::new() } else { value.names() };
-                self.fail(certainty, invalid_index::unknown_key(span, visible_name, &visible_keys))
-            }
-            (Some(length), _, Some(at)) => {
-                match at.as_index().and_then(|at| value.items()?.get(at)) {
+        if let Some(number) = key.as_number() {
+            let index = number.as_index();
+            if length.is_some() {
+                return match index.and_then(|index| value.items()?.get(index)) {
                     Some(element) => element.clone().marked(deferred),
-                    None => self.fail(certainty, invalid_index::out_of_range(span, Some(length))),
-                }
+                    None => self.fail(certainty, invalid_index::out_of_range(span, length)),
+                };
             }
             // A negative or fractional index is wrong for any length.
-            (None, _, Some(at)) if at.as_index().is_none() => {
+            if index.is_none() {
                 let certainty = certainty.min(Certainty::Evaluated);
-                self.fail(certainty, invalid_index::out_of_range(span, None))
-            }
-            // The key is unknown. Outside of a plan, a list or a map gives its element type instead, since
-            // the tool knows that type without any input.
-            _ if value.has_alternatives() && (self.is_planning || value.kind().is_none()) => {
-                value.any_element()
-            }
-            _ => value.element().marked(deferred),
-        }
-    }
-
-    /// Infers a splat, which applies `steps` to each element of `value`.
-    fn infer_splat(&mut self, value: &Type, span: Span, steps: &[Step<'a>], depth: u8) -> Type {
-        let items = match value.items() {
-            _ if value.is_null() => None,
-            // A value that is not a sequence counts as a sequence of one element.
-            None if !value.is_sequence() && value.is_present() => Some(std::slice::from_ref(value)),
-            items => items,
-        };
-
-        match items {
-            Some(items @ [_, ..]) => self.splat_known_items(value, items, span, steps, depth),
-            _ => self.splat_arbitrary_element(value, span, steps, depth),
-        }
-    }
-
-    /// Applies the steps of a splat to each of the known `items` of `value`.
-    fn splat_known_items(
-        &mut self,
-        value: &Type,
-        items: &[Type],
-        span: Span,
-        steps: &[Step<'a>],
-        depth: u8,
-    ) -> Type {
-        let start = self.problems.len();
-        let inherited = value.marks() & Marks::INHERITED;
-
-        let mut parts = Vec::with_capacity(items.len());
-        for item in items {
-            parts.push(self.apply_steps(
-                item.clone().marked(inherited),
-                span,
-                steps,
-                depth,
-                identity,
-            ));
-            self.fuel = self.fuel.saturating_sub(1 + steps.len());
-            if self.problems.len() > start || self.fuel == 0 {
-                return Type::UNKNOWN;
+                return self.fail(certainty, invalid_index::out_of_range(span, None));
             }
         }
 
-        match value.kind() {
-            Some(Collection::List | Collection::Set) => {
-                Type::filled(Collection::List, parts[0].erased(), Type::tuple(parts))
-            }
-            _ if value.is_present() => Type::tuple(parts),
-            _ => Type::tuple(parts).erased(),
+        // It is unknown which element is selected. Outside of a plan, a list or a map gives its element
+        // type, since the tool knows that type without any input.
+        if value.has_alternatives() && (self.is_planning || value.kind().is_none()) {
+            return value.any_element();
         }
-    }
-
-    /// Applies the steps of a splat to an arbitrary element, if `value` is unknown, empty or `null`.
-    fn splat_arbitrary_element(
-        &mut self,
-        value: &Type,
-        span: Span,
-        steps: &[Step<'a>],
-        depth: u8,
-    ) -> Type {
-        let element = if value.is_null() {
-            Type::UNKNOWN
-        } else if value.is_sequence() {
-            value.element().marked(value.marks() & Marks::INHERITED)
-        } else {
-            value.clone()
-        };
-
-        let start = self.problems.len();
-        let part = self.apply_steps(element, span, steps, depth, identity).erased();
-        if self.problems.len() > start {
-            return Type::UNKNOWN;
-        }
-
-        // If the value is known, it is empty or `null`, since `splat_known_items` handles all others.
-        match value.kind() {
-            Some(Collection::List | Collection::Set) if value.is_present() => {
-                Type::filled(Collection::List, part, Type::tuple([]))
-            }
-            Some(Collection::List | Collection::Set) => Type::collection(Collection::List, part),
-            _ if value.is_constant() => Type::tuple([]),
-            _ => Type::collection(Collection::Sequence, part),
-        }
+        value.element().marked(deferred)
     }
 }

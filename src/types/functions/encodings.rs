@@ -1,36 +1,60 @@
 //! Rules of the functions that decode JSON, YAML, Base64, timestamps and durations.
 
-use super::rule::{Outcome, invalid};
+use super::rule::{Failure, Outcome, invalid};
 use super::yaml;
 use crate::syntax::json;
 use crate::types::source::infer_json;
 use crate::types::value::Type;
 
-pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
-    let text = |at: usize| arguments.get(at).and_then(Type::as_str);
-    let check = |at: usize, is_valid: fn(&str) -> bool, reason: &str| match text(at) {
-        Some(text) if !is_valid(text) => invalid(at, reason),
-        _ => Ok(None),
-    };
-    let timestamp = |at| check(at, is_timestamp, "expected a time such as `2030-01-31T12:00:00Z`");
+/// The units of a duration. Microseconds can be written with the micro sign (U+00B5) or with the Greek letter
+/// mu (U+03BC), which look the same.
+const DURATION_UNITS: [&str; 8] = ["ns", "us", "\u{b5}s", "\u{3bc}s", "ms", "s", "m", "h"];
 
-    match rule {
-        "jsondecode" => match text(0) {
-            Some(text) => decode_json(text),
-            None => Ok(None),
-        },
-        "yamldecode" => Ok(text(0).and_then(yaml::decode)),
-        "base64decode" | "textdecodebase64" | "base64gunzip" => {
-            check(0, is_base64, "expected valid Base64")
+/// Applies the function named `rule`. Only JSON and YAML are decoded. The other functions have their
+/// arguments checked, and their result stays unknown.
+pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
+    match (rule, arguments) {
+        ("jsondecode", [text]) => decode_json(text),
+        ("yamldecode", [text]) => Ok(text.as_str().and_then(yaml::decode)),
+        _ => {
+            check_arguments(rule, arguments)?;
+            Ok(None)
         }
-        "formatdate" => timestamp(1).and(check(0, is_date_format, "unknown sequence of letters")),
-        "timecmp" => timestamp(0).and(timestamp(1)),
-        "timeadd" => timestamp(0).and(check(1, is_duration, "expected a duration such as `1h30m`")),
-        _ => Ok(None),
     }
 }
 
-fn decode_json(text: &str) -> Outcome {
+/// Fails if a constant argument does not have the form that the function expects.
+fn check_arguments(rule: &str, arguments: &[Type]) -> Result<(), Failure> {
+    let text = |at: usize| arguments.get(at).and_then(Type::as_str);
+    let check = |at: usize, is_valid: fn(&str) -> bool, reason: &str| match text(at) {
+        Some(text) if !is_valid(text) => invalid(at, reason),
+        _ => Ok(()),
+    };
+    let check_timestamp =
+        |at| check(at, is_timestamp, "expected a time such as `2030-01-31T12:00:00Z`");
+
+    match rule {
+        "base64decode" | "textdecodebase64" | "base64gunzip" => {
+            check(0, is_base64, "expected valid Base64")
+        }
+        "formatdate" => {
+            check_timestamp(1)?;
+            check(0, is_date_format, "unknown sequence of letters")
+        }
+        "timecmp" => {
+            check_timestamp(0)?;
+            check_timestamp(1)
+        }
+        "timeadd" => {
+            check_timestamp(0)?;
+            check(1, is_duration, "expected a duration such as `1h30m`")
+        }
+        _ => Ok(()),
+    }
+}
+
+fn decode_json(text: &Type) -> Outcome {
+    let Some(text) = text.as_str() else { return Ok(None) };
     if text.starts_with('\u{feff}') {
         return invalid(0, "expected JSON without a byte order mark");
     }
@@ -58,19 +82,22 @@ fn is_timestamp(text: &str) -> bool {
 /// Returns whether a text is `0` or a sequence of numbers with units, such as `1h30m`.
 fn is_duration(text: &str) -> bool {
     let text = text.strip_prefix(['+', '-']).unwrap_or(text);
-    let is_digit = |c: char| c.is_ascii_digit() || c == '.';
-    let is_unit = |unit| matches!(unit, "" | "ns" | "us" | "µs" | "μs" | "ms" | "s" | "m" | "h");
+    if text == "0" {
+        return true;
+    }
 
-    text == "0"
-        || (text.starts_with(is_digit)
-            && !text.ends_with(is_digit)
-            && text.split(is_digit).all(is_unit))
+    let is_digit = |c: char| c.is_ascii_digit() || c == '.';
+    let mut units = text.split(is_digit).filter(|unit| !unit.is_empty());
+    text.starts_with(is_digit)
+        && !text.ends_with(is_digit)
+        && units.all(|unit| DURATION_UNITS.contains(&unit))
 }
 
 /// Returns whether `formatdate` knows each run of equal letters in a format, such as `YYYY`. Text
 /// in single quotes is literal.
 fn is_date_format(text: &str) -> bool {
-    let mut runs = text.split('\'').step_by(2).flat_map(|part| part.as_bytes().chunk_by(u8::eq));
+    let outside_of_quotes = text.split('\'').step_by(2);
+    let mut runs = outside_of_quotes.flat_map(|part| part.as_bytes().chunk_by(u8::eq));
     runs.all(|run| match (run[0], run.len()) {
         (b'Y', 2 | 4)
         | (b'M', 1..=4)

@@ -25,6 +25,7 @@ mod patterns;
 mod rule;
 mod sequences;
 mod strings;
+mod try_can;
 mod yaml;
 
 pub(crate) use yaml::decode as decode_yaml;

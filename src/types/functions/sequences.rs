@@ -36,9 +36,9 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
         ("flatten", [items]) => apply_flatten(items),
         ("reverse", [items]) => apply_reverse(items),
         ("one", [items]) => apply_one(items),
-        ("compact" | "sort" | "distinct", [items]) => {
-            Ok(Some(with_selected_items(items, compact_sort_or_deduplicate(rule, items))))
-        }
+        ("compact", [items]) => Ok(Some(with_selected_items(items, non_empty_strings(items)))),
+        ("sort", [items]) => Ok(Some(with_selected_items(items, sorted_items(items)))),
+        ("distinct", [items]) => Ok(Some(with_selected_items(items, distinct_items(items)))),
         ("alltrue" | "anytrue", [items]) => Ok(apply_all_or_any(rule, items)),
         ("chunklist", [items, size]) => apply_chunk_list(items, size),
         ("matchkeys", [values, keys, wanted]) => apply_match_keys(values, keys, wanted),
@@ -161,27 +161,39 @@ fn with_selected_items(source: &Type, items: Option<Vec<Type>>) -> Type {
     }
 }
 
-/// Returns the elements of the result of `compact`, `sort` or `distinct` for a constant list.
-fn compact_sort_or_deduplicate(rule: &str, items: &Type) -> Option<Vec<Type>> {
+/// Returns the elements that `compact` keeps, if the list is constant.
+fn non_empty_strings(items: &Type) -> Option<Vec<Type>> {
     if !items.is_constant() {
         return None;
     }
 
-    let items = items.items()?;
-    let mut kept: Vec<(usize, &Type)> = items.iter().enumerate().collect();
-    if rule == "compact" {
-        kept.retain(|(_, item)| item.as_str().is_some_and(|text| !text.is_empty()));
-    } else if items.iter().any(Type::is_null) {
-        return None;
-    } else {
-        kept.sort_by(|a, b| compare(a.1, b.1));
-    }
+    let is_kept = |item: &&Type| item.as_str().is_some_and(|text| !text.is_empty());
+    Some(items.items()?.iter().filter(is_kept).cloned().collect())
+}
 
-    // Sorting has made equal elements adjacent. The indexes restore their order.
-    if rule == "distinct" {
-        kept.dedup_by(|a, b| compare(a.1, b.1).is_eq());
-        kept.sort_by_key(|(at, _)| *at);
+/// Returns the elements of a list, if it is constant and has no `null`.
+fn sortable_items(items: &Type) -> Option<&[Type]> {
+    if !items.is_constant() || items.parts().any(Type::is_null) {
+        return None;
     }
+    items.items()
+}
+
+/// Returns the elements of the result of `sort`, if they are known.
+fn sorted_items(items: &Type) -> Option<Vec<Type>> {
+    let mut sorted = sortable_items(items)?.to_vec();
+    sorted.sort_by(compare);
+    Some(sorted)
+}
+
+/// Returns the elements of the result of `distinct`, if they are known.
+fn distinct_items(items: &Type) -> Option<Vec<Type>> {
+    let mut kept: Vec<(usize, &Type)> = sortable_items(items)?.iter().enumerate().collect();
+
+    // Sorting makes equal elements adjacent. The indexes then restore their order.
+    kept.sort_by(|(_, a), (_, b)| compare(a, b));
+    kept.dedup_by(|(_, a), (_, b)| compare(a, b).is_eq());
+    kept.sort_by_key(|(at, _)| *at);
     Some(kept.into_iter().map(|(_, item)| item.clone()).collect())
 }
 

@@ -22,6 +22,13 @@ pub(super) struct Address {
     pub(super) steps: Vec<Step>,
 }
 
+/// A module call, a resource or a data source within an address.
+pub(super) struct Object {
+    pub(super) kind: SymbolKind,
+    /// The index of the step after its names and its key. For the call in `module.a["x"].b`, this is 3.
+    pub(super) end: usize,
+}
+
 /// Returns the first two names of each reference in an expression, such as `var` and `a` for `var.a.b`.
 pub(super) fn roots(tokens: &[Token]) -> impl Iterator<Item = (&Token, &Token)> {
     tokens.windows(3).enumerate().filter_map(|(at, window)| {
@@ -111,9 +118,13 @@ impl Address {
         !matches!(self.steps.last(), Some(Step::Name(_)))
     }
 
-    /// Returns the kind of the module call or resource that starts at the step `from`, and the index of
-    /// the step after its names and its key. For `module.a["x"].b` and 0, these are `Module` and 3.
-    pub(super) fn object(&self, from: usize) -> Option<(SymbolKind, usize)> {
+    /// Returns the object with which the address starts, such as `module.a` in `module.a.aws_vpc.b`.
+    pub(super) fn first_object(&self) -> Option<Object> {
+        self.object_at(0)
+    }
+
+    /// Returns the object that starts at the step `from`.
+    fn object_at(&self, from: usize) -> Option<Object> {
         let (kind, name_count) = match self.name(from)? {
             "module" => (SymbolKind::Module, 2),
             "data" => (SymbolKind::Data, 3),
@@ -129,22 +140,22 @@ impl Address {
         }
 
         let has_key = end < self.steps.len() && self.name(end).is_none();
-        Some((kind, end + usize::from(has_key)))
+        Some(Object { kind, end: end + usize::from(has_key) })
     }
 
     /// Returns the kind of the object that the whole address names, which can be inside of module calls.
     pub(super) fn kind(&self) -> Option<SymbolKind> {
-        let (mut kind, mut end) = self.object(0)?;
-        while kind == SymbolKind::Module && end < self.steps.len() {
-            (kind, end) = self.object(end)?;
+        let mut object = self.first_object()?;
+        while object.kind == SymbolKind::Module && object.end < self.steps.len() {
+            object = self.object_at(object.end)?;
         }
-        (end == self.steps.len()).then_some(kind)
+        (object.end == self.steps.len()).then_some(object.kind)
     }
 
     /// Returns the address without its key, such as `aws_instance.a` for `aws_instance.a[0]`, if it names
     /// a symbol of the module itself.
     pub(super) fn symbol(&self) -> Option<String> {
-        let (_, end) = self.object(0)?;
+        let end = self.first_object()?.end;
         if end != self.steps.len() {
             return None;
         }

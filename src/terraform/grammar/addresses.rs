@@ -11,7 +11,7 @@ use crate::syntax::comments::without_comments;
 use crate::syntax::document::{Attribute, ValueRef};
 use crate::syntax::lexer::lex;
 use crate::syntax::token::Token;
-use crate::terraform::address::{Address, roots};
+use crate::terraform::address::{Address, Step, roots};
 use crate::terraform::{Role, SymbolKind};
 use crate::text::shorten;
 
@@ -40,6 +40,7 @@ impl<'t> Rules<'_, 't> {
     /// Returns the elements of the attribute `name`. Reports a value that is not a literal list.
     pub(super) fn expect_list(&mut self, name: &str, value: ValueRef<'t>) -> Vec<ValueRef<'t>> {
         let text = self.document.text();
+        // `elements` also accepts a list in parentheses or in `"${…}"`, which is not a literal list.
         if let Some(elements) = value.elements(text)
             && self.source_text(value).starts_with('[')
         {
@@ -47,8 +48,7 @@ impl<'t> Rules<'_, 't> {
         }
 
         // For a single resource or module, as in `depends_on = aws_vpc.a`, only the brackets are missing.
-        let is_element = Address::of(text, value)
-            .is_some_and(|address| !VALUE_ROOTS.contains(&address.name(0).unwrap_or_default()));
+        let is_element = Address::of(text, value).is_some_and(|address| !has_value_root(&address));
         self.out.push(message::not_a_list(value.span(), name, is_element));
         Vec::new()
     }
@@ -85,24 +85,27 @@ impl<'t> Rules<'_, 't> {
             None => self.source_text(value),
         };
 
-        if words.contains(&word) {
-            let quotes =
-                if self.role == Role::Test { Quotes::Rejected } else { Quotes::Deprecated };
-            // The word is valid, so this only reports quotes around it.
-            self.expect_address(value, quotes, "a keyword", |_| true);
-        } else {
+        if !words.contains(&word) {
             let name = &attribute.name.text;
-            let words = Accepted::Values(words.iter().map(ToString::to_string).collect());
-            self.out.push(value_not_permitted::invalid(value.span(), name, &shorten(word), words));
+            let accepted = Accepted::Values(words.iter().map(ToString::to_string).collect());
+            self.out.push(value_not_permitted::invalid(
+                value.span(),
+                name,
+                &shorten(word),
+                accepted,
+            ));
+            return;
         }
+
+        // The word is valid, so this only reports quotes around it.
+        let quotes = if self.role == Role::Test { Quotes::Rejected } else { Quotes::Deprecated };
+        self.expect_address(value, quotes, "a keyword", |_| true);
     }
 
     /// Checks a list of references, such as `expect_failures`.
     pub(super) fn check_references(&mut self, attribute: &Attribute<'t>) {
         for element in self.expect_list(&attribute.name.text, attribute.value) {
-            self.expect_address(element, Quotes::Deprecated, "a reference", |address| {
-                address.name(1).is_some()
-            });
+            self.expect_address(element, Quotes::Deprecated, "a reference", is_reference);
         }
     }
 
@@ -119,6 +122,7 @@ impl<'t> Rules<'_, 't> {
         }
     }
 
+    /// Checks `ignore_changes`, which is the keyword `all` or a list of attributes.
     pub(super) fn check_ignore_changes(&mut self, Attribute { name, value, .. }: &Attribute<'t>) {
         if matches!(self.source_text(*value), "all" | "\"all\"") {
             if let Some(string) = self.native_string(*value) {
@@ -134,11 +138,7 @@ impl<'t> Rules<'_, 't> {
             }
 
             let expected = "an attribute of this resource, without splats or computed keys";
-            self.expect_address(element, Quotes::Deprecated, expected, |address| {
-                let is_reference = matches!(address.name(0), Some("var" | "self" | "each"))
-                    && address.name(1).is_some();
-                address.is_constant() && !is_reference
-            });
+            self.expect_address(element, Quotes::Deprecated, expected, is_attribute_path);
         }
     }
 
@@ -147,6 +147,7 @@ impl<'t> Rules<'_, 't> {
         for element in self.expect_list(&attribute.name.text, attribute.value) {
             let is_valid = match element {
                 ValueRef::Native(tokens) => is_trigger(text, tokens),
+                // In JSON, the string is the expression itself, without `${…}` around it.
                 ValueRef::Json(_) => element.string(text).is_some_and(|string| {
                     !string.text.starts_with('$') && is_trigger(&string.text, &lex(&string.text))
                 }),
@@ -165,10 +166,7 @@ impl<'t> Rules<'_, 't> {
         }
 
         let expected = "a provider, such as `aws` or `aws.west`";
-        let address = self.expect_address(value, Quotes::Deprecated, expected, |address| {
-            // An alias and the key of an instance can follow the name, as in `aws.by_region[each.key]`.
-            address.name(0) != Some("var") && address.steps.len() <= 3 && address.name(2).is_none()
-        });
+        let address = self.expect_address(value, Quotes::Deprecated, expected, is_provider);
         if let Some(name) = address.as_ref().and_then(|address| address.name(0)) {
             self.check_provider_name(&Name { text: name.into(), span: value.span() });
         }
@@ -189,20 +187,14 @@ impl<'t> Rules<'_, 't> {
 
     /// Checks the address of what a block moves, removes, imports or overrides.
     pub(super) fn check_target(&mut self, block_type: &str, value: ValueRef<'t>) {
-        use SymbolKind::{Module, Resource};
-
         let (expected, is_valid): (_, fn(&Address) -> bool) = match block_type {
-            "import" => ("the address of a resource", |address| address.kind() == Some(Resource)),
-            "removed" => ("the address of a resource or module, without keys", |address| {
-                matches!(address.kind(), Some(Module | Resource)) && !address.has_keys()
-            }),
-            "moved" => ("the address of a resource or module, with constant keys", |address| {
-                address.kind().is_some() && address.is_constant()
-            }),
+            "import" => ("the address of a resource", can_be_imported),
+            "removed" => ("the address of a resource or module, without keys", can_be_removed),
+            "moved" => ("the address of a resource or module, with constant keys", can_be_moved),
             // The other blocks are overrides in tests. Newer versions of OpenTofu accept `[*]` in their
             // target, to override all instances.
             _ if without_comments(self.source_text(value)).contains('*') => return,
-            _ => ("the address of a resource or module", |address| address.kind().is_some()),
+            _ => ("the address of a resource or module", can_be_overridden),
         };
         self.expect_address(value, Quotes::Rejected, expected, is_valid);
     }
@@ -210,29 +202,78 @@ impl<'t> Rules<'_, 't> {
     /// Reports a `moved` block that moves a module to a resource, or a resource to a module.
     pub(super) fn check_moved(&mut self, contents: &BodyContents<'t, '_>) {
         let text = self.document.text();
-        let is_module = |value| Some(Address::of(text, value)?.kind()? == SymbolKind::Module);
+        let Some(from) = contents.attribute("from") else { return };
+        let Some(to) = contents.attribute("to") else { return };
 
-        if let Some(from) = contents.attribute("from")
-            && let Some(to) = contents.attribute("to")
-            && let Some(moves_module) = is_module(from.value)
-            && is_module(to.value) == Some(!moves_module)
-        {
-            let expected =
-                if moves_module { "a module, as in `from`" } else { "a resource, as in `from`" };
-            self.out.push(message::expected(to.value.span(), expected));
-        }
+        let kind_of = |value| Address::of(text, value)?.kind();
+        let Some(from_kind) = kind_of(from.value) else { return };
+        let Some(to_kind) = kind_of(to.value) else { return };
+
+        let expected = match (from_kind, to_kind) {
+            (SymbolKind::Module, SymbolKind::Module) => return,
+            (SymbolKind::Module, _) => "a module, as in `from`",
+            (_, SymbolKind::Module) => "a resource, as in `from`",
+            _ => return,
+        };
+        self.out.push(message::expected(to.value.span(), expected));
     }
+}
+
+/// Checks whether an address starts with one of the [`VALUE_ROOTS`].
+fn has_value_root(address: &Address) -> bool {
+    address.name(0).is_some_and(|root| VALUE_ROOTS.contains(&root))
+}
+
+/// Checks whether an address starts with two names, as `var.a` and `aws_vpc.a.id` do.
+fn is_reference(address: &Address) -> bool {
+    address.name(1).is_some()
+}
+
+/// Checks whether an address can be in `ignore_changes`, as `tags["Name"]` can and `var.a` cannot.
+fn is_attribute_path(address: &Address) -> bool {
+    let refers_to_value =
+        is_reference(address) && matches!(address.name(0), Some("var" | "self" | "each"));
+    address.is_constant() && !refers_to_value
+}
+
+/// Checks for the name of a provider, which an alias and the key of an instance can follow: `aws`,
+/// `aws.west` or `aws.by_region[each.key]`.
+fn is_provider(address: &Address) -> bool {
+    match &address.steps[..] {
+        [Step::Name(name), ..] if name == "var" => false,
+        [_] | [_, _] | [_, _, Step::Key(_) | Step::Computed] => true,
+        _ => false,
+    }
+}
+
+fn can_be_imported(address: &Address) -> bool {
+    address.kind() == Some(SymbolKind::Resource)
+}
+
+fn can_be_removed(address: &Address) -> bool {
+    matches!(address.kind(), Some(SymbolKind::Module | SymbolKind::Resource)) && !address.has_keys()
+}
+
+fn can_be_moved(address: &Address) -> bool {
+    address.kind().is_some() && address.is_constant()
+}
+
+fn can_be_overridden(address: &Address) -> bool {
+    address.kind().is_some()
 }
 
 /// Checks whether an address can be in `depends_on`: it is constant, and selects no attribute.
 fn is_dependency(address: &Address) -> bool {
-    let max_steps = match address.object(0) {
-        None => 0,
-        // A value such as `var.a` has two names.
-        _ if address.name(0).is_some_and(|root| VALUE_ROOTS.contains(&root)) => 2,
+    let Some(object) = address.first_object() else { return false };
+
+    let max_steps = if has_value_root(address) {
+        // Nothing can follow the two names of a value such as `var.a`.
+        2
+    } else if object.kind == SymbolKind::Module {
         // An output can follow a call, as in `module.a.id`.
-        Some((SymbolKind::Module, end)) => end + 1,
-        Some((_, end)) => end,
+        object.end + 1
+    } else {
+        object.end
     };
     address.is_constant() && address.steps.len() <= max_steps
 }

@@ -4,22 +4,18 @@
 //! express, such as that a value is an address or a constant.
 
 mod addresses;
+mod blocks;
 mod constants;
 mod names;
 mod requirements;
 
 use super::Role;
-use crate::diagnostic::{Assumptions, Diagnostic, Severity};
-use crate::messages::{
-    conflicting_attributes, duplicate_labels, invalid_label, missing_attribute, syntax_error,
-    unknown_attribute, unknown_block,
-};
+use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::messages::{duplicate_labels, missing_attribute, syntax_error, unknown_block};
+use crate::schema::Item;
 use crate::schema::built_in::{BuiltIn, Visited};
-use crate::schema::match_body::Fault;
 use crate::span::Span;
-use crate::suggest::similar_name;
-use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item, Node};
-use crate::types::infer_constant;
+use crate::syntax::document::{Attribute, Document};
 use addresses::Quotes;
 use constants::Variables;
 use foldhash::HashSet;
@@ -35,8 +31,6 @@ static MODULE: BuiltIn = BuiltIn::new(include_str!("module.schema.hcl"));
 static TEST: BuiltIn = BuiltIn::new(include_str!("test.schema.hcl"));
 static BACKENDS: BuiltIn = BuiltIn::new(include_str!("backends.schema.hcl"));
 static PROVISIONERS: BuiltIn = BuiltIn::new(include_str!("provisioners.schema.hcl"));
-
-const REMOVED_PROVISIONERS: [&str; 4] = ["chef", "habitat", "puppet", "salt-masterless"];
 
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
@@ -69,7 +63,7 @@ pub(crate) fn is_backend_setting(name: &str) -> bool {
     static NAMES: LazyLock<HashSet<&str>> = LazyLock::new(|| {
         let backends = BACKENDS.names().into_iter().filter_map(|backend| BACKENDS.named(backend));
         let settings = backends.flat_map(|(schema, body)| &schema.body(body).items);
-        settings.map(|setting| &**setting.key().1).collect()
+        settings.map(Item::key).map(|(_is_block, name)| &**name).collect()
     });
     NAMES.contains(name)
 }
@@ -164,14 +158,8 @@ impl<'t> Rules<'_, 't> {
             [outer, "provisioner"] => {
                 self.check_against_label_schema(block);
                 self.check_provisioner_source(block);
-                // A provisioner of a removed resource can only run when the resource is destroyed.
-                if *outer == "removed" && !body.contents.stands("when") {
-                    self.out.push(missing_attribute::missing(
-                        block.header,
-                        "when",
-                        Some(block_type),
-                        "when = destroy",
-                    ));
+                if *outer == "removed" {
+                    self.require_when(block, body.contents);
                 }
             }
             ["moved" | "removed" | "import" | "check"] if self.role == Role::Override => {
@@ -185,7 +173,7 @@ impl<'t> Rules<'_, 't> {
     /// Applies the rule for the value of an attribute, if it has one.
     fn check_attribute(&mut self, block_type: &str, attribute: &Attribute<'t>) {
         match (block_type, &*attribute.name.text) {
-            // Unlike the other attributes of these blocks, they need not be constant.
+            // All other attributes of variables and outputs must be constant, except for `depends_on`.
             ("variable" | "output", "type" | "value") => {}
             (_, "depends_on") => self.check_depends_on(attribute),
             // OpenTofu 1.12 evaluates `prevent_destroy`, but Terraform requires a constant.
@@ -201,16 +189,18 @@ impl<'t> Rules<'_, 't> {
             ("module", "source" | "version") => {
                 self.check_init_value(attribute, Variables::Allowed);
             }
-            ("provider", "version") | (_, "required_version" | "opentofu") => {
-                let syntax = match block_type {
-                    "provider" => VersionSyntax::Strict,
-                    _ => VersionSyntax::Lenient,
-                };
+            ("provider", "version") => {
                 self.check_constant(attribute);
-                self.check_version(attribute.value, syntax);
-                if attribute.name.text == "required_version" {
-                    self.check_no_prerelease(attribute.value);
-                }
+                self.check_version(attribute.value, VersionSyntax::Strict);
+            }
+            (_, "required_version") => {
+                self.check_constant(attribute);
+                self.check_version(attribute.value, VersionSyntax::Lenient);
+                self.check_no_prerelease(attribute.value);
+            }
+            (_, "opentofu") => {
+                self.check_constant(attribute);
+                self.check_version(attribute.value, VersionSyntax::Lenient);
             }
             (_, "provider") => self.check_provider_reference(attribute.value),
             (_, "providers") => self.check_providers_argument(attribute),
@@ -230,113 +220,6 @@ impl<'t> Rules<'_, 't> {
                     self.check_keyword(attribute, words);
                 }
             }
-        }
-    }
-
-    /// Removes the diagnostic for `dynamic = …`. The grammar only knows `dynamic` blocks, but a provider
-    /// can define an attribute with that name.
-    fn allow_attribute_named_dynamic(&mut self, body: &Visited<'_, 't>) {
-        for fault in &body.contents.faults {
-            if let Fault::NotAnAttribute(attribute, _) = fault
-                && attribute.name.text == "dynamic"
-            {
-                self.out.retain(|found| found.span != attribute.name.span);
-            }
-        }
-    }
-
-    /// Reports the blocks in a body whose attributes have arbitrary names.
-    fn check_only_attributes(&mut self, body: BodyRef<'t>, except: &[&str]) {
-        if self.document.is_json() {
-            return;
-        }
-        for item in self.document.plain_items(body) {
-            if matches!(item, Item::Block(_)) && !except.contains(&&*item.name().text) {
-                self.out.push(unknown_block::not_an_attribute(item.name()));
-            }
-        }
-    }
-
-    /// Reports the `attributes` and `blocks` that Terraform reserves, so that no provider can define them.
-    fn check_reserved_names(&mut self, block: &Block<'t>, attributes: &[&str], blocks: &[&str]) {
-        let place = || format!("`{}`", block.block_type.text);
-        for item in self.document.items_of(0, block.body).iter() {
-            let reserved = if item.is_block() { blocks } else { attributes };
-            if !reserved.iter().any(|name| item.is(name)) {
-                continue;
-            }
-            self.out.push(if item.is_block() {
-                unknown_block::not_allowed(&item.key(), &place())
-            } else {
-                unknown_attribute::not_allowed(&item.key(), &place())
-            });
-        }
-    }
-
-    /// Reports a `dynamic` block that generates `lifecycle` or `provisioner` blocks.
-    fn check_dynamic_label(&mut self, block: &Block<'t>) {
-        for label in &block.labels {
-            if matches!(&*label.text, "lifecycle" | "provisioner") {
-                self.out.push(unknown_block::not_allowed(label, "`dynamic`"));
-            }
-        }
-    }
-
-    /// Reports `enabled` in the `lifecycle` of a block with `count` or `for_each`.
-    fn check_enabled_conflict(&mut self, Visited { contents, .. }: &Visited<'_, 't>) {
-        let Some(repetition) = contents.attribute("count").or(contents.attribute("for_each"))
-        else {
-            return;
-        };
-
-        for lifecycle in contents.blocks("lifecycle") {
-            for item in self.document.plain_items(lifecycle.body) {
-                if item.name().text == "enabled" {
-                    self.out.push(conflicting_attributes::conflict(&repetition.name, item.name()));
-                }
-            }
-        }
-    }
-
-    /// Reports a provisioner with two sources, such as `source` and `content`. The schema cannot express
-    /// this, because a source that is `null` does not count.
-    fn check_provisioner_source(&mut self, block: &Block<'t>) {
-        let names: &[&str] = match block.labels.first().map(|label| &*label.text) {
-            Some("file") => &["source", "content"],
-            Some("remote-exec") => &["inline", "script", "scripts"],
-            _ => return,
-        };
-
-        let is_null = |item: &Node<'_>| infer_constant(*item).of.is_null();
-        let items = self.document.items_of(0, block.body).iter();
-        let mut sources =
-            items.filter(|item| names.iter().any(|name| item.is(name)) && !is_null(item));
-        if let (Some(first), Some(second)) = (sources.next(), sources.next()) {
-            // It is only an error for literals and lists. Any other expression may evaluate to `null`.
-            let is_set = |item: Node<'_>| item.literal().is_some() || item.elements().is_some();
-            let diagnostic = conflicting_attributes::conflict(&first.key(), &second.key());
-            self.out.push(diagnostic.at_most(Severity::error_if(is_set(first) && is_set(second))));
-        }
-    }
-
-    /// Checks a backend or a provisioner against the schema that its label selects.
-    fn check_against_label_schema(&mut self, block: &Block<'t>) {
-        let block_type = &*block.block_type.text;
-        let (Some(schemas), [label]) = (by_label(block_type), &block.labels[..]) else { return };
-        if let Some(found) = schemas.check_as(&label.text, self.document, block) {
-            return self.out.extend(found);
-        }
-
-        let suggestion = similar_name(&label.text, &schemas.names());
-        if block_type == "provisioner" && REMOVED_PROVISIONERS.contains(&&*label.text) {
-            self.out.push(invalid_label::invalid_name(
-                label,
-                block_type,
-                "it was removed in Terraform 0.15",
-            ));
-        } else if suggestion.is_some() || block_type == "backend" {
-            // A plugin can add a provisioner, so an unknown one is only reported if it looks like a typo.
-            self.out.push(invalid_label::unknown_type(label, block_type, suggestion));
         }
     }
 }

@@ -60,7 +60,10 @@ impl<'t> Rules<'_, 't> {
         let Some(Name { text, span }) = self.literal(value) else { return };
         let constraint = match Constraint::parse(&text) {
             Ok(constraint) => constraint,
-            Err(clause) => return self.out.push(invalid_version::invalid(span, clause)),
+            Err(clause) => {
+                self.out.push(invalid_version::invalid(span, clause));
+                return;
+            }
         };
 
         let mut clauses = text.split(',').map(str::trim).zip(&constraint.clauses);
@@ -148,25 +151,41 @@ impl<'t> Rules<'_, 't> {
     /// Checks one key of the entry for `provider` in `required_providers`.
     fn check_requirement(&mut self, provider: &str, key: &Name<'t>, value: ValueRef<'t>) {
         let name = &*key.text;
-        if name == "configuration_aliases" {
-            for alias in self.expect_list(name, value) {
-                let expected = format!("`{provider}.ALIAS`");
-                self.expect_address(alias, Quotes::Rejected, &expected, |address| {
-                    address.name(0) == Some(provider) && address.steps.len() <= 2
-                });
-            }
-        } else if !REQUIREMENT_KEYS.contains(&name) {
+        if !REQUIREMENT_KEYS.contains(&name) {
             self.report_unknown_key(key);
-        } else if let Some(found) = non_constant(self.document, name, value) {
+            return;
+        }
+        if name == "configuration_aliases" {
+            self.check_configuration_aliases(provider, value);
+            return;
+        }
+
+        // `source` and `version` must be constant strings.
+        if let Some(found) = non_constant(self.document, name, value) {
             self.out.push(found);
-        } else if !matches!(value_of(self.document.text(), value), None | Some(Value::String(_))) {
+            return;
+        }
+        if !matches!(value_of(self.document.text(), value), None | Some(Value::String(_))) {
             self.out.push(wrong_type::mismatch(value.span(), name, "expected a string", None));
-        } else if name == "version" {
+            return;
+        }
+
+        if name == "version" {
             self.check_version(value, VersionSyntax::Strict);
         } else if let Some(source) = self.literal(value)
             && let Some(reason) = provider_source_error(&source.text)
         {
             self.out.push(invalid_source::provider(value.span(), reason));
+        }
+    }
+
+    /// Checks that each element names `provider`, with or without an alias, as `aws.west` does for `aws`.
+    fn check_configuration_aliases(&mut self, provider: &str, value: ValueRef<'t>) {
+        for alias in self.expect_list("configuration_aliases", value) {
+            let expected = format!("`{provider}.ALIAS`");
+            self.expect_address(alias, Quotes::Rejected, &expected, |address| {
+                address.name(0) == Some(provider) && address.steps.len() <= 2
+            });
         }
     }
 

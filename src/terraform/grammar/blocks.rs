@@ -1,0 +1,152 @@
+//! Checks which items a block can contain or combine, and which type its label can select.
+
+use super::{Rules, by_label};
+use crate::diagnostic::Severity;
+use crate::messages::{
+    conflicting_attributes, invalid_label, missing_attribute, unknown_attribute, unknown_block,
+};
+use crate::schema::built_in::Visited;
+use crate::schema::match_body::{BodyContents, Fault};
+use crate::suggest::similar_name;
+use crate::syntax::document::{Block, BodyRef, Item, Items, Node};
+use crate::types::infer_constant;
+
+const REMOVED_PROVISIONERS: [&str; 4] = ["chef", "habitat", "puppet", "salt-masterless"];
+
+impl<'t> Rules<'_, 't> {
+    fn items_in(&self, block: &Block<'t>) -> Items<'t> {
+        // The grammar checks each file by itself, so its index in a module does not matter.
+        const ONLY_FILE: usize = 0;
+        self.document.items_of(ONLY_FILE, block.body)
+    }
+
+    /// Removes the diagnostic for `dynamic = …`. The grammar only knows `dynamic` blocks, but a provider
+    /// can define an attribute with that name.
+    pub(super) fn allow_attribute_named_dynamic(&mut self, body: &Visited<'_, 't>) {
+        for fault in &body.contents.faults {
+            if let Fault::NotAnAttribute(attribute, _) = fault
+                && attribute.name.text == "dynamic"
+            {
+                self.out.retain(|found| found.span != attribute.name.span);
+            }
+        }
+    }
+
+    /// Reports the blocks in a body whose attributes have arbitrary names.
+    pub(super) fn check_only_attributes(&mut self, body: BodyRef<'t>, except: &[&str]) {
+        if self.document.is_json() {
+            return;
+        }
+
+        for item in self.document.plain_items(body) {
+            if matches!(item, Item::Block(_)) && !except.contains(&&*item.name().text) {
+                self.out.push(unknown_block::not_an_attribute(item.name()));
+            }
+        }
+    }
+
+    /// Reports the `attributes` and `blocks` that Terraform reserves, so that no provider can define them.
+    pub(super) fn check_reserved_names(
+        &mut self,
+        block: &Block<'t>,
+        attributes: &[&str],
+        blocks: &[&str],
+    ) {
+        let place = || format!("`{}`", block.block_type.text);
+        for item in self.items_in(block).iter() {
+            let reserved = if item.is_block() { blocks } else { attributes };
+            if !reserved.iter().any(|name| item.is(name)) {
+                continue;
+            }
+            self.out.push(if item.is_block() {
+                unknown_block::not_allowed(&item.key(), &place())
+            } else {
+                unknown_attribute::not_allowed(&item.key(), &place())
+            });
+        }
+    }
+
+    /// Reports a `dynamic` block that generates `lifecycle` or `provisioner` blocks.
+    pub(super) fn check_dynamic_label(&mut self, block: &Block<'t>) {
+        for label in &block.labels {
+            if matches!(&*label.text, "lifecycle" | "provisioner") {
+                self.out.push(unknown_block::not_allowed(label, "`dynamic`"));
+            }
+        }
+    }
+
+    /// Reports `enabled` in the `lifecycle` of a block with `count` or `for_each`.
+    pub(super) fn check_enabled_conflict(&mut self, Visited { contents, .. }: &Visited<'_, 't>) {
+        let Some(repetition) = contents.attribute("count").or(contents.attribute("for_each"))
+        else {
+            return;
+        };
+
+        for lifecycle in contents.blocks("lifecycle") {
+            for item in self.document.plain_items(lifecycle.body) {
+                if item.name().text == "enabled" {
+                    self.out.push(conflicting_attributes::conflict(&repetition.name, item.name()));
+                }
+            }
+        }
+    }
+
+    /// Reports a provisioner with two sources, such as `source` and `content`. The schema cannot express
+    /// this, because a source that is `null` does not count.
+    pub(super) fn check_provisioner_source(&mut self, block: &Block<'t>) {
+        let names: &[&str] = match block.labels.first().map(|label| &*label.text) {
+            Some("file") => &["source", "content"],
+            Some("remote-exec") => &["inline", "script", "scripts"],
+            _ => return,
+        };
+
+        let is_null = |item: &Node<'_>| infer_constant(*item).of.is_null();
+        let items = self.items_in(block).iter();
+        let mut sources =
+            items.filter(|item| names.iter().any(|name| item.is(name)) && !is_null(item));
+        if let (Some(first), Some(second)) = (sources.next(), sources.next()) {
+            // It is only an error for literals and lists. Any other expression may evaluate to `null`.
+            let is_set = |item: Node<'_>| item.literal().is_some() || item.elements().is_some();
+            let diagnostic = conflicting_attributes::conflict(&first.key(), &second.key());
+            self.out.push(diagnostic.at_most(Severity::error_if(is_set(first) && is_set(second))));
+        }
+    }
+
+    /// Reports a provisioner in a `removed` block that lacks `when`. It can only run when the resource is
+    /// destroyed, which is not the default.
+    pub(super) fn require_when(&mut self, block: &Block<'t>, contents: &BodyContents<'t, '_>) {
+        // A misspelled `when` counts as present, since it has a diagnostic of its own.
+        let has_when = contents.stands("when");
+        if !has_when {
+            let example = "when = destroy";
+            self.out.push(missing_attribute::missing(
+                block.header,
+                "when",
+                Some("provisioner"),
+                example,
+            ));
+        }
+    }
+
+    /// Checks a backend or a provisioner against the schema that its label selects.
+    pub(super) fn check_against_label_schema(&mut self, block: &Block<'t>) {
+        let block_type = &*block.block_type.text;
+        let (Some(schemas), [label]) = (by_label(block_type), &block.labels[..]) else { return };
+        if let Some(found) = schemas.check_as(&label.text, self.document, block) {
+            self.out.extend(found);
+            return;
+        }
+
+        let suggestion = similar_name(&label.text, &schemas.names());
+        if block_type == "provisioner" && REMOVED_PROVISIONERS.contains(&&*label.text) {
+            self.out.push(invalid_label::invalid_name(
+                label,
+                block_type,
+                "it was removed in Terraform 0.15",
+            ));
+        } else if suggestion.is_some() || block_type == "backend" {
+            // A plugin can add a provisioner, so an unknown one is only reported if it looks like a typo.
+            self.out.push(invalid_label::unknown_type(label, block_type, suggestion));
+        }
+    }
+}

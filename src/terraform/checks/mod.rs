@@ -3,6 +3,7 @@
 //! Examples are a second `backend` block, a `source` that does not exist, and conflicting versions.
 
 mod calls;
+mod local_sources;
 mod providers;
 mod refactoring;
 mod versions;

@@ -43,7 +43,7 @@ impl Checker<'_> {
         // An override file can replace the argument that has the reference, so it is then only a warning.
         let severity =
             Severity::warning_if(module.files.iter().any(|file| file.role == Role::Override));
-        let mut is_passed_by_alias = HashMap::default();
+        let mut is_passed_cache = HashMap::default();
         let mut suggestion_budget = Budget::default();
 
         for (file, reference) in self.queries.references().all() {
@@ -53,10 +53,10 @@ impl Checker<'_> {
             let needs_alias_of_module = symbol.kind == SymbolKind::Provider
                 && module.files[file].role != Role::Test
                 && symbol.type_name().is_some_and(can_be_provider);
-            if !needs_alias_of_module
-                || module.symbol(&symbol.address).is_some()
-                || *is_passed_by_alias.entry(alias).or_insert_with(|| self.is_passed(alias))
-            {
+            if !needs_alias_of_module || module.symbol(&symbol.address).is_some() {
+                continue;
+            }
+            if *is_passed_cache.entry(alias).or_insert_with(|| self.is_passed(alias)) {
                 continue;
             }
 

@@ -131,15 +131,15 @@ impl<'a> ModuleCheck<'a> {
                 && output_starts.range((*file, start)..(*file, end)).next().is_some()
         };
 
-        let reported: HashSet<_> = self.found.iter().map(place_of).collect();
+        let reported: HashSet<_> = self.found.iter().map(Identity::of).collect();
         let mut seen = HashSet::default();
         for error in errors {
-            let place = place_of(&error);
-            if is_about_output(&error) || reported.contains(&place) {
+            let identity = Identity::of(&error);
+            if is_about_output(&error) || reported.contains(&identity) {
                 continue;
             }
             // Inference visits the body of a loop for each element, and so can repeat an error.
-            if seen.insert((place, error.diagnostic.message.clone())) {
+            if seen.insert((identity, error.diagnostic.message.clone())) {
                 self.found.push(error);
             }
         }
@@ -173,8 +173,8 @@ impl<'a> ModuleCheck<'a> {
         let scenarios = Scenarios::of(&module.directory, files);
         let all = for_all_inputs.into_iter().chain(scenarios.of_custom_lints.iter().cloned());
 
-        let mut places = HashSet::default();
-        self.found.extend(all.filter(|new| places.insert(place_of(new))));
+        let mut seen = HashSet::default();
+        self.found.extend(all.filter(|found| seen.insert(Identity::of(found))));
         check.add_omission(self.omissions);
     }
 
@@ -187,6 +187,16 @@ impl<'a> ModuleCheck<'a> {
     }
 }
 
-fn place_of(found: &FileDiagnostic) -> (usize, Span, &'static str) {
-    (found.file, found.diagnostic.span, found.diagnostic.lint)
+/// The key by which repeated diagnostics are recognized, even if their messages differ.
+#[derive(PartialEq, Eq, Hash)]
+struct Identity {
+    file: usize,
+    span: Span,
+    lint: &'static str,
+}
+
+impl Identity {
+    fn of(FileDiagnostic { file, diagnostic }: &FileDiagnostic) -> Self {
+        Self { file: *file, span: diagnostic.span, lint: diagnostic.lint }
+    }
 }

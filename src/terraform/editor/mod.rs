@@ -1,5 +1,6 @@
 //! Editor support for Terraform files: completion, types, hover, symbols and renames.
 
+mod inputs;
 mod moved;
 mod occurrences;
 mod policies;
@@ -8,27 +9,22 @@ mod rename;
 mod symbols;
 mod values;
 
+pub(crate) use inputs::inputs;
 pub(crate) use occurrences::occurrences;
 pub(crate) use rename::{UseSearch, Verdict};
+pub(super) use symbols::{follow, owning_module};
 
 use super::analyzer::{Terraform, with_added_files};
 use super::grammar;
-use super::model::{
-    Declaration, Module, Role, Sources, SymbolKind, module_directory, module_paths,
-};
+use super::model::{Module, Role, SymbolKind, module_directory, module_paths};
 use super::typing::{self, Position};
 use crate::analysis::editor::{Cursor, Editor, Header, PluginFunction};
 use crate::db::Files;
-use crate::schema::rules::AttributeRules;
-use crate::schema::{self, Attribute, Item, Value};
+use crate::schema::Item;
 use crate::span::Span;
-use crate::syntax::document::Node;
-use crate::syntax::parse::expression;
-use crate::text::shorten;
-use crate::types::{Field, Functions, Type, declared_type, infer_constant};
+use crate::types::{Field, Functions, Type};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-pub(super) use symbols::{follow, owning_module};
 
 /// Keywords that a type constraint can contain.
 const TYPE_KEYWORDS: [&str; 10] =
@@ -206,48 +202,4 @@ fn other_addresses(cursor: &Cursor<'_>, kinds: &[SymbolKind]) -> Option<Vec<Stri
         .collect();
     addresses.sort();
     Some(addresses)
-}
-
-/// Returns the variables of the module in `directory`, as the attributes that set them.
-pub(crate) fn inputs(directory: &Path, files: Files<'_>) -> Vec<Attribute> {
-    let module = files.get::<Module>(directory);
-    let sources = Sources::new(&module, files);
-    module
-        .symbols(SymbolKind::Variable)
-        .map(|variable| describe_variable(variable, &sources))
-        .collect()
-}
-
-/// Describes a `variable` block as an attribute of a schema.
-fn describe_variable(variable: &Declaration, sources: &Sources<'_>) -> Attribute {
-    let mut rules = AttributeRules::default();
-    for item in sources.items(variable) {
-        match &*item.name() {
-            "type" => rules.of = schema_type(item).unwrap_or_default(),
-            "default" => rules.default = Some(shorten(item.text(item.value_span()))),
-            "sensitive" => rules.sensitive = item.word() != "false",
-            "description" => {
-                rules.description = infer_constant(item).of.as_str().map(str::to_owned);
-            }
-            _ => {}
-        }
-    }
-
-    let name = variable.symbol.name().to_owned().into();
-    Attribute {
-        name,
-        required: rules.default.is_none(),
-        value: Value::Any,
-        rules: Some(Box::new(rules)),
-    }
-}
-
-/// Converts the `type` attribute of a variable to the type of a schema.
-fn schema_type(attribute: Node<'_>) -> Option<schema::types::Type> {
-    let tree = attribute.document().unquoted_tree(attribute.value()?)?;
-    let declared = declared_type(&tree, &mut Vec::new());
-
-    // Printing it removes the defaults of optional attributes, which schemas do not have.
-    let printed = expression(&declared.to_string())?;
-    schema::types::Type::read(&printed).ok()
 }

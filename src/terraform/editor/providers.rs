@@ -36,11 +36,9 @@ impl ResourceSchema {
         Self::new(cursor, definition.provider_name()?, kind, type_name)
     }
 
-    /// Returns the schema of the resource or `provider` block around the cursor, and the depth of its
-    /// body: 1 at the top level, and 2 for a `data` block in a `check` block.
-    fn around_cursor(cursor: &Cursor<'_>) -> Option<(Self, usize)> {
-        let index = usize::from(cursor.blocks.first()?.block_type == "check");
-        let block = cursor.blocks.get(index)?;
+    /// Returns the schema of the resource or `provider` block around the cursor.
+    fn around_cursor(cursor: &Cursor<'_>) -> Option<Self> {
+        let block = cursor.blocks.get(resource_position(cursor))?;
         let kind = Kind::of_block(&block.block_type)?;
         let label = block.labels.first()?;
 
@@ -53,13 +51,16 @@ impl ResourceSchema {
             .and_then(|definition| definition.provider_name())
             .or(label.split('_').next())?;
 
-        Some((Self::new(cursor, local_name, kind, label)?, index + 1))
+        Self::new(cursor, local_name, kind, label)
     }
 
-    /// Returns the member that defines the body at the cursor. `depth` is that of [`Self::around_cursor`].
-    fn member_at_cursor(&self, cursor: &Cursor<'_>, depth: usize) -> Option<&Member> {
+    /// Returns the member that defines the body at the cursor: the resource itself, or a block in it.
+    fn member_at_cursor(&self, cursor: &Cursor<'_>) -> Option<&Member> {
+        let block_types = cursor.generated_block_types();
+        let nested_types = block_types.get(resource_position(cursor) + 1..)?;
+
         let mut member = &self.member;
-        for block_type in cursor.generated_block_types().get(depth..)? {
+        for block_type in nested_types {
             member = member.get(block_type)?;
         }
         Some(member)
@@ -73,10 +74,19 @@ impl ResourceSchema {
     }
 }
 
+/// Returns the index of the resource or `provider` block in [`Cursor::blocks`]. It is the outermost block,
+/// except for a data source in a `check` block.
+fn resource_position(cursor: &Cursor<'_>) -> usize {
+    match cursor.blocks.first() {
+        Some(outermost) if outermost.block_type == "check" => 1,
+        _ => 0,
+    }
+}
+
 /// Returns the arguments and blocks that the provider defines for the body at the cursor.
 pub(super) fn items(cursor: &Cursor<'_>) -> Option<Vec<Item>> {
-    let (schema, depth) = ResourceSchema::around_cursor(cursor)?;
-    Some(schema.member_at_cursor(cursor, depth)?.described_items())
+    let schema = ResourceSchema::around_cursor(cursor)?;
+    Some(schema.member_at_cursor(cursor)?.described_items())
 }
 
 /// Returns the completions for the first label of a block: the types of resources or of `dynamic`
@@ -87,20 +97,36 @@ pub(super) fn labels(cursor: &Cursor<'_>, header: &Header) -> Option<Vec<String>
     }
 
     if header.block_type == "dynamic" {
-        let block_type = |item| match item {
-            Item::Block(block) => Some(block.block_type.to_string()),
-            Item::Attribute(_) => None,
-        };
-        return Some(items(cursor)?.into_iter().filter_map(block_type).collect());
+        return nested_block_types(cursor);
     }
 
-    let kind = Kind::of_block(&header.block_type)?;
+    match Kind::of_block(&header.block_type)? {
+        Kind::Configuration => Some(provider_names(cursor)),
+        kind => resource_types(cursor, kind),
+    }
+}
+
+/// Returns the types of the blocks that the provider defines for the body at the cursor.
+fn nested_block_types(cursor: &Cursor<'_>) -> Option<Vec<String>> {
+    let block_type = |item| match item {
+        Item::Block(block) => Some(block.block_type.to_string()),
+        Item::Attribute(_) => None,
+    };
+    Some(items(cursor)?.into_iter().filter_map(block_type).collect())
+}
+
+/// Returns the local names of the providers of the module.
+fn provider_names(cursor: &Cursor<'_>) -> Vec<String> {
+    let module = module_of(cursor);
+    let names = Providers::new(&module, cursor.files).names();
+    names.into_iter().filter(|name| !name.is_empty()).collect()
+}
+
+/// Returns the types of resources of one `kind` that the providers of the module have.
+fn resource_types(cursor: &Cursor<'_>, kind: Kind) -> Option<Vec<String>> {
     let module = module_of(cursor);
     let mut providers = Providers::new(&module, cursor.files);
     let mut names = providers.names();
-    if kind == Kind::Configuration {
-        return Some(names.into_iter().filter(|name| !name.is_empty()).collect());
-    }
 
     // A provider need not be declared: the start of the type selects it, such as `aws` in `"aws_s3`.
     let text = cursor.files.text(&cursor.path)?;
@@ -143,7 +169,7 @@ pub(super) fn functions(cursor: &Cursor<'_>) -> Vec<PluginFunction> {
 /// Returns the completions for `ignore_changes`: `all`, and the names that the resource can set.
 pub(super) fn ignore_changes_values(cursor: &Cursor<'_>) -> Vec<String> {
     let mut names = vec!["all".to_owned()];
-    if let Some((schema, _)) = ResourceSchema::around_cursor(cursor) {
+    if let Some(schema) = ResourceSchema::around_cursor(cursor) {
         let settable = schema.member.members().iter().filter(|member| !member.is(flag::READ_ONLY));
         names.extend(settable.map(|member| member.name.to_string()));
     }
@@ -199,8 +225,8 @@ fn describe_reference(cursor: &Cursor<'_>, text: &str, word: Span) -> Option<Str
 
 /// Describes the argument or the block whose name is `word`.
 fn describe_item(cursor: &Cursor<'_>, text: &str, word: Span) -> Option<String> {
-    let (schema, depth) = ResourceSchema::around_cursor(cursor)?;
-    let member = schema.member_at_cursor(cursor, depth)?.get(&text[word.range()])?;
+    let schema = ResourceSchema::around_cursor(cursor)?;
+    let member = schema.member_at_cursor(cursor)?.get(&text[word.range()])?;
 
     let before = text[..word.start as usize].trim_end_matches([' ', '\t']);
     let starts_item = before.ends_with(['\n', '{']);

@@ -186,7 +186,6 @@ impl UseSearch<'_> {
 
     /// Checks a file that belongs to another module, or to none.
     fn check_foreign_file(&self, path: &Path, owner: Option<&Path>) -> Verdict {
-        let name = self.name();
         let file = self.files.get::<FileDefinitions>(path);
         let directory_name = self.home.file_name().unwrap_or_default().to_string_lossy();
 
@@ -199,26 +198,43 @@ impl UseSearch<'_> {
         if self.is_in_interface()
             && module.symbols(SymbolKind::Module).any(|call| call.source().is_none())
         {
-            self.refuse_word("a module with a computed `source` may use it", path, name)?;
+            self.refuse_word("a module with a computed `source` may use it", path, self.name())?;
         }
 
-        // The remaining uses only apply to a root module: its outputs can be read from its state, and any
-        // file can be passed to it with `-var-file`.
-        if !callers(self.home, self.files).is_empty() {
-            return Ok(());
+        let is_root_module = callers(self.home, self.files).is_empty();
+        if is_root_module && self.is(SymbolKind::Output) {
+            self.check_remote_state(path)?;
         }
-        if self.is(SymbolKind::Output) {
-            for selection in [format!("outputs.{name}"), format!("outputs[\"{name}\"]")] {
-                self.refuse_word("it may be read from the remote state", path, &selection)?;
-            }
-        } else if self.is(SymbolKind::Variable)
-            && !owner.is_some_and(|owner| self.declares_variable(owner))
-        {
-            let value = file.values.iter().find(|value| *value.name.name == *name);
-            let span = value.map(|value| value.name.span);
-            self.refuse("a file outside of the module may set it", path, span)?;
+        if is_root_module && self.is(SymbolKind::Variable) {
+            self.check_foreign_values(path, &file, owner)?;
         }
         Ok(())
+    }
+
+    /// Refuses to rename an output of a root module if a file may read it from the state of that module.
+    fn check_remote_state(&self, path: &Path) -> Verdict {
+        let name = self.name();
+        for selection in [format!("outputs.{name}"), format!("outputs[\"{name}\"]")] {
+            self.refuse_word("it may be read from the remote state", path, &selection)?;
+        }
+        Ok(())
+    }
+
+    /// Refuses to rename a variable of a root module if a file elsewhere sets it, since any file can be
+    /// passed with `-var-file`. The value does not count if the `owner` of the file has such a variable.
+    fn check_foreign_values(
+        &self,
+        path: &Path,
+        file: &FileDefinitions,
+        owner: Option<&Path>,
+    ) -> Verdict {
+        if owner.is_some_and(|owner| self.declares_variable(owner)) {
+            return Ok(());
+        }
+
+        let value = file.values.iter().find(|value| *value.name.name == *self.name());
+        let span = value.map(|value| value.name.span);
+        self.refuse("a file outside of the module may set it", path, span)
     }
 
     /// Refuses to rename a variable at the top of a test if it is also set for another module. Such
@@ -231,6 +247,9 @@ impl UseSearch<'_> {
             })
         };
 
+        // A mention has a source if it is in a `run` block with a module of its own.
+        let is_set_for_other_module = || mentions().any(|mention| mention.source.is_some());
+
         let is_own_test = owner == Some(self.home);
         let mut other_modules = references
             .runs
@@ -240,8 +259,7 @@ impl UseSearch<'_> {
         let is_shared = other_modules.any(|module| match module {
             // The test belongs to the module with the variable. The other module may use the value too.
             Some(module) if is_own_test => {
-                self.declares_variable(&module)
-                    || mentions().any(|mention| mention.source.is_some())
+                self.declares_variable(&module) || is_set_for_other_module()
             }
             // The test belongs to a different module, and runs the one with the variable.
             Some(module) => module == self.home,
@@ -252,7 +270,6 @@ impl UseSearch<'_> {
             return Ok(());
         }
 
-        // A mention has a source if it is in a `run` block with a module of its own.
         let shared = mentions().find(|mention| mention.source.is_none());
         self.refuse("a test sets it for several modules", path, shared.map(|mention| mention.name))
     }

@@ -1,0 +1,55 @@
+//! Describes the variables of a module as attributes of a schema, so that editors can offer them.
+
+use crate::db::Files;
+use crate::schema::rules::AttributeRules;
+use crate::schema::{self, Attribute, Value};
+use crate::syntax::document::Node;
+use crate::syntax::parse::expression;
+use crate::terraform::model::{Declaration, Module, Sources, SymbolKind};
+use crate::text::shorten;
+use crate::types::{declared_type, infer_constant};
+use std::path::Path;
+
+/// Returns the variables of the module in `directory`, as the attributes that set them.
+pub(crate) fn inputs(directory: &Path, files: Files<'_>) -> Vec<Attribute> {
+    let module = files.get::<Module>(directory);
+    let sources = Sources::new(&module, files);
+    module
+        .symbols(SymbolKind::Variable)
+        .map(|variable| describe_variable(variable, &sources))
+        .collect()
+}
+
+/// Describes a `variable` block as an attribute of a schema.
+fn describe_variable(variable: &Declaration, sources: &Sources<'_>) -> Attribute {
+    let mut rules = AttributeRules::default();
+    for item in sources.items(variable) {
+        match &*item.name() {
+            "type" => rules.of = schema_type(item).unwrap_or_default(),
+            "default" => rules.default = Some(shorten(item.text(item.value_span()))),
+            "sensitive" => rules.sensitive = item.word() != "false",
+            "description" => {
+                rules.description = infer_constant(item).of.as_str().map(str::to_owned);
+            }
+            _ => {}
+        }
+    }
+
+    let name = variable.symbol.name().to_owned().into();
+    Attribute {
+        name,
+        required: rules.default.is_none(),
+        value: Value::Any,
+        rules: Some(Box::new(rules)),
+    }
+}
+
+/// Converts the `type` attribute of a variable to the type of a schema.
+fn schema_type(attribute: Node<'_>) -> Option<schema::types::Type> {
+    let tree = attribute.document().unquoted_tree(attribute.value()?)?;
+    let declared = declared_type(&tree, &mut Vec::new());
+
+    // Printing it removes the defaults of optional attributes, which schemas do not have.
+    let printed = expression(&declared.to_string())?;
+    schema::types::Type::read(&printed).ok()
+}

@@ -3,11 +3,10 @@
 //! A name that seems to be undefined may be defined in a gap. For example, `var.region` may be declared in
 //! the template `variables.tf.j2`, from which a build generates `variables.tf`.
 
-use super::Role;
-use crate::db::{Derived, Files, Listing, SMALL_FILE};
+use super::{Role, ignored_files};
+use crate::db::{Files, Listing, SMALL_FILE};
 use crate::syntax::tags;
 use crate::text::find_word;
-use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -78,10 +77,8 @@ pub(super) fn missing_files(directory: &Path, files: Files<'_>) -> Vec<Gap> {
     let listing = files.get::<Listing>(directory);
 
     let mut gaps = find_templates_and_encrypted_files(directory, &listing, files);
-    for ignored in &files.get::<IgnoredFiles>(directory).0 {
-        gaps.extend(ignored.gap(directory, &listing));
-    }
-    gaps.extend(find_terraspace_templates(directory, files).into_iter().flatten());
+    gaps.extend(ignored_files::gaps(directory, &listing, files));
+    gaps.extend(find_terraspace_templates(directory, files).unwrap_or_default());
     gaps
 }
 
@@ -127,89 +124,6 @@ fn find_terraspace_templates(directory: &Path, files: Files<'_>) -> Option<Vec<G
 }
 
 /// Checks whether a file with this name can add definitions. Override files cannot.
-fn can_define_names(name: &str) -> bool {
+pub(super) fn can_define_names(name: &str) -> bool {
     matches!(Role::of_file(Path::new(name)), Role::Terraform | Role::OpenTofu)
-}
-
-/// Checks whether a pattern in `.gitignore` can be meant for generated files: an exact name, or a pattern
-/// such as `_*.tf`, `*.gen.tf` or `*.tf.json`. Other patterns, such as `*.local.tf`, are for personal
-/// settings, which no committed file needs.
-fn may_be_generated(pattern: &str) -> bool {
-    let mut words = pattern.split(|c: char| !c.is_alphabetic());
-    !pattern.contains('*')
-        || pattern.starts_with('_')
-        || words.any(|word| matches!(word, "autogen" | "gen" | "generated" | "json"))
-}
-
-/// A line of a `.gitignore` that names a file of a module.
-#[derive(Clone)]
-struct IgnoredFile {
-    /// The part of the pattern after the last `/`, such as `*.gen.tf`.
-    name: Arc<str>,
-    rule: Arc<Gitignore>,
-    /// Whether the pattern names no directory.
-    is_for_all_directories: bool,
-}
-
-impl IgnoredFile {
-    /// Reads a line of the `.gitignore` in `directory`. Returns `None` unless it can be meant for a
-    /// generated file with definitions.
-    fn parse(line: &str, directory: &Path) -> Option<Self> {
-        let name = line.rsplit('/').next().unwrap_or(line);
-        // A file such as `backend.tf` is taken to only configure the backend, which defines no names.
-        if !can_define_names(name)
-            || !may_be_generated(name)
-            || name.starts_with("backend.")
-            || line.starts_with(['#', '!'])
-        {
-            return None;
-        }
-
-        let rule = GitignoreBuilder::new(directory).add_line(None, line).ok()?.build().ok()?;
-        Some(Self {
-            name: name.into(),
-            rule: Arc::new(rule),
-            is_for_all_directories: line.trim_start_matches("**/") == name,
-        })
-    }
-
-    /// Returns a gap if the line applies to `directory`, and no file there matches it yet.
-    fn gap(&self, directory: &Path, listing: &Listing) -> Option<Gap> {
-        let is_ignored = |path: &Path| self.rule.matched(path, false).is_ignore();
-        // The rule can only be matched against a path, so make up a file that has a matching name.
-        let example = directory.join(self.name.replace('*', "x"));
-        if !is_ignored(&example) || listing.entries.iter().any(|entry| is_ignored(&entry.path)) {
-            return None;
-        }
-
-        // A line for all directories in a `.gitignore` further up is probably meant for another module.
-        let is_doubtful = self.is_for_all_directories && self.rule.path() != directory;
-        Some(Gap {
-            reason: format!("`{}` is in `.gitignore`, so it may be generated", self.name),
-            text: None,
-            extent: if is_doubtful { Extent::Doubtful } else { Extent::Anything },
-        })
-    }
-}
-
-/// The lines for generated files in the `.gitignore` of a directory and in those above it.
-struct IgnoredFiles(Vec<IgnoredFile>);
-
-impl Derived for IgnoredFiles {
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let mut ignored = match directory.parent() {
-            Some(parent) if files.repository(directory) != directory => {
-                files.get::<Self>(parent).0.clone()
-            }
-            _ => Vec::new(),
-        };
-
-        if let Some(path) = files.file(directory, ".gitignore")
-            && let Some(text) = files.text_up_to(&path, SMALL_FILE)
-        {
-            let lines = text.lines().map(str::trim_end);
-            ignored.extend(lines.filter_map(|line| IgnoredFile::parse(line, directory)));
-        }
-        Self(ignored)
-    }
 }

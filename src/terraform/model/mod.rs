@@ -10,6 +10,7 @@ mod definition;
 mod file_definitions;
 mod files;
 mod gaps;
+mod ignored_files;
 mod installed;
 mod module;
 mod module_source;

@@ -1,0 +1,97 @@
+//! Finds the files that a build probably generates for a module, from lines such as `*.gen.tf` in
+//! `.gitignore`.
+
+use super::gaps::{Extent, Gap, can_define_names};
+use crate::db::{Derived, Files, Listing, SMALL_FILE};
+use ignore::gitignore::{Gitignore, GitignoreBuilder};
+use std::path::Path;
+use std::sync::Arc;
+
+/// Returns a gap for each line that names a generated file which is missing in `directory`.
+pub(super) fn gaps(directory: &Path, listing: &Listing, files: Files<'_>) -> Vec<Gap> {
+    let IgnoredFiles(lines) = &*files.get::<IgnoredFiles>(directory);
+    lines.iter().filter_map(|line| line.gap(directory, listing)).collect()
+}
+
+/// Checks whether a pattern in `.gitignore` can be meant for generated files: an exact name, or a pattern
+/// such as `_*.tf`, `*.gen.tf` or `*.tf.json`. Other patterns, such as `*.local.tf`, are for personal
+/// settings, which no committed file needs.
+fn may_be_generated(pattern: &str) -> bool {
+    let mut words = pattern.split(|c: char| !c.is_alphabetic());
+    !pattern.contains('*')
+        || pattern.starts_with('_')
+        || words.any(|word| matches!(word, "autogen" | "gen" | "generated" | "json"))
+}
+
+/// A line of a `.gitignore` that names a file of a module.
+#[derive(Clone)]
+struct IgnoredFile {
+    /// The part of the pattern after the last `/`, such as `*.gen.tf`.
+    name: Arc<str>,
+    rule: Arc<Gitignore>,
+    /// Whether the pattern names no directory.
+    is_for_all_directories: bool,
+}
+
+impl IgnoredFile {
+    /// Reads a line of the `.gitignore` in `directory`. Returns `None` unless it can be meant for a
+    /// generated file with definitions.
+    fn parse(line: &str, directory: &Path) -> Option<Self> {
+        let name = line.rsplit('/').next().unwrap_or(line);
+        // A file such as `backend.tf` is taken to only configure the backend, which defines no names.
+        if !can_define_names(name)
+            || !may_be_generated(name)
+            || name.starts_with("backend.")
+            || line.starts_with(['#', '!'])
+        {
+            return None;
+        }
+
+        let rule = GitignoreBuilder::new(directory).add_line(None, line).ok()?.build().ok()?;
+        Some(Self {
+            name: name.into(),
+            rule: Arc::new(rule),
+            is_for_all_directories: line.trim_start_matches("**/") == name,
+        })
+    }
+
+    /// Returns a gap if the line applies to `directory`, and no file there matches it yet.
+    fn gap(&self, directory: &Path, listing: &Listing) -> Option<Gap> {
+        let is_ignored = |path: &Path| self.rule.matched(path, false).is_ignore();
+        // The rule can only be matched against a path, so make up a file that has a matching name.
+        let example = directory.join(self.name.replace('*', "x"));
+        if !is_ignored(&example) || listing.entries.iter().any(|entry| is_ignored(&entry.path)) {
+            return None;
+        }
+
+        // A line for all directories in a `.gitignore` further up is probably meant for another module.
+        let is_doubtful = self.is_for_all_directories && self.rule.path() != directory;
+        Some(Gap {
+            reason: format!("`{}` is in `.gitignore`, so it may be generated", self.name),
+            text: None,
+            extent: if is_doubtful { Extent::Doubtful } else { Extent::Anything },
+        })
+    }
+}
+
+/// The lines for generated files in the `.gitignore` of a directory and in those above it.
+struct IgnoredFiles(Vec<IgnoredFile>);
+
+impl Derived for IgnoredFiles {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let mut ignored = match directory.parent() {
+            Some(parent) if files.repository(directory) != directory => {
+                files.get::<Self>(parent).0.clone()
+            }
+            _ => Vec::new(),
+        };
+
+        if let Some(path) = files.file(directory, ".gitignore")
+            && let Some(text) = files.text_up_to(&path, SMALL_FILE)
+        {
+            let lines = text.lines().map(str::trim_end);
+            ignored.extend(lines.filter_map(|line| IgnoredFile::parse(line, directory)));
+        }
+        Self(ignored)
+    }
+}

@@ -48,16 +48,23 @@ impl Project {
 
 /// Writes all files of a group, or returns an error for each of them.
 fn write_group(group: &[&Change], replacer: &Replacer) -> Vec<ReplaceError> {
-    let mut all = Vec::new();
+    let mut replacements = Vec::new();
     for Change { path, before, after, .. } in group {
-        all.push((Source { path: path.clone(), text: before.text.clone() }, after.text.as_str()));
+        let source = Source { path: path.clone(), text: before.text.clone() };
+        replacements.push((source, after.text.as_str()));
     }
 
-    if let [(source, new_text)] = &all[..] {
+    if let [(source, new_text)] = &replacements[..] {
         return Vec::from_iter(replacer.replace(source, new_text).err());
     }
-    let Err(mut errors) = replacer.replace_together(&all) else { return Vec::new() };
+    match replacer.replace_together(&replacements) {
+        Ok(()) => Vec::new(),
+        Err(errors) => errors_for_whole_group(group, errors),
+    }
+}
 
+/// Turns the `errors` of [`Replacer::replace_together`] into one error for each file of the group.
+fn errors_for_whole_group(group: &[&Change], mut errors: Vec<ReplaceError>) -> Vec<ReplaceError> {
     // The first error is the cause. The others are for files that could not be restored.
     let cause = errors[0].path.clone();
     for change in group.iter().filter(|change| change.path != cause) {

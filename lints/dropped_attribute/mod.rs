@@ -5,15 +5,16 @@ use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::syntax::document::{Node, ValueRef, ValueTree};
+use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::parse::key_name;
 use crate::syntax::parse::unwrapped;
-use crate::syntax::selections::words;
+use crate::terraform::identifiers::reference_names;
 use crate::terraform::model::{Declaration, Symbol, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::{listed, spelled};
 use crate::types::{Field, Shape, Type};
 use foldhash::HashMap;
-use hcl_edit::expr::{Expression, Object, ObjectKey};
+use hcl_edit::expr::{Expression, Object};
 use std::cell::LazyCell;
 
 declare_lint! {
@@ -79,10 +80,14 @@ fn referenced_local<'a>(
     context: &ModuleContext<'a>,
     argument: Node<'_>,
 ) -> Option<&'a Declaration> {
-    let ValueRef::Native(tokens) = argument.value()? else { return None };
-    let words: Vec<&str> = words(tokens).iter().map(|word| argument.text(word.span)).collect();
+    let tree = argument.tree().filter(|_| !argument.is_json())?;
+    let traversal = unwrapped(tree.expression()).as_traversal()?;
+    let ["local", name] = reference_names(tree.expression())?[..] else { return None };
 
-    let ["local", ".", name] = words[..] else { return None };
+    // `reference_names` skips indexes, so `local.a[0]` has the same names.
+    if traversal.operators.len() > 1 {
+        return None;
+    }
     context.module.named(SymbolKind::Local, &[name])
 }
 
@@ -119,14 +124,6 @@ fn check_value(
     }
 }
 
-/// Returns the name in a key, unless it is computed.
-fn name_of(key: &ObjectKey) -> Option<&str> {
-    match key {
-        ObjectKey::Ident(name) => Some(name.as_str()),
-        ObjectKey::Expression(expression) => expression.as_str(),
-    }
-}
-
 /// An expression that is assigned to a variable.
 struct Assignment<'a> {
     context: &'a ModuleContext<'a>,
@@ -158,11 +155,11 @@ impl Assignment<'_> {
 
     fn check_object(&self, object: &Object, fields: &[Field]) {
         let is_unset =
-            |field: &&Field| object.iter().all(|(key, _)| name_of(key) != Some(&*field.name));
+            |field: &&Field| object.iter().all(|(key, _)| key_name(key) != Some(&*field.name));
         let unset = LazyCell::new(|| fields.iter().filter(is_unset).collect::<Vec<_>>());
 
         for (key, value) in object {
-            let Some(name) = name_of(key) else { continue };
+            let Some(name) = key_name(key) else { continue };
             match fields.binary_search_by(|field| (*field.name).cmp(name)) {
                 Ok(index) => self.check(value.expr(), &fields[index].of),
                 Err(_) => self.report(self.tree.span_of(key), name, &unset),

@@ -9,6 +9,7 @@ use crate::lint::declare_lint;
 use crate::providers::flag;
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
+use crate::syntax::parse::calls_any;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::{Instance, ModuleContext, ModulePass};
 use crate::text::listed;
@@ -45,8 +46,6 @@ struct Candidate<'a> {
 enum Key {
     Value(String),
     Expression(Fingerprint),
-    /// The source of a value in JSON.
-    Source(String),
 }
 
 /// The arguments that are equal for two resources of one type if they manage the same object.
@@ -138,11 +137,16 @@ fn identity_of(
     context: &ModuleContext<'_>,
 ) -> Option<Identity> {
     let arguments = candidate.arguments.iter().map(|argument| key_of(*argument, instance));
-    let optional = |name: &str| key_of(context.argument(candidate.resource, name)?, instance);
+    let region = match context.argument(candidate.resource, "region") {
+        Some(region) if !instance.value_of(region).is_null() => Some(key_of(region, instance)?),
+        _ => None,
+    };
+    let provider = context.argument(candidate.resource, "provider");
+
     Some(Identity {
         arguments: arguments.collect::<Option<_>>()?,
-        provider: optional("provider"),
-        region: optional("region"),
+        provider: provider.and_then(|provider| key_of(provider, instance)),
+        region,
     })
 }
 
@@ -159,15 +163,9 @@ fn key_of(argument: Node<'_>, instance: &Instance<'_>) -> Option<Key> {
         return Some(Key::Value(text.to_owned()));
     }
 
-    if IMPURE_FUNCTIONS.iter().any(|function| argument.has_name_in_code(function)) {
-        return None;
-    }
-    match argument.tree() {
-        Some(tree) if !argument.is_json() => {
-            Some(Key::Expression(Fingerprint::of(tree.expression())))
-        }
-        _ => Some(Key::Source(argument.text(value.span).to_owned())),
-    }
+    let tree = argument.document().template_tree(argument.value()?)?;
+    let is_random = calls_any(tree.expression(), &IMPURE_FUNCTIONS);
+    (!is_random).then(|| Key::Expression(Fingerprint::of(tree.expression())))
 }
 
 fn report(

@@ -148,10 +148,10 @@ impl TryCalls<'_> {
         let module = self.context.module;
         let call = module.named(SymbolKind::Module, &[reference.name])?;
         let index = reference.steps.first()?;
-        let is_number = matches!(
-            index.value(),
-            TraversalOperator::Index(Expression::Number(_)) | TraversalOperator::LegacyIndex(_)
-        );
+        let is_number = match index.value() {
+            TraversalOperator::Index(key) => unwrapped(key).is_number(),
+            step => matches!(step, TraversalOperator::LegacyIndex(_)),
+        };
         if !is_number || call.repetition.is_some() || !module.is_reliable(call) {
             return None;
         }

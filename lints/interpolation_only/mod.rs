@@ -133,8 +133,7 @@ fn is_whole_value(text: &str, before: &[Token], wrapper: &[Token], after: &[Toke
     match previous.kind {
         T::OpenBracket | T::OpenParen => {
             // Without quotes, `for` as the first item would start a `for` expression.
-            if wrapper.iter().any(|token| token.kind == T::Identifier && token.text(text) == "for")
-            {
+            if innermost(wrapper).first().is_some_and(|first| first.text(text) == "for") {
                 return false;
             }
         }
@@ -155,7 +154,7 @@ fn is_whole_value(text: &str, before: &[Token], wrapper: &[Token], after: &[Toke
 /// Reports a wrapper that has no fix, because the expression may need parentheses in its place.
 fn in_key_or_operand(wrapper: &[Token], after: &[Token]) -> Diagnostic {
     let span = span_of(wrapper);
-    if after.first().is_some_and(|next| next.kind == T::Equal) {
+    if after.iter().find(|token| !is_trivia(token.kind)).is_some_and(|next| next.kind == T::Equal) {
         return Diagnostic::new(NAME, span, "unnecessary interpolation in an object key")
             .help("write the expression in parentheses instead");
     }

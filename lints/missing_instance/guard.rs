@@ -45,6 +45,10 @@ struct Term {
     fingerprint: Fingerprint,
     /// The expression as it is written, with single spaces, for messages.
     text: String,
+    /// Whether it is a binary operation or a conditional, which needs parentheses after `!`.
+    has_operator: bool,
+    /// Whether it is `||` or a conditional, which also needs parentheses beside `&&`.
+    is_choice: bool,
 }
 
 /// The tree of the value of an attribute, with the index of its file.
@@ -58,7 +62,14 @@ impl Source<'_> {
     fn term(self, expression: &Expression) -> Term {
         let written = expression.span().and_then(|range| self.tree.source().get(range));
         let words: Vec<&str> = written.unwrap_or_default().split_whitespace().collect();
-        Term { fingerprint: Fingerprint::of(expression), text: words.join(" ") }
+
+        let operator = expression.as_binary_op().map(|operation| *operation.operator.value());
+        Term {
+            fingerprint: Fingerprint::of(expression),
+            text: words.join(" "),
+            has_operator: operator.is_some() || expression.is_conditional(),
+            is_choice: operator == Some(BinaryOperator::Or) || expression.is_conditional(),
+        }
     }
 
     pub(super) fn span_of(self, part: &impl hcl_edit::Span) -> Span {
@@ -141,9 +152,9 @@ impl fmt::Display for Guard {
             match (compared, holds) {
                 (Some(compared), true) => write!(f, "{text} == {}", compared.text),
                 (Some(compared), false) => write!(f, "{text} != {}", compared.text),
-                (None, true) if text.contains("||") => write!(f, "({text})"),
+                (None, true) if term.is_choice => write!(f, "({text})"),
                 (None, true) => f.write_str(text),
-                (None, false) if text.contains(' ') => write!(f, "!({text})"),
+                (None, false) if term.has_operator => write!(f, "!({text})"),
                 (None, false) => write!(f, "!{text}"),
             }?;
         }

@@ -4,6 +4,7 @@ use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::providers::{Member, flag};
 use crate::syntax::document::Node;
+use crate::terraform::ignore_changes::whole_item;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 
@@ -33,8 +34,8 @@ fn check(context: &ModuleContext<'_>) {
 /// Reports the entries of an `ignore_changes` list that are read-only in the `schema` of the resource.
 fn check_list(context: &ModuleContext<'_>, list: Node<'_>, schema: &Member) {
     for entry in list.elements().unwrap_or_default() {
-        let name = list.text(entry.span()).trim_matches('"');
-        if !schema.get(name).is_some_and(|member| member.is(flag::READ_ONLY)) {
+        let Some(name) = whole_item(list, entry) else { continue };
+        if !schema.get(&name).is_some_and(|member| member.is(flag::READ_ONLY)) {
             continue;
         }
 

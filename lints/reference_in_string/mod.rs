@@ -3,10 +3,14 @@
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
 use crate::lint::declare_lint;
-use crate::syntax::document::{Document, Node, ValueRef};
+use crate::syntax::document::{Document, Node, ValueRef, ValueTree};
+use crate::syntax::parse::{key_name, step_name};
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Declaration, Module, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
+use hcl_edit::Decorated;
+use hcl_edit::expr::{ObjectKey, ObjectValue, TraversalOperator};
+use hcl_edit::visit::{Visit, visit_traversal_operator};
 
 declare_lint! {
     name: "reference-in-string",
@@ -27,7 +31,11 @@ fn check(context: &ModuleContext<'_>) {
     let module = context.module;
     let mut documents =
         (0..module.files.len()).filter_map(|file| context.sources().valid_document(file));
-    if !documents.any(|document| spells_symbol(module, document)) {
+    let has_candidate = |document| match document {
+        Document::Native { text, tokens, .. } => spells_symbol(module, text, tokens),
+        Document::Json { .. } => false,
+    };
+    if !documents.any(has_candidate) {
         return;
     }
 
@@ -43,9 +51,8 @@ fn check(context: &ModuleContext<'_>) {
     }
 }
 
-/// Checks quickly whether any string in a document has the text of a reference, such as `"var.zone"`.
-fn spells_symbol(module: &Module, document: Document<'_>) -> bool {
-    let Document::Native { text, tokens, .. } = document else { return false };
+/// Checks quickly whether any string in these tokens has the text of a reference, such as `"var.zone"`.
+fn spells_symbol(module: &Module, text: &str, tokens: &[Token]) -> bool {
     let mut strings = tokens.iter().filter(|token| token.kind == TokenKind::QuotedText);
     strings.any(|string| spelled_symbol(module, string.text(text)).is_some())
 }
@@ -56,47 +63,65 @@ fn check_item(context: &ModuleContext<'_>, owner: &Declaration, outermost: Node<
 
     let mut pending = vec![outermost];
     while let Some(item) = pending.pop() {
-        match item.value() {
-            Some(ValueRef::Native(tokens)) => check_value(context, owner, item, tokens),
-            _ => pending.extend(item.items().iter().filter(|inner| !has_addresses(inner))),
+        let Some(ValueRef::Native(tokens)) = item.value() else {
+            pending.extend(item.items().iter().filter(|inner| !has_addresses(inner)));
+            continue;
+        };
+
+        if spells_symbol(context.module, item.document().text(), tokens)
+            && !is_prose(&item.name())
+            && let Some(tree) = item.tree()
+        {
+            StringFinder { context, owner, attribute: item, tree: &tree }
+                .visit_expr(tree.expression());
         }
     }
 }
 
-/// Checks the strings among the `tokens` of the value of an attribute.
-fn check_value(
-    context: &ModuleContext<'_>,
-    owner: &Declaration,
-    attribute: Node<'_>,
-    tokens: &[Token],
-) {
-    let tokens: Vec<Token> =
-        tokens.iter().filter(|token| !token.kind.is_comment()).copied().collect();
+/// Checks whether an argument or a key with this name holds a description or a message.
+fn is_prose(name: &str) -> bool {
+    let name = name.to_lowercase();
+    PROSE.iter().any(|end| name.ends_with(end))
+}
 
-    for (at, string) in tokens.windows(3).enumerate() {
-        let [open, quoted, close] = string else { continue };
-        if open.kind != TokenKind::OpenQuote || close.kind != TokenKind::CloseQuote {
-            continue;
-        }
+/// A visitor of the strings in a value, except for keys, indexes and prose.
+struct StringFinder<'a> {
+    context: &'a ModuleContext<'a>,
+    /// The declaration that contains the attribute.
+    owner: &'a Declaration,
+    attribute: Node<'a>,
+    tree: &'a ValueTree<'a>,
+}
 
-        let text = attribute.text(quoted.span);
-        let Some(target) = spelled_symbol(context.module, text) else { continue };
+impl Visit for StringFinder<'_> {
+    fn visit_string(&mut self, string: &Decorated<String>) {
+        // The source is read, because an author who writes an escape means text.
+        let span = self.tree.span_of(string);
+        let text = self.attribute.text(span).trim_matches('"');
+        let Some(target) = spelled_symbol(self.context.module, text) else { return };
+
         // Without the quotes, the declaration would refer to itself.
-        if target.id == owner.id {
-            continue;
+        if target.id == self.owner.id {
+            return;
         }
 
-        let (before, after) = without_parentheses(&tokens[..at], &tokens[at + string.len()..]);
-        if is_key(before, after) || is_prose(attribute, before) {
-            continue;
-        }
-
-        let span = open.span.to(close.span);
         let noun = target.symbol.kind.noun();
         let diagnostic = Diagnostic::new(NAME, span, format!("`{text}` is in quotes"))
             .label(format!("this is text, and not the value of the {noun}"))
             .fix(Fix::unquote(span, text));
-        context.report(attribute.file, diagnostic);
+        self.context.report(self.attribute.file, diagnostic);
+    }
+
+    fn visit_object_item(&mut self, key: &ObjectKey, value: &ObjectValue) {
+        if !key_name(key).is_some_and(is_prose) {
+            self.visit_expr(value.expr());
+        }
+    }
+
+    fn visit_traversal_operator(&mut self, step: &TraversalOperator) {
+        if step_name(step).is_none() {
+            visit_traversal_operator(self, step);
+        }
     }
 }
 
@@ -139,52 +164,4 @@ fn name_of_step(step: &str) -> Option<&str> {
         _ => step,
     };
     hcl_edit::Ident::try_new(name).is_ok().then_some(name)
-}
-
-/// Checks whether the string between these tokens is the key of an object, or an index.
-fn is_key(before: &[Token], after: &[Token]) -> bool {
-    use TokenKind::{CloseBracket, CloseParen, Colon, Equal, Identifier, OpenBracket, Question};
-
-    match (before, after.first().map(|next| next.kind)) {
-        // `"key" = value`
-        (_, Some(Equal)) => true,
-        // `"key" : value`, but not `condition ? "text" : other`
-        ([.., last], Some(Colon)) => last.kind != Question,
-        // `map["key"]`, but not the list `["text"]`
-        ([.., indexed, last], Some(CloseBracket)) => {
-            last.kind == OpenBracket
-                && matches!(indexed.kind, Identifier | CloseBracket | CloseParen)
-        }
-        _ => false,
-    }
-}
-
-/// Returns the tokens before and after a string, without the parentheses around it.
-fn without_parentheses<'t>(
-    mut before: &'t [Token],
-    mut after: &'t [Token],
-) -> (&'t [Token], &'t [Token]) {
-    while let [outside @ .., open] = before
-        && let [close, rest @ ..] = after
-        && (open.kind, close.kind) == (TokenKind::OpenParen, TokenKind::CloseParen)
-    {
-        (before, after) = (outside, rest);
-    }
-    (before, after)
-}
-
-/// Checks whether the string after the tokens `before` in an attribute is a description or a message.
-fn is_prose(attribute: Node<'_>, before: &[Token]) -> bool {
-    let is_separator = |token: &Token| matches!(token.kind, TokenKind::Equal | TokenKind::Colon);
-    let name = match before {
-        // `"key" = "text"`
-        [.., key, quote, last] if quote.kind == TokenKind::CloseQuote && is_separator(last) => {
-            attribute.text(key.span)
-        }
-        // `key = "text"`
-        [.., key, last] if is_separator(last) => attribute.text(key.span),
-        // The string does not follow the key of an object.
-        _ => attribute.text(attribute.name_span()),
-    };
-    PROSE.iter().any(|end| name.to_lowercase().ends_with(end))
 }

@@ -7,9 +7,7 @@ use crate::lint::declare_lint;
 use crate::providers::CORE;
 use crate::span::Span;
 use crate::syntax::comments::without_comments;
-use crate::syntax::document::ValueTree;
-use crate::syntax::lexer::lex;
-use crate::syntax::selections::words;
+use crate::syntax::selections::Selections;
 use crate::terraform::model::{Module, ModuleFile};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::find_word;
@@ -39,8 +37,14 @@ fn check(context: &ModuleContext<'_>) {
         let parsed = ParsedFile::new(context.text(index), file_type);
         let Some(document) = parsed.document() else { continue };
 
-        let may_use_workspace = |source: &str| source.contains("workspace");
-        document.visit_trees(may_use_workspace, |tree| check_value(context, index, tree));
+        for selection in Selections::with_name(document, "workspace").found {
+            if let Some(root) = selection.root_named("terraform")
+                && let Some(name) = selection.step(0)
+                && name.text == "workspace"
+            {
+                report(context, index, root.span.to(name.span));
+            }
+        }
     }
 }
 
@@ -60,31 +64,8 @@ fn allows_1_0(module: &Module) -> bool {
     !allowed.clauses.is_empty() && releases.any(|release| allowed.allows(&release))
 }
 
-/// Reports each `terraform.workspace` in a value.
-fn check_value(context: &ModuleContext<'_>, file: usize, tree: &ValueTree<'_>) {
-    for span in workspace_references(tree.source()) {
-        let message = "`terraform.workspace` is always `default` in remote runs of Terraform 1.0";
-        let diagnostic = Diagnostic::new(NAME, tree.place(span), message)
-            .help("require Terraform 1.1 or later, or use a variable");
-        context.report(file, diagnostic);
-    }
-}
-
-/// Returns the spans of `terraform.workspace` in an expression.
-fn workspace_references(source: &str) -> Vec<Span> {
-    let tokens = words(&lex(source));
-
-    let mut spans = Vec::new();
-    for (at, window) in tokens.windows(3).enumerate() {
-        if !window.iter().map(|token| token.text(source)).eq(["terraform", ".", "workspace"]) {
-            continue;
-        }
-
-        // In `var.terraform.workspace`, these are attributes of something else.
-        let follows_dot = at > 0 && tokens[at - 1].text(source) == ".";
-        if !follows_dot {
-            spans.push(window[0].span.to(window[2].span));
-        }
-    }
-    spans
+fn report(context: &ModuleContext<'_>, file: usize, span: Span) {
+    let message = "`terraform.workspace` is always `default` in remote runs of Terraform 1.0";
+    let help = "require Terraform 1.1 or later, or use a variable";
+    context.report(file, Diagnostic::new(NAME, span, message).help(help));
 }

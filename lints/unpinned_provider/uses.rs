@@ -1,12 +1,12 @@
 //! The places at which a module uses its providers. Other lints about providers need them too.
 
+use crate::text::file_contains;
+use crate::languages::FileType;
+use crate::db::ParsedFile;
 use crate::span::Span;
-use crate::syntax::lexer::lex;
-use crate::syntax::selections::words;
-use crate::syntax::token::TokenKind;
 use crate::terraform::model::{Reference, SymbolKind};
 use crate::terraform::pass::ModuleContext;
-use crate::text::file_contains;
+use crate::terraform::provider_functions::provider_calls;
 use foldhash::HashSet;
 
 /// A place that uses or configures a provider.
@@ -45,17 +45,15 @@ pub(super) fn provider_uses(context: &ModuleContext<'_>) -> Vec<ProviderUse> {
     // Calls such as `provider::aws::arn_parse(…)`.
     for file in 0..context.module.files.len() {
         let text = context.text(file);
-        if !file_contains(&text, "::") {
+        if !file_contains(&text, "::") || !file_contains(&text, "provider") {
             continue;
         }
 
-        for window in words(&lex(&text)).windows(3) {
-            if let [keyword, colons, name] = window
-                && keyword.text(&text) == "provider"
-                && colons.kind == TokenKind::DoubleColon
-            {
-                add(name.text(&text), file, keyword.span.to(colons.span));
-            }
+        // The file is read again, because the public view of a module has no syntax.
+        let file_type = FileType { is_json: context.module.files[file].is_json(), ..FileType::TERRAFORM };
+        let parsed = ParsedFile::new(text, file_type);
+        for call in parsed.document().into_iter().flat_map(provider_calls) {
+            add(&call.provider.text, file, call.namespace);
         }
     }
     found

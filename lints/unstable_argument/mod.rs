@@ -2,11 +2,15 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
-use crate::syntax::document::{Node, ValueRef};
-use crate::syntax::token::{Token, TokenKind};
+use crate::span::Span;
+use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::parse::key_name;
+use crate::terraform::ignore_changes::may_cover;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::file_contains;
+use hcl_edit::expr::{Expression, FuncCall, ObjectKey, ObjectValue};
+use hcl_edit::visit::{Visit, visit_expr, visit_object_item};
 
 declare_lint! {
     name: "unstable-argument",
@@ -18,6 +22,9 @@ declare_lint! {
 
 /// Functions with a different result in each call, each with the resource type that keeps the result stable.
 const FUNCTIONS: [(&str, &str); 2] = [("timestamp", "time_static"), ("uuid", "random_uuid")];
+
+/// Functions whose arguments may only be used for some inputs, as in `coalesce(var.id, uuid())`.
+const FALLBACK_FUNCTIONS: [&str; 3] = ["coalesce", "lookup", "try"];
 
 /// Types of resources that exist to cause changes, or are cheap to create in each run.
 const EXEMPT_TYPES: [&str; 5] = [
@@ -73,76 +80,65 @@ fn is_exempt(item: Node<'_>, ignore_changes: Option<Node<'_>>) -> bool {
         Some(dynamic) => dynamic.label.text,
         None => item.name(),
     };
-    EXEMPT_ITEMS.contains(&&*name) || ignore_changes.is_some_and(|list| ignores(list, &name))
-}
-
-/// Checks whether `ignore_changes` covers the item `name` or a part of it, as `tags["Date"]` does for `tags`.
-fn ignores(ignore_changes: Node<'_>, name: &str) -> bool {
-    // A value that is not a list, such as `all`, may cover anything.
-    let Some(paths) = ignore_changes.elements() else { return true };
-
-    paths.iter().any(|path| {
-        let path = ignore_changes.text(path.span()).trim_matches('"');
-        path.split(['.', '[']).next() == Some(name)
-    })
+    EXEMPT_ITEMS.contains(&&*name) || ignore_changes.is_some_and(|list| may_cover(list, &name))
 }
 
 /// Reports the calls of [`FUNCTIONS`] in the value of an argument.
 fn check_argument(context: &ModuleContext<'_>, argument: Node<'_>) {
-    let Some(ValueRef::Native(tokens)) = argument.value() else { return };
-    if !FUNCTIONS.iter().any(|(name, _)| argument.has_name_in_code(name)) {
+    let may_call = FUNCTIONS.iter().any(|(name, _)| argument.has_name_in_code(name));
+    if !may_call || argument.is_json() || shows_intent(&argument.name()) {
         return;
     }
 
-    let tokens: Vec<Token> =
-        tokens.iter().filter(|token| !token.kind.is_comment()).copied().collect();
-    for (at, call) in tokens.windows(3).enumerate() {
-        let [name, open, close] = call else { continue };
-        if open.kind != TokenKind::OpenParen || close.kind != TokenKind::CloseParen {
-            continue;
-        }
-
-        let called = argument.text(name.span);
-        let Some((function, replacement)) =
-            FUNCTIONS.iter().find(|(function, _)| *function == called)
-        else {
-            continue;
-        };
-        let before = &tokens[..at];
-        if is_intended(argument, before) || may_be_fallback(argument, before) {
-            continue;
-        }
-
-        let message = format!("`{function}()` changes `{}` in every plan", argument.name());
-        let diagnostic = Diagnostic::new(NAME, name.span.to(close.span), message)
-            .help(format!("use a `{replacement}` resource, or `ignore_changes`"));
-        context.report(argument.file, diagnostic);
+    if let Some(tree) = argument.tree() {
+        CallFinder { context, argument, tree: &tree }.visit_expr(tree.expression());
     }
 }
 
-/// Checks whether the name of an argument, or the last key in the tokens `before` a call, has a word of
-/// [`INTENT`], as in `{ redeploy_at = timestamp() }`.
-fn is_intended(argument: Node<'_>, before: &[Token]) -> bool {
-    let assignment =
-        before.iter().rposition(|token| matches!(token.kind, TokenKind::Equal | TokenKind::Colon));
-    let before_assignment = &before[..assignment.unwrap_or(0)];
-    let key = before_assignment
-        .iter()
-        .rfind(|token| matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText));
-
-    let shows_intent = |name| {
-        let name = argument.text(name).to_lowercase();
-        INTENT.iter().any(|intent| name.contains(intent))
-    };
-    key.is_some_and(|key| shows_intent(key.span)) || shows_intent(argument.name_span())
+/// Checks whether the name of an argument or a key has a word of [`INTENT`], as `redeploy_at` does.
+fn shows_intent(name: &str) -> bool {
+    let name = name.to_lowercase();
+    INTENT.iter().any(|intent| name.contains(intent))
 }
 
-/// Checks whether the call after the tokens `before` may only be used for some inputs, as in
-/// `coalesce(var.id, uuid())`.
-fn may_be_fallback(argument: Node<'_>, before: &[Token]) -> bool {
-    before.iter().any(|token| match token.kind {
-        TokenKind::Question => true,
-        TokenKind::Identifier => matches!(argument.text(token.span), "coalesce" | "lookup" | "try"),
-        _ => false,
-    })
+/// A visitor of the parts of a value that are used for all inputs, and whose change is not intended.
+struct CallFinder<'a> {
+    context: &'a ModuleContext<'a>,
+    argument: Node<'a>,
+    tree: &'a ValueTree<'a>,
+}
+
+impl Visit for CallFinder<'_> {
+    fn visit_expr(&mut self, node: &Expression) {
+        match node {
+            // A branch may only be a fallback.
+            Expression::Conditional(conditional) => self.visit_expr(&conditional.cond_expr),
+            Expression::FuncCall(call) if FALLBACK_FUNCTIONS.contains(&call.name.name.as_str()) => {
+            }
+            Expression::FuncCall(call) if call.args.is_empty() => {
+                self.check_call(call, self.tree.span_of(node));
+            }
+            _ => visit_expr(self, node),
+        }
+    }
+
+    fn visit_object_item(&mut self, key: &ObjectKey, value: &ObjectValue) {
+        if !key_name(key).is_some_and(shows_intent) {
+            visit_object_item(self, key, value);
+        }
+    }
+}
+
+impl CallFinder<'_> {
+    fn check_call(&self, call: &FuncCall, span: Span) {
+        let is_called = |name: &str| name == call.name.name.as_str() && !call.name.is_namespaced();
+        let Some((function, replacement)) = FUNCTIONS.iter().find(|(name, _)| is_called(name))
+        else {
+            return;
+        };
+
+        let message = format!("`{function}()` changes `{}` in every plan", self.argument.name());
+        let help = format!("use a `{replacement}` resource, or `ignore_changes`");
+        self.context.report(self.argument.file, Diagnostic::new(NAME, span, message).help(help));
+    }
 }

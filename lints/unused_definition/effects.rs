@@ -287,7 +287,7 @@ impl FailureSearch<'_> {
 
 /// Checks whether a call of `format` has a literal format whose only verb is `%s`, and one value for each.
 fn only_formats_strings(call: &FuncCall) -> bool {
-    let Some(format) = call.args.get(0).and_then(Expression::as_str) else { return false };
+    let Some(format) = call.args.get(0).and_then(|it| unwrapped(it).as_str()) else { return false };
 
     let value_count = call.args.len() - 1;
     format.matches("%s").count() == value_count && !format.replace("%s", "").contains('%')
@@ -295,7 +295,7 @@ fn only_formats_strings(call: &FuncCall) -> bool {
 
 /// Checks whether `key` is the `k` of `for k, v in …`, which differs for each element.
 fn is_key_variable(key: &Expression, expression: &ForExpr) -> bool {
-    match (key.as_variable(), &expression.intro.key_var) {
+    match (unwrapped(key).as_variable(), &expression.intro.key_var) {
         (Some(name), Some(key_variable)) => name.as_str() == key_variable.as_str(),
         _ => false,
     }

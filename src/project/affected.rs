@@ -210,9 +210,14 @@ impl Graph {
 
     /// Returns the units that may read `file`. `changed` are its path and those of its removed directories.
     ///
-    /// A unit may do so if a member is in a directory above the file, or mentions the last component of one
-    /// of these paths. The dependencies of these units are included.
+    /// Any unit may read a data file, whose path is often computed. It only reads a source file if a member is
+    /// in a directory above that, or mentions the last component of one of these paths, or if it is a
+    /// dependency of such a unit.
     fn candidates(&self, file: &Path, changed: &[&Path], files: Files<'_>) -> Vec<&Unit> {
+        if analyzers::of(file, files).is_none() {
+            return self.units.iter().collect();
+        }
+
         let names: Vec<&str> =
             changed.iter().filter_map(|path| path.file_name()?.to_str()).collect();
         let may_read = |member: &PathBuf| {

@@ -13,10 +13,11 @@ use super::literal::is_trivia;
 use super::token::TokenKind;
 use crate::span::Span;
 use crate::text::contains_rare;
-use hcl_edit::expr::{Expression, ObjectKey, TraversalOperator};
+use hcl_edit::Span as _;
+use hcl_edit::expr::{Expression, FuncName, ObjectKey, TraversalOperator};
 use hcl_edit::parser::parse_expr;
 use hcl_edit::template::Element;
-use hcl_edit::{Decorated, Span as _};
+use hcl_edit::visit::Visit;
 
 /// Maximum number of keys in a parsed object, since hcl-edit takes quadratic time for them.
 const MAX_KEYS: usize = 2_000;
@@ -41,11 +42,9 @@ pub(crate) fn passed_names(expr: &Expression) -> Vec<(&str, &str)> {
 
     match unwrapped(expr) {
         Expression::Traversal(traversal) => {
-            let root = traversal.expr.as_variable();
-            match (root, traversal.operators.first().map(Decorated::value)) {
-                (Some(root), Some(TraversalOperator::GetAttr(name))) => {
-                    vec![(root.as_str(), name.as_str())]
-                }
+            let root = unwrapped(&traversal.expr).as_variable();
+            match (root, traversal.operators.first().and_then(|step| step_name(step))) {
+                (Some(root), Some(name)) => vec![(root.as_str(), name)],
                 _ => Vec::new(),
             }
         }
@@ -59,6 +58,41 @@ pub(crate) fn passed_names(expr: &Expression) -> Vec<(&str, &str)> {
     }
 }
 
+/// Returns the name that `.name` or `["name"]` selects.
+pub(crate) fn step_name(step: &TraversalOperator) -> Option<&str> {
+    match step {
+        TraversalOperator::GetAttr(name) => Some(name.as_str()),
+        TraversalOperator::Index(key) => unwrapped(key).as_str(),
+        _ => None,
+    }
+}
+
+/// Returns the name in the key of an object, unless it is computed.
+pub(crate) fn key_name(key: &ObjectKey) -> Option<&str> {
+    match key {
+        ObjectKey::Ident(name) => Some(name.as_str()),
+        ObjectKey::Expression(key) => unwrapped(key).as_str(),
+    }
+}
+
+/// Checks whether `expr` contains a call of one of the built-in `functions`.
+pub(crate) fn calls_any(expr: &Expression, functions: &[&str]) -> bool {
+    struct Search<'a> {
+        functions: &'a [&'a str],
+        has_call: bool,
+    }
+
+    impl Visit for Search<'_> {
+        fn visit_func_name(&mut self, name: &FuncName) {
+            self.has_call |= !name.is_namespaced() && self.functions.contains(&name.name.as_str());
+        }
+    }
+
+    let mut search = Search { functions, has_call: false };
+    search.visit_expr(expr);
+    search.has_call
+}
+
 /// A literal key of an object.
 pub(crate) struct Key<'e> {
     pub(crate) name: &'e str,
@@ -69,11 +103,11 @@ pub(crate) struct Key<'e> {
 
 /// Returns the literal keys of an object.
 pub(crate) fn keys(expr: &Expression) -> impl Iterator<Item = Key<'_>> {
-    expr.as_object().into_iter().flatten().filter_map(|(key, value)| {
-        let range = key.span()?;
-        let (name, quote) = match key {
-            ObjectKey::Ident(name) => (name.as_str(), 0),
-            ObjectKey::Expression(key) => (key.as_str()?, 1),
+    unwrapped(expr).as_object().into_iter().flatten().filter_map(|(key, value)| {
+        let name = key_name(key)?;
+        let (range, quote) = match key {
+            ObjectKey::Ident(_) => (key.span()?, 0),
+            ObjectKey::Expression(key) => (unwrapped(key).span()?, 1),
         };
         Some(Key {
             name,

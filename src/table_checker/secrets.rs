@@ -5,6 +5,7 @@ use crate::db::{Files, ParsedFile};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::named_values::named_values;
+use crate::types::constant_bool;
 use foldhash::HashSet;
 use std::path::Path;
 
@@ -32,6 +33,8 @@ fn sensitive_blocks(file: &ParsedFile) -> Vec<Node<'_>> {
     let items = document.top_level();
     let blocks = items.blocks("variable", 1).chain(items.blocks("local", 1));
     blocks
-        .filter(|block| block.attribute("sensitive").is_some_and(|set| set.word() != "false"))
+        .filter(|block| {
+            block.attribute("sensitive").is_some_and(|set| constant_bool(set) != Some(false))
+        })
         .collect()
 }

@@ -3,14 +3,14 @@
 use super::SymbolKind;
 use crate::syntax::document::ValueRef;
 use crate::syntax::lexer::lex;
-use crate::syntax::literal::{group, is_trivia, quoted};
+use crate::syntax::literal::{group, is_trivia, number_as_text, quoted};
 use crate::syntax::token::{Token, TokenKind as T};
 
 /// A name or an index in an address.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Step {
     Name(String),
-    /// A literal index, as it is written.
+    /// A literal index, as HCL would write it.
     Key(String),
     /// Any other index.
     Computed,
@@ -27,15 +27,6 @@ pub(super) struct Object {
     pub(super) kind: SymbolKind,
     /// The index of the step after its names and its key. For the call in `module.a["x"].b`, this is 3.
     pub(super) end: usize,
-}
-
-/// Returns the first two names of each reference in an expression, such as `var` and `a` for `var.a.b`.
-pub(super) fn roots(tokens: &[Token]) -> impl Iterator<Item = (&Token, &Token)> {
-    tokens.windows(3).enumerate().filter_map(|(at, window)| {
-        let [root, dot, name] = window else { return None };
-        let is_first = at == 0 || tokens[at - 1].kind != T::Dot;
-        (is_first && root.kind == T::Identifier && dot.kind == T::Dot).then_some((root, name))
-    })
 }
 
 impl Step {
@@ -60,7 +51,9 @@ impl Step {
         if let [token] = tokens
             && (token.kind == T::Number || matches!(token.text(text), "true" | "false" | "null"))
         {
-            return Self::Key(token.text(text).into());
+            // `[01]` is the same key as `[1]`.
+            let written = token.text(text);
+            return Self::Key(number_as_text(written).unwrap_or(written.into()).into_owned());
         }
 
         match quoted(text, tokens) {

@@ -65,9 +65,12 @@ pub(crate) trait Orchestrator: Sync {
     /// Checks whether a deployment reads the text of a file. Searches the repository.
     fn is_template(&self, path: &Path, files: Files<'_>) -> bool;
 
-    /// Returns the texts in which deployments can set variables of a module, or `None` if the names
-    /// of some are computed. Searches the repository.
-    fn texts_with_inputs(&self, module: &Path, files: Files<'_>) -> Option<Vec<Arc<str>>>;
+    /// Checks whether the inputs or the arguments of a deployment may set the variable `name` of a module.
+    /// Searches the repository.
+    fn may_set_variable(&self, module: &Path, name: &str, files: Files<'_>) -> bool;
+
+    /// Returns the generated files that are added to a module, or may call it. Searches the repository.
+    fn generated_texts(&self, module: &Path, files: Files<'_>) -> Vec<Arc<str>>;
 
     /// Returns the objects that are merged into the inputs of a deployment. Later ones take precedence.
     ///

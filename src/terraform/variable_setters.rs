@@ -23,9 +23,8 @@ pub(crate) struct VariableSetters<'a> {
     files: Files<'a>,
     is_called: bool,
     arguments: Arc<ReceivedArguments>,
-    /// Texts in which any word may be the name of a variable that is set. It is `None` if a Terragrunt unit
-    /// has inputs with unknown names, and so may set any variable.
-    texts: Option<Vec<Arc<str>>>,
+    /// The files whose assignments are not read, so that any word in them may be a variable that is set.
+    unread_texts: Vec<Arc<str>>,
     /// The assignments in files of values, in tests, and in calls that are not resolved locally.
     assignments: Arc<RepositoryAssignments>,
     scripts: Arc<Scripts>,
@@ -38,17 +37,13 @@ impl<'a> VariableSetters<'a> {
         let arguments = files.get(directory);
         let assignments = files.get::<RepositoryAssignments>(&files.repository(directory));
 
-        // Files whose assignments are not read are searched for the name instead.
-        let mut texts = orchestrator(files).texts_with_inputs(directory, files);
+        let mut unread_texts = orchestrator(files).generated_texts(directory, files);
         let hidden = hidden_value_files(directory, files);
-        let unread_texts =
-            assignments.unread.iter().chain(&hidden).filter_map(|path| files.text(path));
-        if let Some(texts) = &mut texts {
-            texts.extend(unread_texts);
-        }
+        unread_texts
+            .extend(assignments.unread.iter().chain(&hidden).filter_map(|path| files.text(path)));
 
         let scripts = Scripts::around(directory, files);
-        Self { directory, files, is_called, arguments, texts, assignments, scripts }
+        Self { directory, files, is_called, arguments, unread_texts, assignments, scripts }
     }
 
     /// Checks whether anything in the repository may set the variable `name`.
@@ -65,7 +60,8 @@ impl<'a> VariableSetters<'a> {
         self.arguments.0.contains(name)
             || self.scripts.may_need(name)
             || receivers.any(|receiver| self.may_receive(receiver, name))
-            || self.texts.as_ref().is_none_or(|texts| texts.iter().any(is_mentioned))
+            || orchestrator(self.files).may_set_variable(self.directory, name, self.files)
+            || self.unread_texts.iter().any(is_mentioned)
     }
 
     /// Checks whether a value that is assigned to the variable `name` of `receiver` may reach this module.

@@ -1,5 +1,6 @@
 //! Answers the questions of the Terraform code about the units that run a module.
 
+use super::settings::ExtraArguments;
 use super::symbols::ModuleNames;
 use super::unit::mentions_directory;
 use super::{Terragrunt, Unit, Units, known_inputs, module_rename};
@@ -25,21 +26,24 @@ impl Orchestrator for Terragrunt {
         Units::around(parent(path), files).templates.contains(path)
     }
 
-    fn texts_with_inputs(&self, module: &Path, files: Files<'_>) -> Option<Vec<Arc<str>>> {
+    fn may_set_variable(&self, module: &Path, name: &str, files: Files<'_>) -> bool {
+        let may_have_input = |path: &PathBuf| {
+            let keys = files.get::<InputKeys>(path);
+            keys.are_computed || keys.names.iter().any(|key| key == name)
+        };
+
+        Units::around(module, files).running(module).any(|unit| {
+            unit.has_unknown_include
+                || unit.configs.iter().any(may_have_input)
+                || ExtraArguments::of(unit, files).may_set(name)
+        })
+    }
+
+    fn generated_texts(&self, module: &Path, files: Files<'_>) -> Vec<Arc<str>> {
         let units = Units::around(module, files);
         let calls = units.generated_calls.iter().filter(|text| mentions_directory(text, module));
-        let mut texts: Vec<_> = calls.cloned().collect();
-
-        for unit in units.running(module) {
-            let is_computed = |path: &PathBuf| files.get::<InputKeys>(path).are_computed;
-            if unit.has_unknown_include || unit.configs.iter().any(is_computed) {
-                return None;
-            }
-
-            texts.extend(unit.configs.iter().filter_map(|path| files.text(path)));
-            texts.extend(unit.generated.iter().map(|file| Arc::clone(&file.text)));
-        }
-        Some(texts)
+        let own = units.running(module).flat_map(|unit| &unit.generated).map(|file| &file.text);
+        calls.chain(own).cloned().collect()
     }
 
     fn inputs_of(
@@ -57,16 +61,21 @@ impl Orchestrator for Terragrunt {
 
 /// The keys of the `inputs` of a configuration.
 struct InputKeys {
+    names: Vec<String>,
     /// Whether there may be keys that are not written in the file.
     are_computed: bool,
 }
 
 impl Derived for InputKeys {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        let are_computed = match files.get::<ParsedFile>(path).valid_document() {
-            Some(document) => ModuleNames::of_inputs(document, &[]).computed_inputs.is_some(),
-            None => true,
+        let file = files.get::<ParsedFile>(path);
+        let Some(document) = file.valid_document() else {
+            return Self { names: Vec::new(), are_computed: true };
         };
-        Self { are_computed }
+
+        // The keys are listed once for each module, so any single directory gives their names.
+        let inputs = ModuleNames::of_inputs(document, &[PathBuf::new()]);
+        let names = inputs.found.into_iter().map(|key| key.symbol.name).collect();
+        Self { names, are_computed: inputs.computed_inputs.is_some() }
     }
 }

@@ -6,13 +6,13 @@
 
 use super::components::Component;
 use super::evaluation::{Config, Evaluator, Texts, UNKNOWN, tree_of, unknown_texts};
+use super::settings::may_be_on;
 use super::unit::config_in;
 use super::{STACK_FILE, Stacks, Unit, Units};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::parse::unwrapped;
-use crate::syntax::selections::words;
-use crate::syntax::token::TokenKind;
+use crate::syntax::selections::Selections;
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::{Expression, FuncCall};
 use hcl_edit::visit::{Visit, visit_func_call};
@@ -120,7 +120,7 @@ fn paths_in_read_calls(document: Document<'_>, config: Config<'_>) -> Texts {
 fn exposed_paths(document: Document<'_>, config: Config<'_>) -> Texts {
     let mut paths = Vec::new();
     for block in document.top_level().blocks("include", 0) {
-        if !block.has_name_in_code("expose") {
+        if !may_be_on(block, "expose") {
             continue;
         }
 
@@ -324,18 +324,10 @@ pub(super) fn own_unit(path: &Path, files: Files<'_>) -> Option<Arc<Unit>> {
 
 /// Checks whether a file refers to `values`, which a stack gives to a unit.
 fn uses_values(file: &ParsedFile) -> bool {
-    if !file.text.contains("values") {
-        return false;
-    }
-    let Some(native) = &file.native else { return false };
+    let Some(document) = file.document() else { return false };
 
-    words(&native.tokens).windows(3).any(|window| {
-        let [before, name, after] = window else { return false };
-        let is_root = name.kind == TokenKind::Identifier && before.kind != TokenKind::Dot;
-        is_root
-            && name.text(&file.text) == "values"
-            && matches!(after.kind, TokenKind::Dot | TokenKind::OpenBracket)
-    })
+    let selections = Selections::with_name(document, "values").found;
+    selections.iter().any(|it| it.root_named("values").is_some() && !it.steps.is_empty())
 }
 
 /// Checks whether the file at `path` is copied or linked to the directory in which it is run.

@@ -2,10 +2,9 @@
 
 use super::evaluation::{Config, Evaluator, UNKNOWN};
 use crate::db::{Files, ParsedFile};
-use crate::syntax::document::{Document, Node};
-use crate::syntax::token::TokenKind;
+use crate::syntax::document::Node;
 use crate::terraform::deployment::Deployment;
-use crate::types::{Type, infer_constant};
+use crate::types::{Type, constant_bool, infer_constant};
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -34,18 +33,9 @@ fn may_have_strategy(path: &Path, strategies: &[&str], files: Files<'_>) -> bool
     })
 }
 
-/// Checks whether a file has `word` as a name or as a whole string. Comments do not count.
-pub(super) fn has_word_in_code(path: &Path, word: &str, files: Files<'_>) -> bool {
-    if !files.may_contain(path, word) {
-        return false;
-    }
-
-    let file = files.get::<ParsedFile>(path);
-    let Some(Document::Native { text, tokens, .. }) = file.document() else { return true };
-    tokens.iter().any(|token| {
-        matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText)
-            && token.text(text) == word
-    })
+/// Checks whether a block has a `bool` setting that may be true.
+pub(super) fn may_be_on(block: Node<'_>, setting: &str) -> bool {
+    block.attribute(setting).is_some_and(|attribute| constant_bool(attribute) != Some(false))
 }
 
 /// Checks whether a `terraform` block has a hook that may copy files into the module.

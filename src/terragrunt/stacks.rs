@@ -5,6 +5,7 @@
 
 use super::components::Component;
 use super::evaluation::{Evaluator, UNKNOWN};
+use super::settings::may_be_on;
 use super::unit::SourcePath;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::source::absolute;
@@ -87,7 +88,7 @@ impl Stacks {
                 self.sources.extend(Location::new(start, path));
             }
 
-            if block.attribute("no_dot_terragrunt_stack").is_some() {
+            if may_be_on(block, "no_dot_terragrunt_stack") {
                 for path in texts("path") {
                     self.targets.extend(Location::new(directory, &path));
                 }

@@ -9,7 +9,7 @@ use crate::span::Span;
 use crate::symbol::{Occurrence, Role, Symbol};
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::parse::{keys, unwrapped};
-use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::selections::Selections;
 use crate::terraform::model::SymbolKind;
 use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};
@@ -108,17 +108,16 @@ impl ModuleNames {
     }
 
     /// Adds the references that start with `dependency.LABEL`.
-    fn add_used_outputs(&mut self, unit: &Unit, text: &str, tokens: &[Token], files: Files<'_>) {
-        for index in (0..tokens.len()).filter(|index| tokens[*index].text(text) == "dependency") {
-            let [root, dot, label, rest @ ..] = &tokens[index..] else { continue };
-            if dot.kind != TokenKind::Dot {
-                continue;
-            }
+    fn add_used_outputs(&mut self, unit: &Unit, document: Document<'_>, files: Files<'_>) {
+        for selection in Selections::with_name(document, "dependency").found {
+            let Some(root) = selection.root_named("dependency") else { continue };
+            let modules =
+                selection.step(0).and_then(|label| dependency_modules(unit, &label.text, files));
+            let output = selection.step(2).filter(|_| selection.has_step(1, "outputs"));
 
-            let modules = dependency_modules(unit, label.text(text), files);
-            match (modules, selected_output(text, rest)) {
+            match (modules, output) {
                 (Some(modules), Some(output)) => {
-                    self.add(SymbolKind::Output, output.text(text), output.span, &modules);
+                    self.add(SymbolKind::Output, &output.text, output.span, &modules);
                 }
                 (Some(modules), None) => {
                     for module in modules {
@@ -159,35 +158,16 @@ fn dependency_modules_in(
     Some(modules)
 }
 
-/// Returns the name of the output in `.outputs.NAME` or `.outputs["NAME"]` at the start of `tokens`.
-fn selected_output(text: &str, tokens: &[Token]) -> Option<Token> {
-    let word = |token: &Token| token.text(text);
-    let [dot, outputs, selector @ ..] = tokens else { return None };
-    if word(dot) != "." || word(outputs) != "outputs" {
-        return None;
-    }
-
-    match selector {
-        [dot, name, ..] if word(dot) == "." && name.kind == TokenKind::Identifier => Some(*name),
-        [open, open_quote, name, close_quote, close, ..]
-            if [open, open_quote, close_quote, close].map(word) == ["[", "\"", "\"", "]"] =>
-        {
-            Some(*name)
-        }
-        _ => None,
-    }
-}
-
 /// Returns the references to variables and outputs in `file`, which is one of the configurations of `unit`.
 pub(super) fn module_names(unit: &Unit, file: &Path, files: Files<'_>) -> ModuleNames {
     let parsed = files.get::<ParsedFile>(file);
-    let Some(document @ Document::Native { text, tokens, .. }) = parsed.document() else {
+    let Some(document @ Document::Native { .. }) = parsed.document() else {
         return ModuleNames::default();
     };
 
     let mut names = ModuleNames::of_inputs(document, &unit.modules);
     names.add_mock_outputs(unit, document, files);
-    names.add_used_outputs(unit, text, tokens, files);
+    names.add_used_outputs(unit, document, files);
     names.found.sort_by_key(|found| found.name);
     names
 }

@@ -44,7 +44,7 @@ pub(crate) use scope::{
     Access, Certainty, File, FileRequest, NoScope, Problem, Reference, Scope, Step,
 };
 pub(crate) use source::{
-    Inferred, infer, infer_attribute, infer_constant, infer_tree, infer_value,
+    Inferred, constant_bool, infer, infer_attribute, infer_constant, infer_tree, infer_value,
 };
 pub(crate) use table::TypeTable;
 pub(crate) use template_file::TemplateFile;

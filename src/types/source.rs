@@ -57,6 +57,11 @@ pub(crate) fn infer_constant(attribute: Node<'_>) -> Inferred {
     }
 }
 
+/// Returns the value of an attribute that is a constant `bool`, in any spelling: `true`, `("true")`, `!false`.
+pub(crate) fn constant_bool(attribute: Node<'_>) -> Option<bool> {
+    convert(&infer_constant(attribute).of, &Type::BOOL).ok()?.as_bool()
+}
+
 /// Infers the type of a parsed value.
 pub(crate) fn infer_tree(scope: &mut dyn Scope, tree: &ValueTree<'_>) -> Inferred {
     infer(scope, tree.expression(), tree.source(), &|span| tree.place(span))

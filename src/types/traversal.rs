@@ -9,6 +9,7 @@ use super::value::{Collection, Field, Type};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_index, unknown_attribute};
 use crate::span::Span;
+use crate::syntax::parse::unwrapped;
 use hcl_edit::Decorated;
 use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
 
@@ -100,7 +101,7 @@ impl<'a> Inference<'a> {
             TraversalOperator::GetAttr(name) => {
                 return Step { access: Access::Attribute(name.as_str()), span: self.span(name) };
             }
-            TraversalOperator::Index(key) => Access::Index(key),
+            TraversalOperator::Index(key) => Access::Index(unwrapped(key)),
             TraversalOperator::LegacyIndex(at) => Access::LegacyIndex(*at.value()),
             TraversalOperator::FullSplat(_) => Access::Splat,
             TraversalOperator::AttrSplat(_) => Access::LegacySplat,

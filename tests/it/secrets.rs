@@ -105,6 +105,10 @@ fn sources() -> Vec<Files> {
             module(SENSITIVE),
             unit("locals {\n  a   = \"zqxsecret\"\n}\ninputs = { pin = local.a }\n"),
         ],
+        vec![
+            module(SENSITIVE),
+            unit("locals {\n  a   = (\"zqxsecret\")\n}\ninputs = { pin = local[\"a\"] }\n"),
+        ],
         vec![file("a.pkr.hcl", SENSITIVE), file("a.auto.pkrvars.hcl", &VALUE.repeat(2))],
         // Arguments that a provider marks as sensitive.
         vec![database("true ? \"zqxsecret\" : \"zqxsecret\"")],

@@ -1,7 +1,7 @@
 //! Rewrites a setting, which is a deprecated argument or block of a resource, as its migration describes.
 //! All comments are kept. The new text is not indented, since it is formatted afterwards.
 
-use super::conversion::converted;
+use super::conversion::{converted, is_constant};
 use super::end_with_comments;
 use crate::providers::migrations::{Body, Content, Item};
 use crate::source::text::line_break;
@@ -149,7 +149,9 @@ impl Rewriter<'_> {
         match rule.content {
             Content::Value(_) => Some(vec![Fragment::line(&self.argument(node, rule)?)]),
             // This value has no effect, so the item is left out. The empty fragment carries its comments.
-            Content::Neutral(literal) if node.word() == literal => Some(vec![Fragment::default()]),
+            Content::Neutral(literal) if is_constant(node, literal) => {
+                Some(vec![Fragment::default()])
+            }
             Content::Neutral(_) => None,
             // The contents of the block take its place.
             Content::Body(body) if rule.path.is_empty() => self.body(node, body),

@@ -4,8 +4,9 @@ use crate::eval::Number;
 use crate::providers::migrations::Conversion;
 use crate::source::text::line_break;
 use crate::syntax::document::Node;
+use crate::syntax::parse::unwrapped;
 use crate::terraform::pass::ModuleContext;
-use crate::types::Type;
+use crate::types::{Type, constant_bool, convert, infer_constant};
 use hcl_edit::expr::Expression;
 
 /// Returns the source text of the new value, or `None` if the conversion does not cover the old value.
@@ -24,13 +25,20 @@ pub(super) fn converted(
         }
         Conversion::Keys(count) => argument.entries()?.len() >= count,
         Conversion::Literal { old, new } => {
-            return (argument.word() == old).then(|| format!("\"{new}\""));
+            return is_constant(argument, old).then(|| format!("\"{new}\""));
         }
         Conversion::Switch { on, off } => return switch(argument, on, off),
         Conversion::Date => return timestamp(argument),
         Conversion::Url { scheme } => return url(argument, scheme),
     };
     can_copy.then(|| argument.text(argument.value_span()).to_owned())
+}
+
+/// Checks whether an argument has the value `text`, if that is converted to a string. `0`, `0.0` and `"0"` all do
+/// for `"0"`. A reference does not count, since the fix would remove it.
+pub(super) fn is_constant(argument: Node<'_>, text: &str) -> bool {
+    let value = convert(&infer_constant(argument).of, &Type::STRING);
+    value.is_ok_and(|value| value.as_str() == Some(text))
 }
 
 /// Checks whether all values that an argument can have pass a test.
@@ -56,13 +64,15 @@ fn is_set(value: &Type) -> bool {
 /// Turns a boolean into one of the strings `on` and `off`. For example, `var.enabled` becomes
 /// `var.enabled ? "Enabled" : "Disabled"`.
 fn switch(argument: Node<'_>, on: &str, off: &str) -> Option<String> {
+    if let Some(is_on) = constant_bool(argument) {
+        return Some(format!("\"{}\"", if is_on { on } else { off }));
+    }
+
     let written = argument.text(argument.value_span());
-    let condition = match (argument.word(), argument.tree()?.expression()) {
-        ("true", _) => return Some(format!("\"{on}\"")),
-        ("false", _) => return Some(format!("\"{off}\"")),
+    let condition = match argument.tree()?.expression() {
         // A heredoc must be followed by a line break, so the `?` cannot be appended.
-        (_, Expression::HeredocTemplate(_)) => return None,
-        (_, Expression::Conditional(_)) => format!("({written})"),
+        Expression::HeredocTemplate(_) => return None,
+        Expression::Conditional(_) => format!("({written})"),
         _ => written.to_owned(),
     };
     Some(format!("{condition} ? \"{on}\" : \"{off}\""))
@@ -79,14 +89,13 @@ fn timestamp(argument: Node<'_>) -> Option<String> {
 /// Moves the scheme of a URL to a separate argument. For example, `"https://example.com"` becomes
 /// `"example.com"`, followed by the line `protocol = "https"` if `scheme_argument` is `protocol`.
 fn url(argument: Node<'_>, scheme_argument: &str) -> Option<String> {
-    let written = argument.text(argument.value_span());
-    if !matches!(
-        argument.tree()?.expression(),
-        Expression::String(_) | Expression::StringTemplate(_)
-    ) {
+    let tree = argument.tree()?;
+    let string = unwrapped(tree.expression());
+    if !matches!(string, Expression::String(_) | Expression::StringTemplate(_)) {
         return None;
     }
 
+    let written = argument.text(tree.span_of(string));
     for scheme in ["https", "http"] {
         if let Some(rest) = written.strip_prefix(&format!("\"{scheme}://")) {
             let line_break = line_break(argument.document().text());

@@ -15,6 +15,8 @@ use crate::edit::{Edit, Fix};
 use crate::fmt::canonical::Options;
 use crate::fmt::{Formatted, Formatter};
 use crate::languages::FileType;
+use crate::lint::comment_allows;
+use crate::lints::deprecated_attribute;
 use crate::providers::migrations::{Companion, Destination, Migration};
 use crate::rootform::passes::removal;
 use crate::schema::removal::{removal as plain_removal, removal_with_comments};
@@ -25,7 +27,6 @@ use crate::syntax::document::{Document, Node};
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Declaration, Repetition, SymbolKind};
 use crate::terraform::pass::ModuleContext;
-use crate::text::find_word;
 use body::{Fragment, Rewriter};
 use foldhash::HashMap;
 use obstacles::Obstacles;
@@ -143,10 +144,8 @@ impl<'a> Setting<'a> {
         let mut comments =
             tokens.filter(|token| token.kind.is_comment()).map(|token| token.text(self.text));
 
-        comments.any(|comment| {
-            comment.contains("rf-lint:")
-                && (comment.contains("deprecated") || find_word(comment, "all").is_some())
-        })
+        let lint = if item.is_block() { super::NAME } else { deprecated_attribute::NAME };
+        comments.any(|comment| comment_allows(comment, lint))
     }
 
     /// Returns the edits that remove items of the resource. Neighbors are removed together.

@@ -6,14 +6,14 @@
 use super::Setting;
 use super::links::Links;
 use super::order::Dependents;
-use crate::db::Files;
+use crate::db::{Files, ParsedFile};
+use crate::languages::FileType;
 use crate::providers::migrations::{Companion, Destination, NeededBy};
-use crate::syntax::comments::without_comments;
 use crate::syntax::document::{Document, Node};
-use crate::syntax::lexer::lex;
 use crate::syntax::literal::group;
-use crate::syntax::selections::selections;
+use crate::syntax::selections::{Selection, Selections};
 use crate::syntax::token::TokenKind;
+use crate::terraform::ignore_changes::may_cover;
 use crate::terraform::model::{
     Absence, Declaration, Module, Reference, SymbolKind, Usage, callers, local_calls, reachable,
 };
@@ -136,9 +136,14 @@ impl<'a> Obstacles<'a> {
     /// Returns whether an expression may read the attribute `name` of the resource.
     fn may_be_read(&mut self, setting: &Setting<'_>, name: &'static str) -> bool {
         // Inside of its own block, the resource is called `self`.
-        let own_code = setting.block.text(setting.block.extent());
-        let own_selections = selections(own_code, &lex(own_code));
-        if own_selections.iter().any(|found| found.after == "self" && found.name == name) {
+        let is_own = |found: &Selection| {
+            let root = found.root_named("self");
+            root.is_some_and(|root| setting.block.extent().covers(root.span))
+                && found.has_step(0, name)
+        };
+        if setting.block.has_name_in_code("self")
+            && Selections::with_name(setting.block.document(), "self").may_have(is_own)
+        {
             return true;
         }
 
@@ -201,14 +206,8 @@ fn own_oldest_major(module: &Module, address: &str, files: Files<'_>) -> Option<
 /// Returns whether the `ignore_changes` of a resource may cover the item `name`.
 fn is_in_ignore_changes(resource: Node<'_>, name: &str) -> bool {
     let lifecycles = resource.items().blocks("lifecycle", 0);
-    lifecycles.filter_map(|lifecycle| lifecycle.attribute("ignore_changes")).any(|ignored| {
-        // A value that is not a list, such as `all`, may cover anything.
-        let Some(paths) = ignored.elements() else { return true };
-        paths.iter().any(|path| {
-            let path = without_comments(ignored.text(path.span()));
-            path.contains('*') || find_word(&path, name).is_some()
-        })
-    })
+    let mut lists = lifecycles.filter_map(|lifecycle| lifecycle.attribute("ignore_changes"));
+    lists.any(|list| may_cover(list, name))
 }
 
 /// Returns the attribute that a reference selects from a resource: `arn` for `.arn`, `[0].arn` and `.*.arn`.
@@ -264,8 +263,11 @@ fn is_selected_nearby(name: &str, context: &ModuleContext<'_>) -> bool {
             if find_word(&text, name).is_none() {
                 return false;
             }
-            // In JSON, expressions are inside of strings.
-            file.is_json() || selections(&text, &lex(&text)).iter().any(|found| found.name == name)
+
+            let file_type = FileType { is_json: file.is_json(), ..FileType::TERRAFORM };
+            let parsed = ParsedFile::new(text, file_type);
+            let Some(document) = parsed.valid_document() else { return true };
+            Selections::with_name(document, name).may_have(|found| found.selects(name))
         })
     };
 

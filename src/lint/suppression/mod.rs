@@ -22,6 +22,7 @@ mod tflint;
 
 pub use insert::suppress;
 pub(crate) use insert::suppress_any;
+pub(crate) use native::comment_allows;
 pub(crate) use tflint::TflintComments;
 
 use super::Declaration;

@@ -65,6 +65,15 @@ pub(super) fn collect(
     directives
 }
 
+/// Checks whether a `comment`, with its delimiters, is a suppression of the built-in `lint`.
+pub(crate) fn comment_allows(comment: &str, lint: &str) -> bool {
+    let (_, content) = strip_delimiters(comment);
+    let parsed = parse::parse_comment(content, &Span::from, &[]);
+    let Some(allow) = parsed.and_then(|parsed| parsed.allow) else { return false };
+
+    allow.names.iter().filter_map(|name| name.target).any(|target| target.includes(lint))
+}
+
 /// Returns the length of the opening delimiter of a comment, and its text without delimiters.
 fn strip_delimiters(comment: &str) -> (usize, &str) {
     if let Some(block) = comment.strip_prefix("/*") {
@@ -82,7 +91,7 @@ fn add_tflint_covers(
     locator: &mut Locator<'_>,
     covers: &mut Vec<(&'static str, Span)>,
 ) {
-    let Some(tflint::Ignore { scope, lints }) = tflint::parse(content) else { return };
+    let Some(tflint::Ignore { scope, lints, is_for_all }) = tflint::parse(content) else { return };
 
     if scope == Scope::Item {
         let lines = locator.span_of_line_and_next(comment);
@@ -96,9 +105,7 @@ fn add_tflint_covers(
     // whole file if it names that rule, or if it is a `tflint-ignore: all` before the `terraform` block.
     let missing_version = missing_required_version::NAME;
     let is_before_terraform_block = locator.next_code_text(comment) == Some("terraform");
-    if lints.contains(&missing_version)
-        && (is_before_terraform_block || content.contains("required_version"))
-    {
+    if lints.contains(&missing_version) && (is_before_terraform_block || !is_for_all) {
         covers.push((missing_version, Span::new(0, locator.text.len())));
     }
 

@@ -23,6 +23,8 @@ pub(super) struct Ignore {
     pub(super) scope: Scope,
     /// The names of the lints that correspond to its rules.
     pub(super) lints: Vec<&'static str>,
+    /// Whether it has `all` instead of the names of rules.
+    pub(super) is_for_all: bool,
 }
 
 /// Parses the text of a comment, in which the prefix can be at any position.
@@ -39,8 +41,9 @@ pub(super) fn parse(text: &str) -> Option<Ignore> {
     let list = rest.split(['#', '/', '*']).next().unwrap_or_default();
     let names: Vec<&str> = list.split([',', '\n']).map(str::trim).collect();
 
-    let ignored = rules().filter(|(rule, _)| names.contains(rule) || names.contains(&"all"));
-    Some(Ignore { scope, lints: ignored.map(|(_, lint)| lint.name).collect() })
+    let is_for_all = names.contains(&"all");
+    let ignored = rules().filter(|(rule, _)| is_for_all || names.contains(rule));
+    Some(Ignore { scope, lints: ignored.map(|(_, lint)| lint.name).collect(), is_for_all })
 }
 
 /// The spans that the comments of a file cover, by the name of the lint.
@@ -120,15 +123,27 @@ mod tests {
         for (text, expected) in [
             (
                 " tflint-ignore: terraform_typed_variables",
-                Some(Ignore { scope: Scope::Item, lints: vec!["untyped-variable"] }),
+                Some(Ignore {
+                    scope: Scope::Item,
+                    lints: vec!["untyped-variable"],
+                    is_for_all: false,
+                }),
             ),
             (
                 "tflint-ignore: aws_x, terraform_required_version # why",
-                Some(Ignore { scope: Scope::Item, lints: vec!["missing-required-version"] }),
+                Some(Ignore {
+                    scope: Scope::Item,
+                    lints: vec!["missing-required-version"],
+                    is_for_all: false,
+                }),
             ),
             (
                 "tflint-ignore-file: terraform_deprecated_lookup",
-                Some(Ignore { scope: Scope::File, lints: vec!["legacy-lookup"] }),
+                Some(Ignore {
+                    scope: Scope::File,
+                    lints: vec!["legacy-lookup"],
+                    is_for_all: false,
+                }),
             ),
             ("tflint-ignore", None),
             ("see tflint-ignore for all", None),

@@ -255,5 +255,5 @@ impl Candidate<'_> {
 }
 
 fn starts_locals(line: &str) -> bool {
-    line.strip_prefix("locals").is_some_and(|rest| rest.trim() == "{")
+    line.trim_start().strip_prefix("locals").is_some_and(|rest| rest.trim() == "{")
 }

@@ -6,7 +6,6 @@
 use crate::db::{Derived, Files, Listing, parent};
 use crate::languages::FileType;
 use crate::source::absolute;
-use crate::syntax::comments::without_comments;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{group, is_trivia};
 use crate::syntax::token::{Token, TokenKind as T};
@@ -86,14 +85,21 @@ fn texts_with_known_language(directory: &Path, files: Files<'_>) -> Vec<Arc<str>
     texts
 }
 
-/// Checks whether `text` mentions `"template_file"` or `templatestring` outside of comments.
+/// Checks whether `text` has a data source `template_file`, or calls `templatestring`.
 fn uses_text_renderer(text: &str) -> bool {
-    let mentions_renderer = |code: &str| {
-        file_contains(code, "\"template_file\"") || file_contains(code, "templatestring")
-    };
+    // This only avoids reading the tokens of most files.
+    if !file_contains(text, "template_file") && !file_contains(text, "templatestring") {
+        return false;
+    }
 
-    // The first search only avoids removing the comments from most files.
-    mentions_renderer(text) && mentions_renderer(&without_comments(text))
+    let mut tokens = lex(text);
+    tokens.retain(|token| !is_trivia(token.kind) && token.kind != T::OpenQuote);
+    tokens.windows(2).any(|pair| {
+        matches!(
+            [pair[0].text(text), pair[1].text(text)],
+            ["data", "template_file"] | ["templatestring", "("]
+        )
+    })
 }
 
 /// Returns globs for the paths that the files in `directory`, with these `texts`, pass to `functions`.
@@ -163,7 +169,7 @@ fn relative_glob(text: &str, mut parts: &[Token]) -> Option<String> {
         if is_literal {
             pattern.push_str(&globset::escape(&source));
         } else if pattern.is_empty()
-            && OWN_DIRECTORY.contains(&source.trim_matches(['$', '{', '}']))
+            && OWN_DIRECTORY.contains(&source.trim_matches(['$', '{', '}', '(', ')']))
         {
             pattern.push('.');
         } else if !pattern.ends_with('*') {

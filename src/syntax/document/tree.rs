@@ -148,36 +148,38 @@ impl<'t> Document<'t> {
     }
 
     /// Visits the trees of all values whose source `is_wanted` accepts. In JSON, these are the templates
-    /// in strings.
+    /// in strings. Returns `false` if one of them cannot be parsed.
     pub(crate) fn visit_trees(
         self,
         is_wanted: impl Fn(&str) -> bool,
         mut visit: impl FnMut(&ValueTree<'t>),
-    ) {
+    ) -> bool {
+        let mut is_complete = true;
+        let mut visit_if_parsed = |tree: Option<ValueTree<'t>>| match tree {
+            Some(tree) => visit(&tree),
+            None => is_complete = false,
+        };
+
         match self {
             Self::Native { text, .. } if !is_wanted(text) => {}
             Self::Native { text, tokens, outline } => {
                 for index in (0..outline.len()).filter(|index| !outline.item(*index).is_block()) {
                     let span = span_of(&tokens[outline.item(index).inside(tokens)]);
-                    if is_wanted(&text[span.range()])
-                        && let cached = outline.expression(index, text, tokens)
-                        && let Some(tree) = ValueTree::native(text, span, cached)
-                    {
-                        visit(&tree);
+                    if is_wanted(&text[span.range()]) {
+                        let cached = outline.expression(index, text, tokens);
+                        visit_if_parsed(ValueTree::native(text, span, cached));
                     }
                 }
             }
             Self::Json { text, value } => {
                 for string in json::string_values(text, value) {
                     let content = string.value(text);
-                    if is_template(&content)
-                        && is_wanted(&content)
-                        && let Some(tree) = ValueTree::of_template(text, string)
-                    {
-                        visit(&tree);
+                    if is_template(&content) && is_wanted(&content) {
+                        visit_if_parsed(ValueTree::of_template(text, string));
                     }
                 }
             }
         }
+        is_complete
     }
 }

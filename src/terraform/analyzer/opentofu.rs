@@ -67,5 +67,8 @@ fn has_language_block(path: &Path, files: Files<'_>) -> bool {
     }
 
     let file = files.get::<ParsedFile>(path);
-    file.document().is_some_and(|document| document.top_level().find("language").is_some())
+    let Some(document) = file.document() else { return false };
+
+    let mut blocks = document.top_level().blocks("language", 0);
+    blocks.any(|block| block.items().find("compatible_with").is_some())
 }

@@ -13,6 +13,7 @@ use crate::terraform::editor::owning_module;
 use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind, module_directory};
 use crate::terraform::typing::{Interface, Typing};
 use crate::text::find_word;
+use crate::types::constant_bool;
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -169,5 +170,5 @@ impl Derived for SensitiveVariables {
 /// Checks whether a `variable` block sets one of the [`SECRET_FLAGS`] to anything but `false`.
 fn has_secret_flag(variable: Node<'_>) -> bool {
     let mut flags = SECRET_FLAGS.iter().filter_map(|name| variable.attribute(name));
-    flags.any(|flag| flag.word() != "false")
+    flags.any(|flag| constant_bool(flag) != Some(false))
 }

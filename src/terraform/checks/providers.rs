@@ -3,17 +3,11 @@
 use super::Checker;
 use crate::diagnostic::Severity;
 use crate::messages::{unknown_function, unknown_symbol};
-use crate::span::Span;
 use crate::suggest::Budget;
-use crate::syntax::document::Document;
-use crate::syntax::token::TokenKind;
 use crate::terraform::grammar::is_provider_name;
 use crate::terraform::model::{Module, Role, SymbolKind, callers};
+use crate::terraform::provider_functions::{ProviderCall, provider_calls};
 use foldhash::HashMap;
-use memchr::memmem;
-
-/// The start of the name of a function of a provider.
-const NAMESPACE: &str = "provider::";
 
 /// Checks whether `name` can be the local name of a provider.
 ///
@@ -21,19 +15,6 @@ const NAMESPACE: &str = "provider::";
 /// whose references start with names such as `var`.
 fn can_be_provider(name: &str) -> bool {
     is_provider_name(name) && !matches!(name, "var" | "local" | "each" | "data" | "module")
-}
-
-/// Checks whether a name in an expression starts at `offset`, and not a word in a string or a comment.
-fn starts_name(document: Document<'_>, offset: usize) -> bool {
-    match document {
-        Document::Native { tokens, .. } => {
-            let found = tokens.binary_search_by_key(&offset, |token| token.span.start as usize);
-            found.is_ok_and(|index| tokens[index].kind == TokenKind::Identifier)
-        }
-        Document::Json { text, .. } => {
-            text[..offset].ends_with("${") && !text[..offset].ends_with("$${")
-        }
-    }
 }
 
 impl Checker<'_> {
@@ -82,21 +63,13 @@ impl Checker<'_> {
 
     /// Reports functions of providers that are not in `required_providers`.
     pub(super) fn check_provider_functions(&mut self) {
-        let finder = memmem::Finder::new(NAMESPACE);
         for (file, _) in self.module.configuration() {
             let Some(document) = self.sources.valid_document(file) else { continue };
-            let text = document.text();
 
-            for offset in finder.find_iter(text.as_bytes()) {
-                if !starts_name(document, offset) {
-                    continue;
-                }
-
-                let start = offset + NAMESPACE.len();
-                let name = text[start..].split([':', '(']).next().unwrap_or_default();
+            for ProviderCall { provider, .. } in provider_calls(document) {
+                let name = &*provider.text;
                 if is_provider_name(name) && !self.module.requirements.declared.contains_key(name) {
-                    let span = Span::new(start, start + name.len());
-                    self.report(file, unknown_function::undeclared_provider(span, name));
+                    self.report(file, unknown_function::undeclared_provider(provider.span, name));
                 }
             }
         }

@@ -7,6 +7,7 @@ use crate::syntax::document::Node;
 use crate::syntax::parse::expression;
 use crate::terraform::model::{Declaration, Module, Sources, SymbolKind};
 use crate::text::shorten;
+use crate::types::constant_bool;
 use crate::types::{declared_type, infer_constant};
 use std::path::Path;
 
@@ -27,7 +28,7 @@ fn describe_variable(variable: &Declaration, sources: &Sources<'_>) -> Attribute
         match &*item.name() {
             "type" => rules.of = schema_type(item).unwrap_or_default(),
             "default" => rules.default = Some(shorten(item.text(item.value_span()))),
-            "sensitive" => rules.sensitive = item.word() != "false",
+            "sensitive" => rules.sensitive = constant_bool(item) != Some(false),
             "description" => {
                 rules.description = infer_constant(item).of.as_str().map(str::to_owned);
             }

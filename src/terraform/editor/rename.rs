@@ -6,8 +6,10 @@
 use super::symbols::{follow, owning_module};
 use crate::analysis::symbols::Rename;
 use crate::db::Files;
+use crate::db::ParsedFile;
 use crate::languages::{FileType, Semantics};
 use crate::span::Span;
+use crate::syntax::selections::Selections;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{
     FileDefinitions, FileReferences, Module, References, Role, Selector, SymbolKind, callers,
@@ -213,11 +215,19 @@ impl UseSearch<'_> {
 
     /// Refuses to rename an output of a root module if a file may read it from the state of that module.
     fn check_remote_state(&self, path: &Path) -> Verdict {
-        let name = self.name();
-        for selection in [format!("outputs.{name}"), format!("outputs[\"{name}\"]")] {
-            self.refuse_word("it may be read from the remote state", path, &selection)?;
-        }
-        Ok(())
+        const REASON: &str = "it may be read from the remote state";
+
+        let file = self.files.get::<ParsedFile>(path);
+        let selections =
+            file.valid_document().map(|document| Selections::with_name(document, "outputs"));
+        let Some(Selections { found, is_complete: true }) = selections else {
+            return self.refuse_word(REASON, path, self.name());
+        };
+
+        let mut outputs =
+            found.iter().flat_map(|selection| selection.steps_after("outputs")).flatten();
+        let output = outputs.find(|output| output.text == self.name());
+        self.refuse(REASON, path, output.map(|output| output.span))
     }
 
     /// Refuses to rename a variable of a root module if a file elsewhere sets it, since any file can be

@@ -7,11 +7,12 @@ use crate::messages::value_not_permitted::{self, Accepted};
 use crate::messages::{invalid_address as message, quoted_reference, unknown_attribute};
 use crate::schema::match_body::BodyContents;
 use crate::span::Name;
-use crate::syntax::comments::without_comments;
+use crate::syntax::document::ValueTree;
 use crate::syntax::document::{Attribute, ValueRef};
 use crate::syntax::lexer::lex;
-use crate::syntax::token::Token;
-use crate::terraform::address::{Address, Step, roots};
+use crate::syntax::selections::selections;
+use crate::syntax::token::TokenKind;
+use crate::terraform::address::{Address, Step};
 use crate::terraform::{Role, SymbolKind};
 use crate::text::shorten;
 
@@ -30,6 +31,15 @@ impl<'t> Rules<'_, 't> {
     /// Returns the source text of a value.
     fn source_text(&self, value: ValueRef<'_>) -> &'t str {
         &self.document.text()[value.span().range()]
+    }
+
+    /// Checks whether an address has a `*` outside of its keys. In JSON, the address is a string.
+    fn has_splat(&self, value: ValueRef<'_>) -> bool {
+        let source = match value.string(self.document.text()) {
+            Some(string) => string.text,
+            None => self.source_text(value).into(),
+        };
+        lex(&source).iter().any(|token| token.kind == TokenKind::Star)
     }
 
     /// Returns the content of a string in native syntax.
@@ -124,7 +134,8 @@ impl<'t> Rules<'_, 't> {
 
     /// Checks `ignore_changes`, which is the keyword `all` or a list of attributes.
     pub(super) fn check_ignore_changes(&mut self, Attribute { name, value, .. }: &Attribute<'t>) {
-        if matches!(self.source_text(*value), "all" | "\"all\"") {
+        let string = value.string(self.document.text());
+        if self.source_text(*value) == "all" || string.is_some_and(|string| string.text == "all") {
             if let Some(string) = self.native_string(*value) {
                 self.out.push(message::quoted(&string));
             }
@@ -146,10 +157,10 @@ impl<'t> Rules<'_, 't> {
         let text = self.document.text();
         for element in self.expect_list(&attribute.name.text, attribute.value) {
             let is_valid = match element {
-                ValueRef::Native(tokens) => is_trigger(text, tokens),
+                ValueRef::Native(_) => is_trigger(self.source_text(element)),
                 // In JSON, the string is the expression itself, without `${…}` around it.
                 ValueRef::Json(_) => element.string(text).is_some_and(|string| {
-                    !string.text.starts_with('$') && is_trigger(&string.text, &lex(&string.text))
+                    !string.text.starts_with('$') && is_trigger(&string.text)
                 }),
             };
             if !is_valid {
@@ -193,7 +204,7 @@ impl<'t> Rules<'_, 't> {
             "moved" => ("the address of a resource or module, with constant keys", can_be_moved),
             // The other blocks are overrides in tests. Newer versions of OpenTofu accept `[*]` in their
             // target, to override all instances.
-            _ if without_comments(self.source_text(value)).contains('*') => return,
+            _ if self.has_splat(value) => return,
             _ => ("the address of a resource or module", can_be_overridden),
         };
         self.expect_address(value, Quotes::Rejected, expected, is_valid);
@@ -280,10 +291,13 @@ fn is_dependency(address: &Address) -> bool {
 
 /// Checks whether an expression can be in `replace_triggered_by`: it refers to a resource, and besides
 /// resources only to `count.index` and `each.key`.
-fn is_trigger(text: &str, tokens: &[Token]) -> bool {
+fn is_trigger(source: &str) -> bool {
+    let Some(tree) = ValueTree::of_text(source) else { return false };
+
     let mut has_resource = false;
-    for (root, name) in roots(tokens) {
-        match (root.text(text), name.text(text)) {
+    for selection in selections(&tree) {
+        let (Some(root), Some(name)) = (&selection.root, selection.step(0)) else { continue };
+        match (&*root.text, &*name.text) {
             ("count", "index") | ("each", "key") => {}
             (root, _) if root == "module" || VALUE_ROOTS.contains(&root) => return false,
             _ => has_resource = true,

@@ -6,8 +6,8 @@ use crate::eval::{Constant, evaluate};
 use crate::messages::non_constant_value as message;
 use crate::syntax::document::{Attribute, BodyRef, Document, Item, ValueRef};
 use crate::syntax::parse::expression;
+use crate::syntax::selections::selections;
 use crate::syntax::token::{Token, TokenKind};
-use crate::terraform::address::roots;
 
 /// Whether a value that `init` needs can use variables and local values.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -71,21 +71,20 @@ impl<'t> Rules<'_, 't> {
     /// Checks a value that `init` needs. It cannot refer to anything that is only known later, such as
     /// a resource.
     pub(super) fn check_init_value(&mut self, attribute: &Attribute<'t>, variables: Variables) {
-        let text = self.document.text();
+        if self.document.is_json() {
+            return;
+        }
         let name = &attribute.name.text;
-        let ValueRef::Native(tokens) = attribute.value else { return };
         let Some(found) = non_constant(self.document, name, attribute.value) else { return };
 
         // The first reference that `init` cannot evaluate, such as a resource.
-        let late_root = roots(tokens).map(|(root, _)| root).find(|root| {
-            !matches!(root.text(text), "var" | "local" | "path" | "terraform" | "tofu")
-        });
-        // In a `for` expression, the root can be a loop variable.
-        let has_loop = tokens
-            .iter()
-            .any(|token| token.kind == TokenKind::Identifier && token.text(text) == "for");
+        let tree = self.document.tree(attribute.value);
+        let references = tree.iter().flat_map(selections).filter(|it| !it.steps.is_empty());
+        let late_root = references
+            .filter_map(|reference| reference.root)
+            .find(|root| !matches!(&*root.text, "var" | "local" | "path" | "terraform" | "tofu"));
 
-        if !has_loop && let Some(root) = late_root {
+        if let Some(root) = late_root {
             self.out.push(message::not_known_yet(root.span, name));
         } else if variables == Variables::OnlyInOpenTofu && !self.is_tofu {
             let diagnostic = message::only_in_opentofu(found.span, name);

@@ -94,7 +94,10 @@ impl<'t> Rules<'_, 't> {
 
     /// Returns a string that is not a template.
     fn literal(&self, value: ValueRef<'t>) -> Option<Name<'t>> {
-        value.string(self.document.text()).filter(|string| !is_template(&string.text))
+        value
+            .without_parentheses()
+            .string(self.document.text())
+            .filter(|string| !is_template(&string.text))
     }
 
     /// Checks the `source` and the `version` of a `module` block. Only a registry module has versions.

@@ -80,9 +80,11 @@ impl Derived for LocalCalls {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        // A local source starts with a dot, as in `source = "./network"`.
-        let may_call =
-            |path: &&Path| files.may_contain(path, "\".") && files.may_contain(path, "module");
+        // A local source starts with a dot, as in `source = "./network"`, or with an escape for one.
+        let may_call = |path: &&Path| {
+            files.may_contain(path, "module")
+                && (files.may_contain(path, "\".") || files.may_contain(path, "\"\\u"))
+        };
 
         let mut called = Vec::new();
         let listing = files.get::<Listing>(directory);

@@ -10,8 +10,10 @@ use super::{
 };
 use crate::db::{Derived, Files, ParsedFile};
 use crate::span::{Name, Span};
+use crate::syntax::comments::without_comments;
 use crate::syntax::document::{Document, Node, ValueRef};
-use crate::syntax::literal::trimmed;
+use crate::syntax::lexer::lex;
+use crate::syntax::literal::{is_trivia, trimmed};
 use crate::syntax::token::TokenKind;
 use crate::types::{Type, convert, infer_constant};
 use smallvec::SmallVec;
@@ -188,7 +190,7 @@ impl FileDefinitions {
         for item in block.items().iter() {
             if item.is("provider") && !item.is_block() {
                 // The `aws` in `aws.west` or `aws.regions[each.key]`.
-                resource.provider = item.word().split(['.', '[']).next().map(Into::into);
+                resource.provider = Some(item.first_name().into());
             } else if item.is("lifecycle") {
                 resource.has_conditions |= item.items().iter().any(is_condition);
             }
@@ -301,7 +303,7 @@ fn read_repetition(block: Node<'_>) -> Option<Repetition> {
 
 /// Checks whether the value of a `description` is neither `""` nor a heredoc without lines.
 fn is_non_empty_text(attribute: Node<'_>) -> bool {
-    match attribute.value() {
+    match attribute.value().map(ValueRef::without_parentheses) {
         // An empty string or heredoc consists of only its opening and its closing token.
         Some(ValueRef::Native(tokens)) => !matches!(
             trimmed(tokens),
@@ -372,10 +374,11 @@ fn read_providers_argument(attribute: Node<'_>) -> PassedProviders {
         return PassedProviders::Unknown;
     };
 
-    // The names come from the source text, which can have spaces (`aws . west`) and, in a value, quotes.
+    // The names come from the source text, which can have spaces (`aws . west`), comments and quotes.
+    let compact = |source: &str| without_comments(source).replace([' ', '\t', '"'], "");
     let passed = entries.into_iter().map(|(key, value)| PassedProvider {
-        in_module: key.text.replace(' ', ""),
-        in_caller: attribute.text(value.span()).replace([' ', '"'], ""),
+        in_module: compact(&key.text),
+        in_caller: compact(attribute.text(value.span())),
     });
     PassedProviders::Listed(passed.collect())
 }
@@ -407,12 +410,14 @@ fn read_provider_block(block: Node<'_>) -> Option<Definition> {
 /// Reads an entry of `configuration_aliases`, such as `aws.west`.
 fn read_configuration_alias(document: Document<'_>, entry: ValueRef<'_>) -> Option<Definition> {
     let span = document.without_quotes(entry.span());
-    let (provider, alias) = document.text()[span.range()].split_once('.')?;
-    let alias = alias.trim_start();
+    let source = &document.text()[span.range()];
+    let mut tokens = lex(source);
+    tokens.retain(|token| !is_trivia(token.kind));
+    let [provider, _dot, alias] = tokens[..] else { return None };
 
     Some(Definition {
-        symbol: Symbol::new(SymbolKind::Provider, &[provider.trim_end(), alias]),
-        name: Span { start: span.end - alias.len() as u32, end: span.end },
+        symbol: Symbol::new(SymbolKind::Provider, &[provider.text(source), alias.text(source)]),
+        name: alias.span.shifted(span.start),
         header: span,
         span,
         node: None,

@@ -238,7 +238,7 @@ impl<'m> Bindings<'m> {
 
         // The local name is `aws` both for `provider = aws.west` and for the type `aws_instance`.
         let local_name = match block.attribute("provider") {
-            Some(attribute) => attribute.word().split('.').next(),
+            Some(attribute) => Some(attribute.first_name()),
             None => label.text.split('_').next(),
         };
         let Some(local_name) = local_name else { return };

@@ -17,6 +17,7 @@ use crate::span::{Areas, Span};
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Flavor, Module, Role, Sources, SymbolKind};
 use crate::terraform::providers::Bindings;
+use crate::types::constant_bool;
 use crate::types::{Inferred, StepBudget, Type, TypeTable, infer_attribute};
 use foldhash::{HashMap, HashSet};
 use std::borrow::Cow;
@@ -113,11 +114,11 @@ pub(super) fn find<'m>(items: &[Node<'m>], name: &str) -> Option<Node<'m>> {
     items.iter().find(|item| item.is(name)).copied()
 }
 
-/// Returns the value of a boolean attribute, `default` if it is not set, or `None` if the value is not a
-/// literal.
+/// Returns the value of a boolean attribute, `default` if it is not set, or `None` if the value is not
+/// constant.
 pub(super) fn flag(items: &[Node<'_>], name: &str, default: bool) -> Option<bool> {
     match find(items, name) {
-        Some(attribute) => attribute.word().parse().ok(),
+        Some(attribute) => constant_bool(attribute),
         None => Some(default),
     }
 }

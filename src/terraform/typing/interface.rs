@@ -255,12 +255,14 @@ impl Input {
         };
         let result = infer_with(value)?;
 
+        let source = condition.text(condition.value()?.without_parentheses().span());
+
         // The value is only at fault if the condition can be evaluated for the declared type. A condition
         // that fails for every value is reported where it is written.
         if result.problems.iter().any(|problem| problem.certainty == Certainty::Always)
             && infer_with(&self.constraint)?.problems.is_empty()
         {
-            let message = format!("`{}` fails for this value", shorten(condition.word()));
+            let message = format!("`{}` fails for this value", shorten(source));
             return Some(Rejection { message, is_failure: true });
         }
 
@@ -271,7 +273,7 @@ impl Input {
         let message = block.attribute("error_message").map(|message| infer_constant(message).of);
         let message = match message.as_ref().and_then(Type::as_str) {
             Some(message) => message.trim().to_owned(),
-            None => format!("`{}` is false", shorten(condition.word())),
+            None => format!("`{}` is false", shorten(source)),
         };
         Some(Rejection { message, is_failure: false })
     }

@@ -269,7 +269,7 @@ impl<'m> Checker<'m> {
             .or_else(|| similar_name(root, &names));
 
         let before = self.sources.text(self.file).get(..span.start as usize);
-        let starts_interpolation = before.is_some_and(|before| before.ends_with("${"));
+        let starts_interpolation = before.is_some_and(|before| before.trim_end().ends_with("${"));
         invalid_reference::bare_name(span, root, suggestion, starts_interpolation)
     }
 }

@@ -33,11 +33,8 @@ fn is_try(attribute: Node<'_>) -> bool {
 
 /// Returns whether a fix can wrap a value, as in `toset(…)`. It cannot in JSON, or around a heredoc.
 fn can_be_wrapped(attribute: Node<'_>) -> bool {
-    !attribute.is_json() && !has_token(attribute, TokenKind::OpenHeredoc)
-}
-
-fn has_token(attribute: Node<'_>, kind: TokenKind) -> bool {
-    matches!(attribute.value(), Some(ValueRef::Native(tokens)) if tokens.iter().any(|token| token.kind == kind))
+    let Some(ValueRef::Native(tokens)) = attribute.value() else { return false };
+    tokens.iter().all(|token| token.kind != TokenKind::OpenHeredoc)
 }
 
 impl<'m> Checker<'m> {
@@ -75,9 +72,9 @@ impl<'m> Checker<'m> {
             _ if value.is_null() => invalid_repetition::count(span, &value.instead_of("a number")),
             Err(_) if matches!(value.shape(), Shape::Bool(_)) => {
                 // The fix appends `? 1 : 0`, which would only apply to a part of a conditional.
-                let can_fix =
-                    can_be_wrapped(attribute) && !has_token(attribute, TokenKind::Question);
-                invalid_repetition::boolean_count(span, can_fix)
+                let is_operand =
+                    attribute.tree().is_some_and(|tree| !tree.expression().is_conditional());
+                invalid_repetition::boolean_count(span, is_operand && can_be_wrapped(attribute))
             }
             Err(mismatches) => invalid_repetition::count(span, &mismatches[0].reason),
             Ok(count) if is_invalid(&count) => {

@@ -13,6 +13,9 @@ use crate::schema::types::fit::Step;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
+use crate::syntax::lexer::lex;
+use crate::syntax::literal::bare;
+use crate::syntax::token::TokenKind;
 use crate::terraform::policies::USER_DATA;
 use crate::terraform::providers::SchemaFit;
 use crate::text::spelled;
@@ -204,11 +207,12 @@ impl RuleChecker<'_> {
     /// Returns the span between the quotes if the current part is written as the literal `"text"`.
     fn inside_quotes(&self, text: &str) -> Option<Span> {
         let span = self.span();
-        let content = self.argument.text(span).strip_prefix('"')?.strip_suffix('"')?;
-        if content != text {
-            return None;
-        }
-        Some(Span { start: span.start + 1, end: span.end - 1 })
+        let source = self.argument.text(span);
+        let tokens = lex(source);
+
+        let [open, content, _close] = bare(&tokens) else { return None };
+        let is_literal = open.kind == TokenKind::OpenQuote && content.text(source) == text;
+        is_literal.then(|| content.span.shifted(span.start))
     }
 }
 

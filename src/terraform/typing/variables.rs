@@ -83,7 +83,7 @@ impl<'m> Checker<'m> {
             None => Type::UNKNOWN,
         };
 
-        // Each of these is `None` if its value is not a literal, and so may be true or false.
+        // Each of these is `None` if its value is not constant, and so may be true or false.
         let sensitive = flag(items, "sensitive", false);
         let ephemeral = flag(items, "ephemeral", false);
         let nullable = flag(items, "nullable", true);

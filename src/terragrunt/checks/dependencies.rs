@@ -10,6 +10,7 @@ use crate::terragrunt::evaluation::{CertainText, tree_of};
 use crate::terragrunt::readers::{config_at, own_unit};
 use crate::terragrunt::settings::may_skip_merge;
 use crate::types::Type;
+use crate::types::constant_bool;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
@@ -56,8 +57,9 @@ impl Derived for Dependencies {
 
             for block in blocks.into_iter().rev() {
                 let label = block.label().map(|label| label.text.into_owned());
-                let is_enabled =
-                    block.attribute("enabled").is_none_or(|enabled| enabled.word() == "true");
+                let is_enabled = block
+                    .attribute("enabled")
+                    .is_none_or(|enabled| constant_bool(enabled) == Some(true));
                 // A disabled block still overrides the others with its label.
                 let is_overridden = !labels.insert(label.clone());
                 if is_overridden || !is_enabled {

@@ -1,9 +1,7 @@
 //! Finds the local values of a file that other files may use, so that they are not reported as unused.
 
 use crate::db::{Derived, Files, ParsedFile};
-use crate::syntax::document::Document;
-use crate::syntax::selections::words;
-use crate::syntax::token::TokenKind;
+use crate::syntax::selections::Selections;
 use crate::terragrunt::readers::own_unit;
 use crate::terragrunt::{Readers, STACK_FILE};
 use foldhash::HashSet;
@@ -59,28 +57,17 @@ enum UsedImports {
 impl Derived for UsedImports {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let file = files.get::<ParsedFile>(path);
-        let Some(Document::Native { text, tokens, .. }) = file.document() else { return Self::Any };
+        let Some(document) = file.valid_document() else { return Self::Any };
+        let Selections { found, is_complete: true } = Selections::with_name(document, "locals")
+        else {
+            return Self::Any;
+        };
 
-        let tokens = words(tokens);
         let mut names = Vec::new();
-        for (index, window) in tokens.windows(2).enumerate() {
-            let [before, word] = window else { continue };
-            // The word can be selected as in `x.locals`, `x["locals"]` or `lookup(x, "locals")`.
-            let may_select =
-                matches!(before.kind, TokenKind::Dot | TokenKind::OpenBracket | TokenKind::Comma);
-            if !may_select || word.text(text) != "locals" {
-                continue;
-            }
-
-            match &tokens[index + window.len()..] {
-                [dot, name, ..]
-                    if dot.kind == TokenKind::Dot && name.kind == TokenKind::Identifier =>
-                {
-                    names.push(name.text(text).to_owned());
-                }
-                // The object is used as a whole, or with a key in brackets.
-                _ => return Self::Any,
-            }
+        for local in found.iter().flat_map(|selection| selection.steps_after("locals")) {
+            // Without a name, the object is used as a whole or with a computed key.
+            let Some(local) = local else { return Self::Any };
+            names.push(local.text.to_string());
         }
         Self::Named(names)
     }

@@ -1,13 +1,14 @@
 //! Fixes for deprecated forms: `mock_outputs_merge_with_state`, and an `include` without a label.
 
-use crate::db::Files;
+use crate::db::{Files, ParsedFile};
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::unwrapped;
 use crate::table_checker::Item;
 use crate::terragrunt::Readers;
-use crate::terragrunt::settings::{has_word_in_code, may_merge_deeply};
+use crate::terragrunt::settings::may_merge_deeply;
+use crate::types::constant_bool;
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Expression, ForIntro, FuncCall, TraversalOperator};
 use hcl_edit::visit::{Visit, visit_expr, visit_for_intro, visit_func_call};
@@ -23,11 +24,7 @@ const LABELS: [&str; 4] = ["root", "parent", "base", "common"];
 
 /// Returns the fix that replaces the [`MERGE_SWITCH`] by a strategy.
 pub(super) fn merge_strategy(switch: Item<'_>, files: Files<'_>) -> Option<Fix> {
-    let strategy = match switch.node.word() {
-        "true" => "\"shallow\"",
-        "false" => "\"no_merge\"",
-        _ => return None,
-    };
+    let strategy = if constant_bool(switch.node)? { "\"shallow\"" } else { "\"no_merge\"" };
 
     // A strategy takes precedence over the switch. If there already is one, the switch may have no effect.
     if may_merge_with_strategy(switch.path(), files)
@@ -47,12 +44,21 @@ fn may_merge_with_strategy(path: &Path, files: Files<'_>) -> bool {
         let Some(own_config) = unit.configs.first() else { continue };
         let mut others = unit.configs.iter().filter(|config| *config != path);
         if may_merge_deeply(own_config, files)
-            && others.any(|config| has_word_in_code(config, MERGE_STRATEGY, files))
+            && others.any(|config| sets_merge_strategy(config, files))
         {
             return true;
         }
     }
     false
+}
+
+/// Checks whether a `dependency` block in the file at `path` may have [`MERGE_STRATEGY`].
+fn sets_merge_strategy(path: &Path, files: Files<'_>) -> bool {
+    let file = files.get::<ParsedFile>(path);
+    let Some(document) = file.valid_document() else { return true };
+
+    let mut blocks = document.top_level().blocks("dependency", 1);
+    blocks.any(|block| block.attribute(MERGE_STRATEGY).is_some())
 }
 
 /// Returns the fix that adds a label to an `include` and to the references to it: `include {` becomes
@@ -110,7 +116,7 @@ struct IncludeUses {
     /// The spans that `.label` replaces: each `[""]`, or the empty span after `include`.
     label_spans: Vec<Span>,
     /// Whether the edits would be wrong or incomplete: a loop variable named `include` shadows the block, or
-    /// a call such as `path_relative_to_include("")` selects the block by its empty label.
+    /// a computed index or a call such as `path_relative_to_include("")` may select it by its empty label.
     is_unfixable: bool,
 }
 
@@ -123,10 +129,14 @@ impl Visit for IncludeUses {
             self.label_spans.extend(expression.span().map(|range| Span::at(range.end)));
         } else if let Expression::Traversal(traversal) = expression
             && let Some(step) = traversal.operators.first()
-            && is_include(&traversal.expr)
-            && matches!(step.value(), TraversalOperator::Index(key) if key.as_str() == Some(""))
+            && is_include(unwrapped(&traversal.expr))
+            && let TraversalOperator::Index(key) = step.value()
         {
-            self.label_spans.extend(step.span().map(Span::from));
+            match unwrapped(key).as_str() {
+                Some("") => self.label_spans.extend(step.span().map(Span::from)),
+                Some(_) => {}
+                None => self.is_unfixable = true,
+            }
         }
 
         visit_expr(self, expression);

@@ -8,14 +8,14 @@ use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{missing_argument, unknown_argument};
 use crate::syntax::document::Document;
-use crate::syntax::selections::selections;
+use crate::syntax::selections::Selections;
 use crate::table_checker::{Checker, Item, mismatches};
 use crate::terraform::model::module_paths;
 use crate::terraform::scripts::Scripts;
 use crate::terraform::typing::Interface;
 use crate::terragrunt::known_inputs::UnitInputs;
 use crate::terragrunt::readers::{is_template, runs_in_place};
-use crate::terragrunt::settings::{ExtraArguments, has_word_in_code, may_merge_deeply};
+use crate::terragrunt::settings::{ExtraArguments, may_merge_deeply};
 use crate::terragrunt::symbols::ModuleNames;
 use crate::terragrunt::{Readers, Unit};
 use crate::types::{Shape, Type, convert};
@@ -157,17 +157,18 @@ fn check_names<'a>(
 
 /// Checks whether another configuration may read an input of the one at `path`.
 fn may_be_read(path: &Path, name: &str, files: Files<'_>) -> bool {
-    let selects_inputs = |reader: &Path| {
+    let may_read = |reader: &Path| {
         let file = files.get::<ParsedFile>(reader);
-        let Some(Document::Native { text, tokens, .. }) = file.document() else { return true };
-        selections(text, tokens).iter().any(|selection| selection.name == "inputs")
+        let Some(document) = file.valid_document() else { return true };
+
+        Selections::with_name(document, "inputs").may_have(|selection| {
+            selection
+                .steps_after("inputs")
+                .any(|input| input.is_none_or(|input| input.text == name))
+        })
     };
 
-    let readers = Readers::around(path, files);
-    readers
-        .readers_of(path)
-        .iter()
-        .any(|reader| has_word_in_code(reader, name, files) && selects_inputs(reader))
+    Readers::around(path, files).readers_of(path).into_iter().any(may_read)
 }
 
 /// Checks the types of inputs. They reach the module as text: strings as they are, and the rest as JSON.

@@ -21,6 +21,7 @@ pub(super) use dependencies::{Dependencies, dependency_outputs};
 pub(super) use imports::resolve_import;
 pub(super) use inputs::reason_for_unchecked_inputs;
 
+use super::evaluation::tree_of;
 use super::readers::{is_template, own_unit};
 use super::{Readers, STACK_FILE, Unit};
 use crate::db::{Files, ParsedFile};
@@ -28,6 +29,7 @@ use crate::diagnostic::Severity;
 use crate::languages::Family;
 use crate::messages::{invalid_label, unknown_block, unknown_symbol};
 use crate::schema::built_in::BuiltIn;
+use crate::syntax::parse::calls_any;
 use crate::table_checker::{
     Call, Checker, Definer, Item, Judge, Kind, LOCAL, Rules, Tool, failure, functions, object,
 };
@@ -188,7 +190,7 @@ impl Rules for TerragruntRules {
 
     fn is_used_elsewhere(&self, item: Item<'_>, name: &str, files: Files<'_>) -> bool {
         // A local value may only exist to run a program, or for Atlantis, which reads some local values.
-        FUNCTIONS_WITH_EFFECTS.iter().any(|function| item.node.has_name_in_code(function))
+        tree_of(item.node).is_none_or(|tree| calls_any(tree.expression(), &FUNCTIONS_WITH_EFFECTS))
             || name.contains("atlantis")
             || files.get::<ExportedLocals>(item.path()).contains(name)
     }

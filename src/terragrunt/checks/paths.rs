@@ -10,6 +10,7 @@ use crate::table_checker::{Call, Checker, Item};
 use crate::terragrunt::evaluation::{CertainText, tree_of};
 use crate::terragrunt::readers::{READ_CONFIG, is_template, own_unit, runs_in_place};
 use crate::terragrunt::{Readers, Stacks, Unit};
+use crate::types::constant_bool;
 use hcl_edit::expr::Expression;
 use std::path::Path;
 
@@ -21,7 +22,8 @@ const PATH_ATTRIBUTES: [&str; 4] =
 pub(super) fn check(checker: &mut Checker<'_>) {
     for attribute in PATH_ATTRIBUTES.iter().flat_map(|path| checker.unit.select(path)) {
         // The path of a block that may be disabled need not exist.
-        if attribute.top().attribute("enabled").is_some() {
+        let enabled = attribute.top().attribute("enabled");
+        if enabled.is_some_and(|enabled| constant_bool(enabled.node) != Some(true)) {
             continue;
         }
 

@@ -11,6 +11,7 @@ use crate::span::Span;
 use crate::table_checker::{Checker, Item};
 use crate::terragrunt::components::{Component, ReadValues};
 use crate::terragrunt::readers::is_template;
+use crate::terragrunt::settings::may_be_on;
 use crate::types::Type;
 use foldhash::HashMap;
 use std::path::Path;
@@ -103,8 +104,7 @@ fn check_source<'a>(checker: &mut Checker<'a>, block: Item<'a>, component: Compo
 
 /// Checks whether a block has a setting with which Terragrunt accepts a source without a configuration.
 fn may_skip_validation(block: Item<'_>) -> bool {
-    block.attribute("no_validation").is_some()
-        || block.attribute("no_dot_terragrunt_stack").is_some()
+    may_be_on(block.node, "no_validation") || may_be_on(block.node, "no_dot_terragrunt_stack")
 }
 
 /// Compares the values of a block with those that the `copied` configuration reads.

@@ -2,12 +2,14 @@
 //! generates or copies into it.
 
 use crate::db::{Derived, Files};
+use crate::syntax::comments::without_comments;
 use crate::terraform::deployment::{Generated, UNKNOWN_NAME};
 use crate::terraform::model::{
     FileDefinitions, Module, ModuleFile, SymbolKind, hidden_value_files,
 };
 use crate::terraform::typing::Interface;
 use crate::terragrunt::Unit;
+use crate::text::find_word;
 use crate::types::{Field, Type};
 use foldhash::HashSet;
 use std::collections::BTreeSet;
@@ -35,8 +37,11 @@ fn affects_interface(file: &FileDefinitions) -> bool {
 
 /// Like [`affects_interface`], without parsing the file. Most generated files only configure providers.
 fn may_affect_interface(file: &Generated) -> bool {
-    file.text.contains("variable")
-        || file.text.contains("output")
+    let has_keyword =
+        |text: &str| ["variable", "output"].iter().any(|word| find_word(text, word).is_some());
+
+    // A file with syntax errors counts as soon as it passes this test, so comments must not.
+    (has_keyword(&file.text) && has_keyword(&without_comments(&file.text)))
         || file.text.lines().any(|line| line.starts_with(UNKNOWN_NAME))
         || file.name.to_string_lossy().contains(".tfvars")
 }

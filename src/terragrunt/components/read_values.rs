@@ -4,13 +4,11 @@
 use super::Component;
 use crate::db::{Files, ParsedFile};
 use crate::syntax::document::{Document, Node};
-use crate::syntax::parse::{keys, unwrapped};
+use crate::syntax::parse::{keys, step_name, unwrapped};
 use crate::terragrunt::evaluation::tree_of;
 use crate::terragrunt::unit::has_only_literal_keys;
 use foldhash::HashSet;
-use hcl_edit::expr::{
-    BinaryOp, Conditional, Expression, ForExpr, FuncCall, Traversal, TraversalOperator,
-};
+use hcl_edit::expr::{BinaryOp, Conditional, Expression, ForExpr, FuncCall, Traversal};
 use hcl_edit::template::Directive;
 use hcl_edit::visit::{self, Visit};
 use std::collections::BTreeSet;
@@ -127,11 +125,7 @@ fn keys_besides_all_values(attribute: Node<'_>) -> Option<BTreeSet<String>> {
 
 impl Visit for ReadValues {
     fn visit_traversal(&mut self, traversal: &Traversal) {
-        let name = match traversal.operators.first().map(hcl_edit::Decorated::value) {
-            Some(TraversalOperator::GetAttr(name)) => Some(name.as_str()),
-            Some(TraversalOperator::Index(key)) => key.as_str(),
-            _ => None,
-        };
+        let name = traversal.operators.first().and_then(|step| step_name(step));
 
         if let Some(name) = name
             && is_all_values(&traversal.expr)

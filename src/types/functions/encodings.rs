@@ -68,7 +68,8 @@ fn decode_json(text: &Type) -> Outcome {
 fn is_base64(text: &str) -> bool {
     let text = text.replace(['\r', '\n'], "");
     let is_digit = |c: char| c.is_ascii_alphanumeric() || c == '+' || c == '/';
-    text.len().is_multiple_of(4) && text.trim_end_matches('=').chars().all(is_digit)
+    let digits = text.trim_end_matches('=');
+    text.len().is_multiple_of(4) && text.len() - digits.len() <= 2 && digits.chars().all(is_digit)
 }
 
 /// Checks the form of an RFC 3339 timestamp up to its time zone.

@@ -22,9 +22,7 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
                 .map(Type::string))
         }
         ("indent", [spaces, _]) => expect_integer(0, spaces).map(|_| None),
-        ("replace", [_, search, _])
-            if search.as_str().is_some_and(|text| text.starts_with('/')) =>
-        {
+        ("replace", [_, search, _]) if search_pattern(search).is_some() => {
             check_search_pattern(search)
         }
         (_, [text, rest @ ..]) if text.as_partial().is_some() => {
@@ -53,13 +51,17 @@ fn apply_join(separator: &Type, lists: &[Type]) -> Outcome {
 
 /// Checks the second argument of `replace`, which is a regular expression if it is between slashes.
 fn check_search_pattern(search: &Type) -> Outcome {
-    if let Some(text) = search.as_str()
-        && let Some(source) = text[1..].strip_suffix('/')
+    if let Some(source) = search_pattern(search)
         && let Err(reason) = &Pattern::get(source).groups
     {
         return invalid(1, reason);
     }
     Ok(None)
+}
+
+/// Returns the regular expression in the argument of `replace`, if that is between slashes.
+fn search_pattern(search: &Type) -> Option<&str> {
+    search.as_str()?.strip_prefix('/')?.strip_suffix('/')
 }
 
 /// Returns whether each byte of a text is one character for HCL, which counts grapheme clusters such

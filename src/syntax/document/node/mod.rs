@@ -285,8 +285,14 @@ impl<'t> Node<'t> {
         self.text(span).trim_matches('"')
     }
 
+    /// Returns the name that a value starts with, such as `aws` for `aws.west` and `"aws[0]"`.
+    pub(crate) fn first_name(self) -> &'t str {
+        let is_in_name = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
+        self.word().split(|c| !is_in_name(c)).next().unwrap_or_default()
+    }
+
     /// Checks whether an item has an identifier outside of its strings and comments. In JSON, where
-    /// expressions are in strings, any occurrence counts.
+    /// expressions are in strings, any occurrence counts. It is only for skipping work.
     pub(crate) fn has_name_in_code(self, name: &str) -> bool {
         if !self.text(self.extent()).contains(name) {
             return false;
@@ -300,7 +306,7 @@ impl<'t> Node<'t> {
 
     /// Returns the value if it is a string without interpolations. The span includes the quotes.
     pub(crate) fn literal(self) -> Option<Name<'t>> {
-        let string = self.value()?.string(self.text)?;
+        let string = self.value()?.without_parentheses().string(self.text)?;
         let is_template = self.is_json() && string.text.contains("${");
         (!is_template).then_some(string)
     }

@@ -3,6 +3,7 @@
 
 use super::expression::{ExpressionVisitor, Step, Word};
 use super::uses::{CallUse, Mention, Selector};
+use crate::syntax::parse::unwrapped;
 use crate::terraform::model::{Place, Symbol, SymbolKind, Usage};
 use hcl_edit::expr::{Expression, FuncCall};
 use hcl_edit::visit::Visit;
@@ -100,7 +101,7 @@ impl ExpressionVisitor<'_> {
     /// If it is a module call or a part of its value, returns a [`CallUse`] that selects one element, and is
     /// not recorded yet. In `[for m in module.app : m.id]`, that is `m`, to which the caller appends `.id`.
     pub(super) fn visit_collection(&mut self, collection: &Expression) -> Option<CallUse> {
-        let collection = argument_of("values", collection).unwrap_or(collection);
+        let collection = unwrapped(argument_of("values", collection).unwrap_or(collection));
         let first = self.found.call_uses.len();
         self.visit_expr(collection);
         if !self.starts_with_call(collection) {

@@ -4,6 +4,7 @@ use super::calls::only_argument;
 use super::{CallUse, FileReferences, Selector};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
+use crate::syntax::parse::unwrapped;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Place, Reference, Symbol, SymbolKind, Usage};
 use hcl_edit::expr::{Expression, ForExpr, FuncCall, ObjectKey, Traversal, TraversalOperator};
@@ -216,8 +217,11 @@ impl ExpressionVisitor<'_> {
     fn read_step<'e>(&self, operator: &'e TraversalOperator) -> Step<'e> {
         match operator {
             TraversalOperator::GetAttr(name) => Step::Attribute(self.word(name, name)),
-            TraversalOperator::Index(Expression::String(key)) => self.read_string_index(key),
-            TraversalOperator::Index(_) | TraversalOperator::LegacyIndex(_) => Step::Index,
+            TraversalOperator::Index(key) => match unwrapped(key) {
+                Expression::String(key) => self.read_string_index(key),
+                _ => Step::Index,
+            },
+            TraversalOperator::LegacyIndex(_) => Step::Index,
             TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_) => Step::Splat,
         }
     }

@@ -5,6 +5,9 @@ use crate::schema::evaluate::place;
 use crate::schema::types::fit::Step;
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::syntax::lexer::lex;
+use crate::syntax::literal::is_trivia;
+use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::typing::checker::Checker;
 use crate::types::{Certainty, Key, Marks, Problem, Type, convert, misspelled_attributes};
 
@@ -37,7 +40,7 @@ pub(in crate::terraform::typing) fn convert_attribute(
     let misspelled = if is_secret { Vec::new() } else { misspelled_attributes(value, target) };
     for (path, suggestion) in misspelled {
         let value_span = span_of(&path);
-        let key_span = path.last().and_then(|key| key_before(text, value_span, key));
+        let key_span = path.last().and_then(|key| key_before(attribute, value_span, key));
         let diagnostic = unknown_attribute::dropped(
             key_span.unwrap_or(value_span),
             &name_of(&path),
@@ -65,17 +68,23 @@ pub(in crate::terraform::typing) fn convert_attribute(
     Conversion { value: None, problems }
 }
 
-/// Returns the span of `key` if it is written right before the value at `span`.
-fn key_before(text: &str, span: Span, key: &Key) -> Option<Span> {
+/// Returns the span of `key`, without quotes, if it is written right before the part of `attribute` at `span`.
+fn key_before(attribute: Node<'_>, span: Span, key: &Key) -> Option<Span> {
     let Key::Name(name) = key else { return None };
-    let before = text[..span.start as usize].trim_end().strip_suffix(['=', ':'])?;
-    let before_key = before.trim_end().trim_end_matches('"').strip_suffix(&**name)?;
+    let start = attribute.value_span().start;
+    let source = attribute.text(Span { start, end: span.start });
 
-    // The name can be the end of a longer key.
-    if before_key.ends_with(|c: char| c.is_alphanumeric() || c == '_' || c == '-') {
-        return None;
-    }
-    Some(Span::new(before_key.len(), before_key.len() + name.len()))
+    // Both syntaxes have the same tokens here.
+    let is_word = |token: &Token| {
+        !is_trivia(token.kind)
+            && !matches!(token.kind, TokenKind::CloseQuote | TokenKind::CloseParen)
+    };
+    let mut before = lex(source).into_iter().rev().filter(is_word);
+    let (separator, written) = (before.next()?, before.next()?);
+
+    let is_key = matches!(separator.kind, TokenKind::Equal | TokenKind::Colon)
+        && written.text(source) == &**name;
+    is_key.then(|| written.span.shifted(start))
 }
 
 impl Checker<'_> {

@@ -84,7 +84,7 @@ fn meaning(loaded: &Loaded) -> (Vec<String>, Option<Vec<String>>) {
 
 proptest! {
     // The default options use the seeds in `tests/proptest-regressions`.
-    #![proptest_config(ProptestConfig { cases: config().cases, ..ProptestConfig::default() })]
+    #![proptest_config(config())]
 
     #[test]
     fn comments_keep_their_position(

@@ -162,10 +162,10 @@ fn fresh(client: &Client, dir: &Path) -> Vec<(String, String, Value)> {
     all
 }
 
-/// Each case starts a server, so there are fewer than for other properties.
+/// Each case starts a server, so their number is limited.
 fn config() -> ProptestConfig {
-    let config = ProptestConfig::default();
-    ProptestConfig { cases: config.cases.div_ceil(4), ..config }
+    let config = crate::cases::config();
+    ProptestConfig { cases: config.cases.min(64), ..config }
 }
 
 proptest! {

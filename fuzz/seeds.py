@@ -60,7 +60,7 @@ def seeds(target):
         case "constant":
             lines = [line for text in texts(*native) for line in text.splitlines()]
             return [line.split(b"=", 1)[1].strip() for line in lines if b" = " in line]
-        case "syntax" | "tree" | "layout" | "canonical":
+        case "syntax" | "tree" | "layout" | "style" | "canonical":
             return texts(*native)
         case _:
             return texts(*native, *json)

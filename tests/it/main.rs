@@ -36,6 +36,7 @@ mod io_failures;
 // Syntax and layout.
 mod fmt_canonical;
 mod fmt_command;
+mod fmt_full;
 mod fmt_layout;
 mod fmt_order;
 mod syntax_errors;

@@ -18,6 +18,7 @@ pub mod report;
 pub mod root;
 pub mod schema;
 mod sound;
+pub mod style;
 pub mod syntax;
 pub mod terraform;
 pub mod tree;
@@ -26,10 +27,11 @@ pub mod tree;
 pub type Property = (&'static str, fn(&str));
 
 /// All properties.
-pub const PROPERTIES: [Property; 13] = [
+pub const PROPERTIES: [Property; 14] = [
     ("syntax", syntax::holds),
     ("tree", tree::holds),
     ("layout", layout::holds),
+    ("style", style::holds),
     ("canonical", canonical::holds),
     ("json", json::holds),
     ("lint", lint::holds),

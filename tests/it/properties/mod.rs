@@ -11,6 +11,7 @@ mod fix_hcl;
 mod fix_rootform;
 mod fix_style;
 mod fmt_canonical;
+mod fmt_full;
 mod fmt_hcl;
 mod fmt_schema;
 mod hcl_edit_spans;

@@ -1,6 +1,7 @@
 //! Comparisons with the programs whose files `rf` reads. These tests are ignored by default, and
 //! fail if a program is not on `PATH`. `.ci/run` installs the programs and runs them.
 
+mod full_style;
 mod installed;
 mod migrations;
 mod rename;

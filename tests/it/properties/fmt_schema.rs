@@ -84,7 +84,7 @@ fn meaning(loaded: &Loaded) -> (Vec<String>, Option<Vec<String>>) {
 
 proptest! {
     // The default options use the seeds in `tests/proptest-regressions`.
-    #![proptest_config(config())]
+    #![proptest_config(ProptestConfig { failure_persistence: ProptestConfig::default().failure_persistence, ..config() })]
 
     #[test]
     fn comments_keep_their_position(

@@ -44,7 +44,7 @@ fn found_in(loaded: &Loaded, document: Document<'_>) -> Vec<String> {
 
 proptest! {
     // The default options use the seeds in `tests/proptest-regressions`.
-    #![proptest_config(config())]
+    #![proptest_config(ProptestConfig { failure_persistence: ProptestConfig::default().failure_persistence, ..config() })]
 
     #[test]
     fn bundle_is_equivalent_to_the_schema(

@@ -136,3 +136,12 @@ fn a_fix_leaves_a_formatted_file_in_the_full_style() {
     dir.rf(&["lint", "--fix"]);
     assert!(dir.read("main.tf").contains("    var.names[0],\n"), "{}", dir.read("main.tf"));
 }
+
+#[test]
+fn an_object_with_thousands_of_keys_is_split() {
+    let items: Vec<_> = (1000..4000).map(|number| format!("k{number} = [{number}]")).collect();
+    let dir = TestDir::new(&[FULL, ("a.hcl", &format!("a = {{ {} }}\n", items.join(", ")))]);
+
+    dir.rf(&["fmt"]).status(0);
+    assert_eq!(dir.read("a.hcl"), format!("a = {{\n  {}\n}}\n", items.join("\n  ")));
+}

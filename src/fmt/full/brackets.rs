@@ -95,6 +95,13 @@ impl Item {
 impl Brackets {
     /// Finds the brackets in the tokens of a `value`, which must be valid.
     pub(super) fn find(doc: &Document, value: Range<usize>) -> Self {
+        // Most values have none.
+        let is_opening =
+            |token: &Token| matches!(token.kind, T::OpenBrace | T::OpenBracket | T::OpenParen);
+        if !doc.tokens[value.clone()].iter().any(is_opening) {
+            return Self::default();
+        }
+
         let mut finder = Finder::default();
         let mut start = value.start;
         while start < value.end {

@@ -1,9 +1,9 @@
 //! Where the expressions in a long line can be split, according to their trees. Expressions are identified by the
 //! range of their tokens.
 
+use super::tree;
 use crate::fmt::document::Document;
 use crate::syntax::literal::span_of;
-use crate::syntax::parse;
 use foldhash::HashMap;
 use hcl_edit::Span as _;
 use hcl_edit::expr::{
@@ -67,7 +67,7 @@ impl Expressions {
     /// Parses the expression with these tokens, and adds it with all that it contains.
     pub(super) fn add(&mut self, doc: &Document, tokens: Range<usize>, place: Place) {
         let span = span_of(&doc.tokens[tokens]);
-        if let Some(tree) = parse::expression(&doc.text[span.range()]) {
+        if let Some(tree) = tree::parse(&doc.text[span.range()]) {
             Walker { doc, offset: span.start as usize, found: self }.visit(&tree, place);
         }
     }

@@ -58,9 +58,10 @@ fn read_line(doc: &Document, start: usize) -> Line {
     while let Some(token) = doc.tokens.get(end) {
         let next = skip_template(doc.tokens, end);
         if token.kind.is_comment() {
-            let comment = token.text(doc.text);
             is_pinned = true;
-            pins_next |= NEXT_LINE_DIRECTIVES.iter().any(|directive| comment.contains(directive));
+            pins_next |= NEXT_LINE_DIRECTIVES
+                .iter()
+                .any(|directive| token.text(doc.text).contains(directive));
         } else if next > end + 1 {
             let mut kinds = doc.tokens[end..next].iter().map(|token| token.kind);
             is_pinned |=

@@ -20,6 +20,7 @@ mod long_lines;
 mod punctuation;
 mod row;
 mod split_brackets;
+mod tree;
 mod verify;
 
 pub(super) use verify::Contents;

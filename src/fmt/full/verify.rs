@@ -1,12 +1,11 @@
 //! Checks that a step of the full style has only changed punctuation and line breaks.
 
-use super::Attribute;
+use super::{Attribute, tree};
 use crate::edit::{Edit, apply};
 use crate::fmt::canonical::Rejection;
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::native::Reader;
-use crate::syntax::parse;
 use crate::syntax::token::TokenKind as T;
 
 /// Checks whether the value of `attribute` has the same tree after `edits`. This is false if hcl-edit cannot
@@ -26,10 +25,10 @@ pub(super) fn keeps_tree(attribute: &Attribute, edits: &[Edit]) -> bool {
         own_edits.push(Edit::replace(relative, edit.text.as_str()));
     }
 
-    let tree = |text: &str| Some(Fingerprint::of(&parse::expression(text.trim_start())?));
+    let fingerprint = |text: &str| Some(Fingerprint::of(&tree::parse(text.trim_start())?));
     let before = &doc.text[span.range()];
-    match (tree(before), apply(before, &own_edits)) {
-        (Some(expected), Some(after)) => tree(&after) == Some(expected),
+    match (fingerprint(before), apply(before, &own_edits)) {
+        (Some(expected), Some(after)) => fingerprint(&after) == Some(expected),
         _ => false,
     }
 }

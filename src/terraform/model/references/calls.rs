@@ -2,22 +2,8 @@
 //! as `module.network.aws_vpc.main`.
 
 use super::expression::{ExpressionVisitor, Step, Word};
-use super::uses::{CallUse, Mention, Selector};
-use crate::syntax::parse::unwrapped;
+use super::uses::{CallUse, Mention};
 use crate::terraform::model::{Place, Symbol, SymbolKind, Usage};
-use hcl_edit::expr::{Expression, FuncCall};
-use hcl_edit::visit::Visit;
-
-/// Returns the argument of `call`, if it calls one of the built-in `functions` with exactly one argument.
-pub(super) fn only_argument<'e>(call: &'e FuncCall, functions: &[&str]) -> Option<&'e Expression> {
-    let is_wanted = call.name.namespace.is_empty() && functions.contains(&call.name.name.as_str());
-    if is_wanted && call.args.len() == 1 { call.args.get(0) } else { None }
-}
-
-/// Returns the only argument of `expression`, if it is a call of `function`.
-fn argument_of<'e>(function: &str, expression: &'e Expression) -> Option<&'e Expression> {
-    only_argument(expression.as_func_call()?, &[function])
-}
 
 impl ExpressionVisitor<'_> {
     /// Records the `steps` that follow `module.NAME`. Returns the first attribute, which names the output,
@@ -54,6 +40,11 @@ impl ExpressionVisitor<'_> {
                 symbol,
                 name: last.span,
             });
+
+            // Any names after a resource are its attributes.
+            if kind != SymbolKind::Module {
+                return;
+            }
             calls.push(last.text.into());
         }
     }
@@ -93,58 +84,6 @@ impl ExpressionVisitor<'_> {
                 symbol,
                 name: output.span,
             });
-        }
-    }
-
-    /// Visits a collection of which only the elements or keys are used.
-    ///
-    /// If it is a module call or a part of its value, returns a [`CallUse`] that selects one element, and is
-    /// not recorded yet. In `[for m in module.app : m.id]`, that is `m`, to which the caller appends `.id`.
-    pub(super) fn visit_collection(&mut self, collection: &Expression) -> Option<CallUse> {
-        let collection = unwrapped(argument_of("values", collection).unwrap_or(collection));
-        let first = self.found.call_uses.len();
-        self.visit_expr(collection);
-        if !self.starts_with_call(collection) {
-            return None;
-        }
-
-        // Uses in the indexes of a traversal are recorded after that of the traversal itself.
-        let used = self.found.call_uses.get_mut(first)?;
-        // A trailing splat, as in `module.app[*]`, already selects the elements.
-        if !matches!(used.selectors.last(), Some(Selector::Splat)) {
-            used.selectors.push(Selector::Element);
-        }
-
-        // The collection itself is not passed on, but its elements may be.
-        used.escapes = false;
-        Some(CallUse { escapes: true, is_direct: false, ..used.clone() })
-    }
-
-    /// Checks whether an expression starts with `module`, or with a name that is bound to an element of a
-    /// module call.
-    fn starts_with_call(&self, expression: &Expression) -> bool {
-        let root = expression.as_traversal().map_or(expression, |traversal| &traversal.expr);
-        let Some(name) = root.as_variable() else { return false };
-        match self.binding(name) {
-            Some(binding) => binding.element.is_some(),
-            None => name.as_str() == "module",
-        }
-    }
-
-    /// Visits the start of a traversal that is not a name, as in `values(module.m)[*].id`.
-    pub(super) fn visit_traversal_start(&mut self, start: &Expression, steps: &[Step<'_>]) {
-        let (collection, steps) = if let Some(collection) = argument_of("one", start) {
-            (collection, steps)
-        } else if let Some(collection) = argument_of("values", start) {
-            // The first step selects the element.
-            (collection, steps.get(1..).unwrap_or_default())
-        } else {
-            return self.visit_expr(start);
-        };
-
-        if let Some(mut element) = self.visit_collection(collection) {
-            element.selectors.extend(steps.iter().map(|step| step.selector()));
-            self.found.call_uses.push(element);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Finds the references in one expression, and skips the names that `for` or a block binds.
 
-use super::calls::only_argument;
+use super::elements::only_argument;
 use super::{CallUse, FileReferences, Selector};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;

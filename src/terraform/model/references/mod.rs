@@ -4,6 +4,7 @@
 
 mod calls;
 mod collector;
+mod elements;
 mod expression;
 mod test_files;
 mod uses;

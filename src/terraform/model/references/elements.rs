@@ -1,0 +1,96 @@
+//! Follows the instances of a module call through loops and functions. In `[for m in module.app : m.id]` and
+//! `one(module.app).id`, the name `id` is an output of `module.app`.
+
+use super::expression::{ExpressionVisitor, Step};
+use super::uses::{CallUse, Selector};
+use crate::syntax::parse::unwrapped;
+use hcl_edit::expr::{Expression, FuncCall};
+use hcl_edit::visit::Visit;
+
+/// Returns the argument of a call of one of the built-in `functions`, if it has exactly one.
+pub(super) fn only_argument<'e>(
+    function_call: &'e FuncCall,
+    functions: &[&str],
+) -> Option<&'e Expression> {
+    let FuncCall { name, args, .. } = function_call;
+    let is_wanted = !name.is_namespaced() && functions.contains(&name.name.as_str());
+    if is_wanted && args.len() == 1 { args.get(0) } else { None }
+}
+
+/// Like [`only_argument`], for any expression and one function.
+fn argument_of<'e>(expression: &'e Expression, function: &str) -> Option<&'e Expression> {
+    only_argument(expression.as_func_call()?, &[function])
+}
+
+impl CallUse {
+    /// Turns the use of a whole collection into one that only iterates over it, and so passes on none of the
+    /// outputs in it. Returns the start of a use of one element.
+    fn split_off_element(&mut self) -> Self {
+        // A trailing splat, as in `module.app[*]`, already selects the elements.
+        if !matches!(self.selectors.last(), Some(Selector::Splat)) {
+            self.selectors.push(Selector::Element);
+        }
+        self.escapes = false;
+
+        // An element is written as `m` or `each.value`, and not as `module.app`. Like any other use, it passes on
+        // the value that it ends with.
+        Self { is_direct: false, escapes: true, ..self.clone() }
+    }
+}
+
+impl ExpressionVisitor<'_> {
+    /// Visits a collection of which only the elements or keys are used.
+    ///
+    /// If it is a module call or a part of its value, returns the use of one element. That is not recorded yet,
+    /// because its selectors follow elsewhere: for `[for m in module.app : m.id]`, the caller appends `.id`.
+    pub(super) fn visit_collection(&mut self, collection: &Expression) -> Option<CallUse> {
+        // `values` keeps the elements.
+        let collection = unwrapped(argument_of(collection, "values").unwrap_or(collection));
+
+        let collection_use = self.visit_and_find_own_use(collection)?;
+        Some(collection_use.split_off_element())
+    }
+
+    /// Visits an expression. If it selects from a module call, returns the use that this has recorded for it.
+    fn visit_and_find_own_use(&mut self, expression: &Expression) -> Option<&mut CallUse> {
+        // A traversal is recorded before the uses in its indexes, so its own use is the first new one.
+        let first_new = self.found.call_uses.len();
+        self.visit_expr(expression);
+
+        if self.starts_with_module_call(expression) {
+            self.found.call_uses.get_mut(first_new)
+        } else {
+            None
+        }
+    }
+
+    /// Checks whether an expression starts with `module`, or with a name that is bound to an element of a
+    /// module call.
+    fn starts_with_module_call(&self, expression: &Expression) -> bool {
+        let root = expression.as_traversal().map_or(expression, |traversal| &traversal.expr);
+        let Some(name) = root.as_variable() else { return false };
+
+        match self.binding(name) {
+            Some(binding) => binding.element.is_some(),
+            None => name.as_str() == "module",
+        }
+    }
+
+    /// Visits the start of a traversal that is not a name, as in `values(module.m)[*].id`.
+    pub(super) fn visit_traversal_start(&mut self, start: &Expression, steps: &[Step<'_>]) {
+        let (collection, steps_in_element) = if let Some(collection) = argument_of(start, "one") {
+            (collection, steps)
+        } else if let Some(collection) = argument_of(start, "values") {
+            // The first step selects the element.
+            (collection, steps.get(1..).unwrap_or_default())
+        } else {
+            self.visit_expr(start);
+            return;
+        };
+
+        if let Some(mut element) = self.visit_collection(collection) {
+            element.selectors.extend(steps_in_element.iter().map(|step| step.selector()));
+            self.found.call_uses.push(element);
+        }
+    }
+}

@@ -114,7 +114,11 @@ fn open(args: &LintArgs, options: RunOptions, output: &mut Output) -> Result<Inp
     if !args.no_baseline
         && let Input::Files(project) | Input::Stdin(project) = &mut input
     {
-        project.read_baselines(args.write_baseline);
+        if args.write_baseline {
+            project.read_or_start_baselines();
+        } else {
+            project.read_baselines();
+        }
         if let Some(error) = project.baseline_errors().first() {
             output.error(error);
             return Err(Status::Usage);

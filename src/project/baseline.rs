@@ -126,9 +126,25 @@ pub(crate) struct Comparison {
     updated: BTreeMap<PathBuf, Baseline>,
 }
 
+/// What to do for a repository that has no baseline.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum MissingBaseline {
+    Skip,
+    StartEmpty,
+}
+
 impl Project {
-    /// Reads the baselines, which apply from now on. With `create`, a missing one counts as empty.
-    pub(crate) fn read_baselines(&mut self, create: bool) {
+    /// Reads the baselines, which apply from now on.
+    pub(crate) fn read_baselines(&mut self) {
+        self.read_baselines_or(MissingBaseline::Skip);
+    }
+
+    /// Like [`Self::read_baselines`], for a run that writes them: a repository without one gets an empty one.
+    pub(crate) fn read_or_start_baselines(&mut self) {
+        self.read_baselines_or(MissingBaseline::StartEmpty);
+    }
+
+    fn read_baselines_or(&mut self, if_missing: MissingBaseline) {
         let files = self.workspace.files();
         let mut baselines = Baselines::default();
         for root in self.repositories() {
@@ -140,7 +156,7 @@ impl Project {
                     .map_err(|error| error.to_string())
                     .and_then(|source| Baseline::parse(&source.text)),
                 Ok(_) => Err("expected a regular file".to_owned()),
-                Err(_) if create => Ok(Baseline::default()),
+                Err(_) if if_missing == MissingBaseline::StartEmpty => Ok(Baseline::default()),
                 Err(_) => continue,
             };
 
@@ -293,7 +309,7 @@ impl Project {
 
         let updated = self.compare_baselines().updated;
         let results = updated.into_iter().map(|(root, baseline)| write(&root, baseline)).collect();
-        self.read_baselines(false);
+        self.read_baselines();
         results
     }
 }

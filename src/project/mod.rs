@@ -36,6 +36,7 @@ mod skipped;
 mod symbols;
 mod unrelated;
 mod walk;
+mod watch;
 mod write;
 
 pub use crate::lint::settings::LintOverrides;

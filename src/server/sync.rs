@@ -110,8 +110,7 @@ pub(super) fn poll_if_due(session: &mut Session) {
 /// Searches the disk for changes.
 pub(super) fn poll(session: &mut Session) {
     let start = Instant::now();
-    let changed: Vec<_> =
-        session.folders.iter().map(|folder| folder.project.changed_on_disk()).collect();
+    let changed: Vec<_> = session.folders.iter().map(|folder| folder.project.poll_disk()).collect();
     session.next_poll = start + start.elapsed().saturating_sub(FREE_POLL) * 50;
     if changed.iter().any(|paths| !paths.is_empty()) {
         for (folder, paths) in session.folders.iter_mut().zip(changed) {

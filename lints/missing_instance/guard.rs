@@ -6,6 +6,7 @@
 //! Local values are replaced by their expressions. Operands that are known to hold are left out.
 
 use crate::span::Span;
+use crate::syntax::comments::without_comments;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::unwrapped;
@@ -43,7 +44,7 @@ struct Operand {
 #[derive(Clone)]
 struct Term {
     fingerprint: Fingerprint,
-    /// The expression as it is written, with single spaces, for messages.
+    /// The expression as it is written, in one line and without comments, for messages.
     text: String,
     /// Whether it is a binary operation or a conditional, which needs parentheses after `!`.
     has_operator: bool,
@@ -61,12 +62,14 @@ pub(super) struct Source<'t> {
 impl Source<'_> {
     fn term(self, expression: &Expression) -> Term {
         let written = expression.span().and_then(|range| self.tree.source().get(range));
-        let words: Vec<&str> = written.unwrap_or_default().split_whitespace().collect();
+        let code = without_comments(written.unwrap_or_default());
+        let lines: Vec<&str> =
+            code.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
 
         let operator = expression.as_binary_op().map(|operation| *operation.operator.value());
         Term {
             fingerprint: Fingerprint::of(expression),
-            text: words.join(" "),
+            text: lines.join(" "),
             has_operator: operator.is_some() || expression.is_conditional(),
             is_choice: operator == Some(BinaryOperator::Or) || expression.is_conditional(),
         }

@@ -1,12 +1,12 @@
 //! The places at which a module uses its providers. Other lints about providers need them too.
 
-use crate::text::file_contains;
-use crate::languages::FileType;
 use crate::db::ParsedFile;
+use crate::languages::FileType;
 use crate::span::Span;
 use crate::terraform::model::{Reference, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::provider_functions::provider_calls;
+use crate::text::file_contains;
 use foldhash::HashSet;
 
 /// A place that uses or configures a provider.
@@ -50,7 +50,8 @@ pub(super) fn provider_uses(context: &ModuleContext<'_>) -> Vec<ProviderUse> {
         }
 
         // The file is read again, because the public view of a module has no syntax.
-        let file_type = FileType { is_json: context.module.files[file].is_json(), ..FileType::TERRAFORM };
+        let file_type =
+            FileType { is_json: context.module.files[file].is_json(), ..FileType::TERRAFORM };
         let parsed = ParsedFile::new(text, file_type);
         for call in parsed.document().into_iter().flat_map(provider_calls) {
             add(&call.provider.text, file, call.namespace);

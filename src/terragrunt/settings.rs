@@ -1,4 +1,4 @@
-//! The settings of a unit that decide how its files are merged, and what else can set its variables.
+//! The settings of a unit that decide what its module gets: merge strategies, hooks and extra arguments.
 
 use super::evaluation::{Config, Evaluator, UNKNOWN};
 use crate::db::{Files, ParsedFile};
@@ -44,7 +44,9 @@ pub(super) fn may_copy_files(block: Node<'_>, config: Config<'_>) -> bool {
     hooks.filter_map(|hook| hook.attribute("execute")).any(|command| {
         // All words are searched, since the program can be in a script, as in `["sh", "-c", "cp a b"]`.
         let command = config.value_of(command);
-        let mut words = command.parts().filter_map(Type::text).flat_map(str::split_whitespace);
+        let is_separator = |c: char| c.is_whitespace() || "/&|;(".contains(c);
+        let mut words =
+            command.parts().filter_map(Type::text).flat_map(|part| part.split(is_separator));
         words.any(|word| COPYING_PROGRAMS.contains(&word))
     })
 }

@@ -13,7 +13,7 @@ use smallvec::{SmallVec, smallvec};
 
 /// The result of following a path.
 #[derive(Default)]
-pub(crate) struct Followed {
+pub(crate) struct PathOutcome {
     /// The type of one instance of the resource, to which the caller applies the path. It is `None` if the
     /// path has a mistake, or if the type in the schema is not reliable for this path.
     pub(crate) instance: Option<Type>,
@@ -57,7 +57,7 @@ struct SchemaCursor<'a> {
     is_in_legacy_splat: bool,
     /// Whether an instance of the resource was selected by its key.
     has_instance_key: bool,
-    result: Followed,
+    result: PathOutcome,
 }
 
 impl SchemaFit {
@@ -70,7 +70,7 @@ impl SchemaFit {
         instances: Option<Collection>,
         address: Option<Span>,
         steps: &[Step<'_>],
-    ) -> Followed {
+    ) -> PathOutcome {
         let deprecation = address.and_then(|span| self.deprecated_type(|| span, definition));
         let mut cursor = SchemaCursor {
             schema_fit: self,
@@ -81,7 +81,7 @@ impl SchemaFit {
             marks: Marks::NONE,
             is_in_legacy_splat: false,
             has_instance_key: false,
-            result: Followed { deprecation, ..Followed::default() },
+            result: PathOutcome { deprecation, ..PathOutcome::default() },
         };
 
         for step in steps {
@@ -90,7 +90,7 @@ impl SchemaFit {
                     cursor.span_so_far = cursor.span_so_far.map(|span| span.to(step.span));
                 }
                 StepOutcome::Unknown => break,
-                StepOutcome::Invalid(mistake) => return Followed { mistake, ..cursor.result },
+                StepOutcome::Invalid(mistake) => return PathOutcome { mistake, ..cursor.result },
             }
         }
 
@@ -105,7 +105,7 @@ impl SchemaFit {
         // If the type may differ in the version in use, the mark makes mistakes with it warnings.
         let may_differ = self.is_uncertain() || (is_object && self.provider.fit.is_older());
         let marks = cursor.marks | Marks::DEFERRED.when(may_differ);
-        Followed { instance: Some(definition.value().marked(marks)), ..cursor.result }
+        PathOutcome { instance: Some(definition.value().marked(marks)), ..cursor.result }
     }
 }
 

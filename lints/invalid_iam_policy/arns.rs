@@ -18,10 +18,12 @@ pub(super) fn check_resource(text: &str, needs_arn: bool) -> Option<String> {
         return if needs_arn && !may_be_valid { Some(FORM.to_owned()) } else { None };
     }
 
-    // Text directly after an unknown partition means that a `:` is missing, as in `arn:${…}s3:::logs`.
+    // A word directly after an unknown partition is the service without its `:`, as in `arn:${…}s3:::logs`.
+    // A partition can only continue with `-`, as in `aws-us-gov`, or with a wildcard.
     let fields: Vec<&str> = text.splitn(6, ':').collect();
     let partition = fields[1];
-    if partition.starts_with(FIELD) && partition.len() > 1 && !partition.contains(ANY) {
+    let after_partition = partition.strip_prefix(FIELD).unwrap_or_default();
+    if after_partition.starts_with(|c: char| c.is_ascii_alphabetic()) && !partition.contains(ANY) {
         return Some(FORM.to_owned());
     }
 

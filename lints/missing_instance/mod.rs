@@ -82,7 +82,10 @@ fn check_conditions(
     // A condition only tells whether the first instance exists, so other indexes are skipped. So is a use
     // that is already reported for a scenario, or whose instance exists in all scenarios that evaluate it.
     let scenarios = context.scenarios();
-    if index > 0 || scenarios.fail_at(file, span) || scenarios.always_provide(used, user) {
+    if index > 0
+        || scenarios.has_mistake_at(file, span)
+        || scenarios.has_instance_when_needed(used, user)
+    {
         return None;
     }
 

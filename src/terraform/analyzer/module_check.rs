@@ -12,7 +12,7 @@ use crate::span::Span;
 use crate::terraform::checks;
 use crate::terraform::model::{Gap, Module, SymbolKind, callers};
 use crate::terraform::pass::{Analysis, Fixer, ModuleContext, ModulePass, ModuleQueries};
-use crate::terraform::typing::Scenarios;
+use crate::terraform::typing::ScenarioResults;
 use crate::types::StepBudget;
 use foldhash::HashSet;
 use std::collections::BTreeSet;
@@ -114,7 +114,7 @@ impl<'a> ModuleCheck<'a> {
     fn add_type_errors(&mut self) {
         let Analysis { module, files, .. } = *self.analysis;
         let typing = self.analysis.typing();
-        let scenarios = Scenarios::of(&module.directory, files);
+        let scenarios = ScenarioResults::of(&module.directory, files);
         self.omissions.extend(&typing.omissions);
         self.omissions.extend(&scenarios.omissions);
 
@@ -170,8 +170,8 @@ impl<'a> ModuleCheck<'a> {
         let Some(check) = CustomCheck::new(&self.passes.custom, language, budget) else { return };
 
         let for_all_inputs = self.analysis.typing().check_custom(&check, sources);
-        let scenarios = Scenarios::of(&module.directory, files);
-        let all = for_all_inputs.into_iter().chain(scenarios.of_custom_lints.iter().cloned());
+        let scenarios = ScenarioResults::of(&module.directory, files);
+        let all = for_all_inputs.into_iter().chain(scenarios.custom_diagnostics.iter().cloned());
 
         let mut seen = HashSet::default();
         self.found.extend(all.filter(|found| seen.insert(Identity::of(found))));

@@ -5,7 +5,7 @@ use crate::omission::{OmissionKind, Omissions};
 use crate::terraform::editor::owning_module;
 use crate::terraform::model::{Absence, Module, References, SymbolKind};
 use crate::terraform::pass::ModuleQueries;
-use crate::terraform::typing::Scenarios;
+use crate::terraform::typing::ScenarioResults;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -56,7 +56,7 @@ fn add_values(
     let owner = OnceCell::new();
     let is_in_scenario = |path: &Path| {
         let owner = owner.get_or_init(|| owning_module(path, files)).as_ref();
-        owner.is_some_and(|owner| Scenarios::of(owner, files).have_values_of(path))
+        owner.is_some_and(|owner| ScenarioResults::of(owner, files).uses_values_of(path))
     };
 
     for (file, references) in module.files.iter().zip(&references.files) {

@@ -11,7 +11,7 @@ pub(crate) use values::{Instance, InstanceId, Value};
 
 use super::model::{Declaration, Module, References, Sources, SymbolKind};
 use super::policies::Policies;
-use super::typing::{Interface, Scenarios, Typing};
+use super::typing::{Interface, ScenarioResults, Typing};
 use crate::analysis::{LintOptions, Pass};
 use crate::db::Files;
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, RelatedFile, Severity};
@@ -162,8 +162,8 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Returns the result of evaluating the module with the inputs that the repository gives it.
-    pub(crate) fn scenarios(&self) -> Arc<Scenarios> {
-        Scenarios::of(&self.module.directory, self.files())
+    pub(crate) fn scenarios(&self) -> Arc<ScenarioResults> {
+        ScenarioResults::of(&self.module.directory, self.files())
     }
 
     /// Returns a place for a diagnostic in the file `reported_in` to refer to.

@@ -94,7 +94,7 @@ impl Checker<'_> {
 
         // An output with the whole resource also exports its deprecated attributes.
         let is_exported_whole =
-            instances.is_none() && steps.is_empty() && self.context.exported == Some(address);
+            instances.is_none() && steps.is_empty() && self.context.output_value == Some(address);
         if is_exported_whole && followed.deprecation.is_none() {
             followed.deprecation = schema_fit.exported(address, member);
         }

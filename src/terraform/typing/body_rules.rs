@@ -2,7 +2,7 @@
 //! conflict, or need each other, and how often a block can be repeated.
 
 use super::checker::Checker;
-use super::context::Evaluation;
+use super::context::Occasions;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{
     attribute_group, conflicting_attributes, missing_attribute, missing_companion, too_many_blocks,
@@ -164,7 +164,7 @@ impl<'m> Checker<'m> {
             let items: Vec<_> = block.items().iter().collect();
             self.with_saved_context(|checker| {
                 if is_generated {
-                    checker.context.limit(Evaluation::Sometimes);
+                    checker.context.limit(Occasions::ForSomeInputs);
                 }
                 checker.check_body(&Body {
                     items: &items,

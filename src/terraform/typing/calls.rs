@@ -1,7 +1,7 @@
 //! Checks `module` blocks: finds the called module, and checks the arguments against its variables.
 
 use super::checker::{Checker, find};
-use super::context::Evaluation;
+use super::context::Occasions;
 use super::cycles::Carrier;
 use super::inputs::Given;
 use super::interface::{Forward, Input, Interface};
@@ -112,7 +112,7 @@ impl<'m> Checker<'m> {
     /// Returns the variable of this module that an argument always passes on unchanged, as in
     /// `name = var.name`. Returns `None` in a scenario, since the interface is already finished then.
     fn forwarded_input(&mut self, argument: Node<'m>) -> Option<&mut Input> {
-        if self.context.evaluation != Evaluation::Always || self.is_planning() {
+        if self.context.occasions != Occasions::Always || self.is_planning() {
             return None;
         }
 

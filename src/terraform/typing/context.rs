@@ -11,17 +11,17 @@ use std::borrow::Cow;
 pub(super) struct Context<'m> {
     /// The declaration that contains the value.
     pub(super) owner: Option<&'m Declaration>,
-    /// The part of the owner that contains the value, such as one argument of a module call.
+    /// The part of the owner through which the value makes it depend on others, such as one argument of a call.
     pub(super) carrier: Carrier,
     pub(super) section: Section,
-    pub(super) evaluation: Evaluation,
+    pub(super) occasions: Occasions,
     /// The type of `each`, if there is a `for_each`.
     pub(super) each: Option<Type>,
     /// The value of `count.index`, if there is a `count`.
     pub(super) index: Option<Type>,
     /// Whether it is in an action, which can refer to its `caller`.
     pub(super) is_in_action: bool,
-    /// Whether it is in a `run` block of a test that runs this module, and not a different one.
+    /// Whether it is in a `run` block of a test file that runs this module, and not a different one.
     pub(super) is_in_own_run: bool,
     /// Whether it is in a `provider` block that nothing uses.
     pub(super) is_in_unused_provider: bool,
@@ -30,9 +30,9 @@ pub(super) struct Context<'m> {
     /// The number of nested blocks around it.
     pub(super) depth: usize,
     /// The span of the value, if it is the `value` of an output.
-    pub(super) exported: Option<Span>,
+    pub(super) output_value: Option<Span>,
     /// In a `*.tfvars` file, the variable that the value is for, if that variable is secret.
-    pub(super) secret_of: Option<&'m Declaration>,
+    pub(super) secret_variable: Option<&'m Declaration>,
 }
 
 /// The name and the type of the element of a `dynamic` block.
@@ -61,31 +61,35 @@ pub(super) enum Section {
     Test,
 }
 
-/// The occasions on which Terraform evaluates a value, ordered from the most to the fewest.
+/// The occasions on which Terraform evaluates a value, ordered from the most to the fewest. The fewer they are,
+/// the less certain is a failure of the value.
+///
+/// A *guard* is a condition with a function such as `can` or `fileexists`, whose purpose may be to avoid that
+/// failure.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Evaluation {
+pub(super) enum Occasions {
     /// In `validate` and in every plan.
     #[default]
     Always,
-    /// In `validate` and in some plans.
-    Validated,
-    /// In `validate`, and in plans if a test such as `fileexists` allows it.
-    Tested,
-    /// For some inputs.
-    Sometimes,
-    /// Never, or only if a test such as `can` allows it. Failures of the value are not reported.
-    Guarded,
+    /// In `validate` and in some plans, as in a resource with `count = var.size`.
+    InSomePlans,
+    /// In `validate`, and in plans if a guard allows it.
+    InGuardedPlans,
+    /// Only for some inputs. `validate` may skip it too.
+    ForSomeInputs,
+    /// Never, or only if a guard allows it. Failures of the value are not reported.
+    BehindGuard,
 }
 
-impl Evaluation {
+impl Occasions {
     /// Checks whether even `validate` may skip the value.
     pub(super) const fn may_be_skipped(self) -> bool {
-        matches!(self, Self::Sometimes | Self::Guarded)
+        matches!(self, Self::ForSomeInputs | Self::BehindGuard)
     }
 
-    /// Checks whether `validate` evaluates the value, and no test keeps a plan from evaluating it.
-    pub(super) const fn is_unguarded(self) -> bool {
-        matches!(self, Self::Always | Self::Validated)
+    /// Checks whether `validate` evaluates the value, and no guard keeps a plan from evaluating it.
+    pub(super) const fn is_validated_without_guard(self) -> bool {
+        matches!(self, Self::Always | Self::InSomePlans)
     }
 }
 
@@ -95,8 +99,8 @@ impl<'m> Context<'m> {
     }
 
     /// Records that the following values are evaluated at most this often. An earlier, stricter limit stays.
-    pub(super) fn limit(&mut self, evaluation: Evaluation) {
-        self.evaluation = self.evaluation.max(evaluation);
+    pub(super) fn limit(&mut self, occasions: Occasions) {
+        self.occasions = self.occasions.max(occasions);
     }
 
     pub(super) fn is_in(&self, declaration: &Declaration) -> bool {

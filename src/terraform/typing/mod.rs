@@ -2,7 +2,7 @@
 //!
 //! As in `terraform validate`, a module is analyzed once, whoever calls it: its variables are
 //! unknown values of their types. Callers only read its [`Interface`]. After that, it is evaluated
-//! in its [`Scenarios`].
+//! in its [`ScenarioResults`].
 
 mod block_references;
 mod bodies;
@@ -34,7 +34,8 @@ pub(crate) use crate::types::STANDARD_FUNCTIONS as FUNCTIONS;
 pub(crate) use interface::Interface;
 pub(crate) use query::{Position, type_at, type_of};
 pub(crate) use scenarios::{
-    CauseSearch, Evaluation, Plans, Purpose, Scenarios, evaluated_callers, values_in_scenarios,
+    CauseSearch, Evaluation, Plans, Purpose, ScenarioResults, evaluated_callers,
+    values_in_scenarios,
 };
 
 use super::model::{Declaration, Module, ModuleFile, Sources, callers};
@@ -134,7 +135,7 @@ impl Typing {
     /// how `module` is run.
     pub(crate) fn diagnostics(
         &self,
-        scenarios: &Scenarios,
+        scenarios: &ScenarioResults,
         module: &Module,
         files: Files<'_>,
     ) -> Vec<FileDiagnostic> {

@@ -1,7 +1,7 @@
 //! Reports the problems in values. Their severity depends on when Terraform evaluates the value.
 
 use super::checker::{Checker, Finding};
-use super::context::{Evaluation, Section};
+use super::context::{Occasions, Section};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::text::shorten;
 use crate::types::{Certainty, Problem, Scope};
@@ -35,14 +35,14 @@ impl Checker<'_> {
 
         // A problem is at most a warning if only some inputs reach it. This includes unknown names, since
         // Terraform does not even resolve the names in a `dynamic` block without elements.
-        let evaluation = self.context.evaluation;
-        let severity = Severity::warning_if(evaluation.may_be_skipped());
+        let occasions = self.context.occasions;
+        let severity = Severity::warning_if(occasions.may_be_skipped());
         let mut diagnostic =
-            problem.into_diagnostic(evaluation == Evaluation::Always).at_most(severity);
+            problem.into_diagnostic(occasions == Occasions::Always).at_most(severity);
 
         // An excerpt of the file would show the secret, so point at the variable instead.
         let mut file = self.file;
-        if let Some(variable) = self.context.secret_of {
+        if let Some(variable) = self.context.secret_variable {
             diagnostic.label = format!("set in `{}`", shorten(&self.module.files[file].name()));
             diagnostic.span = variable.name;
             file = variable.file;
@@ -59,10 +59,10 @@ impl Checker<'_> {
         }
 
         // A test such as `fileexists` can keep Terraform from evaluating the value when it would fail.
-        let evaluation = self.context.evaluation;
-        let is_guarded = match evaluation {
-            Evaluation::Tested => problem.certainty < Certainty::Always,
-            Evaluation::Guarded => true,
+        let occasions = self.context.occasions;
+        let is_guarded = match occasions {
+            Occasions::InGuardedPlans => problem.certainty < Certainty::Always,
+            Occasions::BehindGuard => true,
             _ => false,
         };
         if is_guarded && !problem.is_reported_in_try {
@@ -73,7 +73,7 @@ impl Checker<'_> {
         // scenario, or may not happen in it.
         let fails_in_plan = !problem.is_reported_in_try
             && problem.certainty >= Certainty::Evaluated
-            && evaluation.is_unguarded();
+            && occasions.is_validated_without_guard();
         !self.is_planning() || fails_in_plan
     }
 }

@@ -2,7 +2,7 @@
 //! blocks their types.
 
 use super::checker::{Checker, find};
-use super::context::Evaluation;
+use super::context::Occasions;
 use crate::eval::Number;
 use crate::messages::{exposed_value, invalid_repetition, late_repetition};
 use crate::syntax::document::{Node, ValueRef};
@@ -51,9 +51,9 @@ impl<'m> Checker<'m> {
                 self.with_known_instances.insert(owner.id);
             }
             // The block may have no instances, and then a plan does not evaluate its body.
-            let evaluation =
-                if is_guard(value) { Evaluation::Tested } else { Evaluation::Validated };
-            self.context.limit(evaluation);
+            let occasions =
+                if is_guard(value) { Occasions::InGuardedPlans } else { Occasions::InSomePlans };
+            self.context.limit(occasions);
         }
 
         self.context.index = count.map(|_| Type::NUMBER);
@@ -147,20 +147,20 @@ impl<'m> Checker<'m> {
     pub(super) fn check_iteration(&mut self, for_each: Node<'m>) -> Type {
         let value = self.check_collection(for_each);
 
-        let evaluation = if is_guard(&value) {
+        let occasions = if is_guard(&value) {
             // `for_each = try(var.rules, [])` only hides failures in its arguments. Unless it is known to
             // be empty, failures in the content of the block are still reported.
             if value.length() != Some(0) && is_try(for_each) {
-                Evaluation::Sometimes
+                Occasions::ForSomeInputs
             } else {
-                Evaluation::Guarded
+                Occasions::BehindGuard
             }
         } else if value.is_present() && Certainty::of(&value) == Certainty::Always {
-            Evaluation::Validated
+            Occasions::InSomePlans
         } else {
-            Evaluation::Sometimes
+            Occasions::ForSomeInputs
         };
-        self.context.limit(evaluation);
+        self.context.limit(occasions);
 
         iterator_type(value.key().marked(Marks::DEFERRED), &value)
     }

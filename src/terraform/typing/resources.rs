@@ -1,7 +1,7 @@
 //! Checks `resource`, `data` and `ephemeral` blocks, with their `lifecycle` blocks and provisioners.
 
 use super::checker::{Checker, find};
-use super::context::{Evaluation, Section};
+use super::context::{Occasions, Section};
 use crate::messages::exposed_value;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
@@ -126,7 +126,7 @@ impl<'m> Checker<'m> {
                     let value = self.infer(item);
                     self.expect_type(item, &value, &Type::BOOL);
                     // Like `count`, OpenTofu's `enabled` can keep a plan from evaluating the block.
-                    self.context.limit(Evaluation::Tested);
+                    self.context.limit(Occasions::InGuardedPlans);
                 }
                 _ => {}
             }
@@ -137,7 +137,7 @@ impl<'m> Checker<'m> {
     fn check_provisioner(&mut self, block: Node<'m>, is_destroy: bool) {
         let section = if is_destroy { Section::BeforeDestroy } else { Section::AfterApply };
         self.in_section(section, |checker| {
-            checker.context.limit(Evaluation::Validated);
+            checker.context.limit(Occasions::InSomePlans);
             checker.check_items_except(block.items().iter(), &["when", "on_failure"]);
         });
     }

@@ -2,7 +2,7 @@
 //! in them have unknown types.
 
 use super::checker::Checker;
-use super::context::{Evaluation, Section};
+use super::context::{Occasions, Section};
 use crate::messages::unknown_symbol;
 use crate::suggest::similar_name;
 use crate::types::{Certainty, Problem, Reference};
@@ -11,7 +11,7 @@ impl Checker<'_> {
     /// Checks the calls and operators in a test, and the attributes of the resources of this module.
     pub(super) fn check_test_file(&mut self, file: usize) {
         self.context.section = Section::Test;
-        self.context.limit(Evaluation::Sometimes);
+        self.context.limit(Occasions::ForSomeInputs);
 
         for item in self.sources.top_level(file).filter(|item| !item.is("variable")) {
             self.context.is_in_own_run =

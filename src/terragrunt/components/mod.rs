@@ -8,6 +8,7 @@ use super::STACK_FILE;
 use super::evaluation::{CertainText, tree_of};
 use crate::db::{Files, ParsedFile, parent};
 use crate::syntax::document::{Document, Node};
+use crate::types::constant_bool;
 use std::path::{Path, PathBuf};
 
 /// A `unit` or a `stack` block.
@@ -54,10 +55,19 @@ impl<'a> Component<'a> {
         files.file(&directory, self.file_name())
     }
 
-    /// Returns the directory of its copy. If `path` is not known, the name `unit` takes its place.
+    /// Returns the directory of its copy. If `path` is not known, the name `unit` takes its place, which
+    /// keeps the depth of the usual case.
     pub(super) fn destination(self, files: Files<'_>) -> PathBuf {
         let path = self.evaluate_text("path", files).unwrap_or_else(|| "unit".to_owned());
-        parent(self.stack).join(".terragrunt-stack").join(path)
+        let is_beside_stack =
+            self.block.attribute("no_dot_terragrunt_stack").and_then(constant_bool) == Some(true);
+
+        let directory = parent(self.stack);
+        if is_beside_stack {
+            directory.join(path)
+        } else {
+            directory.join(".terragrunt-stack").join(path)
+        }
     }
 }
 

@@ -17,7 +17,7 @@ struct Verb {
     letter: char,
     /// Whether it has flags, a width or a precision.
     has_options: bool,
-    /// The explicit position of its value, such as 2 in `%[2]d`. It starts at 1, and is 0 if invalid.
+    /// The explicit position of its value, such as 2 in `%[2]d`. It starts at 1.
     position: Option<usize>,
 }
 
@@ -31,7 +31,7 @@ impl Verb {
         if let Some(inside) = rest.strip_prefix('[')
             && let Some((digits, after)) = inside.split_once(']')
         {
-            position = Some(digits.parse().unwrap_or(0));
+            position = Some(digits.parse().ok().filter(|position| *position > 0)?);
             rest = after;
         }
 
@@ -80,7 +80,7 @@ fn render(format: &str, values: &[Type], is_list: bool) -> Outcome {
         };
         rest = after;
         position = verb.position.unwrap_or(position);
-        let Some(value) = position.checked_sub(1).and_then(|at| values.get(at)) else {
+        let Some(value) = values.get(position - 1) else {
             let expected = counted(position, "value");
             return invalid(0, &format!("expected at least {expected}, found {}", values.len()));
         };

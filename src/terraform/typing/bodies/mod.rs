@@ -4,7 +4,7 @@ mod other_blocks;
 mod outputs;
 
 use super::checker::Checker;
-use super::context::{BlockIterator, Context, Evaluation, Section};
+use super::context::{BlockIterator, Context, Occasions, Section};
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::wrong_type;
 use crate::syntax::document::{Dynamic, Node, ValueRef};
@@ -95,7 +95,7 @@ impl<'m> Checker<'m> {
     /// `dynamic` block that may have no elements, or in an unused provider.
     fn note_if_optional(&mut self, item: Node<'_>) {
         let may_have_no_elements =
-            !self.context.iterators.is_empty() && self.context.evaluation.may_be_skipped();
+            !self.context.iterators.is_empty() && self.context.occasions.may_be_skipped();
         if may_have_no_elements || self.context.is_in_unused_provider {
             self.optional[item.file].push(item.value_span());
         }
@@ -135,7 +135,7 @@ impl<'m> Checker<'m> {
                 }
                 None => Type::UNKNOWN,
             };
-            if checker.context.evaluation == Evaluation::Guarded {
+            if checker.context.occasions == Occasions::BehindGuard {
                 checker.guarded[dynamic.block.file].extend(dynamic.generated().map(Node::extent));
             }
 
@@ -197,7 +197,7 @@ impl<'m> Checker<'m> {
     }
 
     fn check_error_message(&mut self, attribute: Node<'m>) {
-        self.context.limit(Evaluation::Validated);
+        self.context.limit(Occasions::InSomePlans);
         if let Some(message) = self.try_infer(attribute) {
             self.expect_type(attribute, &message, &Type::STRING);
         }

@@ -3,7 +3,7 @@
 use crate::syntax::document::Node;
 use crate::terraform::providers;
 use crate::terraform::typing::checker::Checker;
-use crate::terraform::typing::context::{Context, Evaluation, Section};
+use crate::terraform::typing::context::{Context, Occasions, Section};
 use crate::types::Type;
 
 impl<'m> Checker<'m> {
@@ -48,7 +48,7 @@ impl<'m> Checker<'m> {
     }
 
     fn check_assertions(&mut self, check: Node<'m>) {
-        self.context.limit(Evaluation::Validated);
+        self.context.limit(Occasions::InSomePlans);
         for assertion in check.items().iter().filter(|item| item.is("assert")) {
             self.check_conditions(assertion, Section::Condition);
         }
@@ -64,7 +64,7 @@ impl<'m> Checker<'m> {
         // Terraform may never look at the arguments of an unused provider.
         if !is_used {
             self.context.is_in_unused_provider = true;
-            self.context.limit(Evaluation::Sometimes);
+            self.context.limit(Occasions::ForSomeInputs);
         }
 
         self.check_provider_or_action_body(block);

@@ -33,7 +33,7 @@ impl<'m> Checker<'m> {
 
         let Some(attribute) = find(items, "value") else { return };
         let target = find(items, "type").map(|declared| self.constraint(declared));
-        self.context.exported = Some(attribute.value_span());
+        self.context.output_value = Some(attribute.value_span());
         let value = self.infer(attribute);
 
         let flags = OutputFlags {

@@ -7,7 +7,7 @@ pub(super) use conversion::convert_attribute;
 
 use super::FUNCTIONS;
 use super::checker::Checker;
-use super::context::Evaluation;
+use super::context::Occasions;
 use super::interface::{Forward, Input, Rejection};
 use crate::messages::{failed_validation, wrong_type};
 use crate::span::Span;
@@ -104,8 +104,8 @@ impl Checker<'_> {
     /// Checks the value of a variable against the variables of called modules that it is passed on to, as
     /// with `name = var.name`. Mistakes are at most warnings.
     fn check_forwards(&mut self, attribute: Node<'_>, value: Type, input: &Input) {
-        let evaluation = self.context.evaluation;
-        self.context.limit(Evaluation::Sometimes);
+        let occasions = self.context.occasions;
+        self.context.limit(Occasions::ForSomeInputs);
 
         let mut stack = vec![(input, value)];
         let mut forwards_left = MAX_FORWARDS;
@@ -118,7 +118,7 @@ impl Checker<'_> {
             }
         }
 
-        self.context.evaluation = evaluation;
+        self.context.occasions = occasions;
     }
 
     /// Checks a value against the type and the validations of one variable, and returns it after its
@@ -170,9 +170,9 @@ impl Checker<'_> {
             let Some(input) = self.inputs[variable.id].clone() else { continue };
 
             let is_used = is_automatic && !replaced.contains(&*name);
-            self.context.evaluation =
-                if is_used { Evaluation::Always } else { Evaluation::Sometimes };
-            self.context.secret_of = input.is_secret.then_some(variable);
+            self.context.occasions =
+                if is_used { Occasions::Always } else { Occasions::ForSomeInputs };
+            self.context.secret_variable = input.is_secret.then_some(variable);
 
             let inferred = infer_constant(attribute);
             // Drop the problems in a secret value, since their messages can quote it.

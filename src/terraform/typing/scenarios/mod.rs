@@ -50,25 +50,27 @@ const MAX_EVALUATIONS: usize = 64;
 /// The part of the [`Plans`] of a module that is kept after its check: the mistakes, and the inputs that
 /// it gives to other modules.
 #[derive(Default)]
-pub(crate) struct Scenarios {
+pub(crate) struct ScenarioResults {
     /// The mistakes that do not show without a scenario.
     pub(super) findings: Vec<Finding>,
     /// The diagnostics of custom lints in any scenario.
-    pub(crate) of_custom_lints: Vec<FileDiagnostic>,
+    pub(crate) custom_diagnostics: Vec<FileDiagnostic>,
     pub(crate) omissions: Omissions,
     /// The files of values and the Terragrunt units that were evaluated.
     environments: Vec<PathBuf>,
     /// The different scenarios that it gives to local modules.
     calls: Vec<Call>,
-    /// For each scenario and each declaration, whether the declaration has instances, if that is known.
-    /// Scenarios that only consist of the defaults of a root module are left out.
-    presence: Vec<Box<[Option<bool>]>>,
+    /// One for each scenario, except for those that only consist of the defaults of a root module.
+    presence: Vec<Presence>,
 }
 
-/// The [`Scenarios`] of a module, which outlive its plans.
-struct Kept(Arc<Scenarios>);
+/// For each declaration by its id, whether it has instances in one scenario, if that is known.
+type Presence = Box<[Option<bool>]>;
 
-impl Derived for Kept {
+/// The [`ScenarioResults`] of a module, which outlive its plans.
+struct CachedResults(Arc<ScenarioResults>);
+
+impl Derived for CachedResults {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let scenarios = Arc::clone(&files.get::<Plans>(directory).results);
 
@@ -82,15 +84,19 @@ impl Derived for Kept {
     }
 }
 
-impl Scenarios {
+impl ScenarioResults {
     /// Evaluates the module in `directory` in all its scenarios, unless the last result still holds.
     pub(crate) fn of(directory: &Path, files: Files<'_>) -> Arc<Self> {
-        Arc::clone(&files.get::<Kept>(directory).0)
+        Arc::clone(&files.get::<CachedResults>(directory).0)
     }
 
     /// Checks whether every scenario has an instance of `needed`, or certainly no instance of `user`. Returns
     /// `false` if the repository gives the module no inputs.
-    pub(crate) fn always_provide(&self, needed: &Declaration, user: &Declaration) -> bool {
+    pub(crate) fn has_instance_when_needed(
+        &self,
+        needed: &Declaration,
+        user: &Declaration,
+    ) -> bool {
         let provides = |presence: &[Option<bool>]| {
             // A declaration that Terragrunt adds is not in the list.
             let has_instances = |block: &Declaration| presence.get(block.id).copied().flatten();
@@ -100,12 +106,12 @@ impl Scenarios {
     }
 
     /// Checks whether the module is evaluated with a file of values.
-    pub(crate) fn have_values_of(&self, path: &Path) -> bool {
+    pub(crate) fn uses_values_of(&self, path: &Path) -> bool {
         self.environments.iter().any(|environment| environment == path)
     }
 
     /// Checks whether a mistake is reported at a place.
-    pub(crate) fn fail_at(&self, file: usize, span: Span) -> bool {
+    pub(crate) fn has_mistake_at(&self, file: usize, span: Span) -> bool {
         self.findings.iter().any(|finding| finding.overlaps(file, span))
     }
 }

@@ -10,7 +10,7 @@ use super::instances::Instances;
 use super::places::ReportedPlaces;
 use super::plans::{Evaluation, Observed, Purpose};
 use super::scenario::Scenario;
-use super::{Focus, MAX_EVALUATIONS, Scenarios};
+use super::{Focus, MAX_EVALUATIONS, ScenarioResults};
 use crate::analysis::cycles::{Order, dependencies_first};
 use crate::db::Files;
 use crate::messages::exposed_value;
@@ -159,7 +159,7 @@ impl<'m> Planner<'m> {
     }
 
     /// Adds what all scenarios have shown to `results`, and returns the values of the declarations.
-    pub(super) fn finish(self, results: &mut Scenarios) -> HashMap<usize, Vec<Evaluation>> {
+    pub(super) fn finish(self, results: &mut ScenarioResults) -> HashMap<usize, Vec<Evaluation>> {
         results.omissions.extend(&self.checker.omissions);
         if self.has_skipped_instances() {
             let reason =
@@ -170,7 +170,7 @@ impl<'m> Planner<'m> {
 
         results.findings = self.findings;
         results.calls = self.calls;
-        results.of_custom_lints = self.custom.map(|run| run.found).unwrap_or_default();
+        results.custom_diagnostics = self.custom.map(|run| run.found).unwrap_or_default();
         self.evaluations
     }
 

@@ -4,7 +4,7 @@ use super::causes::Causes;
 use super::custom::CustomRun;
 use super::planner::Planner;
 use super::scenario::Scenario;
-use super::{Scenarios, sources};
+use super::{ScenarioResults, sources};
 use crate::analysis::custom::CustomCheck;
 use crate::db::{Derived, Files};
 use crate::diagnostic::Related;
@@ -33,7 +33,7 @@ pub(crate) enum Purpose {
 /// A module after its evaluation in all scenarios. It is freed with the syntax of the module.
 #[derive(Default)]
 pub(crate) struct Plans {
-    pub(super) results: Arc<Scenarios>,
+    pub(super) results: Arc<ScenarioResults>,
     scenarios: Vec<PlannedScenario>,
     /// By the id of the declaration, in the order of the scenarios.
     evaluations: HashMap<usize, Vec<Evaluation>>,
@@ -159,7 +159,8 @@ impl Plans {
             planner.custom = check.map(|check| CustomRun::new(check, &typing, &sources));
         }
 
-        let mut results = Scenarios { omissions: found.omissions, ..Scenarios::default() };
+        let mut results =
+            ScenarioResults { omissions: found.omissions, ..ScenarioResults::default() };
         let mut scenarios = Vec::new();
         for inputs in found.scenarios {
             planner.run(&inputs);

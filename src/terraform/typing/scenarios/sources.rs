@@ -2,7 +2,7 @@
 
 use super::scenario::{Layer, Scenario, Unset};
 use super::value_files::ValueFiles;
-use super::{MAX_EVALUATIONS, Plans, Purpose, Scenarios};
+use super::{MAX_EVALUATIONS, Plans, Purpose, ScenarioResults};
 use crate::db::{Derived, Files};
 use crate::omission::{OmissionKind, Omissions};
 use crate::terraform::deployment::{Inputs, orchestrator};
@@ -69,7 +69,7 @@ impl FoundScenarios {
 
         for caller in evaluated_callers(module, files) {
             let caller_scenarios = match purpose {
-                Purpose::Mistakes => Scenarios::of(&caller, files),
+                Purpose::Mistakes => ScenarioResults::of(&caller, files),
                 Purpose::Proof => {
                     let for_proof = files.get::<ProofScenarios>(&caller);
                     self.is_complete &= for_proof.is_exhaustive;
@@ -87,7 +87,7 @@ impl FoundScenarios {
 
 /// The result of evaluating a caller with [`Purpose::Proof`].
 struct ProofScenarios {
-    scenarios: Arc<Scenarios>,
+    scenarios: Arc<ScenarioResults>,
     is_exhaustive: bool,
 }
 

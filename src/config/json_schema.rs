@@ -114,7 +114,10 @@ fn fmt() -> Value {
             },
             "order": switch("Put blocks and attributes in the language's order.", rootform.order),
             "literals": switch("Write constant strings as direct literals.", rootform.literals),
-            "blank-lines": switch("Put blank lines around blocks.", rootform.blank_lines),
+            "blank-lines": {
+            "type": "boolean",
+            "description": "Put blank lines around blocks. By default, only where items are moved.",
+        },
             "terraform-order": switch("Sort the items in Terraform blocks.", false),
         }),
     )

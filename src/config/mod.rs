@@ -20,7 +20,7 @@ pub use json_schema::{Leveled, json_schema};
 pub use lints::{LintOption, LintSetting, OptionDefault, OptionEntry, OptionKind, OptionValue};
 
 pub(crate) use loaded::{LintFile, LoadedConfig};
-pub(crate) use style::Style;
+pub(crate) use style::{BlankLines, Style};
 
 use crate::languages::Language;
 use crate::span::Span;

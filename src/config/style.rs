@@ -13,14 +13,28 @@ pub(super) const STYLE_NAMES: [&str; 2] = ["standard", "full"];
 
 /// All settings of the formatter, of which the public [`FmtSettings`] only have a part.
 #[derive(Clone, Copy)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent settings")]
 pub(crate) struct Style {
-    pub(crate) rootform: FmtSettings,
+    /// Whether the items in Rootform files are sorted.
+    pub(crate) order: bool,
+    /// Whether constant strings in Rootform files are converted to plain literals.
+    pub(crate) literals: bool,
+    pub(crate) blank_lines: BlankLines,
     /// Whether the items in the blocks of Terraform are sorted.
     pub(crate) terraform_order: bool,
     /// Whether line breaks, commas and blank lines are formatted too.
     pub(crate) is_full: bool,
     /// The width above which the full style splits a line.
     pub(crate) line_width: usize,
+}
+
+/// The places in a Rootform file where the formatter sets the blank lines. It keeps all others.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum BlankLines {
+    Nowhere,
+    /// In each top-level block in which it moves an item, since the old blank lines no longer fit there.
+    InSortedBlocks,
+    Everywhere,
 }
 
 impl Default for Style {
@@ -30,8 +44,15 @@ impl Default for Style {
 }
 
 impl From<FmtSettings> for Style {
-    fn from(rootform: FmtSettings) -> Self {
-        Self { rootform, ..Self::default() }
+    fn from(FmtSettings { order, literals, blank_lines }: FmtSettings) -> Self {
+        let blank_lines = if blank_lines { BlankLines::Everywhere } else { BlankLines::Nowhere };
+        Self { order, literals, blank_lines, ..Self::default() }
+    }
+}
+
+impl From<Style> for FmtSettings {
+    fn from(Style { order, literals, blank_lines, .. }: Style) -> Self {
+        Self { order, literals, blank_lines: blank_lines != BlankLines::Nowhere }
     }
 }
 
@@ -69,14 +90,19 @@ impl FmtTable {
     /// Returns the style with the defaults for all keys that are not set.
     pub(super) fn style(self) -> Style {
         let default = FmtSettings::default();
+        let is_full = self.is_full.unwrap_or(false);
+        let blank_lines = match self.blank_lines {
+            Some(false) => BlankLines::Nowhere,
+            None if !is_full => BlankLines::InSortedBlocks,
+            Some(true) | None => BlankLines::Everywhere,
+        };
+
         Style {
-            rootform: FmtSettings {
-                order: self.order.unwrap_or(default.order),
-                literals: self.literals.unwrap_or(default.literals),
-                blank_lines: self.blank_lines.unwrap_or(default.blank_lines),
-            },
+            order: self.order.unwrap_or(default.order),
+            literals: self.literals.unwrap_or(default.literals),
+            blank_lines,
             terraform_order: self.terraform_order.unwrap_or(false),
-            is_full: self.is_full.unwrap_or(false),
+            is_full,
             line_width: self.line_width.unwrap_or(DEFAULT_LINE_WIDTH),
         }
     }

@@ -91,7 +91,7 @@ impl Formatter {
     fn format_valid(&mut self, text: &str, form: Form, style: Style) -> Formatted {
         let formatted = match form {
             Form::Rootform => {
-                canonical::format(text, &mut self.reader, style.rootform, &mut self.scratch)
+                canonical::format_in_style(text, &mut self.reader, style, &mut self.scratch)
             }
             Form::Terraform | Form::Layout if style.is_full => self.format_full(text, form, style),
             Form::Terraform | Form::Layout => self.format_standard(text, form, style),

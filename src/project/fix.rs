@@ -4,8 +4,10 @@ use super::file::File;
 use super::regressions::{ErrorCounts, Regressions};
 use super::{Problem, Project};
 use crate::analysis::CountsErrors;
+use crate::config::{BlankLines, Style};
 use crate::edit::Safety;
 use crate::fmt::{Formatted, Formatter};
+use crate::languages::Form;
 use crate::lint::fix::apply_fixes;
 use crate::source::text::strip_bom;
 use crate::span::Span;
@@ -227,15 +229,26 @@ impl Project {
 /// Formats the `fixed` text of `file`, unless the `original` text is given and is not formatted.
 pub(super) fn format_fixed(file: &File, original: Option<&str>, fixed: String) -> String {
     let mut formatter = Formatter::default();
-    let mut format = |text: &str| formatter.format_in_style(text, file.entry.file_type, file.style);
+    let mut format =
+        |text: &str, style| formatter.format_in_style(text, file.entry.file_type, style);
 
-    let Formatted::Changed(new_text) = format(&fixed) else { return fixed };
-    if let Some(original) = original
-        && format(strip_bom(original)) != Formatted::Unchanged
+    // Blank lines are the author's. If they are where the formatter would put them, they stay so after the fix.
+    let mut styles = vec![file.style];
+    if file.entry.file_type.language.form == Form::Rootform
+        && file.style.blank_lines == BlankLines::InSortedBlocks
     {
-        return fixed;
+        styles.insert(0, Style { blank_lines: BlankLines::Everywhere, ..file.style });
     }
-    new_text
+
+    for style in styles {
+        let Formatted::Changed(new_text) = format(&fixed, style) else { return fixed };
+        if original
+            .is_none_or(|original| format(strip_bom(original), style) == Formatted::Unchanged)
+        {
+            return new_text;
+        }
+    }
+    fixed
 }
 
 /// Returns the lints whose fixes are not applied again after a round that caused errors: those of

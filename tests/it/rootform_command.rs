@@ -120,9 +120,9 @@ fn configuration_disables_order_and_literals() {
     for (settings, expected) in [
         ("", CANONICAL.to_owned()),
         ("order = true\nliterals = true\n", CANONICAL.to_owned()),
-        ("order = false\n", UNORDERED.to_owned()),
+        ("order = false\nblank-lines = true\n", UNORDERED.to_owned()),
         ("literals = false\n", with_constant(CANONICAL)),
-        ("order = false\nliterals = false\n", with_constant(UNORDERED)),
+        ("order = false\nliterals = false\nblank-lines = true\n", with_constant(UNORDERED)),
     ] {
         let config = format!("[fmt]\n{settings}");
         let dir = TestDir::new(&[("d/rf-lint.toml", &config), ("d/a.rf.hcl", UNTIDY)]);
@@ -141,6 +141,30 @@ fn configuration_disables_order_and_literals() {
 }
 
 #[test]
+fn blank_lines_are_only_set_where_an_item_moves_unless_they_are_asked_for() {
+    let tight = "rule \"a\" {\n\n  match {\n    type = \"a\"\n  }\n  as = concept.a\n}\n";
+    let unsorted = "rule \"a\" {\n  as = concept.a\n  match {\n    type = \"a\"\n  }\n}\n";
+    let spaced = "rule \"a\" {\n  match {\n    type = \"a\"\n  }\n\n  as = concept.a\n}\n";
+
+    for (settings, expected) in [
+        ("", format!("{tight}{spaced}")),
+        ("blank-lines = true", format!("{spaced}\n{spaced}")),
+        ("style = \"full\"", format!("{spaced}\n{spaced}")),
+        (
+            "style = \"full\"\nblank-lines = false",
+            format!("{tight}{}", tight.replace("\n\n", "\n")),
+        ),
+    ] {
+        let config = format!("[fmt]\n{settings}\n");
+        let dir =
+            TestDir::new(&[("rf-lint.toml", &config), ("a.rf.hcl", &format!("{tight}{unsorted}"))]);
+        dir.rf(&["fmt"]).status(0);
+        assert_eq!(dir.read("a.rf.hcl"), expected, "{settings}");
+        dir.rf(&["fmt", "--check"]).status(0);
+    }
+}
+
+#[test]
 fn skipped_item_is_kept_unchanged() {
     let skipped = format!("# rf-fmt: skip by hand\n{UNTIDY}");
     let dir = TestDir::new(&[("a.rf.hcl", &skipped)]);
@@ -148,7 +172,7 @@ fn skipped_item_is_kept_unchanged() {
     let around = format!("concept a{{}}\n{skipped}concept b{{}}\n");
     dir.write("a.rf.hcl", around);
     dir.rf(&["fmt"]).status(0).out("a.rf.hcl\n").err("");
-    let expected = format!("concept \"a\" {{}}\n\n{skipped}\nconcept \"b\" {{}}\n");
+    let expected = format!("concept \"a\" {{}}\n{skipped}concept \"b\" {{}}\n");
     assert_eq!(dir.read("a.rf.hcl"), expected);
     // The other items of the block are still sorted.
     let inside = "  # rf-fmt: skip\n  match   {type=true ? \"a\" : \"b\"}\n";

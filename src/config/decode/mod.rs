@@ -99,7 +99,7 @@ impl Decoder<'_> {
                 "files" => self.files(value, settings),
                 "fmt" => {
                     more.fmt = self.fmt(value, "in `[fmt]`").or(more.fmt);
-                    settings.fmt = more.fmt.style().rootform;
+                    settings.fmt = more.fmt.style().into();
                 }
                 "lints" => settings.lints.extend(self.lints(name, value)),
                 "link" => self.link(value, settings),

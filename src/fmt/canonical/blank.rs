@@ -10,8 +10,21 @@ use std::ops::Range;
 /// Adds the edits of all bodies to `out`.
 pub(super) fn edits(doc: &Document, out: &mut Vec<Edit>) {
     body(doc, None, out);
-    let blocks = doc.unskipped(0..doc.outline.len()).filter(|&n| doc.outline.item(n).is_block());
-    blocks.for_each(|block| body(doc, Some(block), out));
+    bodies(doc, 0..doc.outline.len(), out);
+}
+
+/// Like [`edits`], only for the inside of these top-level `blocks`.
+pub(super) fn edits_in(doc: &Document, blocks: &[usize], out: &mut Vec<Edit>) {
+    for &block in blocks {
+        bodies(doc, block..doc.outline.after(block), out);
+    }
+}
+
+/// Adds the edits of the blocks among `items`, a range of the outline.
+fn bodies(doc: &Document, items: Range<usize>, out: &mut Vec<Edit>) {
+    for block in doc.unskipped(items).filter(|&n| doc.outline.item(n).is_block()) {
+        body(doc, Some(block), out);
+    }
 }
 
 fn body(doc: &Document, block: Option<usize>, out: &mut Vec<Edit>) {

@@ -29,6 +29,7 @@ pub use crate::config::FmtSettings as Options;
 
 use super::document::Document;
 use super::{MAX_ROUNDS, gap, layout, skip};
+use crate::config::{BlankLines, Style};
 use crate::edit::apply;
 use crate::rootform::grammar::{STRUCTURE, Structure};
 use crate::syntax::native::Reader;
@@ -98,14 +99,25 @@ pub fn format(
     options: Options,
     scratch: &mut layout::Scratch,
 ) -> Result<Option<String>, Rejection> {
+    format_in_style(text, reader, options.into(), scratch)
+}
+
+/// Like [`format`], with all settings.
+pub(super) fn format_in_style(
+    text: &str,
+    reader: &mut Reader,
+    style: Style,
+    scratch: &mut layout::Scratch,
+) -> Result<Option<String>, Rejection> {
+    let mut steps = Steps { style, scratch, sorted_blocks: Vec::new() };
     let doc = Document::new(text, &reader.tokens, &reader.outline);
-    let Some(mut out) = step(&doc, options, scratch) else { return Ok(None) };
+    let Some(mut out) = steps.next(&doc) else { return Ok(None) };
     let mut rounds = 0;
     loop {
         if !reader.read(&out).is_empty() {
             return Err(Rejection::Syntax);
         }
-        match step(&Document::new(&out, &reader.tokens, &reader.outline), options, scratch) {
+        match steps.next(&Document::new(&out, &reader.tokens, &reader.outline)) {
             None => break,
             Some(_) if rounds == MAX_ROUNDS => return Err(Rejection::Unstable),
             Some(next) => out = next,
@@ -129,28 +141,60 @@ pub fn format(
     Ok((out != text).then_some(out))
 }
 
-/// Returns the text after the first step that changes it, or `None` if none does.
-fn step(doc: &Document, options: Options, scratch: &mut layout::Scratch) -> Option<String> {
-    let Structure { schema, file } = &*STRUCTURE;
-    if let Some(text) = ending::ended(doc) {
-        return Some(text);
+/// The steps that format one Rootform source.
+struct Steps<'a> {
+    style: Style,
+    scratch: &'a mut layout::Scratch,
+    /// The top-level blocks in which an item has moved, by their indexes in the outline. No step changes these.
+    sorted_blocks: Vec<usize>,
+}
+
+impl Steps<'_> {
+    /// Returns the text after the first step that changes it, or `None` if none does.
+    fn next(&mut self, doc: &Document) -> Option<String> {
+        if let Some(text) = ending::ended(doc) {
+            return Some(text);
+        }
+
+        let Structure { schema, file } = &*STRUCTURE;
+        let mut edits = Vec::new();
+        for index in doc.unskipped(0..doc.outline.len()) {
+            label::quote(doc, doc.outline.item(index).labels(), &mut edits);
+        }
+        Values { doc, schema, literals: self.style.literals }.edits(*file, None, &mut edits);
+        if !edits.is_empty() {
+            return apply(doc.text, &edits);
+        }
+
+        if let Some(text) = self.sort(doc) {
+            return Some(text);
+        }
+
+        match self.style.blank_lines {
+            BlankLines::Nowhere => {}
+            BlankLines::InSortedBlocks => blank::edits_in(doc, &self.sorted_blocks, &mut edits),
+            BlankLines::Everywhere => blank::edits(doc, &mut edits),
+        }
+        if !edits.is_empty() {
+            return apply(doc.text, &edits);
+        }
+
+        skip::laid_out(doc.text, doc.tokens, doc.outline, self.scratch)
     }
-    let mut edits = Vec::new();
-    for index in doc.unskipped(0..doc.outline.len()) {
-        label::quote(doc, doc.outline.item(index).labels(), &mut edits);
+
+    /// Returns the text with all items in their order, or `None` if none has to move.
+    fn sort(&mut self, doc: &Document) -> Option<String> {
+        if !self.style.order {
+            return None;
+        }
+        let unsorted = order::unsorted_blocks(doc, RootformOrder::of_file());
+        if unsorted.is_empty() {
+            return None;
+        }
+
+        let sets_blank_lines = self.style.blank_lines != BlankLines::Nowhere;
+        let text = order::sorted_in(doc, &unsorted, sets_blank_lines);
+        self.sorted_blocks.extend(unsorted.iter().map(|(block, _)| block));
+        Some(text)
     }
-    Values { doc, schema, literals: options.literals }.edits(*file, None, &mut edits);
-    if !edits.is_empty() {
-        return apply(doc.text, &edits);
-    }
-    if options.order && !order::is_sorted(doc, RootformOrder::of_file(), None) {
-        return Some(order::sorted(doc, RootformOrder::of_file(), options.blank_lines));
-    }
-    if options.blank_lines {
-        blank::edits(doc, &mut edits);
-    }
-    if !edits.is_empty() {
-        return apply(doc.text, &edits);
-    }
-    skip::laid_out(doc.text, doc.tokens, doc.outline, scratch)
 }

@@ -33,7 +33,7 @@ pub(crate) fn format(text: &str, reader: &mut Reader) -> Result<Option<String>, 
 pub(crate) fn sort(text: &str, reader: &mut Reader) -> Result<Option<String>, Rejection> {
     let sorted = |text: &str, reader: &Reader| {
         let doc = Document::new(text, &reader.tokens, &reader.outline);
-        Some(order::sorted(&doc, TerraformOrder::TopLevel, false)).filter(|out| out != text)
+        Some(order::sorted(&doc, TerraformOrder::TopLevel)).filter(|out| out != text)
     };
     let Some(out) = sorted(text, reader) else { return Ok(None) };
     let item_count = reader.outline.len();

@@ -34,38 +34,53 @@ pub(super) struct Position {
     rank: usize,
 }
 
-/// Returns the text with all bodies sorted. `spaces_blocks` tells whether blocks get blank lines
-/// around them afterwards.
-pub(super) fn sorted(doc: &Document, file: impl Order, spaces_blocks: bool) -> String {
+/// Returns the text with all bodies sorted.
+pub(super) fn sorted(doc: &Document, file: impl Order) -> String {
+    let blocks: Vec<_> = inner(doc, file, None).collect();
+    sorted_in(doc, &blocks, false)
+}
+
+/// Returns the text with the bodies in these top-level `blocks` sorted. `spaces_blocks` tells whether blocks get
+/// blank lines around them afterwards.
+pub(super) fn sorted_in(
+    doc: &Document,
+    blocks: &[(usize, impl Order)],
+    spaces_blocks: bool,
+) -> String {
     let out = String::with_capacity(doc.text.len());
     let mut writer = Writer { doc, spaces_blocks, out, at: 0 };
-    writer.items(file, None);
+    for &(block, order) in blocks {
+        writer.items(order, block);
+    }
     writer.copy(doc.text.len());
     writer.out
 }
 
-/// Checks whether no item has to move in the body of `block`, or of the file.
-pub(super) fn is_sorted(doc: &Document, order: impl Order, block: Option<usize>) -> bool {
-    if block.is_some() {
-        let positioned = || {
-            let mut position = order.positions(doc);
-            doc.outline.body(block).map(move |index| (index, position(index)))
-        };
-        // Skipped items only matter in a body that is not sorted.
-        let follows = |last: Position, (index, position): (usize, Position)| {
-            if is_skipped(doc.text, doc.tokens, doc.outline, index) {
-                Some(Position::default())
-            } else {
-                (last <= position).then_some(position)
-            }
-        };
-        if !positioned().is_sorted_by_key(|(_, position)| position)
-            && positioned().try_fold(Position::default(), follows).is_none()
-        {
-            return false;
+/// Returns the top-level blocks in which an item has to move, each with its order.
+pub(super) fn unsorted_blocks<O: Order>(doc: &Document, file: O) -> Vec<(usize, O)> {
+    inner(doc, file, None).filter(|&(block, order)| !is_sorted(doc, order, block)).collect()
+}
+
+/// Checks whether no item has to move in `block`, at any depth.
+fn is_sorted(doc: &Document, order: impl Order, block: usize) -> bool {
+    let positioned = || {
+        let mut position = order.positions(doc);
+        doc.outline.body(Some(block)).map(move |index| (index, position(index)))
+    };
+
+    // Skipped items only matter in a body that is not sorted.
+    let follows = |last: Position, (index, position): (usize, Position)| {
+        if is_skipped(doc.text, doc.tokens, doc.outline, index) {
+            Some(Position::default())
+        } else {
+            (last <= position).then_some(position)
         }
-    }
-    inner(doc, order, block).all(|(index, order)| is_sorted(doc, order, Some(index)))
+    };
+    let is_body_sorted = positioned().is_sorted_by_key(|(_, position)| position)
+        || positioned().try_fold(Position::default(), follows).is_some();
+
+    is_body_sorted
+        && inner(doc, order, Some(block)).all(|(index, order)| is_sorted(doc, order, index))
 }
 
 /// Returns the blocks of a body that have an order and are not skipped.
@@ -109,25 +124,20 @@ impl Writer<'_> {
         self.at = end;
     }
 
-    /// Writes the items of a body, and the text before them.
-    fn items(&mut self, order: impl Order, block: Option<usize>) {
+    /// Writes the items of a block, and the text before them. A block in one line has nothing to sort.
+    fn items(&mut self, order: impl Order, block: usize) {
         let doc = self.doc;
-        match Gaps::new(doc, block) {
-            Some(gaps) if block.is_some() => self.body(order, self.pieces(order, block, gaps)),
-            _ => {
-                for (index, order) in inner(doc, order, block) {
-                    self.items(order, Some(index));
-                }
-            }
+        if let Some(gaps) = Gaps::new(doc, Some(block)) {
+            self.body(order, self.pieces(order, block, gaps));
         }
     }
 
-    fn pieces(&self, order: impl Order, block: Option<usize>, mut gaps: Gaps) -> Vec<Piece> {
+    fn pieces(&self, order: impl Order, block: usize, mut gaps: Gaps) -> Vec<Piece> {
         let doc = self.doc;
         let mut position = order.positions(doc);
         let mut pieces = Vec::new();
         let mut is_after_block = false;
-        for index in doc.outline.body(block) {
+        for index in doc.outline.body(Some(block)) {
             let gap = gaps.before(index);
             let start = first_moved_token(doc, &gap, pieces.is_empty());
             let before = gap.start..start;
@@ -170,7 +180,7 @@ impl Writer<'_> {
                 && doc.outline.item(piece.index).is_block()
                 && let Some(inner) = order.inside(doc, piece.index)
             {
-                self.items(inner, Some(piece.index));
+                self.items(inner, piece.index);
             }
             self.copy(self.line_start(piece.tokens.end));
         }

@@ -111,6 +111,7 @@ catalogue! {
     mismatched_literals
     ordering_non_number
     unreachable_match_kind
+    invalid_result
     overlapping_rules
     unestablished_target
     unreachable_emission

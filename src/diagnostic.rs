@@ -117,6 +117,8 @@ impl Assumptions {
     pub(crate) const UNLINKED: Self = Self(32);
     /// The module is run with Terraform, and not with OpenTofu.
     pub(crate) const TERRAFORM: Self = Self(64);
+    /// It is not known which dialects define the symbol that a reference names without its owner.
+    pub(crate) const UNKNOWN_OWNER: Self = Self(128);
 
     /// Returns the union of both sets.
     #[must_use]

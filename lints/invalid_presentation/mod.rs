@@ -31,6 +31,9 @@ declare_lint! {
 /// Kinds of Terraform blocks that can have a presentation.
 const BLOCKS: [&str; 4] = ["resource", "data", "ephemeral", "action"];
 
+/// Maximum number of characters in the key of a resource, and in a symbol.
+const MAX_LENGTH: usize = 129;
+
 fn check(&Presentation { text, root, .. }: &Presentation<'_>, out: &mut Vec<Diagnostic>) {
     if text.len() > MAX_PRESENTATION {
         let max = grouped(MAX_PRESENTATION);
@@ -55,6 +58,11 @@ struct Checker<'a> {
 impl Checker<'_> {
     fn report(&mut self, span: Span, message: String) {
         self.out.push(Diagnostic::new(NAME, span, message));
+    }
+
+    /// Reports what only the JSON Schema of the file forbids. Rootform itself may accept it.
+    fn warn(&mut self, span: Span, message: String) {
+        self.out.push(Diagnostic::new(NAME, span, message).warning());
     }
 
     fn check(&mut self, file: &Value) {
@@ -157,6 +165,8 @@ impl Checker<'_> {
         };
         if let Some(reason) = fault {
             self.report(string.span, invalid(noun, &text, reason));
+        } else if matches!(content, Content::Symbol) && text.len() > MAX_LENGTH {
+            self.warn(string.span, too_long("a symbol", &text));
         }
     }
 
@@ -185,9 +195,23 @@ impl Checker<'_> {
         } else if type_name.is_empty() || !type_name.chars().all(is_name_character) {
             "expected a resource type after `/`".to_owned()
         } else {
+            self.check_bounds_of_resource_type(name.span, &text, type_name);
             return;
         };
         self.report(name.span, invalid("resource", &text, &reason));
+    }
+
+    /// Checks a `key` such as `resource/aws_subnet`, with its `type_name`, against the JSON Schema of the file.
+    fn check_bounds_of_resource_type(&mut self, span: Span, key: &str, type_name: &str) {
+        let is_lowercase = type_name.starts_with(|c: char| c.is_ascii_lowercase())
+            && !type_name.contains(|c: char| c.is_ascii_uppercase());
+
+        if !is_lowercase {
+            let reason = "the type must start with a letter, and have no capitals";
+            self.warn(span, invalid("resource", key, reason));
+        } else if key.len() > MAX_LENGTH {
+            self.warn(span, too_long("a resource", key));
+        }
     }
 
     /// Reports an unknown name. The fix replaces it with a similar `known` name, unless one of the `siblings`
@@ -224,4 +248,8 @@ fn symbol_fault(text: &str) -> Option<&'static str> {
         return None;
     }
     Some("expected a family and a name, such as `network/subnet`")
+}
+
+fn too_long(what: &str, text: &str) -> String {
+    format!("{what} must have at most {MAX_LENGTH} characters, found {}", text.len())
 }

@@ -23,8 +23,9 @@ fn compare(root: &Root, peer: &Peer<'_>, out: &mut Vec<FileDiagnostic>) {
         let Matched { kind, of_type, .. } = rule.matching;
         let mut others = by_type.get(&(kind, of_type)).into_iter().flatten().take(MAX_COMPARED);
         if let Some(other) = others.find(|other| overlap(rule.matching, other.matching))
-            && providers_of(of_type, root)
-                .any(|own| providers_of(of_type, peer.root).any(|theirs| own.overlaps(theirs)))
+            && providers_of(of_type, root).any(|own| {
+                providers_of(of_type, peer.root).any(|theirs| own.address == theirs.address)
+            })
         {
             let name = &rule.name.name;
             let other_name = format!("{owner}.rule.{}", other.name.name);

@@ -5,7 +5,7 @@ use crate::lint::declare_lint;
 use crate::rootform::passes::{RootContext, RootPass};
 use crate::rootform::root::{Root, RuleIndex};
 use crate::rootform::typing::SymbolKind;
-use foldhash::{HashMap, HashMapExt};
+use foldhash::{HashMap, HashSet};
 
 declare_lint! {
     name: "redundant-rule",
@@ -15,25 +15,41 @@ declare_lint! {
     passes: [RootPass(check)],
 }
 
-fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
+fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
     if !root.names_are_known() || !root.all_rules().any(|(_, rule)| only_assigns(rule)) {
         return;
     }
-    let mut uses: HashMap<&str, usize> = HashMap::new();
-    for key in root.references() {
-        if key.kind == SymbolKind::Concept && root.names.is_own(key.owner()) {
-            *uses.entry(&key.name.name).or_default() += 1;
-        }
+
+    let mut use_counts: HashMap<(SymbolKind, &str), usize> = HashMap::default();
+    for key in root.references().filter(|key| root.names.is_own(key.owner())) {
+        *use_counts.entry((key.kind, &key.name.name)).or_default() += 1;
     }
+    let member_types: HashSet<&str> = root.member_types().collect();
+
     for (file, rule) in root.all_rules().filter(|(_, rule)| only_assigns(rule)) {
-        let (Some(name), Some(concept)) = (&rule.name, &rule.concept) else { continue };
-        let name = &name.name;
-        let concept_name = &concept.name.name;
-        let is_defined = root.names.may_define(SymbolKind::Concept, concept_name);
-        let is_own = root.names.is_own(concept.owner());
-        if !is_own || !is_defined || uses.get(&**concept_name) != Some(&1) {
+        let (Some(name), Some(concept), Some(matching)) =
+            (&rule.name, &rule.concept, &rule.matching)
+        else {
+            continue;
+        };
+        let name = &*name.name;
+        let concept_name = &*concept.name.name;
+        if !root.names.is_own(concept.owner())
+            || !root.names.may_define(SymbolKind::Concept, concept_name)
+        {
             continue;
         }
+
+        // The rule itself is one use of the concept.
+        let is_used = use_counts[&(SymbolKind::Concept, concept_name)] > 1
+            || use_counts.contains_key(&(SymbolKind::Rule, name))
+            || member_types.contains(&*matching.of_type)
+            || (context.is_in_policy)(SymbolKind::Concept, concept_name)
+            || (context.is_in_policy)(SymbolKind::Rule, name);
+        if is_used {
+            continue;
+        }
+
         let message = format!(
             "rule `{name}` only assigns the concept `{concept_name}`, which nothing refers to"
         );

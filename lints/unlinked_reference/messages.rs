@@ -7,12 +7,21 @@ use crate::span::{Name, Span};
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::listed;
 
-/// Reports an unknown dialect. `known` are the available dialects.
-pub(crate) fn unknown_dialect(name: &Name<'_>, known: &[&str]) -> Diagnostic {
+/// Reports an unknown dialect. `known` are the available dialects. The fix writes the `intended` one between two
+/// `quote`s.
+pub(crate) fn unknown_dialect(
+    name: &Name<'_>,
+    known: &[&str],
+    intended: Option<&str>,
+    quote: &str,
+) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, name.span, format!("unknown dialect `{}`", name.text))
         .code("POLICY_OWNER_UNKNOWN");
-    match similar_name(&name.text, known) {
-        Some(suggestion) => diagnostic.fix(Fix::rename(name.span, suggestion)),
+    match intended {
+        Some(intended) => {
+            let edit = Edit::replace(name.span, [quote, intended, quote].concat());
+            diagnostic.fix(Fix::risky(did_you_mean(intended), [edit]))
+        }
         None if known.is_empty() => {
             diagnostic.help("add its directory to `[link]` in `rf-lint.toml`")
         }

@@ -33,7 +33,7 @@ macro_rules! public_check {
     };
     (RootPass($check:path)) => {
         $crate::lint::Check::Root(|root, context, out| {
-            $check(root, &$crate::rootform::passes::RootContext::without_peers(context), out);
+            $check(root, &$crate::rootform::passes::RootContext::without_repository(context), out);
         })
     };
     (PresentationPass($check:path)) => {

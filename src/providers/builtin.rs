@@ -107,6 +107,16 @@ fn lowest(constraint: &Constraint, start: &Version) -> Option<Version> {
     bounds.chain([start.clone()]).filter(|bound| bound >= start && constraint.allows(bound)).min()
 }
 
+/// Returns a constraint that selects the newest built-in schema, if `used` only allows newer major versions.
+pub(crate) fn stand_in(address: &str, used: &Constraint) -> Option<Constraint> {
+    let majors = majors(address);
+    let newest = &majors.last()?.newest.version;
+
+    let next_major = Version { major: newest.major + 1, ..Version::default() };
+    let is_newer = lowest(used, &Version::default()).is_some_and(|lowest| lowest >= next_major);
+    if is_newer { Constraint::parse(&format!(">= {newest}")).ok() } else { None }
+}
+
 /// Returns the schema for a provider that is used with each of these constraints.
 pub(super) fn choose(address: &str, constraints: &[Constraint]) -> Result<Arc<Provider>, NoSchema> {
     let majors = majors(address);

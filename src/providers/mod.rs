@@ -16,6 +16,7 @@ mod replacements;
 mod rules;
 mod store;
 
+pub(crate) use builtin::stand_in;
 pub(crate) use catalog::{Catalog, NoSchema, Options, Upgrade};
 pub(crate) use format::{address, flag};
 pub(crate) use member::{Body, Leaf, Member};

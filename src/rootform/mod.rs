@@ -10,6 +10,7 @@ pub mod expression;
 pub mod grammar;
 pub mod graph;
 pub mod model;
+pub(crate) mod official_dialects;
 pub(crate) mod passes;
 pub(crate) mod presentation;
 pub(crate) mod regroup;

@@ -118,6 +118,9 @@ fn run_time_codes_are_explained() {
         "VIA_VALUE_SHAPE",
         "DUPLICATE_IDENTITY",
         "POLICY_PACK_DUPLICATE",
+        "POLICY_UNAVAILABLE",
+        "INPUT_INVALID",
+        "ANALYSIS_INVALID",
     ] {
         assert!(TestDir::new(&[]).rf(&["explain", code]).status(0).out.contains(code));
     }
@@ -191,5 +194,28 @@ fn links_that_differ_in_any_setting_are_not_duplicates() {
             let found = dir.rf(&["lint", "--select", "duplicate-definition"]).out;
             assert_eq!(!found.is_empty(), is_duplicate, "{text}{found}");
         }
+    }
+}
+
+#[test]
+fn bounds_in_the_schema_of_the_presentation_are_warnings() {
+    let manifest =
+        "dialect \"d\" {\nversion = \"1.0.0\"\nprovider \"a/b\" { version = \">= 1.0.0\" }\n}\n";
+    let long = "a".repeat(128);
+    for (key, symbol, expected) in [
+        ("resource/b_c-1", "a/b", ""),
+        ("resource/B_c", "a/b", "have no capitals"),
+        ("data/1b", "a/b", "must start with a letter"),
+        (&format!("data/{long}"), "a/b", "a resource must have at most 129 characters, found 133"),
+        ("data/b", &format!("a/{long}"), "a symbol must have at most 129 characters, found 130"),
+    ] {
+        let presentation =
+            format!(r#"{{"format_version": "1", "resources": {{"{key}": "{symbol}"}}}}"#);
+        let dir = TestDir::new(&[("d.rf.hcl", manifest), ("presentation.json", &presentation)]);
+        let found = dir.rf(&["lint", "--format", "concise"]).status(0).out;
+        assert!(
+            found.contains(expected) && found.is_empty() == expected.is_empty(),
+            "{key}: {found}"
+        );
     }
 }

@@ -107,11 +107,25 @@ fn names_that_may_exist_in_another_version_or_provider_are_accepted() {
     check(&newer, "aws_vpc", "where = source.quantum == 1", "", "");
     check(&newer, "aws_vpc", "where = source.cidr_blok == 1", "", "(hashicorp/aws 6.");
     check(&newer, "aws_subnte", "", "", "unknown resource type");
-    check(&dialect(&[("hashicorp/aws", "= 99.0.0")]), "aws_subnte", "", "", "");
     check(&dialect(&[SHOP[0], ("acme/shop-beta", "= 1.0.0")]), "shop_vms", "", "", "");
     let two = dialect(&[SHOP[0], ("acme/mall", "= 1.0.0")]);
     check(&two, "store_vm", "", "", "");
     check(&two, "shop_vm", "kind = \"data\"", "", "unknown data source");
+}
+
+#[test]
+fn a_newer_major_version_is_only_checked_for_misspellings() {
+    let newer = dialect(&[("hashicorp/aws", "= 99.0.0")]);
+    check(&newer, "aws_subnte", "", "", "unknown resource type");
+    check(&newer, "aws_vpc", "where = source.cidr_blok == 1", "", "unknown attribute `cidr_blok`");
+
+    // All of this is wrong in the newest known version.
+    check(&newer, "aws_opsworks_stack", "", "", "");
+    check(&newer, "aws_caller_identity", "", "", "");
+    check(&newer, "aws_vpc", "where = source.cidr_block == 1", "", "");
+    check(&newer, "aws_vpc", "where = source.cidr_block[0].a == 1", "", "");
+
+    check(&dialect(&[("hashicorp/aws", "= 1.0.0")]), "aws_subnte", "", "", "");
 }
 
 #[test]

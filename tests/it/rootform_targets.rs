@@ -68,22 +68,116 @@ fn policies_are_checked_against_dialects_wherever_those_are() {
 }
 
 #[test]
-fn concept_that_no_dialect_assigns_is_reported_if_all_are_known() {
-    let pack = pack("concept = rf.concept.managed-database");
-    let config = ("rf-lint.toml", "[link]\ncomplete = true\n");
-    let dir = TestDir::new(&[("d/d.rf.hcl", &orchard()), ("p/p.rf.hcl", &pack), config]);
-    assert!(lint(&dir, ".").starts_with("warning[contradictory-target]"));
+fn the_dialects_in_rootform_are_known_by_name() {
+    let unknown = "[unlinked-reference] unknown dialect";
+    let subnets_of = |name: &str| format!("concept = rf.concept.subnet\ndialects = [\"{name}\"]");
+
+    // The target, its level without and with `complete`, and the target after the fix.
+    for (target, levels, fixed) in [
+        ("rules = [azure.rule.subnet]".to_owned(), ["", ""], "azure.rule"),
+        ("rules = [azurerm.rule.subnet]".to_owned(), ["warning", "error"], "azure.rule"),
+        ("rules = [gogle.rule.subnet]".to_owned(), ["warning", "error"], "google.rule"),
+        ("rules = [meadow.rule.subnet]".to_owned(), ["", "error"], "meadow.rule"),
+        ("concept = rf.concept.managed-database".to_owned(), ["", ""], "rf.concept"),
+        (subnets_of("aws"), ["", ""], "\"aws\""),
+        (subnets_of("google-beta"), ["warning", "warning"], "[\"google\"]"),
+        (subnets_of("meadow"), ["", "warning"], "\"meadow\""),
+    ] {
+        for (is_complete, level) in [false, true].into_iter().zip(levels) {
+            let config = format!("[link]\ncomplete = {is_complete}\n");
+            let dir = TestDir::new(&[
+                ("d/d.rf.hcl", &orchard()),
+                ("p/p.rf.hcl", &pack(&target)),
+                ("rf-lint.toml", &config),
+            ]);
+
+            let found = lint(&dir, ".");
+            assert_eq!(found.split(unknown).next(), Some(level), "{target}, {config}");
+
+            dir.rf(&["lint", "--fix", "--unsafe-fixes", "--select", "unlinked-reference"]);
+            assert!(dir.read("p/p.rf.hcl").contains(fixed), "{target}, {config}");
+        }
+    }
 }
 
 #[test]
-fn rules_of_two_dialects_overlap_for_one_version_of_one_provider() {
+fn an_unqualified_reference_gets_the_only_dialect_that_defines_it() {
+    let cider =
+        dialect("cider", ("acme/press", ">= 1.0.0"), "true").replace("\"idle\"", "\"pressed\"");
+    for (target, fixed) in [
+        ("concept = concept.idle", "concept = orchard.concept.idle"),
+        ("rules = [rule.row]", "rules = [rule.row]"),
+        ("rules = [rule.tree]", "rules = [rule.tree]"),
+    ] {
+        let dir = TestDir::new(&[
+            ("a/d.rf.hcl", &orchard()),
+            ("b/d.rf.hcl", &cider),
+            ("p/p.rf.hcl", &pack(target)),
+        ]);
+        let found = dir.rf(&["lint", "--format", "concise", "p"]).status(1).out;
+        assert_eq!(found.matches("unqualified-reference").count(), 1, "{found}");
+
+        dir.rf(&["lint", "--fix", "--unsafe-fixes", "p"]);
+        assert_eq!(dir.read("p/p.rf.hcl"), pack(fixed));
+    }
+}
+
+#[test]
+fn a_rule_that_is_used_is_not_redundant() {
+    let tree = "concept \"tree\" {}\nrule \"tree\" {\nmatch { type = \"farm_tree\" }\nas = concept.tree\n}\n";
+    let rule = |body: &str| format!("rule \"a\" {{\nmatch {{ type = \"farm_a\" }}\n{body}\n}}\n");
+    let link = "contribution {\nto = rule.tree\nvia = source.id\non_null = \"absent\"\non_empty = \"absent\"\n}";
+    let member =
+        "composition {\nmember \"m\" {\nvia = source.id\nmatch { type = \"farm_tree\" }\n}\n}";
+    let query = pack("rules = [orchard.rule.row]")
+        .replace("true", "exists(contributions(orchard.rule.tree))");
+
+    for (path, text, is_redundant) in [
+        ("d/more.rf.hcl", rule(link), false),
+        ("d/more.rf.hcl", rule(member), false),
+        ("p/p.rf.hcl", pack("concept = orchard.concept.tree"), false),
+        ("p/p.rf.hcl", pack("rules = [orchard.rule.tree]"), false),
+        ("p/p.rf.hcl", query, false),
+        ("p/p.rf.hcl", pack("rules = [cider.rule.tree]"), true),
+    ] {
+        let dir =
+            TestDir::new(&[("d/d.rf.hcl", &orchard()), ("d/tree.rf.hcl", tree), (path, &text)]);
+        let found = dir.rf(&["lint", "--select", "redundant-rule", "d"]).out;
+        assert_eq!(found.contains("rule `tree` only assigns"), is_redundant, "{text}");
+    }
+}
+
+#[test]
+fn identities_of_the_dialects_in_rootform_count_if_they_are_global_or_of_the_same_provider() {
+    for (provider, concept, by, is_reported) in [
+        ("acme/farm", "service-identity", "email", false),
+        ("acme/farm", "subnet", "self_link", true),
+        ("hashicorp/google", "subnet", "self_link", false),
+        ("hashicorp/google", "subnet", "email", true),
+    ] {
+        let rule = format!(
+            "rule \"a\" {{\nmatch {{ type = \"farm_a\" }}\nas = rf.concept.{concept}\nidentity {{ attributes = [\"key\"] }}\n\
+             contribution {{\nto = rf.concept.{concept}\nvia = source.id\non_null = \"absent\"\non_empty = \"absent\"\n\
+             match {{\nby = target.{by}\nstrategy = \"exact\"\n}}\n}}\n}}\n"
+        );
+        let dir = TestDir::new(&[
+            ("d.rf.hcl", &dialect("own", (provider, ">= 1.0.0"), "true")),
+            ("a.rf.hcl", &rule),
+        ]);
+        let found = dir.rf(&["lint", "--select", "unmatched-identity"]).out;
+        assert_eq!(found.contains("unmatched-identity"), is_reported, "{provider}: {by}");
+    }
+}
+
+#[test]
+fn rules_of_two_dialects_overlap_for_any_versions_of_one_provider() {
     let farm = ("acme/farm", ">= 1.0.0");
     for (name, provider, condition, overlaps) in [
         ("cider", farm, "true", true),
         ("cider", farm, "source.size <= 10", true),
         ("cider", ("registry.terraform.io/acme/farm", "= 2.0.0"), "true", true),
         ("cider", farm, "source.size < 10", false),
-        ("cider", ("acme/farm", "< 2.0.0"), "true", false),
+        ("cider", ("acme/farm", "< 2.0.0"), "true", true),
         ("cider", ("other/farm", ">= 1.0.0"), "true", false),
         ("orchard", farm, "true", false),
     ] {

@@ -2,6 +2,8 @@
 
 mod dialects;
 mod editor;
+mod policies;
+mod qualify;
 mod roots;
 mod symbols;
 
@@ -16,10 +18,12 @@ use crate::path::file_name;
 use crate::providers::{Catalog, Use};
 use crate::rootform::evidence::{self, Providers};
 use crate::rootform::grammar::STRUCTURE;
-use crate::rootform::passes::{Peer, check_presentation, check_root, check_source};
+use crate::rootform::official_dialects::is_official;
+use crate::rootform::passes::{Peer, RootContext, check_presentation, check_root, check_source};
 use crate::rootform::root::{Linked, Root, RootKind};
 use crate::schema::{BodyId, Schema};
 use dialects::Dialects;
+use policies::PolicyReferences;
 use roots::{Manifest, RootOf, SourceRoot};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -115,7 +119,18 @@ impl Analyzer for Rootform {
             let read = paths.iter().filter(|path| !source.unread.contains(path));
             let mut configured = [manifest_path].into_iter().chain(read).map(PathBuf::as_path);
             let passes = files.engine().passes(&mut configured, files);
-            found = check_root(root, &texts, &|visit| visit_peers(unit, files, visit), &passes);
+            let context = RootContext {
+                texts: &texts,
+                options: &passes.options,
+                visit_peers: &|visit| visit_peers(unit, files, visit),
+                is_in_policy: &|kind, name| {
+                    let owner = root.names.owner.as_deref().unwrap_or_default();
+                    files
+                        .get::<PolicyReferences>(&files.repository(unit))
+                        .may_include(owner, kind, name, files)
+                },
+            };
+            found = check_root(root, &context, &passes);
             if let Some((file, header)) = root.manifest()
                 && FileType::of(manifest_path) == FileType::LEGACY_ROOTFORM
             {
@@ -220,12 +235,17 @@ fn link(
     let known = Dialects::of_pack(&pack.paths[0], &pack.root, files);
     report.unread.extend_from_slice(&known.missing);
     let is_complete = known.is_complete(&pack.paths[0], files);
-    for name in
-        pack.root.used_dialects().into_iter().filter(|name| !is_complete && !known.contains(name))
-    {
-        let reason = "it is not in the repository; add its directory to `[link] dialects`";
+    for name in pack.root.used_dialects().into_iter().filter(|name| !known.contains(name)) {
+        let reason = if is_official(name) {
+            "it is built into Rootform; to check its symbols, add a copy to `[link] dialects`"
+        } else if is_complete {
+            continue;
+        } else {
+            "it is not in the repository; add its directory to `[link] dialects`"
+        };
         report.omissions.add(OmissionKind::Dialect, reason, [name.to_owned()]);
     }
+
     let dialects: Vec<Arc<SourceRoot>> =
         known.needed_by(&pack.root, is_complete).map(|root| files.get(root)).collect();
     let locate = |dialect: &Root| {
@@ -235,7 +255,7 @@ fn link(
     };
     let linked = Linked::new(dialects.iter().map(|source| &*source.root), is_complete, &locate);
     found.extend(linked.check(&pack.root));
-    linked.refuted
+    linked.refuted.and(qualify::report_again(pack, files, found))
 }
 
 /// Checks whether symlinks to files of this type must stay in the directory that is searched.

@@ -109,12 +109,13 @@ impl Check<'_> {
         let unknown = unknown_match_type::unknown(written.span, kind.noun(), name, &labels);
         let is_removed =
             providers.known.iter().any(|provider| provider.removed(kind, &[name]).is_some());
-        let is_certain = is_removed || !providers.is_uncertain(name);
+        let is_outdated = providers.is_outdated(name);
+        let is_certain = !is_outdated && (is_removed || !providers.is_uncertain(name));
         let other = if kind == Kind::Data { Kind::Resource } else { Kind::Data };
         if !providers.definitions(other, name).is_empty() {
             // New versions often add a data source for a resource type, but rarely the reverse.
             let is_data = other == Kind::Data;
-            return (is_certain || is_data).then(|| {
+            return (is_certain || (is_data && !is_outdated)).then(|| {
                 let edit =
                     self.document().and_then(|document| with_kind(document, written.span, other));
                 unknown_match_type::other_kind(unknown, is_data)
@@ -136,7 +137,10 @@ impl Check<'_> {
             if is_provider { Some(provider.get(Kind::Configuration, "")?) } else { None };
         let start = configuration.as_deref().unwrap_or(start);
         let path = self.evidence.get(read.path.text);
+        let is_outdated = self.providers.is_outdated(self.type_of(read));
         let (mut diagnostic, code) = match follow(start, path) {
+            Ok(_) if is_outdated => return None,
+            Err(fault) if is_outdated && !fault.is_misspelling(path) => return None,
             Ok(place) => (self.value(read, start, place)?, wrong_path_type::CODE),
             Err(fault) => (self.step(read, provider, fault)?, unknown_path::CODE),
         };
@@ -149,6 +153,11 @@ impl Check<'_> {
             diagnostic.fix_in_words();
         }
         Some(unknown_path::with_schema(diagnostic, &provider.label))
+    }
+
+    /// Returns the type of the resources in which a path is read.
+    fn type_of(&self, read: &Read) -> &str {
+        self.evidence.get(self.evidence.subjects[read.subject].name.text)
     }
 
     /// Reports an item of `attributes` that starts like a path in an expression, unless one of the
@@ -225,7 +234,7 @@ impl Check<'_> {
             }
             (false, false) => {
                 let subject = &self.evidence.subjects[read.subject];
-                let of_type = self.evidence.get(subject.name.text);
+                let of_type = self.type_of(read);
                 let names = path[..step.end].split(['.', '[']).filter(|part| !part.ends_with(']'));
                 let names: Vec<_> = [of_type].into_iter().chain(names).collect();
                 let known = member.members().iter().map(|member| &*member.name);

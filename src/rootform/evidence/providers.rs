@@ -1,7 +1,7 @@
 //! The providers that a dialect declares, with their schemas.
 
 use crate::eval::Value;
-use crate::providers::{Catalog, Fit, Kind, Member, Provider, Use, address};
+use crate::providers::{Catalog, Fit, Kind, Member, Provider, Use, address, stand_in};
 use crate::rootform::grammar::{STRUCTURE, Structure};
 use crate::rootform::value::{constraint_fault, provider_fault};
 use crate::schema::evaluate::value_of;
@@ -42,21 +42,17 @@ impl ProviderBinding {
         Some(bindings.into())
     }
 
-    /// Returns the provider with its schema.
+    /// Returns the provider with its schema. A major version that is newer than all built-in ones gets the newest.
     pub(crate) fn resolve(&self, catalog: &Catalog) -> Use {
         let versions = vec![self.versions.clone()];
-        let schema = catalog.choose(&self.address, || versions.clone());
+        let schema = catalog.choose(&self.address, || {
+            vec![stand_in(&self.address, &self.versions).unwrap_or_else(|| self.versions.clone())]
+        });
         Use { address: self.address.clone(), versions, schema }
     }
 
     pub(crate) fn owns(&self, of_type: &str) -> bool {
         owns(&self.address, of_type)
-    }
-
-    /// Checks whether one version of one provider satisfies both.
-    pub(crate) fn overlaps(&self, other: &Self) -> bool {
-        let clauses = || [&self.versions.clauses[..], &other.versions.clauses].concat();
-        self.address == other.address && !Constraint { clauses: clauses() }.is_contradictory()
     }
 }
 
@@ -64,6 +60,8 @@ impl ProviderBinding {
 pub(crate) struct Providers {
     pub(crate) known: Vec<Arc<Provider>>,
     unknown: Vec<WithoutSchema>,
+    /// The addresses of the `known` providers whose schema is that of an older major version.
+    outdated: Vec<String>,
 }
 
 struct WithoutSchema {
@@ -83,9 +81,16 @@ impl Providers {
     pub(crate) fn new(uses: Vec<Use>) -> Self {
         let mut known = Vec::new();
         let mut unknown = Vec::new();
-        for Use { address, schema, .. } in uses {
+        let mut outdated = Vec::new();
+        for Use { address, versions, schema } in uses {
             match schema {
-                Ok(provider) => known.push(provider),
+                Ok(provider) => {
+                    let is_newer = versions.iter().any(|used| stand_in(&address, used).is_some());
+                    if is_newer && provider.fit == Fit::Uncertain {
+                        outdated.push(provider.address().to_owned());
+                    }
+                    known.push(provider);
+                }
                 Err(reason) => {
                     unknown.push(WithoutSchema {
                         explanation: format!("{address}: {reason}"),
@@ -94,7 +99,13 @@ impl Providers {
                 }
             }
         }
-        Self { known, unknown }
+        Self { known, unknown, outdated }
+    }
+
+    /// Checks whether the schema for a type is that of an older major version, in which anything may differ. Only
+    /// misspellings are reported then.
+    pub(super) fn is_outdated(&self, of_type: &str) -> bool {
+        self.outdated.iter().any(|address| owns(address, of_type))
     }
 
     /// Returns the providers that have a type, with its definition.

@@ -1,7 +1,7 @@
 //! Following the steps of a path through the schema of a type.
 
 use super::Scalar;
-use crate::providers::{Leaf, Member, flag};
+use crate::providers::{Leaf, Member, flag, is_misspelled};
 use crate::types::{Collection, Field, Shape, Type};
 use std::ops::Range;
 
@@ -20,6 +20,17 @@ pub(super) struct Fault<'m> {
     /// Range of the name, or of the index with its brackets.
     pub(super) step: Range<usize>,
     pub(super) is_index: bool,
+}
+
+impl Fault<'_> {
+    /// Checks whether the step in `path` is a name that is close to an attribute of the object before it.
+    pub(super) fn is_misspelling(&self, path: &str) -> bool {
+        let Some(name) = path.get(self.step.clone()) else { return false };
+
+        let is_attribute = !self.is_index && self.before.layers.is_empty();
+        is_attribute
+            && self.before.member.members().iter().any(|known| is_misspelled(name, &known.name))
+    }
 }
 
 impl Scalar {

@@ -13,6 +13,7 @@ use super::bodies::{SourceBody, bodies};
 use super::evidence::ProviderBinding;
 use super::model::{File, decode_with_keywords};
 use super::root::{FileIndex, Root};
+use super::typing::SymbolKind;
 use crate::analysis::{Options, Pass, Passes, SingleFile};
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Texts};
 use crate::languages::FileType;
@@ -61,11 +62,19 @@ pub(crate) struct RootContext<'a> {
     pub(crate) options: &'a Options,
     /// Searches the repository.
     pub(crate) visit_peers: VisitPeers<'a>,
+    /// Checks whether a policy may refer to the symbol of this dialect with a kind and a name. Searches the
+    /// repository.
+    pub(crate) is_in_policy: &'a dyn Fn(SymbolKind, &str) -> bool,
 }
 
 impl<'a> RootContext<'a> {
-    pub(crate) fn without_peers(context: &Context<'a>) -> Self {
-        Self { texts: context.texts, options: context.options, visit_peers: &|_| {} }
+    pub(crate) fn without_repository(context: &Context<'a>) -> Self {
+        Self {
+            texts: context.texts,
+            options: context.options,
+            visit_peers: &|_| {},
+            is_in_policy: &|_, _| false,
+        }
     }
 }
 
@@ -137,14 +146,12 @@ pub(crate) fn check_source(single: &SingleFile<'_>, out: &mut Vec<Diagnostic>) -
 /// Checks the files of a source root together, and runs the passes that do so.
 pub(crate) fn check_root(
     root: &Root,
-    texts: Texts<'_>,
-    visit_peers: VisitPeers<'_>,
+    context: &RootContext<'_>,
     passes: &Passes,
 ) -> Vec<FileDiagnostic> {
-    let mut out = root.check(false, texts);
-    let context = RootContext { texts, options: &passes.options, visit_peers };
+    let mut out = root.check(false, context.texts);
     for (_, RootPass(check)) in passes.of_type() {
-        check(root, &context, &mut out);
+        check(root, context, &mut out);
     }
     out
 }

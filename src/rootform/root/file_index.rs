@@ -57,6 +57,8 @@ pub struct FileIndex {
     pub(super) broken: Vec<(Box<str>, Option<Box<str>>)>,
     /// Whether a reference in a rule is invalid or may have been missed.
     pub(super) unread_reference: bool,
+    /// The links with `external = "allow"`: their `to`, and the span of that attribute.
+    pub(crate) external_links: Vec<(Key, Span)>,
     /// References in each policy.
     pub(super) targets: Vec<TargetNames>,
     /// Types that the rules match, and paths that they read.
@@ -94,6 +96,11 @@ pub(super) struct TargetNames {
 }
 
 impl TargetNames {
+    /// Returns the references in the target and in the assertion.
+    pub(super) fn references(&self) -> impl Iterator<Item = &Key> {
+        self.concept.iter().chain(&self.rules).chain(&self.queries)
+    }
+
     /// Checks whether `dialects` lets rules of the dialect `owner` through.
     pub(super) fn allows(&self, owner: &str) -> bool {
         self.dialects.as_ref().is_none_or(|listed| listed.iter().any(|item| *item.name == *owner))
@@ -176,6 +183,18 @@ impl FileIndex {
         })
     }
 
+    /// Returns all references to symbols in policies.
+    pub(crate) fn policy_references(&self) -> impl Iterator<Item = &Key> {
+        self.targets.iter().flat_map(TargetNames::references)
+    }
+
+    /// Checks whether a mistake may hide some of the [`Self::policy_references`].
+    pub(crate) fn may_have_unread_policies(&self) -> bool {
+        self.incomplete
+            || !self.broken.is_empty()
+            || self.targets.iter().any(|target| !target.is_valid)
+    }
+
     /// Creates the index of a file that could not be read.
     pub fn unread() -> Self {
         Self { incomplete: true, ..Self::default() }
@@ -244,6 +263,11 @@ impl FileIndex {
             }
             let symbol = self.read(emission.symbol.as_ref());
             let to = self.read(emission.to.as_ref());
+            if let Some(external) =
+                emission.external.as_ref().filter(|field| field.value.value == "allow")
+            {
+                self.external_links.extend(to.clone().map(|to| (to, external.span)));
+            }
             links.push(Link::new(emission, symbol, to));
         }
         self.unnamed.extend(rule.name.is_none().then_some(SymbolKind::Rule));

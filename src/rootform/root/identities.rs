@@ -6,6 +6,7 @@ use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::edit::Edit;
 use crate::messages::{undeclared_identity, unmatched_identity};
 use crate::rootform::builtins;
+use crate::rootform::official_dialects::OFFICIAL_DIALECTS;
 use crate::rootform::typing::SymbolKind;
 use crate::source::text::line_break;
 use crate::span::Span;
@@ -121,37 +122,57 @@ impl Root {
         Some(paths)
     }
 
-    /// Reports links to built-in concepts that compare no identity, in this dialect or the `others`.
+    /// Reports links to built-in concepts that compare no identity: neither in this dialect, nor in the `others`,
+    /// nor in those that are built into Rootform.
     pub(crate) fn check_built_in_identities(
         &self,
         others: impl FnOnce() -> Vec<Arc<Self>>,
         out: &mut Vec<FileDiagnostic>,
     ) {
         let others = LazyCell::new(others);
-        let mut by_concept = HashMap::new();
+        let mut own_by_concept = HashMap::new();
         for Emitted { file, link, to, .. } in self.emitted() {
             let (Some(builtins::OWNER), Some(by @ [first, ..])) = (to.owner(), link.by.as_deref())
             else {
                 continue;
             };
-            let lacks =
-                |known: &[&str]| by.iter().all(|path| known.binary_search(&&*path.name).is_err());
-            let is_lacking =
-                |other: &Arc<Self>| other.identities(to).is_some_and(|known| lacks(&known));
-            if let Some(known) =
-                by_concept.entry(&to.name.name).or_insert_with(|| self.identities(to))
-                && !known.is_empty()
-                && lacks(known)
-                && self.is_resolved()
-                && others
-                    .iter()
-                    .filter(|other| other.names.owner != self.names.owner)
-                    .all(is_lacking)
+            let compares_any =
+                |attributes: &[&str]| by.iter().any(|path| attributes.contains(&&*path.name));
+
+            // Without an identity of its own, the link is meant for a dialect that may not be known.
+            let own = own_by_concept.entry(&to.name.name).or_insert_with(|| self.identities(to));
+            let Some(own) = own.as_ref().filter(|own| !own.is_empty()) else { continue };
+            if compares_any(own)
+                || !self.is_resolved()
+                || compares_any(&self.official_identities(to))
+            {
+                continue;
+            }
+
+            let mut other_dialects =
+                others.iter().filter(|other| other.names.owner != self.names.owner);
+            if other_dialects
+                .all(|other| other.identities(to).is_some_and(|theirs| !compares_any(&theirs)))
             {
                 let diagnostic =
-                    unmatched_identity::unmatched(first.span, &first.name, &to.name.name, known);
+                    unmatched_identity::unmatched(first.span, &first.name, &to.name.name, own);
                 out.push(FileDiagnostic { file, diagnostic });
             }
         }
+    }
+
+    /// Returns the attributes of the dialects in Rootform that a link from this one to `concept` can compare.
+    fn official_identities(&self, concept: &Key) -> Vec<&'static str> {
+        let is_bound =
+            |address: &str| self.bindings().iter().any(|binding| binding.address == address);
+
+        let mut attributes = Vec::new();
+        for dialect in &OFFICIAL_DIALECTS {
+            // A dialect replaces the built-in one with its name.
+            if self.names.owner.as_deref() != Some(dialect.name) {
+                attributes.extend(dialect.comparable_attributes(&concept.name.name, is_bound));
+            }
+        }
+        attributes
     }
 }

@@ -5,6 +5,7 @@ use super::{Root, RootKind};
 use crate::diagnostic::{Assumptions, Diagnostic, FileDiagnostic, Location};
 use crate::messages::{contradictory_target, legacy_syntax, unlinked_reference};
 use crate::rootform::builtins;
+use crate::rootform::official_dialects::is_official;
 use crate::span::Span;
 use foldhash::{HashMap, HashMapExt};
 use std::cell::OnceCell;
@@ -72,11 +73,11 @@ impl<'a> Linked<'a> {
         }
         for (file, index) in pack.files.iter().enumerate() {
             for target in &index.targets {
-                let named = target.concept.iter().chain(&target.rules).chain(&target.queries);
                 let before = out.len();
-                let unlinked = named
+                let unlinked = target
+                    .references()
                     .filter_map(|key| self.unlinked(key))
-                    .chain(self.misspelled_filters(target));
+                    .chain(self.unknown_filters(target));
                 out.extend(unlinked.map(|diagnostic| FileDiagnostic { file, diagnostic }));
                 if out.len() == before {
                     let diagnostic = self
@@ -101,12 +102,14 @@ impl<'a> Linked<'a> {
                 let code = "POLICY_OWNER_UNKNOWN";
                 return Some(legacy_syntax::former_owner(owner.span, code));
             }
-            if !self.complete {
-                return self.misspelled_owner(key);
+            if is_official(&owner.name) {
+                return None;
             }
-            let mut known: Vec<&str> = self.dialects.keys().copied().collect();
-            known.sort_unstable();
-            return Some(unlinked_reference::unknown_dialect(&owner.as_name(), &known));
+            return if self.complete {
+                Some(self.unknown_dialect(owner, ""))
+            } else {
+                self.misspelled_owner(key)
+            };
         };
         let may_define = |Dialect { root, .. }: &Dialect<'_>| {
             root.incomplete || root.names.may_define(key.kind, &key.name.name)
@@ -174,8 +177,7 @@ impl Root {
     pub(crate) fn used_dialects(&self) -> BTreeSet<&str> {
         let targets = self.files.iter().flat_map(|index| &index.targets);
         let listed = targets.clone().flat_map(|target| target.dialects.iter().flatten());
-        let keys = targets
-            .flat_map(|target| target.concept.iter().chain(&target.rules).chain(&target.queries));
+        let keys = targets.flat_map(TargetNames::references);
         keys.filter_map(Key::owner)
             .chain(listed.map(|item| &*item.name))
             .filter(|owner| *owner != builtins::OWNER)

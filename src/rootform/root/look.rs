@@ -120,6 +120,12 @@ impl Root {
         files.flat_map(|(file, index)| index.rules.iter().map(move |rule| (file, rule)))
     }
 
+    /// Returns the types that the members of compositions match.
+    pub(crate) fn member_types(&self) -> impl Iterator<Item = &str> {
+        let members = self.files.iter().flat_map(|file| &file.evidence.members);
+        members.map(|[_rule, _name, of_type]| &**of_type)
+    }
+
     /// Returns the emissions that have a valid target.
     pub fn emitted(&self) -> impl Iterator<Item = Emitted<'_>> {
         self.all_rules().flat_map(|(file, rule)| {

@@ -6,6 +6,7 @@ use super::{Linked, Root};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{contradictory_target, unlinked_reference};
 use crate::rootform::builtins;
+use crate::rootform::official_dialects::{OFFICIAL_DIALECTS, is_official};
 use crate::suggest::similar_name;
 use std::collections::BTreeSet;
 
@@ -18,7 +19,29 @@ fn is_typo(name: &str, known: &str) -> bool {
     (is_long || letters(name) == letters(known)) && !extends(name, known) && !extends(known, name)
 }
 
+/// Returns the dialect in Rootform that `name` is probably meant to be: one with a similar name, or with a provider
+/// of that name, as `azure` has `azurerm`.
+fn intended_official_dialect(name: &str) -> Option<&'static str> {
+    if let Some(dialect) = OFFICIAL_DIALECTS.iter().find(|dialect| dialect.has_provider_named(name))
+    {
+        return Some(dialect.name);
+    }
+
+    let names: Vec<&str> = OFFICIAL_DIALECTS.iter().map(|dialect| dialect.name).collect();
+    similar_name(name, &names).filter(|similar| is_typo(name, similar))
+}
+
 impl Linked<'_> {
+    /// Reports a dialect that does not exist, although all are known. `quote` surrounds the name in the source.
+    pub(super) fn unknown_dialect(&self, name: &SpannedName, quote: &str) -> Diagnostic {
+        let mut known: Vec<&str> = self.dialects.keys().copied().collect();
+        known.sort_unstable();
+
+        let intended =
+            similar_name(&name.name, &known).or_else(|| intended_official_dialect(&name.name));
+        unlinked_reference::unknown_dialect(&name.as_name(), &known, intended, quote)
+    }
+
     /// Returns the dialect that `is_fitting` accepts, and whose name is similar to an unknown one.
     fn similar_dialect(&self, name: &str, is_fitting: impl Fn(&Root) -> bool) -> Option<&str> {
         let owners = self.dialects.keys().copied();
@@ -35,16 +58,19 @@ impl Linked<'_> {
         let built_in = || {
             Some(builtins::OWNER).filter(|built_in| is_built_in && is_typo(&owner.name, built_in))
         };
-        let similar = self.similar_dialect(&owner.name, defines).or_else(built_in)?;
+        let similar = self
+            .similar_dialect(&owner.name, defines)
+            .or_else(built_in)
+            .or_else(|| intended_official_dialect(&owner.name))?;
         Some(unlinked_reference::misspelled_dialect(&owner.as_name(), similar, similar))
     }
 
-    /// Reports the unknown names in `dialects`, if the target has rules in a dialect with a similar name.
-    pub(super) fn misspelled_filters(
-        &self,
-        target: &TargetNames,
-    ) -> impl Iterator<Item = Diagnostic> {
-        let is_unknown = |item: &&SpannedName| !self.dialects.contains_key(&*item.name);
+    /// Reports the unknown names in `dialects`. If other dialects may exist, a name is only reported if it is
+    /// close to a built-in one, or to one in which the target has rules.
+    pub(super) fn unknown_filters(&self, target: &TargetNames) -> impl Iterator<Item = Diagnostic> {
+        let is_unknown = |item: &&SpannedName| {
+            !self.dialects.contains_key(&*item.name) && !is_official(&item.name)
+        };
         let is_selected = |root: &Root| {
             root.names.owner.as_ref().is_some_and(|owner| !target.allows(owner))
                 && target
@@ -54,9 +80,18 @@ impl Linked<'_> {
                     .any(|key| !root.rules_of(key).is_empty())
         };
         target.dialects.iter().flatten().filter(is_unknown).filter_map(move |item| {
-            let similar = self.similar_dialect(&item.name, is_selected)?;
-            let written = format!("\"{similar}\"");
-            Some(unlinked_reference::misspelled_dialect(&item.as_name(), similar, &written))
+            if self.complete {
+                // Rootform's reference does not say that this fails, but the name selects nothing.
+                return Some(self.unknown_dialect(item, "\"").warning());
+            }
+
+            let similar = self.similar_dialect(&item.name, is_selected);
+            let intended = similar.or_else(|| intended_official_dialect(&item.name))?;
+            Some(unlinked_reference::misspelled_dialect(
+                &item.as_name(),
+                intended,
+                &format!("\"{intended}\""),
+            ))
         })
     }
 
@@ -74,7 +109,7 @@ impl Linked<'_> {
                 return Some(contradictory_target::excluded_owner(span, &name, owner));
             }
             Some(listed) => listed.iter().map(|item| &*item.name).collect(),
-            None if self.complete => self.dialects.keys().copied().collect(),
+            // The dialects in Rootform have rules for each built-in concept.
             None => return None,
         };
         owners.sort_unstable();

@@ -201,8 +201,8 @@ pub(super) fn symbol<'t>(
         name: name.clone(),
     };
     if owner.is_none() && position.in_policy() {
-        let built_in = symbol_kind.built_in().contains(&&*name.text);
-        report.push(unqualified_reference::unqualified(expr.span, &found.written(), built_in));
+        let owner = symbol_kind.built_in().contains(&&*name.text).then_some(builtins::OWNER);
+        report.push(unqualified_reference::unqualified(expr.span, &found.written(), owner));
         return None;
     }
     if let Some(diagnostic) = unknown_built_in(&found, position) {

@@ -12,6 +12,6 @@ policy "unknown" {
     rules = [aws.rule.function]
   }
 
-  assert  = exists(relations(azure.relation.assumes))
+  assert  = exists(relations(cloud.relation.assumes))
   message = "Put it in a network."
 }

@@ -210,7 +210,7 @@ impl Checker<'_> {
             let reason = "the type must start with a letter, and have no capitals";
             self.warn(span, invalid("resource", key, reason));
         } else if key.len() > MAX_LENGTH {
-            self.warn(span, too_long("a resource", key));
+            self.warn(span, too_long("a key", key));
         }
     }
 

@@ -206,7 +206,7 @@ fn bounds_in_the_schema_of_the_presentation_are_warnings() {
         ("resource/b_c-1", "a/b", ""),
         ("resource/B_c", "a/b", "have no capitals"),
         ("data/1b", "a/b", "must start with a letter"),
-        (&format!("data/{long}"), "a/b", "a resource must have at most 129 characters, found 133"),
+        (&format!("data/{long}"), "a/b", "a key must have at most 129 characters, found 133"),
         ("data/b", &format!("a/{long}"), "a symbol must have at most 129 characters, found 130"),
     ] {
         let presentation =

@@ -108,6 +108,10 @@ fn an_unqualified_reference_gets_the_only_dialect_that_defines_it() {
         ("concept = concept.idle", "concept = orchard.concept.idle"),
         ("rules = [rule.row]", "rules = [rule.row]"),
         ("rules = [rule.tree]", "rules = [rule.tree]"),
+        (
+            "concept = concept.idle\ndialects = [\"aws\"]",
+            "concept = concept.idle\ndialects = [\"aws\"]",
+        ),
     ] {
         let dir = TestDir::new(&[
             ("a/d.rf.hcl", &orchard()),

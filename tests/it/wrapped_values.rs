@@ -29,7 +29,7 @@ concept "c" {
 
 rule "r" {
   match {
-    kind  = @"data"@
+    kind  = @"resource"@
     type  = @"t"@
     where = @source.a == 1 && !(source.b == "x" || source.c == 2)@
   }

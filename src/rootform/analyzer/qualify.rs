@@ -1,7 +1,7 @@
 //! Fixes for references in policies that lack their dialect, such as `rule.subnet`.
 
 use super::dialects::Dialects;
-use super::roots::SourceRoot;
+use super::roots::{SourceRoot, index};
 use crate::db::Files;
 use crate::diagnostic::{Assumptions, Diagnostic, FileDiagnostic};
 use crate::messages::unqualified_reference;
@@ -57,6 +57,11 @@ fn with_owner(unqualified: &Diagnostic, path: &Path, files: Files<'_>) -> Option
     }
 
     let owner = owners.first().filter(|_| owners.len() == 1)?;
+    // The author may mean a dialect that is not in the repository, such as a built-in one.
+    if index(path, files).may_exclude(owner) {
+        return None;
+    }
+
     let reference = format!("{}.{name}", kind.word());
     Some(unqualified_reference::unqualified(unqualified.span, &reference, Some(owner)))
 }

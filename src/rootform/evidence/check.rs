@@ -105,11 +105,18 @@ impl Check<'_> {
         {
             return None;
         }
-        let labels: Vec<_> = providers.known.iter().map(|provider| &*provider.label).collect();
-        let unknown = unknown_match_type::unknown(written.span, kind.noun(), name, &labels);
+
+        // `google` and `google-beta` share a schema.
+        let mut labels: Vec<_> = providers.known.iter().map(|provider| &*provider.label).collect();
+        labels.dedup();
+        let is_outdated = providers.is_outdated(name);
+        let mut unknown = unknown_match_type::unknown(written.span, kind.noun(), name, &labels);
+        if is_outdated {
+            unknown = unknown.label("never matches, unless it is new in the version in use");
+        }
+
         let is_removed =
             providers.known.iter().any(|provider| provider.removed(kind, &[name]).is_some());
-        let is_outdated = providers.is_outdated(name);
         let is_certain = !is_outdated && (is_removed || !providers.is_uncertain(name));
         let other = if kind == Kind::Data { Kind::Resource } else { Kind::Data };
         if !providers.definitions(other, name).is_empty() {

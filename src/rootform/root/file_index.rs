@@ -195,6 +195,11 @@ impl FileIndex {
             || self.targets.iter().any(|target| !target.is_valid)
     }
 
+    /// Checks whether a target in the file has a list of `dialects` without `owner`.
+    pub(crate) fn may_exclude(&self, owner: &str) -> bool {
+        self.targets.iter().any(|target| !target.allows(owner))
+    }
+
     /// Creates the index of a file that could not be read.
     pub fn unread() -> Self {
         Self { incomplete: true, ..Self::default() }

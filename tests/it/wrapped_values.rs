@@ -181,7 +181,7 @@ fn json_strings_can_contain_every_notation() {
         let to = carried("rf.concept.subnet");
         let via = carried("source.a");
         let rule = format!(
-            "{{\"rule\": {{\"s\": {{\"match\": {{\"type\": \"t\", \"where\": {test}}}, \"as\": {name}, \
+            "{{\"rule\": {{\"s\": {{\"match\": {{\"type\": \"u\", \"where\": {test}}}, \"as\": {name}, \
              \"context\": {{\"x\": {{\"to\": {to}, \"via\": {via}, \"on_null\": \"absent\", \"on_empty\": \
              \"absent\", \"match\": {{\"by\": [{path}], \"strategy\": \"exact\"}}}}}}}}}}}}"
         );

@@ -135,6 +135,8 @@ catalogue! {
     late_repetition + messages
     dropped_attribute
     unstable_argument
+    null_default
+    unsupported_feature
     redundant_ignore_changes
     invalid_task_size
     invalid_iam_policy

@@ -3,6 +3,9 @@
 use crate::text::counted;
 use std::sync::Arc;
 
+/// The reason for a call of a remote module that is missing.
+pub(crate) const NOT_INSTALLED: &str = "the module is not installed; run `terraform get`";
+
 /// Kind of code that was not checked.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum OmissionKind {

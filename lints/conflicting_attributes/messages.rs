@@ -18,3 +18,8 @@ pub(crate) fn module_with_provider(name: &Name<'_>) -> Diagnostic {
         format!("a module that configures a provider cannot be called with `{}`", name.text);
     Diagnostic::new(NAME, name.span, message).help("move its `provider` blocks to the root module")
 }
+
+/// Like [`module_with_provider`], if the provider is in a module further down.
+pub(crate) fn provider_below(name: &Name<'_>) -> Diagnostic {
+    module_with_provider(name).label("the `provider` block is in a module that this one calls")
+}

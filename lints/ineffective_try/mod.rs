@@ -8,8 +8,8 @@ use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::types::Shape;
-use hcl_edit::expr::{Expression, FuncCall, TraversalOperator};
+use crate::types::{Marks, Shape, Type};
+use hcl_edit::expr::{Expression, FuncCall, Traversal, TraversalOperator};
 use hcl_edit::visit::{Visit, visit_func_call};
 use hcl_edit::{Decorated, Ident};
 
@@ -45,6 +45,7 @@ struct Reference<'e> {
     name: &'e str,
     /// The attributes and indexes after the name.
     steps: &'e [Decorated<TraversalOperator>],
+    traversal: &'e Traversal,
 }
 
 impl<'e> Reference<'e> {
@@ -52,7 +53,12 @@ impl<'e> Reference<'e> {
         let traversal = unwrapped(expression).as_traversal()?;
         let (first, steps) = traversal.operators.split_first()?;
         let TraversalOperator::GetAttr(name) = first.value() else { return None };
-        Some(Self { root: traversal.expr.as_variable()?.as_str(), name: name.as_str(), steps })
+        Some(Self {
+            root: traversal.expr.as_variable()?.as_str(),
+            name: name.as_str(),
+            steps,
+            traversal,
+        })
     }
 
     /// Returns whether both name the same attributes with a different number of indexes, as in
@@ -72,6 +78,15 @@ impl<'e> Reference<'e> {
     }
 }
 
+/// Checks whether a type has an object with exactly these attributes, at any level.
+fn has_object(declared: &Type, attributes: &[&str]) -> bool {
+    match declared.shape() {
+        Shape::Collection(_, elements) => has_object(&elements.of, attributes),
+        Shape::Object(_) if declared.names() == attributes => true,
+        _ => declared.parts().any(|part| has_object(part, attributes)),
+    }
+}
+
 /// Visitor that checks the calls of `try` in one value.
 struct TryCalls<'a> {
     context: &'a ModuleContext<'a>,
@@ -86,8 +101,7 @@ impl TryCalls<'_> {
             let diagnostic = match reference.root {
                 "var" => self.check_variable(reference),
                 "module" => self.check_module_call(reference),
-                // With resources, `try` is how a module supports several versions of a provider.
-                _ => None,
+                _ => self.check_inferred(reference),
             };
 
             if let Some(diagnostic) = diagnostic
@@ -141,6 +155,50 @@ impl TryCalls<'_> {
             Some(suggestion) => diagnostic.fix(Fix::rename(span, suggestion)),
             None => diagnostic.help("add it to the type with `optional`, or remove this argument"),
         }
+    }
+
+    /// Reports the first attribute that an inferred object lacks, as in `each.value.retry` or `rule.port`.
+    fn check_inferred(&self, reference: &Reference<'_>) -> Option<Diagnostic> {
+        let mut prefix = self.tree.span_of(&reference.traversal.expr);
+        for step in &reference.traversal.operators {
+            let TraversalOperator::GetAttr(name) = step.value() else {
+                prefix = prefix.to(self.tree.span_of(step));
+                continue;
+            };
+
+            let object = self.context.type_at(self.file, prefix);
+            if matches!(object.shape(), Shape::Object(_)) && object.field(name).is_none() {
+                return self.check_missing_attribute(&object, name);
+            }
+            prefix = prefix.to(self.tree.span_of(name));
+        }
+        None
+    }
+
+    /// Reports an attribute that an object lacks, if the object has the type of a variable.
+    ///
+    /// Other objects may gain the attribute: a literal with the next edit, and a resource with the next version of
+    /// its provider. There, `try` is how an optional attribute is read.
+    fn check_missing_attribute(
+        &self,
+        object: &Type,
+        name: &Decorated<Ident>,
+    ) -> Option<Diagnostic> {
+        let user = self.context.declaration_at(self.file, self.tree.span_of(name))?;
+        let interface = self.context.interface();
+        let known = object.names();
+        if object.is_present() || object.marks().has(Marks::ORIGIN) {
+            return None;
+        }
+
+        let variables = interface.variables_at(user, self.file, user.span);
+        let variable =
+            variables.into_iter().map(|variable| variable.symbol.name()).find(|variable| {
+                interface
+                    .variable_type(variable)
+                    .is_some_and(|declared| has_object(declared, &known))
+            })?;
+        Some(self.unknown_attribute(variable, name, &known))
     }
 
     /// Reports a numeric index on a module call that has neither `count` nor `for_each`.

@@ -78,3 +78,28 @@ pub(crate) fn undefined_import(span: Span, address: &str) -> Diagnostic {
         .help("define it, or run `plan` with `-generate-config-out`")
         .warning()
 }
+
+/// Reports an import into a called module that does not define the resource or the call `address`.
+pub(crate) fn undefined_import_in_module(span: Span, address: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("the import needs `{address}`, which is not defined"))
+        .warning()
+}
+
+/// Reports an import into an instance that the resource or call `address` does not have, for a `reason`.
+pub(crate) fn missing_import_instance(span: Span, address: &str, reason: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("`{address}` does not have the instance of this import"))
+        .label(reason)
+        .warning()
+}
+
+/// Reports a provider that is passed to a module in place of another one. This is a warning, since OpenTofu
+/// and old versions of Terraform accept it.
+pub(crate) fn other_provider(span: Span, expected: &str, found: &str) -> Diagnostic {
+    Diagnostic::new(
+        NAME,
+        span,
+        format!("the module expects the provider `{expected}`, not `{found}`"),
+    )
+    .help("give both names the same `source` in `required_providers`")
+    .warning()
+}

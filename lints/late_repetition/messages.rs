@@ -21,3 +21,11 @@ pub(crate) fn keys(span: Span) -> Diagnostic {
         .help("use a map with fixed keys, and put the computed parts into its values")
         .warning()
 }
+
+/// Reports the `id` of an import that depends on a resource that the same plan creates.
+pub(crate) fn import_id(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "the `id` of the import is only known after apply")
+        .label(LABEL)
+        .help("write the ID, or read it with a data source")
+        .warning()
+}

@@ -1,8 +1,11 @@
-//! The declaration of `reference-cycle`. The engine reports it with the functions in `messages.rs`.
+//! `reference-cycle`: a value that depends on itself. The engine reports most cycles, with the functions in
+//! `messages.rs`.
 
 pub(crate) mod messages;
+mod providers;
 
 use crate::lint::declare_lint;
+use crate::terraform::pass::ModulePass;
 
 declare_lint! {
     name: "reference-cycle",
@@ -10,4 +13,5 @@ declare_lint! {
     summary: "value that depends on itself",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt],
     reported_for: Unit,
+    passes: [ModulePass(providers::check)],
 }

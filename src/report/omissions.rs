@@ -1,6 +1,6 @@
 //! The list and the summary of what a run has not checked.
 
-use crate::omission::{Omission, OmissionKind};
+use crate::omission::{NOT_INSTALLED, Omission, OmissionKind};
 use serde::Serialize;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -12,9 +12,14 @@ pub(crate) fn summary(omissions: &[(PathBuf, Omission)]) -> Option<String> {
     for (_, omission) in omissions {
         *counts.entry(omission.kind).or_default() += omission.count();
     }
+    if counts.is_empty() {
+        return None;
+    }
+
     let parts: Vec<String> = counts.into_iter().map(|(kind, count)| kind.describe(count)).collect();
-    (!parts.is_empty())
-        .then(|| format!("not checked: {} (--format json lists them)", parts.join(", ")))
+    let lacks_modules = omissions.iter().any(|(_, omission)| omission.reason == NOT_INSTALLED);
+    let advice = if lacks_modules { "; `terraform get` installs the modules" } else { "" };
+    Some(format!("not checked: {} (--format json lists them){advice}", parts.join(", ")))
 }
 
 #[derive(Serialize)]

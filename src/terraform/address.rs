@@ -5,6 +5,7 @@ use crate::syntax::document::ValueRef;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{group, is_trivia, number_as_text, quoted};
 use crate::syntax::token::{Token, TokenKind as T};
+use std::iter::successors;
 
 /// A name or an index in an address.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -23,8 +24,11 @@ pub(super) struct Address {
 }
 
 /// A module call, a resource or a data source within an address.
+#[derive(Clone, Copy)]
 pub(super) struct Object {
     pub(super) kind: SymbolKind,
+    /// The index of its first step.
+    start: usize,
     /// The index of the step after its names and its key. For the call in `module.a["x"].b`, this is 3.
     pub(super) end: usize,
 }
@@ -133,29 +137,33 @@ impl Address {
         }
 
         let has_key = end < self.steps.len() && self.name(end).is_none();
-        Some(Object { kind, end: end + usize::from(has_key) })
+        Some(Object { kind, start: from, end: end + usize::from(has_key) })
+    }
+
+    /// Returns the calls that the address leads through, followed by the object that it names.
+    pub(super) fn objects(&self) -> impl Iterator<Item = Object> {
+        successors(self.first_object(), |outer| {
+            if outer.kind == SymbolKind::Module { self.object_at(outer.end) } else { None }
+        })
     }
 
     /// Returns the kind of the object that the whole address names, which can be inside of module calls.
     pub(super) fn kind(&self) -> Option<SymbolKind> {
-        let mut object = self.first_object()?;
-        while object.kind == SymbolKind::Module && object.end < self.steps.len() {
-            object = self.object_at(object.end)?;
-        }
+        let object = self.objects().last()?;
         (object.end == self.steps.len()).then_some(object.kind)
     }
 
-    /// Returns the address without its key, such as `aws_instance.a` for `aws_instance.a[0]`, if it names
-    /// a symbol of the module itself.
-    pub(super) fn symbol(&self) -> Option<String> {
-        let end = self.first_object()?.end;
-        if end != self.steps.len() {
-            return None;
-        }
+    /// Returns the instance key of an object in the address.
+    pub(super) fn key_of(&self, object: Object) -> Option<&Step> {
+        self.steps.get(object.end - 1).filter(|step| !matches!(step, Step::Name(_)))
+    }
 
+    /// Returns the address of an object in its own module, without its key: `aws_instance.a` for the resource in
+    /// `module.m.aws_instance.a[0]`.
+    pub(super) fn symbol_of(&self, object: Object) -> String {
         // The optional prefix `resource.` is not a part of the address of a symbol.
-        let start = usize::from(self.name(0) == Some("resource"));
-        let names: Vec<&str> = (start..end).filter_map(|at| self.name(at)).collect();
-        Some(names.join("."))
+        let start = object.start + usize::from(self.name(object.start) == Some("resource"));
+        let names: Vec<&str> = (start..object.end).filter_map(|at| self.name(at)).collect();
+        names.join(".")
     }
 }

@@ -1,7 +1,7 @@
 //! Conversion of values to type constraints, by the rules of HCL.
 
 use super::marks::Marks;
-use super::partial::{known_parts, may_equal};
+use super::partial::may_equal;
 use super::set_order::set_elements;
 use super::unify::{is_same, unify};
 use super::value::{Collection, Field, Shape, Type};
@@ -11,9 +11,6 @@ use std::sync::Arc;
 
 /// Maximum number of mismatches reported for one value.
 const MAX_MISMATCHES: usize = 20;
-
-/// The characters that a number in a string can have: digits, signs, the point, exponents and `Inf`.
-const NUMBER_CHARACTERS: &str = "0123456789+-.eEpPIinf";
 
 /// Step from a value to one of its parts.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -137,7 +134,7 @@ impl Conversion {
             return self.fail_with_types(value, target);
         }
 
-        if value.as_partial().is_some_and(|text| !may_parse_as(text, target)) {
+        if !value.is_constant() && !may_parse_as(value, target) {
             // The tool only finds out when it knows the whole string.
             self.marks = self.marks | Marks::DEFERRED;
             return self.fail_with_types(value, target);
@@ -293,10 +290,13 @@ fn set_of(element: Type, content: &Type) -> Type {
     Type::collection(Collection::Set, element).marked(content.all_marks())
 }
 
-/// Checks whether a string that is known in part can be converted to a number or a boolean.
-fn may_parse_as(partial: &str, target: &Type) -> bool {
-    match target.shape() {
-        Shape::Bool(_) => ["true", "false", "1", "0"].iter().any(|word| may_equal(partial, word)),
-        _ => known_parts(partial).flat_map(str::chars).all(|c| NUMBER_CHARACTERS.contains(c)),
+/// Checks whether the known parts of a value allow its conversion to the primitive type `target`.
+fn may_parse_as(value: &Type, target: &Type) -> bool {
+    match (target.shape(), value.as_partial()) {
+        (Shape::Bool(_), Some(partial)) => {
+            ["true", "false", "1", "0"].iter().any(|word| may_equal(partial, word))
+        }
+        (Shape::Number(_), _) => !value.is_word(),
+        _ => true,
     }
 }

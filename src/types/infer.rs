@@ -27,7 +27,9 @@ pub(super) enum Reach {
     Always,
     /// For some inputs.
     Sometimes,
-    /// Never, or only behind a test such as `try` or `can(…)`, where a failure is intended.
+    /// If the unknown result of a test such as `can(…)` allows it. The test may exist to prevent a failure.
+    AfterTest,
+    /// Never, or only inside of `try` or `can`, where a failure is intended.
     Guarded,
 }
 
@@ -38,7 +40,7 @@ impl Reach {
         match condition.as_bool() {
             Some(value) if value != when => Self::Guarded,
             Some(_) if !condition.marks().has(Marks::DEFERRED) => Self::Always,
-            None if condition.marks().has(Marks::GUARD) => Self::Guarded,
+            None if condition.marks().has(Marks::GUARD) => Self::AfterTest,
             _ => Self::Sometimes,
         }
     }
@@ -53,6 +55,9 @@ pub(super) struct Inference<'a> {
     /// Variables of the enclosing loops.
     pub(super) bound: Vec<(&'a str, Type)>,
     pub(super) problems: Vec<Problem>,
+    /// The spans of the arguments that are collections in place of primitive values. They fail for every input,
+    /// so no test can prevent that.
+    pub(super) misplaced_collections: Vec<Span>,
     /// Number of visited expressions that are not constant, and can therefore fail unnoticed.
     pub(super) non_constant_count: usize,
     /// Work that is left for this value; see [`MAX_FUEL`].
@@ -73,6 +78,7 @@ impl<'a> Inference<'a> {
             place,
             bound: Vec::new(),
             problems: Vec::new(),
+            misplaced_collections: Vec::new(),
             non_constant_count: 0,
             fuel: MAX_FUEL,
             budget,
@@ -128,7 +134,12 @@ impl<'a> Inference<'a> {
         }
 
         for problem in self.problems.split_off(start) {
-            if problem.is_reported_in_try || reach == Reach::Sometimes {
+            let is_kept = match reach {
+                Reach::Always | Reach::Sometimes => true,
+                Reach::AfterTest => self.misplaced_collections.contains(&problem.diagnostic.span),
+                Reach::Guarded => false,
+            };
+            if is_kept || problem.is_reported_in_try {
                 self.problems.push(Problem { certainty: Certainty::Possible, ..problem });
             }
         }

@@ -3,7 +3,7 @@
 use super::infer::{Inference, Reach};
 use super::marks::Marks;
 use super::scope::Certainty;
-use super::unify::common;
+use super::unify::{common, is_same};
 use super::value::{Collection, Field, Type};
 use crate::messages::{invalid_index, wrong_type};
 use hcl_edit::expr::{Expression, ForExpr};
@@ -40,13 +40,27 @@ struct Entry {
 
 /// Returns the type of a `for` expression whose exact entries are unknown, as with an unknown filter.
 fn collection_of_entries(expr: &ForExpr, entries: &[Entry]) -> Type {
-    let element = common(entries.iter().map(|entry| &entry.value));
+    let mut element = common(entries.iter().map(|entry| &entry.value));
+    if !entries.is_empty() && entries.iter().all(|entry| entry.value.is_word()) {
+        element = Type::word().marked(element.marks());
+    }
+
     let sequence = |of| Type::collection(Collection::Sequence, of);
     match expr.key_expr {
         Some(_) if expr.grouping => Type::collection(Collection::Mapping, sequence(element)),
         Some(_) => Type::collection(Collection::Mapping, element),
         None => sequence(element),
     }
+}
+
+/// Checks whether an unknown value is one instance of a resource or a data source, or a similar object.
+fn is_single_resource(value: &Type) -> bool {
+    // The objects in a data file may differ in their attributes.
+    if value.is_present() || !value.is_keyed() || value.marks().has(Marks::FROM_FILE) {
+        return false;
+    }
+    value.marks().has(Marks::CREATED)
+        || value.field("id").is_some_and(|id| is_same(id, &Type::STRING))
 }
 
 impl<'a> Inference<'a> {
@@ -56,7 +70,7 @@ impl<'a> Inference<'a> {
         &mut self,
         variables: LoopVariables<'a>,
         collection: &'a Expression,
-        body: impl FnMut(&mut Self) -> T,
+        mut body: impl FnMut(&mut Self) -> T,
     ) -> Option<Iterations<T>> {
         let value = self.infer_expression(collection);
         let is_invalid = value.is_null() || value.is_primitive();
@@ -77,17 +91,45 @@ impl<'a> Inference<'a> {
         // Otherwise the body is checked once, for an arbitrary element. It never runs for an empty
         // collection, and a guard may exist to make the collection empty.
         let is_empty = length == Some(0);
-        let is_guarded = is_empty || marks.has(Marks::GUARD);
-        let reach = if is_guarded { Reach::Guarded } else { Reach::Sometimes };
+        let reach = if is_empty {
+            Reach::Guarded
+        } else if marks.has(Marks::GUARD) {
+            Reach::AfterTest
+        } else {
+            Reach::Sometimes
+        };
+
+        let start = self.problems.len();
         let result = self.with_reach(reach, |this| {
-            this.run_iteration(variables, &value, value.key(), value.element(), body)
+            this.run_iteration(variables, &value, value.key(), value.element(), &mut body)
         });
+        if self.problems.len() == start && is_single_resource(&value) {
+            self.with_reach(reach, |this| this.visit_id(variables, &value, body));
+        }
         if is_invalid {
             return None;
         }
 
         let results = if is_empty { Vec::new() } else { vec![result] };
         Some(Iterations { results, is_exact: is_empty, marks })
+    }
+
+    /// Runs `body` for the `id` of a resource. A loop that is meant for its instances fails there, since it
+    /// visits the attributes instead.
+    fn visit_id<T>(
+        &mut self,
+        variables: LoopVariables<'a>,
+        resource: &Type,
+        body: impl FnOnce(&mut Self) -> T,
+    ) {
+        let start = self.problems.len();
+        self.run_iteration(variables, resource, Type::string("id"), Type::STRING, body);
+
+        for problem in &mut self.problems[start..] {
+            problem.diagnostic.fix = None;
+            problem.diagnostic.help =
+                Some("the loop visits the attributes of a single object".into());
+        }
     }
 
     /// Runs `body` for each known element of `collection`. Returns `None` if it fails or uses up the fuel.

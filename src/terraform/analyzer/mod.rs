@@ -4,7 +4,7 @@ mod checked;
 mod deployed;
 mod module_check;
 mod omissions;
-mod opentofu;
+pub(crate) mod opentofu;
 mod queries;
 mod secrets;
 mod shared;

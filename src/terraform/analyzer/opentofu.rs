@@ -21,10 +21,12 @@ const EVIDENCE: [(&str, &str); 7] = [
 /// Checks whether a module uses a feature that only OpenTofu accepts, and is run with OpenTofu.
 pub(super) fn is_for_opentofu(module: &Module, files: Files<'_>) -> bool {
     // This comes first because the rest searches the repository.
-    if !module.files.iter().any(|file| uses_opentofu_feature(file, files)) {
-        return false;
-    }
+    module.files.iter().any(|file| uses_opentofu_feature(file, files))
+        && is_run_with_opentofu(module, files)
+}
 
+/// Checks whether there is evidence that a module is run with OpenTofu. Searches the repository.
+pub(crate) fn is_run_with_opentofu(module: &Module, files: Files<'_>) -> bool {
     // The evidence can be in or above the module, a module that calls it, or a Terragrunt unit that runs it.
     let mut users = reachable(&module.directory, |directory| callers(directory, files));
     let units = orchestrator(files).deployments_of(&module.directory, files);

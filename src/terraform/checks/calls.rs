@@ -1,8 +1,29 @@
 //! Checks that `module` blocks fit the providers of the modules that they call.
 
 use super::Checker;
-use crate::messages::{conflicting_attributes, unknown_symbol};
-use crate::terraform::model::{Declaration, Module, SymbolKind};
+use crate::db::{Derived, Files};
+use crate::messages::{conflicting_attributes, invalid_address, unknown_symbol};
+use crate::terraform::grammar::is_provider_name;
+use crate::terraform::model::{Declaration, Module, SymbolKind, called_directories, reachable};
+use std::path::Path;
+
+/// Whether any module below the one in a directory configures a provider.
+struct HasProviderBelow(bool);
+
+impl Derived for HasProviderBelow {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        // The first directory is the given one.
+        let directories = reachable(directory, |caller| called_directories(caller, files));
+        Self(directories.iter().skip(1).any(|below| configures_provider(&files.get(below))))
+    }
+}
+
+fn configures_provider(module: &Module) -> bool {
+    module.declarations.iter().any(|declaration| {
+        module.files[declaration.file].is_primary()
+            && declaration.provider().is_some_and(|provider| provider.has_settings)
+    })
+}
 
 impl Checker<'_> {
     /// Checks the calls against the providers of the called modules.
@@ -15,14 +36,15 @@ impl Checker<'_> {
                 && call.overrides.is_empty()
                 && let Some(called) = self.queries.called(call)
             {
-                self.check_providers(call, &called);
+                self.check_meta_arguments(call, &called);
+                self.check_provider_types(call, &called);
+                self.check_passed_aliases(call, &called);
             }
         }
     }
 
-    /// Reports a call that does not pass all `configuration_aliases` of the `called` module, or that has
-    /// meta-arguments which the `provider` blocks of that module forbid.
-    fn check_providers(&mut self, call: &Declaration, called: &Module) {
+    /// Reports a call that does not pass all `configuration_aliases` of the `called` module.
+    fn check_passed_aliases(&mut self, call: &Declaration, called: &Module) {
         let providers = || {
             called
                 .declarations
@@ -30,10 +52,6 @@ impl Checker<'_> {
                 .filter(|declaration| called.files[declaration.file].is_primary())
                 .filter_map(|declaration| Some((declaration, declaration.provider()?)))
         };
-
-        if providers().any(|(_, provider)| provider.has_settings) {
-            self.reject_meta_arguments(call);
-        }
 
         // The aliases are only checked if the called module has no `provider` block, since such a block can
         // take the place of an alias that is not passed.
@@ -48,13 +66,48 @@ impl Checker<'_> {
         }
     }
 
-    /// Reports `count`, `for_each` and `depends_on` in the call of a module that configures a provider.
-    fn reject_meta_arguments(&mut self, call: &Declaration) {
+    /// Reports `count`, `for_each` and `depends_on` in the call of a module that configures a provider, or
+    /// that calls such a module.
+    fn check_meta_arguments(&mut self, call: &Declaration, called: &Module) {
         for item in self.sources.items(call) {
             let has_elements = || item.elements().is_some_and(|elements| !elements.is_empty());
-            if item.is("count") || item.is("for_each") || (item.is("depends_on") && has_elements())
-            {
+            let is_forbidden = item.is("count")
+                || item.is("for_each")
+                || (item.is("depends_on") && has_elements());
+            if !is_forbidden {
+                continue;
+            }
+
+            if configures_provider(called) {
                 self.report(call.file, conflicting_attributes::module_with_provider(&item.key()));
+            } else if self.files.get::<HasProviderBelow>(&called.directory).0 {
+                self.report(call.file, conflicting_attributes::provider_below(&item.key()));
+            }
+        }
+    }
+
+    /// Reports entries of `providers` whose two names stand for different providers.
+    fn check_provider_types(&mut self, call: &Declaration, called: &Module) {
+        // A missing file can have the `required_providers` that give a name its source.
+        if !self.module.is_complete || !called.is_complete {
+            return;
+        }
+
+        let Some(details) = call.call() else { return };
+        for passed in details.passed_providers() {
+            let names = [passed.name_in_module(), passed.name_in_caller()];
+            if !names.into_iter().all(is_provider_name) {
+                continue;
+            }
+
+            // The address is empty if the source is not known.
+            let expected = called.requirements.address(passed.name_in_module());
+            let found = self.module.requirements.address(passed.name_in_caller());
+            if expected != found && !expected.is_empty() && !found.is_empty() {
+                self.report(
+                    call.file,
+                    invalid_address::other_provider(passed.span, &expected, &found),
+                );
             }
         }
     }

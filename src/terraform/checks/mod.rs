@@ -3,6 +3,7 @@
 //! Examples are a second `backend` block, a `source` that does not exist, and conflicting versions.
 
 mod calls;
+mod imports;
 mod local_sources;
 mod providers;
 mod refactoring;
@@ -32,6 +33,7 @@ pub(super) fn check(
     checker.check_test_sources();
     checker.check_calls();
     checker.check_refactorings();
+    checker.check_imports();
     checker.check_versions();
 
     // These report missing definitions, so all definitions have to be known.

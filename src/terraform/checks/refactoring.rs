@@ -1,25 +1,27 @@
-//! Checks the addresses in `moved`, `removed` and `import` blocks against the module and each other.
+//! Checks the addresses in `moved` and `removed` blocks against the modules and each other.
 
 use super::{Checker, Position};
-use crate::messages::{invalid_address, unknown_block};
+use crate::diagnostic::Location;
+use crate::messages::invalid_address;
 use crate::syntax::document::Node;
 use crate::terraform::address::Address;
-use crate::terraform::model::{ModuleFile, SymbolKind, callers};
+use crate::terraform::model::{Module, ModuleFile};
 use foldhash::HashMap;
 use std::iter::successors;
+use std::sync::Arc;
 
 /// Maximum length of a cycle of moves that is found.
 const MAX_CHAIN: usize = 32;
 
 /// The address in a `from` or `to` attribute.
-struct Endpoint {
-    address: Address,
-    position: Position,
+pub(super) struct Endpoint {
+    pub(super) address: Address,
+    pub(super) position: Position,
 }
 
 impl Endpoint {
     /// Reads the attribute `name` of a block, if it is the address of a resource or a module call.
-    fn of(block: Node<'_>, name: &str) -> Option<Self> {
+    pub(super) fn of(block: Node<'_>, name: &str) -> Option<Self> {
         let value = block.attribute(name)?.value()?;
         let address = Address::of(block.document().text(), value)
             .filter(|address| address.kind().is_some())?;
@@ -48,27 +50,53 @@ type Moves = HashMap<MoveKey, FirstMove>;
 impl<'a> Checker<'a> {
     pub(super) fn check_refactorings(&mut self) {
         self.check_moves();
-        self.check_imports();
         self.check_removals();
     }
 
-    fn primary_blocks(&self, block_type: &str) -> Vec<Node<'a>> {
+    pub(super) fn primary_blocks(&self, block_type: &str) -> Vec<Node<'a>> {
         self.sources.blocks(block_type, ModuleFile::is_primary)
     }
 
-    /// Reports the `from` of a block if the module still defines it.
+    /// Reports the `from` of a block if the module, or a module that it calls, still defines it.
     fn check_is_undefined(&mut self, from: &Endpoint, block_type: &str) {
-        let Some(address) = from.address.symbol() else { return };
-        let Some(declaration) = self.module.symbol(&address) else { return };
-        if !self.module.files[declaration.file].is_primary() {
-            return;
-        }
-
         let Position { file, span } = from.position;
-        let header = Position { file: declaration.file, span: declaration.header };
-        let definition = self.location(file, header);
-        let address = &declaration.symbol.address;
-        self.report(file, invalid_address::still_defined(span, address, block_type, definition));
+
+        let mut called: Option<Arc<Module>> = None;
+        for object in from.address.objects() {
+            let module = called.as_deref().unwrap_or(self.module);
+            let Some(declaration) = module.symbol(&from.address.symbol_of(object)) else { return };
+            let source = &module.files[declaration.file];
+            if !source.is_primary() {
+                return;
+            }
+
+            if object.end == from.address.steps.len() {
+                let definition = match &called {
+                    Some(_) => Location {
+                        file: Some(self.files.get(&source.path)),
+                        span: declaration.header,
+                    },
+                    None => self.location(
+                        file,
+                        Position { file: declaration.file, span: declaration.header },
+                    ),
+                };
+                let address = &declaration.symbol.address;
+                return self.report(
+                    file,
+                    invalid_address::still_defined(span, address, block_type, definition),
+                );
+            }
+
+            // A move starts in one instance of a call, which may be gone. A removal applies to all instances.
+            let has_instances =
+                declaration.repetition.is_some() || from.address.key_of(object).is_some();
+            if has_instances && block_type == "moved" {
+                return;
+            }
+            let Some(next) = module.called(declaration, self.files) else { return };
+            called = Some(next);
+        }
     }
 
     /// Reports moves that form a cycle, contradict an earlier move, or start at a defined address.
@@ -120,39 +148,6 @@ impl<'a> Checker<'a> {
             let Position { file, span } = end.position;
             let first = self.location(file, first.position);
             self.report(file, invalid_address::repeated(span, "moved", attribute, first));
-        }
-    }
-
-    /// Reports imports in a called module, to an undefined resource, or twice to the same address.
-    fn check_imports(&mut self) {
-        let mut seen = HashMap::default();
-        for block in self.primary_blocks("import") {
-            let file = block.file;
-            if !callers(&self.module.directory, self.files).is_empty() {
-                self.report(file, unknown_block::import_in_called_module(block.header()));
-            }
-
-            let Some(to) = Endpoint::of(block, "to") else { continue };
-            if to.address.kind() != Some(SymbolKind::Resource) {
-                continue;
-            }
-
-            let span = to.position.span;
-            if self.module.is_complete
-                && let Some(address) = to.address.symbol()
-                && self.module.symbol(&address).is_none()
-            {
-                self.report(file, invalid_address::undefined_import(span, &address));
-            }
-
-            // With a computed key or `for_each`, two blocks that look alike can import different instances.
-            if to.address.is_constant()
-                && block.attribute("for_each").is_none()
-                && let Some(earlier) = seen.insert(to.address, to.position)
-            {
-                let earlier = self.location(file, earlier);
-                self.report(file, invalid_address::repeated(span, "import", "to", earlier));
-            }
         }
     }
 

@@ -3,6 +3,7 @@
 use super::files::terraform_files;
 use super::{Declaration, FileDefinitions, Module, SymbolKind, installed};
 use crate::db::{Derived, Files, Listing};
+use crate::omission::NOT_INSTALLED;
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
 use std::ops::Deref;
@@ -33,8 +34,7 @@ impl Module {
         };
 
         let remote = installed::RemoteCall { name: call.symbol.name(), source, version };
-        installed::find(&self.directory, &remote, files)
-            .ok_or("the module is not installed; run `terraform get`")
+        installed::find(&self.directory, &remote, files).ok_or(NOT_INSTALLED)
     }
 
     /// Returns the module that a call runs, if it is local or installed. A caller with `*.tofu` files is
@@ -173,6 +173,11 @@ impl Derived for Targets {
             .filter(|declaration| declaration.symbol.kind == SymbolKind::Module);
         Self(calls.filter_map(|call| module.target(call, files).ok()).collect())
     }
+}
+
+/// Returns the local and installed modules that the module in `caller` calls, after overrides are applied.
+pub(crate) fn called_directories(caller: &Path, files: Files<'_>) -> Directories {
+    files.get::<Targets>(caller).0.clone()
 }
 
 /// Checks whether the module in `caller` calls the module in `directory`, after overrides are applied.

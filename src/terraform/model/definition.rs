@@ -102,6 +102,20 @@ pub(crate) struct PassedProvider {
     pub(super) in_module: String,
     /// The value, which is the name in the calling module.
     pub(super) in_caller: String,
+    /// The span of the value.
+    pub(crate) span: Span,
+}
+
+impl PassedProvider {
+    /// Returns the local name in the called module, without an alias.
+    pub(crate) fn name_in_module(&self) -> &str {
+        without_alias(&self.in_module)
+    }
+
+    /// Returns the local name in the calling module, without an alias.
+    pub(crate) fn name_in_caller(&self) -> &str {
+        without_alias(&self.in_caller)
+    }
 }
 
 /// An attribute with a constraint for versions.
@@ -136,14 +150,18 @@ impl Call {
     /// Returns the local names in the called module that get a provider with a different name, such as
     /// `google` in `google = google-beta`.
     pub(super) fn replaced_providers(&self) -> impl Iterator<Item = &str> {
-        let listed = match &self.providers {
-            Some(PassedProviders::Listed(entries)) => &entries[..],
+        let passed = self.passed_providers().iter();
+        let renamed =
+            passed.filter(|provider| provider.name_in_module() != provider.name_in_caller());
+        renamed.map(PassedProvider::name_in_module)
+    }
+
+    /// Returns the entries of `providers` that are known.
+    pub(crate) fn passed_providers(&self) -> &[PassedProvider] {
+        match &self.providers {
+            Some(PassedProviders::Listed(entries)) => entries,
             Some(PassedProviders::Unknown) | None => &[],
-        };
-        listed.iter().filter_map(|provider| {
-            let name = without_alias(&provider.in_module);
-            (name != without_alias(&provider.in_caller)).then_some(name)
-        })
+        }
     }
 }
 

@@ -379,6 +379,7 @@ fn read_providers_argument(attribute: Node<'_>) -> PassedProviders {
     let passed = entries.into_iter().map(|(key, value)| PassedProvider {
         in_module: compact(&key.text),
         in_caller: compact(attribute.text(value.span())),
+        span: value.span(),
     });
     PassedProviders::Listed(passed.collect())
 }

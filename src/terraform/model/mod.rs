@@ -24,7 +24,8 @@ mod value_files;
 
 pub(crate) use absence::Absence;
 pub(crate) use calls::{
-    callers, has_finite_calls, local_calls, modules_with_inputs, reachable, runs,
+    called_directories, callers, has_finite_calls, local_calls, modules_with_inputs, reachable,
+    runs,
 };
 pub(crate) use definition::{
     Argument, Call, Definition, Details, PassedProviders, ProviderBlock, Repetition, Resource,

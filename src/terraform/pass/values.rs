@@ -230,7 +230,8 @@ impl<'a> ModuleContext<'a> {
         self.report(file, diagnostic.warning());
     }
 
-    fn declaration_at(&self, file: usize, span: Span) -> Option<&'a Declaration> {
+    /// Returns the declaration whose block or attribute contains a span.
+    pub(crate) fn declaration_at(&self, file: usize, span: Span) -> Option<&'a Declaration> {
         self.queries.analysis().declaration_at(file, span)
     }
 

@@ -6,6 +6,7 @@ use super::cycles::Graph;
 use super::resources::open_object;
 use super::scenarios::Exposure;
 use crate::db::{Derived, Files, ParsedFile};
+use crate::span::Span;
 use crate::syntax::document::NodeId;
 use crate::terraform::model::{Declaration, Flavor, Module, SymbolKind};
 use crate::text::shorten;
@@ -177,6 +178,33 @@ impl Interface {
     /// Returns the declarations that `user` refers to.
     pub(crate) fn referenced_by(&self, user: &Declaration) -> impl Iterator<Item = &Declaration> {
         self.graph.references(user.id).iter().map(|edge| &self.module.declarations[edge.target()])
+    }
+
+    /// Returns the variables that the expression at a span in `user` refers to, also through local values.
+    pub(crate) fn variables_at(
+        &self,
+        user: &Declaration,
+        file: usize,
+        span: Span,
+    ) -> Vec<&Declaration> {
+        let edges = self.graph.references(user.id).iter();
+        let in_span = edges.filter(|edge| edge.file == file && span.covers(edge.span));
+        let mut pending: Vec<&Declaration> =
+            in_span.map(|edge| &self.module.declarations[edge.target()]).collect();
+
+        let mut seen = HashSet::default();
+        let mut variables = Vec::new();
+        while let Some(declaration) = pending.pop() {
+            if !seen.insert(declaration.id) {
+                continue;
+            }
+            match declaration.symbol.kind {
+                SymbolKind::Variable => variables.push(declaration),
+                SymbolKind::Local => pending.extend(self.referenced_by(declaration)),
+                _ => {}
+            }
+        }
+        variables
     }
 
     /// Returns the type of one instance of the module: the object with its outputs.

@@ -35,7 +35,7 @@ pub(crate) use interface::Interface;
 pub(crate) use query::{Position, type_at, type_of};
 pub(crate) use scenarios::{
     CauseSearch, Evaluation, Plans, Purpose, ScenarioResults, evaluated_callers,
-    values_in_scenarios,
+    failures_with_defaults, values_in_scenarios,
 };
 
 use super::model::{Declaration, Module, ModuleFile, Sources, callers};
@@ -54,7 +54,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
 /// The [`FUNCTIONS`] with a `contains` that rejects `null`, as in OpenTofu and before Terraform 1.16.
-static OLDER_FUNCTIONS: LazyLock<Functions> =
+pub(crate) static OLDER_FUNCTIONS: LazyLock<Functions> =
     LazyLock::new(|| Functions::new(&[STANDARD_TABLE, "contains(list: any, value: any) -> bool"]));
 
 /// The types of a module, and the mistakes in its values.
@@ -113,6 +113,11 @@ impl Typing {
         } else {
             Arc::new(Self::new(module, files))
         }
+    }
+
+    /// Checks whether a variable has a valid default that is `null`.
+    pub(crate) fn is_null_by_default(&self, variable: &Declaration) -> bool {
+        self.given.defaults.get(&variable.id).is_some_and(|default| default.value.is_null())
     }
 
     /// Returns the definition of an argument by its provider, if that is known.

@@ -191,7 +191,8 @@ impl<'m> Checker<'m> {
         let value = self.try_infer(attribute)?;
 
         let to = Address::of(import.document().text(), import.attribute("to")?.value()?)?;
-        let declaration = self.module.symbol(&to.symbol()?)?;
+        let resource = to.first_object().filter(|object| object.end == to.steps.len())?;
+        let declaration = self.module.symbol(&to.symbol_of(resource))?;
         let resource = self.bindings.matches.of_resource(declaration)?;
         let schema_fit = resource.schema_fit.clone();
         let identity = resource.identity()?;

@@ -51,7 +51,7 @@ pub(super) fn check<'a>(
 /// The `mock_outputs` of a `dependency` block, and the settings that decide when they apply.
 struct Mocks {
     outputs: Option<Type>,
-    /// Whether they may still apply once the dependency has a state. By default, they do not.
+    /// Whether `apply` may still use them once the dependency has a state. By default, it does not.
     may_apply_with_state: bool,
     /// Whether `skip_outputs` is true, so that the real outputs are never read.
     skips_real_outputs: bool,
@@ -60,9 +60,12 @@ struct Mocks {
 impl Mocks {
     fn of<'a>(checker: &mut Checker<'a>, block: Item<'a>) -> Self {
         let outputs = block.attribute("mock_outputs").map(|mocks| checker.type_of(mocks));
-        let may_apply_with_state = block
-            .children()
-            .any(|item| item.name() == "skip_outputs" || item.name().ends_with("with_state"));
+        let has_setting =
+            |item: Item<'_>| item.name() == "skip_outputs" || item.name().ends_with("with_state");
+        let commands = block.attribute("mock_outputs_allowed_terraform_commands");
+        let may_apply_with_state = block.children().any(has_setting)
+            && commands.is_none_or(|commands| may_allow_apply(&checker.type_of(commands)));
+
         let skips_real_outputs = block
             .attribute("skip_outputs")
             .is_some_and(|skip| checker.type_of(skip).as_bool() == Some(true));
@@ -73,6 +76,13 @@ impl Mocks {
         let Some(outputs) = &self.outputs else { return false };
         outputs.fields().is_none() || outputs.field(name).is_some()
     }
+}
+
+/// Checks whether a list of the commands that use mocks may include `apply`. An empty list stands for all.
+fn may_allow_apply(commands: &Type) -> bool {
+    !commands.is_constant()
+        || commands.length().unwrap_or(0) == 0
+        || commands.parts().any(|command| command.as_str() == Some("apply"))
 }
 
 /// Checks the name of an output of the dependency that `block` defines, and returns its type. Returns

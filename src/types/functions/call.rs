@@ -241,6 +241,12 @@ impl<'a> Inference<'a> {
             if needs_check {
                 let subject = format_args!("argument `{}` of `{}`", parameter.name, signature.name);
                 let span = self.argument_span(call, at);
+                // A build can replace a data file, and a test may allow for another structure in it.
+                let is_collection = (value.is_sequence() || value.is_keyed())
+                    && !value.marks().has(Marks::FROM_FILE);
+                if is_collection && parameter.of.is_primitive() {
+                    self.misplaced_collections.push(span);
+                }
                 *value = self.require(value, span, &parameter.of, &subject, Certainty::Always);
             }
             if self.problems.len() > start {

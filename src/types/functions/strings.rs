@@ -2,7 +2,7 @@
 
 use super::patterns::{GroupNames, Pattern};
 use super::rule::{Failure, Outcome, expect_integer, invalid, list};
-use crate::types::partial::{MAX_LENGTH, known_parts};
+use crate::types::partial::{Concatenation, MAX_LENGTH, known_parts};
 use crate::types::value::{Collection, Field, Type};
 use foldhash::HashSet;
 use regex::Captures;
@@ -42,11 +42,19 @@ fn apply_join(separator: &Type, lists: &[Type]) -> Outcome {
     }
 
     let Some(separator) = separator.as_str() else { return Ok(None) };
-    if separator.len() > MAX_SEPARATOR_LENGTH || !lists.iter().all(Type::is_constant) {
+    let are_known = |items: &Type| items.is_present() && items.length().is_some();
+    if separator.len() > MAX_SEPARATOR_LENGTH || !lists.iter().all(are_known) {
         return Ok(None);
     }
-    let parts: Vec<&str> = lists.iter().flat_map(Type::parts).filter_map(Type::as_str).collect();
-    Ok(Some(Type::string(parts.join(separator))))
+
+    let mut joined = Concatenation::default();
+    for (at, part) in lists.iter().flat_map(Type::parts).enumerate() {
+        if at > 0 {
+            joined.push_str(separator);
+        }
+        joined.push(part);
+    }
+    Ok(Some(joined.finish()))
 }
 
 /// Checks the second argument of `replace`, which is a regular expression if it is between slashes.

@@ -6,6 +6,9 @@ use crate::types::known_parts;
 use crate::types::marks::Marks;
 use crate::types::unify::common;
 
+/// The characters that a number in a string can have: digits, signs, the point, exponents and `Inf`.
+const NUMBER_CHARACTERS: &str = "0123456789+-.eEpPIinf";
+
 impl Type {
     /// Checks whether the type is not known at all. This includes a literal `null`.
     pub(crate) const fn is_unknown(&self) -> bool {
@@ -41,6 +44,16 @@ impl Type {
         match self.text() {
             Some(text) => known_parts(text).any(|part| !part.trim().is_empty()),
             None => self.knowledge == Knowledge::NotEmpty,
+        }
+    }
+
+    /// Checks whether the value is known to be a string that does not convert to a number.
+    pub(in crate::types) fn is_word(&self) -> bool {
+        match self.text() {
+            Some(text) => {
+                known_parts(text).flat_map(str::chars).any(|c| !NUMBER_CHARACTERS.contains(c))
+            }
+            None => self.knowledge == Knowledge::Word,
         }
     }
 

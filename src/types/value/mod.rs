@@ -111,6 +111,8 @@ enum Knowledge {
     NotNull,
     /// Only that it is neither `null` nor an empty string, like the result of `jsonencode`.
     NotEmpty,
+    /// Only that it is a string that does not convert to a number, like any one of `["east", "west"]`.
+    Word,
     /// It is `null`.
     Null,
     /// It is not `null`, and its outermost level is known, as in `[var.name]` or `"logs-${var.name}"`.
@@ -284,6 +286,11 @@ impl Type {
             self.knowledge = Knowledge::NotEmpty;
         }
         self
+    }
+
+    /// Returns an unknown string that does not convert to a number.
+    pub(super) const fn word() -> Self {
+        Self::leaf(Shape::String(None), Knowledge::Word)
     }
 
     /// Marks the value as not `null`, or as not empty, if all of `sources` are. The caller knows that the

@@ -1,5 +1,6 @@
 //! Checks the bodies of blocks: arguments, nested and `dynamic` blocks, and conditions.
 
+mod imports;
 mod other_blocks;
 mod outputs;
 

@@ -4,7 +4,6 @@ use crate::syntax::document::Node;
 use crate::terraform::providers;
 use crate::terraform::typing::checker::Checker;
 use crate::terraform::typing::context::{Context, Occasions, Section};
-use crate::types::Type;
 
 impl<'m> Checker<'m> {
     /// Checks the `import`, `check`, `provider` and `action` blocks of a file.
@@ -31,20 +30,6 @@ impl<'m> Checker<'m> {
             self.context = Context::default();
             check(self, block);
         }
-    }
-
-    fn check_import(&mut self, block: Node<'m>) {
-        self.context.each =
-            block.attribute("for_each").map(|for_each| self.check_iteration(for_each));
-
-        if let Some(id) = block.attribute("id") {
-            let value = self.infer(id);
-            self.expect_type(id, &value, &Type::STRING);
-        }
-
-        let skipped = ["for_each", "to", "provider", "id", "identity"];
-        self.check_items_except(block.items().iter(), &skipped);
-        self.check_identity(block);
     }
 
     fn check_assertions(&mut self, check: Node<'m>) {

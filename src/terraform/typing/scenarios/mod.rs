@@ -15,6 +15,7 @@
 mod calls;
 mod causes;
 mod custom;
+mod defaults;
 mod exposure;
 mod focus;
 mod instances;
@@ -26,6 +27,7 @@ mod sources;
 mod value_files;
 mod variables;
 
+pub(crate) use defaults::failures_with_defaults;
 pub(super) use exposure::Exposure;
 pub(super) use focus::Focus;
 pub(crate) use plans::{CauseSearch, Evaluation, Plans, Purpose};

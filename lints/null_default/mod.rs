@@ -1,0 +1,82 @@
+//! `null-default`: a `default = null` that reaches a place where `null` fails.
+//!
+//! The module is evaluated with its defaults. Of the failures, only those at certain [`places`] are reported. At
+//! others, such as an interpolation, the author usually uses `null` to say that the variable must be set.
+
+mod places;
+
+use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::lint::declare_lint;
+use crate::messages::failed_validation;
+use crate::terraform::model::{Declaration, SymbolKind};
+use crate::terraform::pass::{ModuleContext, ModulePass};
+use crate::terraform::typing::failures_with_defaults;
+
+declare_lint! {
+    name: "null-default",
+    group: Suspicious,
+    summary: "`default = null` of a variable that is used where `null` fails",
+    languages: [Terraform],
+    passes: [ModulePass(check)],
+}
+
+fn check(context: &ModuleContext<'_>) {
+    // A file that is missing or cannot be read could override any default.
+    let typing = context.typing();
+    let mut variables = context.module.symbols(SymbolKind::Variable);
+    if !context.module.is_complete || !variables.any(|variable| typing.is_null_by_default(variable))
+    {
+        return;
+    }
+
+    let (rejections, failures): (Vec<_>, Vec<_>) =
+        failures_with_defaults(typing, context.sources(), context.files())
+            .into_iter()
+            .partition(|failure| failure.diagnostic.lint == failed_validation::NAME);
+
+    // A condition that is false for the default tells the user to set the variable.
+    let rejected: Vec<usize> = rejections
+        .iter()
+        .flat_map(|found| null_variables(found, context))
+        .map(|variable| variable.id)
+        .collect();
+
+    for failure in &failures {
+        // With several variables, as in `coalesce(var.name, var.id)`, one of them is meant to be set.
+        if let [variable] = null_variables(failure, context)[..]
+            && !rejected.contains(&variable.id)
+        {
+            report(failure, variable, context);
+        }
+    }
+}
+
+/// Returns the variables that are `null` by default, and that a failing expression is computed from.
+fn null_variables<'a>(
+    failure: &FileDiagnostic,
+    context: &ModuleContext<'a>,
+) -> Vec<&'a Declaration> {
+    let (file, span) = (failure.file, failure.diagnostic.span);
+    let Some(user) = context.declaration_at(file, span) else { return Vec::new() };
+
+    let mut variables = context.interface().variables_at(user, file, span);
+    variables.retain(|variable| context.typing().is_null_by_default(variable));
+    variables
+}
+
+/// Reports a failure, if it is at one of the [`places`] and no scenario has shown it already.
+fn report(failure: &FileDiagnostic, variable: &Declaration, context: &ModuleContext<'_>) {
+    let (file, span) = (failure.file, failure.diagnostic.span);
+    let Some(document) = context.sources().valid_document(file) else { return };
+    let Some(place) = places::describe(document, &failure.diagnostic) else { return };
+    let Some(default) = context.argument(variable, "default") else { return };
+    if context.scenarios().has_mistake_at(file, span) {
+        return;
+    }
+
+    let message = format!("{place} fails with the default of `{}`", variable.symbol.address);
+    let diagnostic = Diagnostic::new(NAME, span, message)
+        .related_at(context.location(default.file, default.value_span(), file), "the default")
+        .help("handle `null` here, change the default, or remove it to require a value");
+    context.report(file, diagnostic);
+}

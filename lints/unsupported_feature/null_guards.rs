@@ -1,0 +1,237 @@
+//! Tests such as `x == null || length(x) > 0`, which do not protect the other operand in older releases.
+
+use super::NAME;
+use super::features::SHORT_CIRCUIT;
+use crate::diagnostic::Diagnostic;
+use crate::syntax::document::{Document, ValueTree};
+use crate::syntax::parse::unwrapped;
+use crate::terraform::identifiers::reference_names;
+use crate::terraform::pass::ModuleContext;
+use crate::terraform::typing::OLDER_FUNCTIONS;
+use crate::types::{
+    Certainty, Functions, Problem, Reference, Scope, Shape, StepBudget, Type, infer,
+};
+use foldhash::HashSet;
+use hcl_edit::expr::{BinaryOperator, Expression};
+use hcl_edit::visit::{Visit, visit_expr};
+use std::rc::Rc;
+
+pub(super) fn check(context: &ModuleContext<'_>, file: usize, document: Document<'_>) {
+    let budget = Rc::new(StepBudget::for_size(document.text().len()));
+    let mut found = Found::default();
+    document.visit_trees(
+        |source| source.contains("null"),
+        |tree| {
+            Guards { context, file, tree, budget: &budget, found: &mut found }
+                .visit_expr(tree.expression());
+        },
+    );
+
+    // Another test in the same block, such as one in its `count`, may already rule out `null`.
+    for (tested, diagnostic) in found.failures {
+        if !found.other_tests.contains(&tested) {
+            context.report(file, diagnostic);
+        }
+    }
+}
+
+/// The tests for `null` in one file.
+#[derive(Default)]
+struct Found {
+    /// The operands that fail in spite of a test beside them.
+    failures: Vec<(Tested, Diagnostic)>,
+    /// The tests that are not operands of `&&` or `||`.
+    other_tests: HashSet<Tested>,
+}
+
+/// A value that is compared with `null`. `rule.port` and `each.value.port` count as the same in one block.
+#[derive(PartialEq, Eq, Hash)]
+struct Tested {
+    /// The id of the declaration around the test.
+    user: Option<usize>,
+    last_name: String,
+}
+
+/// A scope in which one reference is `null`, and all others are unknown.
+struct NullScope<'a> {
+    /// The root and the attributes of the reference.
+    names: &'a [&'a str],
+    budget: &'a Rc<StepBudget>,
+}
+
+impl Scope for NullScope<'_> {
+    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+        let attributes = &self.names[1..];
+        let starts_with_names = reference.root == self.names[0]
+            && attributes.iter().enumerate().all(|(step, name)| reference.name(step) == Some(name));
+        if starts_with_names { (Type::NULL, attributes.len()) } else { (Type::UNKNOWN, 0) }
+    }
+
+    fn budget(&self) -> Option<Rc<StepBudget>> {
+        Some(Rc::clone(self.budget))
+    }
+
+    fn functions(&self) -> Option<&'static Functions> {
+        Some(&OLDER_FUNCTIONS)
+    }
+}
+
+/// Visitor that checks the chains of `&&` and of `||` in one value.
+struct Guards<'a> {
+    context: &'a ModuleContext<'a>,
+    file: usize,
+    tree: &'a ValueTree<'a>,
+    budget: &'a Rc<StepBudget>,
+    found: &'a mut Found,
+}
+
+impl Guards<'_> {
+    fn identify(&self, tested: &Expression) -> Option<Tested> {
+        let user = self.context.declaration_at(self.file, self.tree.span_of(tested));
+        let last_name = (*plain_names(tested)?.last()?).to_owned();
+        Some(Tested { user: user.map(|user| user.id), last_name })
+    }
+
+    /// Checks whether the types show that a value is never `null`.
+    fn is_never_null(&self, tested: &Expression, last_name: &str) -> bool {
+        let span = self.tree.span_of(tested);
+        if self.context.type_at(self.file, span).is_never_null() {
+            return true;
+        }
+
+        // The default of an optional attribute also replaces a `null` that is given.
+        let Some(user) = self.context.declaration_at(self.file, span) else { return false };
+        let interface = self.context.interface();
+        let variables =
+            interface.variables_at(user, self.file, user.span).into_iter().chain([user]);
+        variables
+            .filter_map(|variable| interface.variable_type(variable.symbol.name()))
+            .any(|declared| has_default_for(declared, last_name))
+    }
+
+    /// Reports the first operand that fails for a `null` that another operand tests for.
+    fn check_chain(&mut self, operands: &[&Expression], operator: BinaryOperator) {
+        // Only `x == null` decides the result of `||`, and only `x != null` that of `&&`.
+        let deciding =
+            if operator == BinaryOperator::Or { BinaryOperator::Eq } else { BinaryOperator::NotEq };
+        for (tested, comparison) in operands.iter().filter_map(|operand| null_test(operand)) {
+            let (Some(names), Some(identity)) = (plain_names(tested), self.identify(tested)) else {
+                continue;
+            };
+            if comparison != deciding || self.budget.is_exhausted() {
+                continue;
+            }
+
+            let Some(failing) =
+                operands.iter().find(|operand| self.fails_for_null(operand, &names))
+            else {
+                continue;
+            };
+            if self.is_never_null(tested, &identity.last_name) {
+                continue;
+            }
+
+            let reference = names.join(".");
+            let message = format!("this fails if `{reference}` is `null`");
+            let diagnostic = Diagnostic::new(NAME, self.tree.span_of(*failing), message)
+                .label(format!("before Terraform {SHORT_CIRCUIT}, both operands are evaluated"))
+                .help(match operator {
+                    BinaryOperator::Or => format!("write `{reference} == null ? true : …`"),
+                    _ => format!("write `{reference} == null ? false : …`"),
+                });
+            return self.found.failures.push((identity, diagnostic));
+        }
+    }
+
+    fn fails_for_null(&self, operand: &Expression, names: &[&str]) -> bool {
+        let mut scope = NullScope { names, budget: self.budget };
+        let inferred = infer(&mut scope, operand, self.tree.source(), &|span| span);
+
+        // An unknown function, for example, fails whatever the value is, and is reported elsewhere.
+        let is_failure = |problem: &Problem| {
+            problem.certainty == Certainty::Always && !problem.is_reported_in_try
+        };
+        inferred.of.is_null() || inferred.problems.iter().any(is_failure)
+    }
+}
+
+impl Visit for Guards<'_> {
+    fn visit_expr(&mut self, node: &Expression) {
+        match node {
+            // These functions catch the failure.
+            Expression::FuncCall(call) if matches!(call.name.name.as_str(), "try" | "can") => {}
+            Expression::BinaryOp(operation)
+                if matches!(
+                    operation.operator.value(),
+                    BinaryOperator::And | BinaryOperator::Or
+                ) =>
+            {
+                let operator = *operation.operator.value();
+                let mut operands = Vec::new();
+                collect_operands(node, operator, &mut operands);
+
+                self.check_chain(&operands, operator);
+                for operand in operands.into_iter().filter(|operand| null_test(operand).is_none()) {
+                    self.visit_expr(operand);
+                }
+            }
+            _ => {
+                let tested = null_test(node).and_then(|(tested, _)| self.identify(tested));
+                self.found.other_tests.extend(tested);
+                visit_expr(self, node);
+            }
+        }
+    }
+}
+
+/// Collects `a`, `b` and `c` for `a || b || c`, if `operator` is `||`.
+fn collect_operands<'e>(
+    expression: &'e Expression,
+    operator: BinaryOperator,
+    operands: &mut Vec<&'e Expression>,
+) {
+    match unwrapped(expression) {
+        Expression::BinaryOp(operation) if *operation.operator.value() == operator => {
+            collect_operands(&operation.lhs_expr, operator, operands);
+            collect_operands(&operation.rhs_expr, operator, operands);
+        }
+        operand => operands.push(operand),
+    }
+}
+
+/// Returns `x` and the operator for `x == null` or `x != null`.
+fn null_test(expression: &Expression) -> Option<(&Expression, BinaryOperator)> {
+    let comparison = expression.as_binary_op()?;
+    let operator = *comparison.operator.value();
+    if !matches!(operator, BinaryOperator::Eq | BinaryOperator::NotEq) {
+        return None;
+    }
+
+    match (unwrapped(&comparison.lhs_expr), unwrapped(&comparison.rhs_expr)) {
+        (tested, Expression::Null(_)) | (Expression::Null(_), tested) => Some((tested, operator)),
+        _ => None,
+    }
+}
+
+/// Checks whether a type has an optional attribute `name` whose default is not `null`, at any level.
+fn has_default_for(declared: &Type, name: &str) -> bool {
+    if let Shape::Collection(_, elements) = declared.shape() {
+        return has_default_for(&elements.of, name);
+    }
+
+    declared.fields().unwrap_or_default().iter().any(|field| {
+        let has_default = field.default.as_ref().is_some_and(|default| !default.is_null());
+        (has_default && *field.name == *name) || has_default_for(&field.of, name)
+    })
+}
+
+/// Returns the names in a reference without indexes, such as `rule.port`.
+fn plain_names(expression: &Expression) -> Option<Vec<&str>> {
+    if let Some(name) = expression.as_variable() {
+        return Some(vec![name.as_str()]);
+    }
+
+    let names = reference_names(expression)?.to_vec();
+    let has_only_names = names.len() == 1 + expression.as_traversal()?.operators.len();
+    has_only_names.then_some(names)
+}

@@ -1,0 +1,97 @@
+//! Checks the targets of `import` blocks against the modules and each other.
+
+use super::Checker;
+use super::refactoring::Endpoint;
+use crate::diagnostic::Diagnostic;
+use crate::messages::{invalid_address, unknown_block};
+use crate::terraform::address::Step;
+use crate::terraform::model::{Module, Repetition, SymbolKind, callers};
+use foldhash::HashMap;
+use std::sync::Arc;
+
+impl Checker<'_> {
+    /// Reports imports in a called module, to an undefined resource, or twice to the same address.
+    pub(super) fn check_imports(&mut self) {
+        let mut seen = HashMap::default();
+        for block in self.primary_blocks("import") {
+            let file = block.file;
+            if !callers(&self.module.directory, self.files).is_empty() {
+                self.report(file, unknown_block::import_in_called_module(block.header()));
+            }
+
+            let Some(to) = Endpoint::of(block, "to") else { continue };
+            if to.address.kind() != Some(SymbolKind::Resource) {
+                continue;
+            }
+            if let Some(diagnostic) = self.check_target(&to) {
+                self.report(file, diagnostic);
+            }
+
+            // With a computed key or `for_each`, two blocks that look alike can import different instances.
+            let span = to.position.span;
+            if to.address.is_constant()
+                && block.attribute("for_each").is_none()
+                && let Some(earlier) = seen.insert(to.address, to.position)
+            {
+                let earlier = self.location(file, earlier);
+                self.report(file, invalid_address::repeated(span, "import", "to", earlier));
+            }
+        }
+    }
+
+    /// Follows a target through its calls. Returns a diagnostic for the first object that is not defined, or
+    /// whose key does not fit its `count` or `for_each`.
+    fn check_target(&self, to: &Endpoint) -> Option<Diagnostic> {
+        let span = to.position.span;
+
+        let mut called: Option<Arc<Module>> = None;
+        let mut path = Vec::new();
+        for object in to.address.objects() {
+            let module = called.as_deref().unwrap_or(self.module);
+            if !module.is_complete {
+                return None;
+            }
+
+            let symbol = to.address.symbol_of(object);
+            let declaration = module.symbol(&symbol);
+            path.push(symbol);
+            let address = path.join(".");
+
+            let Some(declaration) = declaration else {
+                // Terraform can only generate a resource of the root module.
+                let can_be_generated = called.is_none() && object.kind == SymbolKind::Resource;
+                return Some(if can_be_generated {
+                    invalid_address::undefined_import(span, &address)
+                } else {
+                    invalid_address::undefined_import_in_module(span, &address)
+                });
+            };
+
+            // If the address is defined several times, a different definition may apply.
+            if !declaration.alternatives.is_empty() {
+                return None;
+            }
+            if let Some(reason) = key_fault(to.address.key_of(object), declaration.repetition) {
+                return Some(invalid_address::missing_import_instance(span, &address, reason));
+            }
+            called = Some(module.called(declaration, self.files)?);
+        }
+        None
+    }
+}
+
+/// Returns why a key, or the lack of one, cannot select an instance of a block.
+fn key_fault(key: Option<&Step>, repetition: Option<Repetition>) -> Option<&'static str> {
+    match (key, repetition) {
+        (Some(_), None) => Some("it has neither `count` nor `for_each`"),
+        (None, Some(Repetition::Count)) => Some("it has `count`, so it needs an index"),
+        (None, Some(Repetition::ForEach)) => Some("it has `for_each`, so it needs a key"),
+        (Some(Step::Key(key)), Some(Repetition::Count)) if key.starts_with('"') => {
+            Some("it has `count`, so its index is a number")
+        }
+        (Some(Step::Key(key)), Some(Repetition::ForEach)) if !key.starts_with('"') => {
+            Some("it has `for_each`, so its key is a string")
+        }
+        _ => None,
+    }
+}

@@ -58,15 +58,20 @@ class Clone:
         callers = reachable({module}, {(called, caller) for caller, called in calls})
         return {name for name in reachable(callers, calls) if not name.startswith("..")}
 
+    def value_files(self, commit: str) -> set[str]:
+        """Returns all files of values. `-var-file` can give them to a module from any directory."""
+        names = self.text("ls-tree", "-rz", "--name-only", commit).split("\0")
+        return {name for name in names if name.endswith(".tfvars")}
+
     def root_callers(self, commit: str, module: str) -> set[str]:
         """Returns the direct and indirect callers of a module that are not called themselves."""
         calls = self.calls(commit)
         callers = reachable({module}, {(called, caller) for caller, called in calls})
         return callers - {module} - {called for _, called in calls}
 
-    def export(self, commit: str, directories: Iterable[str], root: Path) -> None:
+    def export(self, commit: str, paths: Iterable[str], root: Path) -> None:
         """Writes files and the targets of their symlinks. Those that a partial clone lacks are empty."""
-        listing = self.text("ls-tree", "-rz", commit, "--", *directories)
+        listing = self.text("ls-tree", "-rz", commit, "--", *paths)
         entries = re.findall(r"(\d+) blob (\w+)\t([^\0]*)\0", listing)
         links = []
         for (mode, _, name), content in zip(entries, self.blobs([blob for _, blob, _ in entries])):

@@ -42,6 +42,9 @@ class Mistake:
 
     @property
     def module(self) -> str:
+        # The module that reads a file of values can be anywhere, so the whole repository is checked.
+        if self.file.endswith(".tfvars"):
+            return "."
         return posixpath.dirname(self.file) or "."
 
     def is_described_by(self, diagnostic: Diagnostic) -> bool:
@@ -63,7 +66,7 @@ def check(tool: Tool, clone: Clone, commit: str, module: str, day: str) -> list[
     with tempfile.TemporaryDirectory() as directory:
         root = Path(directory).resolve()
         (root / ".git").mkdir()
-        clone.export(commit, clone.needed_directories(commit, module), root)
+        clone.export(commit, clone.needed_directories(commit, module) | clone.value_files(commit), root)
         return tool(Copy(root, module, day))
 
 

@@ -4,14 +4,13 @@ use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
 use crate::lint::declare_lint;
-use crate::providers::CORE;
 use crate::span::Span;
 use crate::syntax::comments::without_comments;
 use crate::syntax::selections::Selections;
 use crate::terraform::model::{Module, ModuleFile};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::find_word;
-use crate::version::{Constraint, Version};
+use crate::version::Version;
 
 declare_lint! {
     name: "remote-workspace",
@@ -56,8 +55,7 @@ fn has_remote_backend(context: &ModuleContext<'_>, index: usize, file: &ModuleFi
 
 /// Checks whether a module has a `required_version` that allows any release of Terraform 1.0.
 fn allows_1_0(module: &Module) -> bool {
-    let mut allowed = Constraint::default();
-    module.requirements.constrain(CORE, &mut allowed);
+    let allowed = module.requirements.required_version();
 
     let mut releases =
         (0..=LAST_PATCH_OF_1_0).map(|patch| Version { major: 1, patch, ..Version::default() });

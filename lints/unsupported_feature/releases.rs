@@ -1,10 +1,9 @@
 //! The releases of Terraform with which a module can be run.
 
 use crate::db::Files;
-use crate::providers::CORE;
 use crate::terraform::model::{Module, pinned_version};
 use crate::terraform::pass::ModuleContext;
-use crate::version::{Clause, Constraint, Operator, Version};
+use crate::version::{Clause, Operator, Version};
 use std::fmt;
 
 /// A version without its patch number, such as 1.5. Patches add no features.
@@ -38,14 +37,8 @@ pub(super) fn is_ruled_out(release: Release, context: &ModuleContext<'_>) -> boo
             .all_roots(&|root| requires_older(root, release) || pins_older(root, release, files))
 }
 
-fn required_version(module: &Module) -> Constraint {
-    let mut required = Constraint::default();
-    module.requirements.constrain(CORE, &mut required);
-    required
-}
-
 fn requires_older(module: &Module, release: Release) -> bool {
-    required_version(module).clauses.iter().any(|clause| ends_before(clause, release))
+    module.requirements.required_version().clauses.iter().any(|clause| ends_before(clause, release))
 }
 
 /// Checks whether a clause only allows versions before `release`.
@@ -70,6 +63,6 @@ fn pins_older(root: &Module, release: Release, files: Files<'_>) -> bool {
 
     // A version that the module rejects cannot be the one in use.
     pinned_version(&root.directory, files).is_some_and(|pinned| {
-        Release::of(&pinned) < release && required_version(root).allows(&pinned)
+        Release::of(&pinned) < release && root.requirements.required_version().allows(&pinned)
     })
 }

@@ -158,6 +158,13 @@ impl Requirements {
         self.declared.get(name).cloned().unwrap_or_else(|| implied_address(name))
     }
 
+    /// Returns the constraint on the version of Terraform itself.
+    pub(crate) fn required_version(&self) -> Constraint {
+        let mut versions = Constraint::default();
+        self.constrain(CORE, &mut versions);
+        versions
+    }
+
     /// Returns the lower bound of the constraints for a provider, if they have one.
     pub(crate) fn oldest(&self, address: &str) -> Option<Version> {
         let mut all = Constraint::default();

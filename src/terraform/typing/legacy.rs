@@ -3,9 +3,8 @@
 use super::checker::Finding;
 use crate::db::Files;
 use crate::messages::unknown_function;
-use crate::providers::CORE;
 use crate::terraform::model::{Module, Requirements, callers, pinned_version, reachable};
-use crate::version::{Clause, Constraint, Operator, Version};
+use crate::version::{Clause, Operator, Version};
 
 /// Returns whether a module is written for Terraform before 1.0. It is if it, or a module that calls it:
 ///
@@ -24,7 +23,7 @@ pub(super) fn is_legacy(module: &Module, findings: &[Finding], files: Files<'_>)
         Operator::Equal | Operator::Less | Operator::LessOrEqual | Operator::Pessimistic => true,
     };
     let requires_old =
-        |requirements: &Requirements| required_version(requirements).clauses.iter().any(is_old);
+        |requirements: &Requirements| requirements.required_version().clauses.iter().any(is_old);
     if requires_old(&module.requirements) {
         return true;
     }
@@ -46,7 +45,7 @@ pub(super) fn is_untyped(module: &Module, files: Files<'_>) -> bool {
         )
     };
 
-    let required = required_version(&module.requirements);
+    let required = module.requirements.required_version();
     required.clauses.iter().any(|clause| is_upper_bound(clause) && is_old(&clause.version))
         || pinned_version(&module.directory, files).is_some_and(|pinned| is_old(&pinned))
 }
@@ -59,11 +58,4 @@ fn is_removed_function(finding: &Finding, module: &Module, files: Files<'_>) -> 
 
     let text = module.files[finding.file].text(files);
     matches!(text.get(finding.diagnostic.span.range()), Some("list" | "map"))
-}
-
-/// Returns the constraint on the version of Terraform itself.
-fn required_version(requirements: &Requirements) -> Constraint {
-    let mut versions = Constraint::default();
-    requirements.constrain(CORE, &mut versions);
-    versions
 }

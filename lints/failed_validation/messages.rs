@@ -30,3 +30,10 @@ pub(crate) fn not_evaluated(
     failed(span, name, message)
         .help(format!("the condition cannot be evaluated for this value{reason}"))
 }
+
+/// Reports an object in the `expect_failures` of a test that does not fail, for a `reason`.
+pub(crate) fn does_not_fail(span: Span, address: &str, reason: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("`{address}` is expected to fail, but cannot"))
+        .label(reason)
+        .warning()
+}

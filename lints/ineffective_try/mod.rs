@@ -3,9 +3,11 @@
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
 use crate::lint::declare_lint;
+use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
+use crate::syntax::selections::Selections;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::{Marks, Shape, Type};
@@ -85,6 +87,13 @@ fn has_object(declared: &Type, attributes: &[&str]) -> bool {
         Shape::Object(_) if declared.names() == attributes => true,
         _ => declared.parts().any(|part| has_object(part, attributes)),
     }
+}
+
+/// Checks whether two names differ by a typo, or have the same first word apart from a plural.
+fn are_related(a: &str, b: &str) -> bool {
+    let [first_of_a, first_of_b] =
+        [a, b].map(|name| name.split('_').next().unwrap_or(name).trim_end_matches('s'));
+    first_of_a == first_of_b || similar_name(a, &[b]).is_some()
 }
 
 /// Visitor that checks the calls of `try` in one value.
@@ -168,37 +177,77 @@ impl TryCalls<'_> {
 
             let object = self.context.type_at(self.file, prefix);
             if matches!(object.shape(), Shape::Object(_)) && object.field(name).is_none() {
-                return self.check_missing_attribute(&object, name);
+                return self.check_missing_attribute(reference, &object, name);
             }
             prefix = prefix.to(self.tree.span_of(name));
         }
         None
     }
 
-    /// Reports an attribute that an object lacks, if the object has the type of a variable.
+    /// Reports an attribute that an object lacks, if there is evidence for a mistake.
     ///
-    /// Other objects may gain the attribute: a literal with the next edit, and a resource with the next version of
+    /// An object may gain the attribute: a literal with the next edit, and a resource with the next version of
     /// its provider. There, `try` is how an optional attribute is read.
     fn check_missing_attribute(
         &self,
+        reference: &Reference<'_>,
         object: &Type,
         name: &Decorated<Ident>,
     ) -> Option<Diagnostic> {
-        let user = self.context.declaration_at(self.file, self.tree.span_of(name))?;
-        let interface = self.context.interface();
-        let known = object.names();
-        if object.is_present() || object.marks().has(Marks::ORIGIN) {
+        if object.marks().has(Marks::ORIGIN) {
             return None;
         }
 
+        let known = object.names();
+        let Some(variable) = self.variable_with_type(object, self.tree.span_of(name)) else {
+            // The attributes of a resource are not written in the module, so most of them are never read.
+            let is_written = reference.root == "local";
+            return if is_written { self.check_unread_attribute(&known, name) } else { None };
+        };
+
+        // The variable is only recognized by the names of its attributes, which is no proof for a fix.
+        let mut diagnostic = self.unknown_attribute(variable, name, &known);
+        diagnostic.fix_in_words();
+        Some(diagnostic)
+    }
+
+    /// Returns a variable that the declaration around `span` uses, and in whose type `object` occurs.
+    fn variable_with_type(&self, object: &Type, span: Span) -> Option<&str> {
+        if object.is_present() {
+            return None;
+        }
+
+        let user = self.context.declaration_at(self.file, span)?;
+        let interface = self.context.interface();
         let variables = interface.variables_at(user, self.file, user.span);
-        let variable =
-            variables.into_iter().map(|variable| variable.symbol.name()).find(|variable| {
-                interface
-                    .variable_type(variable)
-                    .is_some_and(|declared| has_object(declared, &known))
-            })?;
-        Some(self.unknown_attribute(variable, name, &known))
+        variables.into_iter().map(|variable| variable.symbol.name()).find(|variable| {
+            let declared = interface.variable_type(variable);
+            declared.is_some_and(|declared| has_object(declared, &object.names()))
+        })
+    }
+
+    /// Reports an attribute that is read and never set, if a related one among those that are `known` is set
+    /// and never read. Both are then probably meant to be the same, as `port` and `port_number` are.
+    fn check_unread_attribute(
+        &self,
+        known: &[&str],
+        name: &Decorated<Ident>,
+    ) -> Option<Diagnostic> {
+        let intended =
+            known.iter().find(|other| are_related(name, other) && !self.may_be_read(other))?;
+
+        let message = format!("this object never has an attribute `{}`", name.as_str());
+        let help = format!("did you mean `{intended}`, which is never read?");
+        Some(Diagnostic::new(NAME, self.tree.span_of(name), message).help(help))
+    }
+
+    /// Checks whether any expression of the module may select an attribute with this name.
+    fn may_be_read(&self, name: &str) -> bool {
+        self.context.module.configuration().any(|(file, _)| {
+            self.context.sources().valid_document(file).is_none_or(|document| {
+                Selections::with_name(document, name).may_have(|selection| selection.selects(name))
+            })
+        })
     }
 
     /// Reports a numeric index on a module call that has neither `count` nor `for_each`.

@@ -24,3 +24,9 @@ pub(crate) fn cycle(span: Span, addresses: &[String]) -> Diagnostic {
 pub(crate) fn long_cycle(span: Span, from: &str, to: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("reference cycle: `{from}` -> `{to}` -> … -> `{from}`"))
 }
+
+/// Reports a reference in a test to a `run` block that has not finished yet.
+pub(crate) fn unfinished_run(span: Span, name: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("run `{name}` is used before it has finished"))
+        .help("refer to a run further up in the file")
+}

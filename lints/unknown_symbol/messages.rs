@@ -118,8 +118,9 @@ pub(crate) fn unavailable(span: Span, name: &str, help: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{name}` is not available here")).help(help)
 }
 
-/// Reports the name of a `run` block that a test file does not have.
-pub(crate) fn run(span: Span, name: &str, suggestion: Option<&str>) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("unknown run `{name}`"))
-        .fix_if_any(suggestion.map(|suggestion| Fix::rename(span, suggestion)))
+/// Reports a provider that a `run` block passes to its module, but that its file does not define.
+pub(crate) fn provider_of_test(span: Span, name: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("unknown provider configuration `{name}`"))
+        .help("add a `provider` or `mock_provider` block to this file")
+        .warning()
 }

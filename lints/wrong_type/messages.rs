@@ -33,3 +33,11 @@ pub(crate) fn not_nullable(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("variable `{name}` cannot be `null`"))
         .label("the variable has `nullable = false`")
 }
+
+/// Reports a list that Terragrunt passes to the variable `name`, which is a string.
+pub(crate) fn list_as_text(span: Span, name: &str) -> Diagnostic {
+    mismatch(span, name, "expected a string, found a list", None)
+        .label("the module gets this list as text in JSON")
+        .help("select one element, or write `jsonencode(…)` if that is intended")
+        .warning()
+}

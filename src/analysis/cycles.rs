@@ -168,9 +168,11 @@ pub(crate) struct Order {
     pub(crate) has_cycle: bool,
 }
 
-/// Sorts the vertices `0..count` topologically, with a depth-first search.
+/// Sorts the vertices that can be reached from `starts` topologically, with a depth-first search. All vertices
+/// are less than `count`.
 pub(crate) fn dependencies_first<I: Iterator<Item = usize>>(
     count: usize,
+    starts: impl IntoIterator<Item = usize>,
     targets_of: impl Fn(usize) -> I,
 ) -> Order {
     let mut order = Order { vertices: Vec::with_capacity(count), has_cycle: false };
@@ -178,7 +180,7 @@ pub(crate) fn dependencies_first<I: Iterator<Item = usize>>(
     let mut is_done = vec![false; count];
     let mut path = Vec::new();
 
-    for start in 0..count {
+    for start in starts {
         if is_started[start] {
             continue;
         }

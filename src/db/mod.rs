@@ -5,6 +5,7 @@
 //! has read. A change therefore discards exactly the results that depend on it, and a result does
 //! not depend on the files that were requested.
 
+mod all_entries;
 mod cache;
 mod disk;
 mod ignored;
@@ -14,6 +15,7 @@ mod repository;
 mod tests;
 mod watch;
 
+pub(crate) use all_entries::AllEntries;
 pub(crate) use cache::Derived;
 pub(crate) use disk::{Entry, EntryKind, Listing, SMALL_FILE, Text};
 pub(crate) use parsed::ParsedFile;
@@ -144,8 +146,7 @@ impl Workspace {
             if entries.insert(entry.to_owned(), kind) == Some(kind) {
                 break;
             }
-            self.outdate::<Listing>(directory);
-            self.outdate::<Resolved>(entry);
+            self.outdate_entry(entry);
             kind = Some(EntryKind::Directory);
         }
     }
@@ -153,9 +154,15 @@ impl Workspace {
     /// Lets the disk decide again whether the file at `path` exists.
     fn restore(&mut self, path: &Path) {
         if self.overlay.get_mut(parent(path)).and_then(|entries| entries.remove(path)).is_some() {
-            self.outdate::<Listing>(parent(path));
-            self.outdate::<Resolved>(path);
+            self.outdate_entry(path);
         }
+    }
+
+    /// Discards the values that say whether `path` exists.
+    fn outdate_entry(&mut self, path: &Path) {
+        self.outdate::<Listing>(parent(path));
+        self.outdate::<AllEntries>(parent(path));
+        self.outdate::<Resolved>(path);
     }
 
     /// Sets the text of the file at `path`; `None` restores the file on the disk.
@@ -183,7 +190,8 @@ impl Workspace {
         let nodes = self.cache.filter(|node| {
             let is_status =
                 node.is::<Resolved>() || node.is::<RepositoryRoot>() || node.is::<Size>();
-            (is_status || node.is::<Listing>() || node.is::<Text>())
+            let is_listing = node.is::<Listing>() || node.is::<AllEntries>();
+            (is_status || is_listing || node.is::<Text>())
                 && (above.contains(node.path())
                     || node.path().ancestors().any(|path| changed.contains(path)))
         });

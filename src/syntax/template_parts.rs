@@ -9,6 +9,7 @@ use hcl_edit::expr::Expression;
 use hcl_edit::template::{
     Directive, Element, ForDirective, HeredocTemplate, IfDirective, Template,
 };
+use std::ops::Range;
 
 /// Part of a template, with unescaped and stripped literals.
 pub(crate) enum Part<'t> {
@@ -21,18 +22,28 @@ pub(crate) enum Part<'t> {
 /// Source of the literals of a template.
 #[derive(Clone, Copy)]
 struct Literals<'s> {
-    text: &'s str,
+    /// Returns the source of the literal with a span.
+    source: &'s dyn Fn(Range<usize>) -> &'s str,
     in_heredoc: bool,
 }
 
 /// Returns the parts of a template in quotes that was parsed from `text`.
 pub(crate) fn quoted_parts<'t>(template: &'t Template, text: &str) -> Vec<Part<'t>> {
-    parts(template, Literals { text, in_heredoc: false }, (false, false))
+    let source = &|range| text.get(range).unwrap_or_default();
+    parts(template, Literals { source, in_heredoc: false }, (false, false))
+}
+
+/// Returns the parts of a template file. `source` returns the source of the literal with a span.
+pub(crate) fn file_parts<'t, 's>(
+    template: &'t Template,
+    source: &'s dyn Fn(Range<usize>) -> &'s str,
+) -> Vec<Part<'t>> {
+    parts(template, Literals { source, in_heredoc: true }, (false, false))
 }
 
 /// Returns the parts of a heredoc that was parsed from `text`.
 pub(crate) fn heredoc_parts<'t>(heredoc: &'t HeredocTemplate, text: &str) -> Vec<Part<'t>> {
-    let mut parts = parts(&heredoc.template, Literals { text, in_heredoc: true }, (false, false));
+    let mut parts = file_parts(&heredoc.template, &|range| text.get(range).unwrap_or_default());
 
     let source = heredoc.span().and_then(|range| text.get(range)).unwrap_or_default();
     if source.starts_with("<<-") {
@@ -54,8 +65,7 @@ fn parts<'t>(template: &'t Template, literals: Literals<'_>, strip: (bool, bool)
                 let before = at.checked_sub(1).and_then(|at| elements.get(at));
                 let start = before.map_or(strip.0, |element| strips(element).1);
                 let end = elements.get(at + 1).map_or(strip.1, |element| strips(element).0);
-                let raw = literal.span().and_then(|span| literals.text.get(span));
-                let raw = raw.unwrap_or_default();
+                let raw = literal.span().map(literals.source).unwrap_or_default();
                 let texts = if literals.in_heredoc {
                     raw.split_inclusive('\n').map(unescape_heredoc).collect()
                 } else {
@@ -129,7 +139,7 @@ fn stripped(mut texts: Vec<String>, start: bool, end: bool) -> Vec<String> {
 
 /// Returns the text of a heredoc literal. Heredocs have no escapes except `$${` and `%%{`.
 fn unescape_heredoc(raw: &str) -> String {
-    raw.replace("$${", "${").replace("%%{", "%{")
+    if raw.contains('{') { raw.replace("$${", "${").replace("%%{", "%{") } else { raw.to_owned() }
 }
 
 /// Common indentation of the lines of a `<<-` heredoc, in characters. Blank lines are ignored and

@@ -36,10 +36,13 @@ mod value;
 pub(crate) use budget::StepBudget;
 pub(crate) use constraint::declared_type;
 pub(crate) use convert::{Key, Mismatch, convert};
-pub(crate) use functions::{Functions, STANDARD_FUNCTIONS, STANDARD_TABLE, Signature, decode_yaml};
+pub(crate) use functions::{
+    Functions, STANDARD_FUNCTIONS, STANDARD_TABLE, Signature, TemplateSpans, check_template_file,
+    decode_yaml,
+};
 pub(crate) use marks::Marks;
 pub(crate) use misspellings::misspelled_attributes;
-pub(crate) use partial::{known_parts, may_equal};
+pub(crate) use partial::{UNKNOWN_GAP, is_gap, known_parts, may_equal};
 pub(crate) use scope::{
     Access, Certainty, File, FileRequest, NoScope, Problem, Reference, Scope, Step,
 };

@@ -9,13 +9,13 @@ use super::value::Type;
 pub(super) const MAX_LENGTH: usize = 64 << 10;
 
 /// The gap for a part of which nothing is known.
-const UNKNOWN_GAP: char = '\0';
+pub(crate) const UNKNOWN_GAP: char = '\0';
 
-/// Returns whether a character is a gap. Besides [`UNKNOWN_GAP`], there are three gaps to which a language
-/// can give a meaning. Terraform uses `\u{1}` for `path.module`, `\u{2}` for `path.root`, and `\u{3}` for one
-/// field of an ARN.
-const fn is_gap(character: char) -> bool {
-    character < '\u{4}'
+/// Returns whether a character is a gap. Besides [`UNKNOWN_GAP`], there are eight gaps to which a language
+/// can give a meaning. Terraform uses `\u{3}` for one field of an ARN, and the others for directories such as
+/// `path.module`.
+pub(crate) const fn is_gap(character: char) -> bool {
+    character < '\t'
 }
 
 /// A builder for a string whose parts can be unknown.
@@ -71,7 +71,12 @@ impl Concatenation {
 impl Type {
     /// Returns an unknown string that is not `null`.
     pub(crate) fn some_string() -> Self {
-        Self::partial(UNKNOWN_GAP.encode_utf8(&mut [0]))
+        Self::gap(UNKNOWN_GAP)
+    }
+
+    /// Returns a string that consists of one gap.
+    pub(crate) fn gap(gap: char) -> Self {
+        Self::partial(gap.encode_utf8(&mut [0]))
     }
 
     /// Returns the text of a string that is known in part, with its gaps.
@@ -84,16 +89,25 @@ impl Type {
         self.as_partial().is_some_and(|text| !text.starts_with(UNKNOWN_GAP))
     }
 
-    /// Replaces the gap `directory`, such as the one for `path.module`, by an unknown gap in all strings of
-    /// the value. This is for values that are passed to a module in a different directory.
-    pub(crate) fn without_directory(&self, directory: &str) -> Self {
+    /// Replaces a gap by another one in all strings of the value.
+    pub(crate) fn replace_gap(&self, old: char, new: char) -> Self {
+        if !self.has_gap(old) {
+            return self.clone();
+        }
+
         match self.as_partial() {
             Some(text) => {
-                Self::partial(&text.replace(directory, UNKNOWN_GAP.encode_utf8(&mut [0])))
-                    .marked(self.marks())
+                Self::partial(&text.replace(old, new.encode_utf8(&mut [0]))).marked(self.marks())
             }
-            None if self.is_constant() || !self.is_present() => self.clone(),
-            None => self.map_parts(|part| part.without_directory(directory)),
+            None => self.map_parts(|part| part.replace_gap(old, new)),
+        }
+    }
+
+    /// Checks whether any string in the value has this gap.
+    pub(crate) fn has_gap(&self, gap: char) -> bool {
+        match self.as_partial() {
+            Some(text) => text.contains(gap),
+            None => !self.is_constant() && self.parts().any(|part| part.has_gap(gap)),
         }
     }
 

@@ -68,7 +68,7 @@ impl<'a> Inference<'a> {
         self.render(&heredoc_parts(heredoc, self.text))
     }
 
-    fn render(&mut self, parts: &[Part<'a>]) -> Type {
+    pub(super) fn render(&mut self, parts: &[Part<'a>]) -> Type {
         let mut rendered = Rendered::default();
         for part in parts {
             match part {

@@ -1,20 +1,23 @@
 //! A file that `templatefile` reads, parsed once for all calls.
 //!
-//! Only its interpolations and directives are checked. Most of a template is the literal text between them,
-//! which hcl-edit parses slowly. So there are three texts: the file, the file wrapped in a heredoc to make it
-//! an expression, and an excerpt of that heredoc without the literal text. Only the excerpt gets a tree.
+//! Most of a template is the literal text between its interpolations and directives, which hcl-edit parses
+//! slowly. So there are three texts: the file, the file wrapped in a heredoc to make it an expression, and an
+//! excerpt of that heredoc without the literal text. Only the excerpt gets a tree.
 
-use super::partial::Concatenation;
-use super::value::Type;
+use super::infer::Inference;
+use super::scope::Scope;
+use super::source::Inferred;
 use crate::span::Span;
 use crate::syntax::duplicates::ObjectKeys;
 use crate::syntax::literal::span_of;
 use crate::syntax::recent_trees;
 use crate::syntax::template::JsonTemplate;
+use crate::syntax::template_parts::file_parts;
 use crate::syntax::token::TokenKind;
 use crate::syntax::validator::check_value;
 use hcl_edit::expr::Expression;
-use std::sync::{Arc, OnceLock};
+use std::ops::Range;
+use std::sync::Arc;
 
 /// A parsed template.
 pub(crate) struct TemplateFile {
@@ -28,8 +31,6 @@ pub(crate) struct TemplateFile {
     /// The tree of [`Self::source`], or the span of the first syntax error. There is no tree if the file
     /// cannot be read or is too large, or if hcl-edit does not support it.
     pub(super) tree: Result<Option<Arc<Expression>>, Span>,
-    /// Cache of [`Self::result`].
-    result: OnceLock<Type>,
 }
 
 /// A concatenation of parts of a text, whose offsets can be converted back to the whole text.
@@ -110,45 +111,28 @@ impl TemplateFile {
             None => Ok(None),
         };
         let is_one_interpolation = only_interpolation.is_some();
-        Self { text, wrapped, excerpt, is_one_interpolation, tree, result: OnceLock::new() }
+        Self { text, wrapped, excerpt, is_one_interpolation, tree }
     }
 
-    /// Returns the rendered text, with a [gap](super::partial) as the placeholder for each interpolation. The
-    /// text is unknown if the template has directives or strip markers, since they can remove parts of it.
-    pub(super) fn result(&self) -> &Type {
-        self.result.get_or_init(|| self.text_with_gaps().unwrap_or(Type::STRING))
-    }
+    /// Infers the result of the template from its `tree`. The spans of the problems are in the heredoc.
+    pub(super) fn render(&self, tree: &Expression, scope: &mut dyn Scope) -> Inferred {
+        let place = |span| self.span_in_heredoc(span);
+        let mut inference = Inference::new(scope, self.source(), &place);
 
-    fn text_with_gaps(&self) -> Option<Type> {
-        let mut result = Concatenation::default();
-        let mut depth = 0_usize;
-
-        for token in &self.wrapped.tokens {
-            match token.kind {
-                TokenKind::OpenDirective => return None,
-                TokenKind::OpenInterpolation | TokenKind::CloseSequence
-                    if token.text(&self.wrapped.text).contains('~') =>
-                {
-                    return None;
-                }
-                TokenKind::OpenInterpolation => {
-                    if depth == 0 {
-                        result.push(&Type::STRING);
-                    }
-                    depth += 1;
-                }
-                TokenKind::CloseSequence => depth = depth.saturating_sub(1),
-                TokenKind::HeredocText if depth == 0 => {
-                    // The heredoc adds a line break after the text of the file, which `min` leaves out.
-                    let range = self.wrapped.range(token.span);
-                    let text = self.text.get(range.start..range.end.min(self.text.len()))?;
-                    result.push_str(&text.replace("$${", "${").replace("%%{", "%{"));
-                }
-                _ => {}
+        let of = match tree {
+            Expression::HeredocTemplate(heredoc) if !self.is_one_interpolation => {
+                inference.render(&file_parts(&heredoc.template, &|range| self.literal_text(range)))
             }
-        }
+            _ => inference.infer_expression(tree),
+        };
+        Inferred { of, problems: inference.problems }
+    }
 
-        Some(result.finish())
+    /// Returns the text in the file that a literal in the excerpt stands for.
+    fn literal_text(&self, literal: Range<usize>) -> &str {
+        let Range { start, end } = self.wrapped.range(self.span_in_heredoc(literal.into()));
+        // The heredoc adds a line break after the text of the file, which `min` leaves out.
+        self.text.get(start..end.min(self.text.len())).unwrap_or_default()
     }
 
     /// Returns whether the template has neither a tree nor a syntax error, so that it is not
@@ -163,7 +147,7 @@ impl TemplateFile {
     }
 
     /// Converts a span in [`Self::source`] to one in the heredoc.
-    pub(super) fn span_in_heredoc(&self, span: Span) -> Span {
+    fn span_in_heredoc(&self, span: Span) -> Span {
         Span {
             start: self.excerpt.offset_in_whole(span.start),
             end: self.excerpt.offset_in_whole(span.end),
@@ -182,16 +166,22 @@ impl TemplateFile {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::types::NoScope;
 
     #[test]
-    fn the_text_is_known_unless_a_part_can_be_removed() {
+    fn the_result_has_the_literal_text_of_the_file() {
         for (text, expected) in [
-            ("a\n$${b}", Some("a\n${b}")),
-            ("a ${b(\"${c}\")} d\n", Some("a \0 d\n")),
-            ("a ${~b}", None),
-            ("%{ if a }b%{ endif }", None),
+            ("a\n$${b}", "a\n${b}"),
+            ("é\r\n\r\n${1}${2}\n", "é\r\n\r\n12\n"),
+            ("a ${b(\"${c}\")} d\n", "a \0 d\n"),
+            ("a ${~1~}\n\n b", "a1\n b"),
+            ("a%{ if a }b%{ endif }", "a\0"),
+            ("%{ for n in [1, 2] ~}\n- ${n}\n%{ endfor ~}\n", "- 1\n- 2\n"),
+            ("END ${<<E\nb\nE\n}", "END b\n"),
         ] {
-            assert_eq!(TemplateFile::new(Some(text.into())).result().text(), expected, "{text}");
+            let template = TemplateFile::new(Some(text.into()));
+            let tree = template.tree.clone().unwrap().unwrap();
+            assert_eq!(template.render(&tree, &mut NoScope).of.text(), Some(expected), "{text}");
         }
     }
 

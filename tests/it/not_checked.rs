@@ -367,7 +367,7 @@ fn what_a_scenario_leaves_out_is_listed() {
     for (files, reason) in [
         (&[("main.tf", repeated)][..], "only the first 64 instances"),
         (&[("main.tf", decoded), ("a.yaml", &"#".repeat(70_000))], "too large"),
-        (&[("main.tf", decoded), ("a.yaml", "a: !tag 1\n---\nb: 2\n")], "cannot decode"),
+        (&[("main.tf", decoded), ("a.yaml", "a: !tag 1\n")], "cannot decode"),
         (&[("main.tf", "variable \"a\" {}\n"), ("terragrunt.hcl", unit)], "`extra_arguments`"),
         (&[("docker-bake.hcl", matrix)], "more than 256 combinations"),
     ] {

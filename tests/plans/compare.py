@@ -1,5 +1,5 @@
 #!/usr/bin/env -S python3 -B
-"""Compares `rf lint` with `terraform plan` on generated configurations."""
+"""Compares `rf lint` with `terraform plan` and `terraform test` on generated configurations."""
 
 import argparse
 import json
@@ -14,15 +14,16 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from generate import Configuration
+from generate import TEST_FILE, Configuration
 
 WORKERS = 2
-MIN_FOUND_PERCENT = 90
+MIN_FOUND_PERCENT = 97
 PLAN = ["terraform", "plan", "-json", "-input=false", "-lock=false", "-refresh=false"]
+TEST = ["terraform", "test", "-json"]
 FAILURE_LINTS = {
     "exposed-value", "failed-validation", "invalid-call", "invalid-index", "invalid-reference", "invalid-repetition",
-    "late-repetition", "missing-argument", "missing-attribute", "missing-file", "missing-instance", "syntax-error",
-    "unknown-attribute", "unknown-symbol", "wrong-type",
+    "invalid-template", "late-repetition", "missing-argument", "missing-attribute", "missing-file", "missing-instance",
+    "syntax-error", "unknown-attribute", "unknown-symbol", "wrong-type",
 }  # fmt: skip
 # A rejected value can be reported at the variable, at the argument, or in a file of values.
 VARIABLE_LINTS = {"failed-validation", "wrong-type"}
@@ -47,13 +48,14 @@ def lint(program: Path, directory: Path) -> list[Diagnostic]:
 
 
 def plan(directory: Path, var_files: list[str]) -> list[Diagnostic]:
-    """Returns the errors of the first plan that fails."""
+    """Returns the errors of the first plan that fails, or those of the test."""
     run(["terraform", "get"], directory, statuses=(0,))
-    for options in [[f"-var-file={path}"] for path in var_files] or [[]]:
-        done = run(PLAN + options, directory)
+    commands = [[*PLAN, f"-var-file={path}"] for path in var_files] or [PLAN]
+    for command in [TEST] if (directory / TEST_FILE).exists() else commands:
+        done = run(command, directory)
         if done.returncode != 0:
             events = [json.loads(line) for line in done.stdout.splitlines()]
-            errors = [event["diagnostic"] for event in events if event["@level"] == "error"]
+            errors = [event["diagnostic"] for event in events if event["@level"] == "error" and "diagnostic" in event]
             if not errors:
                 raise RuntimeError(f"plan failed without a diagnostic in {directory.name}: {done.stderr}")
             # Terraform evaluates in parallel, so its order varies.

@@ -16,6 +16,8 @@ ENVIRONMENTS = ["dev", "test", "prod"]
 AUTOMATIC_FILES = ["terraform.tfvars", "a.auto.tfvars", "b.auto.tfvars"]
 MAX_DEPTH = 2
 MISTAKE_SHARE = 0.52
+TEST_SHARE = 0.25
+TEST_FILE = "tests/main.tftest.hcl"
 
 
 @dataclass
@@ -78,14 +80,30 @@ class Configuration:
         self.declare(self.root, 'variable "environment"', "type = string")
         for path, name in zip(self.var_files or AUTOMATIC_FILES, self.environments):
             self.append(path, f"environment = {hcl(name)}")
-        builders = [self.add_operation, self.add_instance, self.add_repetition, self.add_check, self.add_special]
-        chosen = self.random.choices(builders, weights=[12, 2, 2, 2, 2], k=self.random.randint(2, 4))
+        weights = {
+            self.add_operation: 12,
+            self.add_template: 3,
+            self.add_instance: 2,
+            self.add_repetition: 2,
+            self.add_check: 2,
+            self.add_special: 2,
+        }
+        chosen = self.random.choices(list(weights), list(weights.values()), k=self.random.randint(2, 4))
         mistake = self.random.randrange(len(chosen)) if self.chance(MISTAKE_SHARE) else None
         for index, build in enumerate(chosen):
             build(index == mistake)
         for module in self.modules:
             for name, arguments in module.calls.items():
                 self.declare(module.caller or self.root, f'module "{name}"', *arguments)
+        if self.var_files and self.chance(TEST_SHARE):
+            self.turn_into_test()
+
+    def turn_into_test(self) -> None:
+        """Replaces the file of values for each environment by a `run` block with these values."""
+        for index, path in enumerate(self.var_files):
+            variables = block("variables", self.files.pop(path))
+            self.append(TEST_FILE, block(f'run "run_{index}"', "command = plan", variables))
+        self.var_files = []
 
     def chance(self, probability: float) -> bool:
         return self.random.random() < probability
@@ -209,9 +227,16 @@ class Configuration:
         repetition, argument, index = self.random.choice(grammar.CALLS)
         call, child = self.child(flow.module, flow.fill(repetition))
         name = self.variable(child, flow.kind)
+        if self.chance(0.2):
+            child.calls[f"{call}_other"] = [*child.calls[call], f"{name} = {hcl(flow.kind.good[0])}"]
         child.calls[call].append(f"{name} = {flow.fill(argument)}")
-        self.declare(child, 'output "result"', f"value = var.{name}")
-        return replace(flow, expression=f"module.{call}{index}.result")
+
+        inner = replace(flow, module=child, expression=f"var.{name}")
+        if child.depth < MAX_DEPTH and self.chance(0.2):
+            inner = self.through_output(inner)
+        template, suffix = self.random.choice(grammar.LOCALS)
+        self.declare(child, 'output "result"', f"value = {inner.fill(template)}")
+        return replace(flow, expression=f"module.{call}{index}.result{suffix}")
 
     def route(self, flow: Flow) -> Flow:
         for _ in range(self.random.randint(0, 3)):
@@ -219,17 +244,21 @@ class Configuration:
                 template, suffix = self.random.choice(grammar.LOCALS)
                 flow = replace(flow, expression=self.local(flow.module, flow.fill(template)) + suffix)
             else:
-                flow = self.through_output(flow) if self.chance(0.05) else self.enter(flow)
+                flow = self.through_output(flow) if self.chance(0.4) else self.enter(flow)
         return flow
 
-    def switch(self, module: Module, values: list[bool]) -> str:
-        """Returns a bool variable of the module that has the given value in each scenario."""
+    def passed_down(self, module: Module, expression: str, kind: Kind) -> str:
+        """Returns an expression in the module that has the value of an expression in the root module."""
         if module.caller is None:
-            return self.from_variable(grammar.FLAG, list(values), []).expression
-        name, argument = self.variable(module, grammar.FLAG), self.switch(module.caller, values)
+            return expression
+        name, argument = self.variable(module, kind), self.passed_down(module.caller, expression, kind)
         for arguments in module.calls.values():
             arguments.append(f"{name} = {argument}")
         return f"var.{name}"
+
+    def switch(self, module: Module, values: list[bool]) -> str:
+        """Returns a bool variable of the module that has the given value in each scenario."""
+        return self.passed_down(module, self.from_variable(grammar.FLAG, list(values), []).expression, grammar.FLAG)
 
     def apply(self, operation: Operation, flow: Flow) -> str:
         target = self.repeated(flow.module, flow.fill(operation.target)) if operation.target else ""
@@ -273,6 +302,25 @@ class Configuration:
         else:
             guards = grammar.BRANCH_GUARDS + grammar.BLOCK_GUARDS + ([] if is_mistake else grammar.ERROR_GUARDS)
             self.use(operation, flow, condition, guards)
+
+    def add_template(self, is_mistake: bool) -> None:
+        """Adds a template with an operation on its variable. The root module names the file and renders it, or
+        passes its path to the module that does."""
+        operation = self.random.choice(grammar.TEMPLATE_OPERATIONS)
+        good = self.random.choice(grammar.TEMPLATES)
+        lacks_nothing = not is_mistake or self.chance(0.5)
+        text = good if lacks_nothing else self.random.choice(grammar.WRONG_TEMPLATES)
+        flow, _ = self.start(operation, has_bad=is_mistake and lacks_nothing)
+
+        directory = self.name("templates")
+        self.append(f"{directory}/a.tftpl", "{}")
+        self.append(f"{directory}/b.tftpl", text.replace("USE", operation.expression.replace("@", "input")))
+        start = self.random.choice(["${path.module}/", "${path.root}/", ""])
+        path = self.passed_down(flow.module, f'"{start}{directory}"', grammar.NAME)
+
+        repetition, name = self.random.choice(grammar.TEMPLATE_NAMES)
+        rendered = f'templatefile("${{{path}}}/{name}", {{ input = {flow.expression} }})'
+        self.resource(flow.module, repetition.replace("@", path), f"input = jsondecode({rendered})")
 
     def add_instance(self, is_mistake: bool) -> None:
         """Adds `x[0]`. It has no defaults and no guard but its own condition, since `rf` may report other forms."""

@@ -128,3 +128,18 @@ BLOCK_GUARDS = [
     "for_each = { for k, n in { a = 1 } : k => n if CONDITION }",
 ]
 ERROR_GUARDS = ["try(USE, null)", "can(USE)", "can(USE) ? USE : null"]
+
+# A template can neither refer to resources nor find the files of a module.
+TEMPLATE_OPERATIONS = [each for each in OPERATIONS if not each.target and "file(" not in each.expression]
+# Templates that give JSON if `USE` succeeds.
+TEMPLATES = [
+    '{"value": ${jsonencode(USE)}}',
+    '[%{ for n in [1, 2] ~}\n${jsonencode(USE)}%{ if n < 2 },%{ endif }\n%{ endfor ~}]',
+]
+WRONG_TEMPLATES = ['{"value": ${jsonencode(other)}}', '{"value": "${input == null}",}', '{"value": ${input == null']
+# The repetition of a resource that renders templates in the directory `@`, and the name of a template.
+TEMPLATE_NAMES = [
+    ("", "b.tftpl"),
+    ('for_each = toset(["a", "b"])', "${each.key}.tftpl"),
+    ('for_each = fileset(@, "*.tftpl")', "${each.value}"),
+]

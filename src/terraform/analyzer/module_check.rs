@@ -124,7 +124,7 @@ impl<'a> ModuleCheck<'a> {
         }
 
         // `unknown-symbol` reports the outputs that a local module does not have.
-        let output_starts = self.uses_of_local_outputs();
+        let output_starts = self.uses_of_unknown_outputs();
         let is_about_output = |FileDiagnostic { file, diagnostic }: &FileDiagnostic| {
             let Span { start, end } = diagnostic.span;
             [unknown_attribute::NAME, invalid_index::NAME].contains(&diagnostic.lint)
@@ -145,8 +145,8 @@ impl<'a> ModuleCheck<'a> {
         }
     }
 
-    /// Returns the file and the start of each `output` in a reference `module.name.output` to a local module.
-    fn uses_of_local_outputs(&self) -> BTreeSet<(usize, u32)> {
+    /// Returns the file and the start of each `output` in `module.name.output` that a local module lacks.
+    fn uses_of_unknown_outputs(&self) -> BTreeSet<(usize, u32)> {
         let module = self.analysis.module;
 
         let mut starts = BTreeSet::new();
@@ -154,6 +154,8 @@ impl<'a> ModuleCheck<'a> {
             if let Some(call) = module.named(SymbolKind::Module, &[required.call])
                 && let Some(source) = call.source()
                 && source.local_path().is_some()
+                && let Some(called) = self.queries.called(call)
+                && called.named(SymbolKind::Output, &[&required.output.name]).is_none()
             {
                 starts.insert((required.file, required.output.span.start));
             }

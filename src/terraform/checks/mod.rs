@@ -1,4 +1,4 @@
-//! Checks that need more than one file of a module, or other modules, but no types.
+//! Checks that need more than one file of a module, or other modules.
 //!
 //! Examples are a second `backend` block, a `source` that does not exist, and conflicting versions.
 
@@ -7,6 +7,7 @@ mod imports;
 mod local_sources;
 mod providers;
 mod refactoring;
+mod test_runs;
 mod versions;
 
 use super::grammar::non_constant;
@@ -41,6 +42,7 @@ pub(super) fn check(
         checker.check_overrides();
         checker.check_aliases();
         checker.check_provider_functions();
+        checker.check_test_runs();
     }
     checker.found
 }

@@ -18,7 +18,7 @@ use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, RelatedFile, Sever
 use crate::providers::Member;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::types::{Type, infer_constant};
+use crate::types::Type;
 use foldhash::HashMap;
 use indexmap::map::{Entry, IndexMap};
 use std::cell::{Cell, RefCell};
@@ -146,9 +146,7 @@ impl<'a> ModuleContext<'a> {
     /// Returns what is known about the value of an attribute whatever the inputs of the module are. See
     /// also [`Self::values_of`].
     pub(crate) fn value_of(&self, attribute: Node<'_>) -> Type {
-        // Inference skips literals that are certainly valid.
-        let inferred = self.typing().types.get(attribute.file, attribute.value_span());
-        inferred.unwrap_or_else(|| infer_constant(attribute).of)
+        self.typing().value_of(attribute)
     }
 
     /// Like [`Self::value_of`], for any expression in a value.

@@ -90,7 +90,22 @@ impl ModuleContext<'_> {
 fn find_string(content: &str, wanted: &str) -> Option<Span> {
     let start = match content.find(&format!("\"{wanted}\"")) {
         Some(quote) => quote + 1,
-        None => content.find(wanted)?,
+        None => match content.find(wanted) {
+            Some(start) => start,
+            None => return find_interpolated_string(content, wanted),
+        },
     };
     Some(Span::new(start, start + wanted.len()))
+}
+
+/// Returns the longest start of a string in `content` that is followed by an interpolation, and with which
+/// `wanted` starts. For `arn:aws:s3:::logs`, that is the text before the `$` in `"arn:aws:s3:::${name}"`.
+fn find_interpolated_string(content: &str, wanted: &str) -> Option<Span> {
+    let starts = content.match_indices('"').filter_map(|(quote, _)| {
+        let rest = &content[quote + 1..];
+        let length = rest.bytes().zip(wanted.bytes()).take_while(|(a, b)| a == b).count();
+        let is_interpolated = length > 0 && rest.as_bytes()[length..].starts_with(b"${");
+        is_interpolated.then(|| Span::new(quote + 1, quote + 1 + length))
+    });
+    starts.max_by_key(|span| span.len())
 }

@@ -7,15 +7,12 @@
 use crate::span::Span;
 use crate::terraform::identifiers::FIELD;
 use crate::text::spelled;
-use crate::types::{Field, Marks, Type, convert, known_parts};
+use crate::types::{Field, Marks, Type, convert, is_gap, known_parts};
 use foldhash::HashSet;
 use serde_json::Value as Json;
 
 /// The gap that stands for any text.
 pub(crate) const ANY: char = '\0';
-
-/// The gaps that type inference uses for `path.module` and `path.root`.
-const DIRECTORY_GAPS: [char; 2] = ['\u{1}', '\u{2}'];
 
 /// A value in a policy, with the place at which its mistakes are reported.
 #[derive(Clone)]
@@ -258,5 +255,5 @@ fn bracketed_size(sizes: impl Iterator<Item = usize>) -> usize {
 /// Returns a primitive value as a text in which all gaps are [`ANY`] or [`FIELD`].
 fn text_with_gaps(value: &Type) -> Option<String> {
     let string = convert(value, &Type::STRING).ok()?;
-    Some(string.text()?.replace(DIRECTORY_GAPS, ANY.encode_utf8(&mut [0])))
+    Some(string.text()?.replace(|gap| is_gap(gap) && gap != FIELD, ANY.encode_utf8(&mut [0])))
 }

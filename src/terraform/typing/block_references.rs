@@ -141,7 +141,7 @@ pub(super) fn any_instances(repetition: Repetition, instance: Type) -> Type {
 }
 
 /// Returns the tuple or the object `keys` with `instance` for each of its elements.
-pub(super) fn with_instances(keys: &Type, instance: &Type) -> Type {
+fn with_instances(keys: &Type, instance: &Type) -> Type {
     let instances = match keys.fields() {
         Some(fields) => Type::object(fields.iter().map(|field| field.with(instance.clone()))),
         None => Type::tuple(keys.parts().map(|_| instance.clone())),

@@ -3,9 +3,9 @@
 use super::checker::{Checker, find};
 use super::context::Occasions;
 use super::cycles::Carrier;
+use super::input::{Forward, Input};
 use super::inputs::Given;
-use super::interface::{Forward, Input, Interface};
-use super::references::MODULE;
+use super::interface::Interface;
 use crate::messages::exposed_value;
 use crate::omission::OmissionKind;
 use crate::syntax::document::Node;
@@ -64,8 +64,7 @@ impl<'m> Checker<'m> {
                 && let Some(variable) = variable
             {
                 let value = self.check_argument(item, called, variable);
-                // In the called module, `path.module` is a different directory, so its placeholder has to go.
-                arguments.push(Given::new(variable, item, value.without_directory(MODULE)));
+                arguments.push(Given::new(variable, item, value));
             } else {
                 self.infer_unless_literal(item);
             }

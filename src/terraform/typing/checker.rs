@@ -4,8 +4,9 @@
 use super::Typing;
 use super::context::{Context, Section};
 use super::cycles::Graph;
+use super::input::Input;
 use super::inputs::Given;
-use super::interface::{Input, Interface};
+use super::interface::Interface;
 use super::query::Query;
 use super::scenarios::Focus;
 use super::secrets::{Secrets, confidential_files};
@@ -219,6 +220,8 @@ impl<'m> Checker<'m> {
                 Role::Terraform | Role::OpenTofu | Role::Override => self.check_other_blocks(index),
             }
         }
+
+        self.add_secrets_of_tests();
 
         if self.budget.is_exhausted() {
             self.omissions.add(OmissionKind::Values, StepBudget::REASON, None);

@@ -54,6 +54,10 @@ enum Part {
 pub(super) enum Carrier {
     #[default]
     Whole,
+    /// `count`, `for_each` or `enabled`.
+    Repetition,
+    /// A list such as `depends_on`, which uses no value.
+    Addresses,
     /// An argument of a call, with the id of the variable in the called module if that is known.
     Argument { variable: Option<usize> },
 }
@@ -71,6 +75,20 @@ impl Edge {
     /// Returns the id of the declaration that it refers to.
     pub(super) const fn target(&self) -> usize {
         self.target.id
+    }
+
+    /// Checks whether it decides which instances its declaration has.
+    pub(super) const fn is_in_repetition(&self) -> bool {
+        matches!(self.carrier, Carrier::Repetition)
+    }
+
+    pub(super) const fn uses_value(&self) -> bool {
+        !matches!(self.carrier, Carrier::Addresses)
+    }
+
+    /// Returns the id of the output in the called module, if it refers to exactly one.
+    pub(super) const fn output(&self) -> Option<usize> {
+        if let Part::Output(output) = self.target.part { Some(output) } else { None }
     }
 }
 
@@ -132,12 +150,13 @@ impl Checker<'_> {
             return;
         }
 
+        let is_address = self.context.section == Section::Addresses;
         let edge = Edge {
             target: Vertex {
                 id: target.id,
                 part: self.selected_part(target, reference, address_steps),
             },
-            carrier: self.context.carrier,
+            carrier: if is_address { Carrier::Addresses } else { self.context.carrier },
             file: self.file,
             span,
         };
@@ -199,7 +218,7 @@ impl Graph {
     }
 
     /// Returns the sorted ids of the variables that an output depends on.
-    pub(super) fn variables_of(&self, output: usize, module: &Module) -> &[usize] {
+    fn variables_of(&self, output: usize, module: &Module) -> &[usize] {
         self.nodes[output].variables.get_or_init(|| {
             let mut reached = HashSet::default();
             let mut stack = vec![Vertex::whole(output)];

@@ -3,20 +3,14 @@
 
 use super::Typing;
 use super::cycles::Graph;
+use super::input::Input;
 use super::resources::open_object;
-use super::scenarios::Exposure;
-use crate::db::{Derived, Files, ParsedFile};
+use crate::db::{Derived, Files};
 use crate::span::Span;
-use crate::syntax::document::NodeId;
 use crate::terraform::model::{Declaration, Flavor, Module, SymbolKind};
-use crate::text::shorten;
-use crate::types::{
-    Certainty, Field, Functions, Marks, StepBudget, Type, ValidationScope, infer_attribute,
-    infer_constant,
-};
+use crate::types::{Field, Marks, Type};
 use foldhash::HashSet;
 use std::path::Path;
-use std::rc::Rc;
 use std::sync::{Arc, OnceLock};
 
 /// The variables and outputs of a module, with their types.
@@ -26,7 +20,7 @@ pub(crate) struct Interface {
     /// By the id of the declaration of a variable.
     pub(super) inputs: Vec<Option<Box<Input>>>,
     /// By the id of the declaration of an output.
-    outputs: Vec<Option<Type>>,
+    pub(super) outputs: Vec<Option<Type>>,
     /// The ids of the outputs that have a sensitive value, but no `sensitive = true`. Callers only see them
     /// as sensitive in a plan.
     pub(super) unmarked_sensitive_outputs: Vec<usize>,
@@ -34,46 +28,6 @@ pub(crate) struct Interface {
     secrets: HashSet<usize>,
     /// The cached result of [`Self::instance`].
     instance: OnceLock<Type>,
-}
-
-/// The requirements of a variable for its value.
-#[derive(Clone)]
-#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
-pub(super) struct Input {
-    pub(super) name: Box<str>,
-    pub(super) constraint: Type,
-    /// The marks that the variable gives its value.
-    pub(super) marks: Marks,
-    /// Whether it, or a variable that it is passed on to, is sensitive or ephemeral.
-    pub(super) is_secret: bool,
-    pub(super) is_nullable: bool,
-    pub(super) has_default: bool,
-    pub(super) may_be_ephemeral: bool,
-    pub(super) validations: Vec<Validation>,
-    /// The variables of called modules to which the value is passed on unchanged.
-    pub(super) forwards: Vec<Forward>,
-    /// The effect of a sensitive value on the module. It is computed when a caller first passes one.
-    pub(super) exposure: OnceLock<Exposure>,
-}
-
-/// A `validation` block. It keeps its parsed file, since it is evaluated with the values of all callers.
-#[derive(Clone)]
-pub(super) struct Validation {
-    pub(super) file: Arc<ParsedFile>,
-    pub(super) block: NodeId,
-}
-
-/// A variable of a called module.
-#[derive(Clone)]
-pub(super) struct Forward {
-    pub(super) module: Arc<Interface>,
-    pub(super) variable: usize,
-}
-
-impl Forward {
-    pub(super) fn input(&self) -> Option<&Input> {
-        self.module.input(self.variable)
-    }
 }
 
 /// The cache entry for the interface of a module, which outlives its temporary [`Typing`].
@@ -161,9 +115,14 @@ impl Interface {
         self.is_secret(first.id) || first.alternatives.iter().any(|id| self.is_secret(*id))
     }
 
+    /// Returns the requirements of the variable with a name.
+    pub(crate) fn variable(&self, name: &str) -> Option<&Input> {
+        self.input(self.find(SymbolKind::Variable, name)?)
+    }
+
     /// Returns the type constraint of a variable.
     pub(crate) fn variable_type(&self, name: &str) -> Option<&Type> {
-        Some(&self.input(self.find(SymbolKind::Variable, name)?)?.constraint)
+        Some(&self.variable(name)?.constraint)
     }
 
     pub(crate) fn output_type(&self, name: &str) -> Option<&Type> {
@@ -231,78 +190,5 @@ impl Interface {
         // OpenTofu can disable a call, whose value is then `null`.
         let object = || Type::object(self.module.symbols(SymbolKind::Output).map(field)).or_null();
         self.instance.get_or_init(object).clone()
-    }
-}
-
-/// The reason why a validation rejects a value.
-pub(super) struct Rejection {
-    pub(super) message: String,
-    /// Whether the condition cannot be evaluated. Otherwise it is false.
-    pub(super) is_failure: bool,
-}
-
-impl Input {
-    /// Returns a value with the marks that it gets from the variable.
-    pub(super) fn marked(&self, value: &Type) -> Type {
-        let value = if self.is_secret { value.hidden() } else { value.clone() };
-        value.marked(self.marks)
-    }
-
-    /// Returns the result of the first validation that rejects a value of the right type.
-    pub(super) fn find_rejection(
-        &self,
-        value: &Type,
-        functions: &'static Functions,
-        budget: &Rc<StepBudget>,
-    ) -> Option<Rejection> {
-        let is_known = value.is_present() || value.is_null();
-        if !is_known || budget.is_exhausted() {
-            return None;
-        }
-
-        self.validations
-            .iter()
-            .find_map(|validation| self.validate(validation, value, functions, budget))
-    }
-
-    /// Evaluates the condition of one validation with `value` for the variable.
-    fn validate(
-        &self,
-        validation: &Validation,
-        value: &Type,
-        functions: &'static Functions,
-        budget: &Rc<StepBudget>,
-    ) -> Option<Rejection> {
-        // The index of the file does not matter, since nothing is reported or recorded in it.
-        let block = validation.file.document()?.node(0, validation.block)?;
-        let condition = block.attribute("condition")?;
-        let infer_with = |value: &Type| {
-            let mut scope =
-                ValidationScope { root: Some("var"), name: &self.name, value, functions, budget };
-            infer_attribute(&mut scope, condition)
-        };
-        let result = infer_with(value)?;
-
-        let source = condition.text(condition.value()?.without_parentheses().span());
-
-        // The value is only at fault if the condition can be evaluated for the declared type. A condition
-        // that fails for every value is reported where it is written.
-        if result.problems.iter().any(|problem| problem.certainty == Certainty::Always)
-            && infer_with(&self.constraint)?.problems.is_empty()
-        {
-            let message = format!("`{}` fails for this value", shorten(source));
-            return Some(Rejection { message, is_failure: true });
-        }
-
-        if result.of.as_bool() != Some(false) {
-            return None;
-        }
-
-        let message = block.attribute("error_message").map(|message| infer_constant(message).of);
-        let message = match message.as_ref().and_then(Type::as_str) {
-            Some(message) => message.trim().to_owned(),
-            None => format!("`{}` is false", shorten(source)),
-        };
-        Some(Rejection { message, is_failure: false })
     }
 }

@@ -12,7 +12,10 @@ mod checker;
 mod context;
 mod custom;
 mod cycles;
+mod directories;
+mod fileset;
 mod ignored_changes;
+mod input;
 mod inputs;
 mod interface;
 mod legacy;
@@ -26,6 +29,7 @@ mod repetition;
 mod resources;
 mod scenarios;
 mod secrets;
+mod template_source;
 mod test_files;
 mod value_rules;
 mod variables;
@@ -46,7 +50,7 @@ use crate::omission::Omissions;
 use crate::providers::Member;
 use crate::span::{Areas, Span};
 use crate::syntax::document::Node;
-use crate::types::{Functions, STANDARD_TABLE, Type, TypeTable};
+use crate::types::{Functions, STANDARD_TABLE, Type, TypeTable, infer_constant};
 use checker::{Checker, Finding, GivenValues};
 use foldhash::HashSet;
 use std::cell::LazyCell;
@@ -113,6 +117,13 @@ impl Typing {
         } else {
             Arc::new(Self::new(module, files))
         }
+    }
+
+    /// Returns what is known about the value of an attribute whatever the inputs of the module are.
+    pub(crate) fn value_of(&self, attribute: Node<'_>) -> Type {
+        // Inference skips literals that are certainly valid.
+        let inferred = self.types.get(attribute.file, attribute.value_span());
+        inferred.unwrap_or_else(|| infer_constant(attribute).of)
     }
 
     /// Checks whether a variable has a valid default that is `null`.

@@ -3,7 +3,7 @@
 
 use super::checker::Checker;
 use super::context::Section;
-use super::references::{MODULE, ROOT};
+use super::directories::{ROOT, split_path};
 use crate::db::{EntryKind, SMALL_FILE};
 use crate::terraform::model::{Module, callers, reachable};
 use crate::types::{File, FileRequest, Scope, Type};
@@ -19,13 +19,13 @@ impl Checker<'_> {
         }
 
         // In a called module, a path without `path.module` starts in the directory of whichever root module
-        // runs it, so the file cannot be read.
-        let directory = &self.module.directory;
-        if base == ROOT && !callers(directory, self.files).is_empty() {
+        // runs it. Without a scenario, that is not known, so the file cannot be read.
+        let Some(directory) = &self.directory_of(base) else {
             // A scenario only reports a missing file in a directory that is known to exist; see below.
-            let is_missing = !self.is_planning() && self.is_missing_in_all_roots(relative);
+            let is_missing =
+                base == ROOT && !self.is_planning() && self.is_missing_in_all_roots(relative);
             return is_missing.then_some(File::Missing);
-        }
+        };
 
         let Some(located) = self.files.locate(directory, relative) else {
             // A scenario only reports a missing file if its directory exists. Otherwise a build may create
@@ -104,19 +104,4 @@ impl Checker<'_> {
         relative.iter().any(|name| name == ".terraform")
             || self.files.is_build_product(directory, relative)
     }
-}
-
-/// Splits a path into the directory that it starts in, [`MODULE`] or [`ROOT`], and the rest. A relative
-/// path starts in `ROOT`. Returns `None` if the path is absolute, is not known, or has a backslash.
-fn split_path(path: &Type) -> Option<(&str, &Path)> {
-    let (base, relative) = match path.as_str() {
-        Some(text) if text.starts_with(['/', '~']) || text.contains(':') => return None,
-        Some(text) => (ROOT, text),
-        None => path.as_path()?.split_once('/')?,
-    };
-    if ![MODULE, ROOT].contains(&base) || relative.contains('\\') {
-        return None;
-    }
-
-    Some((base, Path::new(relative.trim_start_matches('/'))))
 }

@@ -3,6 +3,7 @@
 use super::FUNCTIONS;
 use super::checker::Checker;
 use super::context::Section;
+use super::directories::{MODULE, ROOT};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::unknown_attribute;
@@ -17,11 +18,6 @@ use crate::types::{
 };
 use hcl_edit::expr::{Expression, FuncCall};
 use std::rc::Rc;
-
-/// The placeholder for `path.module` in a partly known string. See [`Type::partial`].
-pub(super) const MODULE: &str = "\u{1}";
-/// The placeholder for `path.root`.
-pub(super) const ROOT: &str = "\u{2}";
 
 impl Scope for Checker<'_> {
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
@@ -79,6 +75,13 @@ impl Scope for Checker<'_> {
         problems: &mut Vec<Problem>,
     ) -> Option<Type> {
         providers::check_call(&mut self.bindings.providers, call, name, arguments, problems)
+    }
+
+    fn evaluate_call(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
+        match (call.name.name.as_str(), arguments) {
+            ("fileset", [directory, pattern]) => self.evaluate_fileset(directory, pattern),
+            _ => None,
+        }
     }
 
     fn file(&mut self, path: &Type, request: FileRequest) -> File {
@@ -242,8 +245,8 @@ impl<'m> Checker<'m> {
                     available,
                 ))
             }
-            ("path", "module") => Type::partial(MODULE),
-            ("path", "root") => Type::partial(ROOT),
+            ("path", "module") => Type::gap(MODULE),
+            ("path", "root") => Type::gap(ROOT),
             ("path", "cwd") | ("terraform" | "tofu", "workspace") => Type::STRING,
             ("terraform" | "tofu", "applying") => Type::BOOL.marked(Marks::EPHEMERAL),
             _ => self.report_invalid(unknown_built_in(root, name, reference.steps[0].span)),

@@ -3,6 +3,7 @@
 
 use super::checker::{Checker, find};
 use super::context::Occasions;
+use super::cycles::Carrier;
 use crate::eval::Number;
 use crate::messages::{exposed_value, invalid_repetition, late_repetition};
 use crate::syntax::document::{Node, ValueRef};
@@ -41,8 +42,10 @@ impl<'m> Checker<'m> {
     /// Checks `count` and `for_each` among the items of a block. Updates the context for the remaining items:
     /// it defines `count.index` and `each`, and limits when they are evaluated.
     pub(super) fn check_repetition(&mut self, items: &[Node<'m>]) {
+        self.context.carrier = Carrier::Repetition;
         let count = find(items, "count").map(|count| self.check_count(count));
         let collection = find(items, "for_each").map(|for_each| self.check_for_each(for_each));
+        self.context.carrier = Carrier::Whole;
 
         for value in count.iter().chain(&collection) {
             if value.is_present()

@@ -2,6 +2,7 @@
 
 use super::checker::{Checker, find};
 use super::context::{Occasions, Section};
+use super::cycles::Carrier;
 use crate::messages::exposed_value;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
@@ -57,6 +58,7 @@ impl<'m> Checker<'m> {
     pub(super) fn check_resource(&mut self, items: &[Node<'m>]) {
         self.check_repetition(items);
         self.check_lifecycle(items);
+        self.check_template_source(items);
 
         let mut connection = None;
         let mut has_destroy_provisioner = false;
@@ -123,7 +125,10 @@ impl<'m> Checker<'m> {
                 "ignore_changes" => self.check_ignored_changes(item),
                 "replace_triggered_by" => self.check_triggers(item),
                 "enabled" => {
+                    self.context.carrier = Carrier::Repetition;
                     let value = self.infer(item);
+                    self.context.carrier = Carrier::Whole;
+
                     self.expect_type(item, &value, &Type::BOOL);
                     // Like `count`, OpenTofu's `enabled` can keep a plan from evaluating the block.
                     self.context.limit(Occasions::InGuardedPlans);

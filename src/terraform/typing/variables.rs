@@ -3,12 +3,12 @@
 use super::OLDER_FUNCTIONS;
 use super::checker::{Checker, find, flag};
 use super::context::Section;
-use super::interface::{Input, Rejection, Validation};
+use super::input::{Input, Rejection, Validation};
 use crate::messages::{failed_validation, invalid_type, wrong_type};
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
 use crate::types::{Collection, Marks, Type, declared_type, infer_constant};
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 /// The valid default of a variable, converted to its type.
 pub(super) struct DefaultValue {
@@ -107,7 +107,6 @@ impl<'m> Checker<'m> {
             may_be_ephemeral: ephemeral != Some(false),
             validations: blocks.map(validation).collect(),
             forwards: Vec::new(),
-            exposure: OnceLock::new(),
         }
     }
 

@@ -64,7 +64,8 @@ impl Mocks {
             |item: Item<'_>| item.name() == "skip_outputs" || item.name().ends_with("with_state");
         let commands = block.attribute("mock_outputs_allowed_terraform_commands");
         let may_apply_with_state = block.children().any(has_setting)
-            && commands.is_none_or(|commands| may_allow_apply(&checker.type_of(commands)));
+            && commands
+                .is_none_or(|commands| allows(&checker.type_of(commands), "apply") != Some(false));
 
         let skips_real_outputs = block
             .attribute("skip_outputs")
@@ -78,11 +79,11 @@ impl Mocks {
     }
 }
 
-/// Checks whether a list of the commands that use mocks may include `apply`. An empty list stands for all.
-fn may_allow_apply(commands: &Type) -> bool {
-    !commands.is_constant()
-        || commands.length().unwrap_or(0) == 0
-        || commands.parts().any(|command| command.as_str() == Some("apply"))
+/// Returns whether the list of the commands that use mocks allows `command`, if that is known. An empty list
+/// stands for all.
+pub(super) fn allows(commands: &Type, command: &str) -> Option<bool> {
+    let is_listed = commands.parts().any(|listed| listed.as_str() == Some(command));
+    commands.is_constant().then(|| is_listed || commands.length().unwrap_or(0) == 0)
 }
 
 /// Checks the name of an output of the dependency that `block` defines, and returns its type. Returns
@@ -123,7 +124,7 @@ fn check_output<'a>(
 
     // The state can come from a different version of the module, so mistakes with the type are warnings.
     if let Some(output_type) = output_type {
-        return Some(output_type.outline().marked(Marks::DEFERRED));
+        return Some(output_type.erased().marked(Marks::DEFERRED));
     }
 
     let fields = outputs.fields().unwrap_or_default().iter();

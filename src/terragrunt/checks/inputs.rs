@@ -2,6 +2,7 @@
 //! missing inputs and wrong types.
 
 use super::CHECKED_FILE;
+use super::passed_outputs;
 use super::read_inputs::misspellings;
 use super::unit_module::UnitModule;
 use crate::db::{Files, ParsedFile, parent};
@@ -98,13 +99,9 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
                 || ExtraArguments::of(unit, files).may_set(name);
             Severity::warning_if(has_own_files || may_be_overridden)
         };
-        let inputs_type = checker.type_of(inputs);
-        diagnostics.extend(check_types(
-            inputs,
-            &inputs_type,
-            &Interface::of(source, files),
-            severity,
-        ));
+        let interface = Interface::of(source, files);
+        diagnostics.extend(check_types(inputs, &checker.type_of(inputs), &interface, severity));
+        diagnostics.extend(passed_outputs::check(checker, inputs, source));
     }
 
     // An included or copied file runs with other files around it, so the diagnostics may not hold there.
@@ -171,7 +168,7 @@ fn may_be_read(path: &Path, name: &str, files: Files<'_>) -> bool {
     Readers::around(path, files).readers_of(path).into_iter().any(may_read)
 }
 
-/// Checks the types of inputs. They reach the module as text: strings as they are, and the rest as JSON.
+/// Checks the inputs against the types of their variables.
 fn check_types(
     inputs: Item<'_>,
     inputs_type: &Type,
@@ -187,28 +184,32 @@ fn check_types(
     for field in inputs_type.fields().unwrap_or_default() {
         let Some(variable_type) = interface.variable_type(&field.name) else { continue };
 
-        // Any text fits a string variable, and text that looks like code may fit any other.
-        let text = convert(&field.of, &Type::STRING).ok();
-        if matches!(variable_type.shape(), Shape::String(_))
-            || text.as_ref().is_some_and(may_be_code)
-        {
-            continue;
-        }
-
-        let given = match &text {
-            Some(text) if variable_type.is_primitive() => text,
-            _ => &field.of,
-        };
-        let given = if interface.is_secret_variable(&field.name) { &given.hidden() } else { given };
+        let Some(given) = as_received(&field.of, variable_type) else { continue };
+        let given = if interface.is_secret_variable(&field.name) { given.hidden() } else { given };
 
         let value = values_by_key.get(&*field.name).copied().unwrap_or(whole_value);
         let type_errors =
-            mismatches(inputs.node.document(), &field.name, value, given, variable_type);
+            mismatches(inputs.node.document(), &field.name, value, &given, variable_type);
         diagnostics.extend(
             type_errors.into_iter().map(|diagnostic| diagnostic.at_most(severity(&field.name))),
         );
     }
     diagnostics
+}
+
+/// Returns the value that Terraform converts to `variable_type` for an input, if that is known. Inputs reach
+/// the module as text: strings as they are, and the rest as JSON.
+pub(super) fn as_received(input: &Type, variable_type: &Type) -> Option<Type> {
+    let text = convert(input, &Type::STRING).ok();
+    if matches!(variable_type.shape(), Shape::String(_)) {
+        return text;
+    }
+
+    match text {
+        Some(text) if may_be_code(&text) => None,
+        Some(text) if variable_type.is_primitive() => Some(text),
+        _ => Some(input.clone()),
+    }
 }
 
 /// Checks whether a string may be the source of a list, an object or `null`, such as `"[1, 2]"`.

@@ -12,6 +12,7 @@ mod imports;
 mod inputs;
 mod leniency;
 mod merging;
+mod passed_outputs;
 mod paths;
 mod read_inputs;
 mod stack;

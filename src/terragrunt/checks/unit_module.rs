@@ -114,7 +114,7 @@ fn outputs_as_object(module: &Module, interface: Option<&Interface>) -> Type {
     Type::object(module.symbols(SymbolKind::Output).map(|output| {
         let name = output.symbol.name();
         match interface.and_then(|interface| interface.output_type(name)) {
-            Some(output_type) => Field::new(name, output_type.outline()),
+            Some(output_type) => Field::new(name, output_type.erased()),
             None => Field::new(name, Type::UNKNOWN),
         }
     }))

@@ -15,7 +15,7 @@ const DURATION_UNITS: [&str; 8] = ["ns", "us", "\u{b5}s", "\u{3bc}s", "ms", "s",
 pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
     match (rule, arguments) {
         ("jsondecode", [text]) => decode_json(text),
-        ("yamldecode", [text]) => Ok(text.as_str().and_then(yaml::decode)),
+        ("yamldecode", [text]) => decode_yaml(text),
         _ => {
             check_arguments(rule, arguments)?;
             Ok(None)
@@ -62,6 +62,18 @@ fn decode_json(text: &Type) -> Outcome {
     match json::parse(text) {
         Ok(document) => Ok(Some(infer_json(None, text, &document.value).of)),
         Err(_) => invalid(0, "expected valid JSON"),
+    }
+}
+
+fn decode_yaml(text: &Type) -> Outcome {
+    let Some(text) = text.as_str() else { return Ok(None) };
+    if let Some(value) = yaml::decode(text) {
+        return Ok(Some(value));
+    }
+
+    match yaml::find_error(text) {
+        Some(reason) => invalid(0, &reason),
+        None => Ok(None),
     }
 }
 

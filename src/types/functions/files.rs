@@ -9,7 +9,6 @@ use crate::types::StepBudget;
 use crate::types::infer::Inference;
 use crate::types::marks::Marks;
 use crate::types::scope::{Certainty, File, FileRequest, Problem, Reference, Scope};
-use crate::types::source::infer;
 use crate::types::template_file::TemplateFile;
 use crate::types::value::Type;
 use hcl_edit::expr::FuncCall;
@@ -40,6 +39,7 @@ struct TemplateScope<'a> {
     values: &'a Type,
     functions: Option<&'static Functions>,
     budget: Option<Rc<StepBudget>>,
+    is_planning: bool,
     /// First use of each name that is not defined.
     missing: Vec<(String, Span)>,
 }
@@ -64,6 +64,49 @@ impl Scope for TemplateScope<'_> {
     fn functions(&self) -> Option<&'static Functions> {
         self.functions
     }
+
+    fn is_planning(&self) -> bool {
+        self.is_planning
+    }
+}
+
+/// The places at which the mistakes in a template are reported.
+#[derive(Clone, Copy)]
+pub(crate) struct TemplateSpans {
+    /// The expression that names the file.
+    pub(crate) path: Span,
+    /// The expression with the variables.
+    pub(crate) variables: Span,
+}
+
+/// Returns the problems in the template at `path`, for something else than `templatefile` that renders it with
+/// `values`. A missing file is not among them.
+pub(crate) fn check_template_file(
+    scope: &mut dyn Scope,
+    path: &Type,
+    values: &Type,
+    spans: TemplateSpans,
+) -> Vec<Problem> {
+    let mut inference = Inference::new(scope, "", &|span| span);
+    if file_name(path).is_some()
+        && let File::Template(template) = inference.scope.file(path, FileRequest::Template)
+    {
+        inference.check_template(path, &template, values, spans);
+    }
+    inference.problems
+}
+
+/// Returns the last name of a path, unless it is unknown, or a message about the file would reveal a secret.
+fn file_name(path: &Type) -> Option<&str> {
+    if path.marks().has(Marks::CONFIDENTIAL) {
+        return None;
+    }
+    path.as_path()?.rsplit('/').next()
+}
+
+/// Returns the name of a file for messages.
+fn display_name(path: &Type) -> &str {
+    file_name(path).filter(|_| !path.marks().has(Marks::HIDDEN)).unwrap_or("…")
 }
 
 impl Inference<'_> {
@@ -81,13 +124,7 @@ impl Inference<'_> {
             _ => return None,
         };
 
-        // A message about the file would reveal its secret path.
-        if path.marks().has(Marks::CONFIDENTIAL) {
-            return None;
-        }
-
-        let name = path.as_path()?.rsplit('/').next()?;
-        let display_name = if path.marks().has(Marks::HIDDEN) { "…" } else { name };
+        let name = file_name(path)?;
 
         // The name decides, since functions such as `filemd5` share the rule of `file` but return a hash.
         let request = match signature.name {
@@ -109,15 +146,17 @@ impl Inference<'_> {
                     };
                 self.fail(
                     certainty,
-                    missing_file::missing(self.argument_span(call, 0), display_name),
+                    missing_file::missing(self.argument_span(call, 0), display_name(path)),
                 );
                 None
             }
             File::Text(text) => Some(Type::string(text).marked(Marks::OF_FILE)),
             File::Template(template) => {
-                self.fuel = self.fuel.saturating_sub(template.source().len());
-                let values = values?.clone().marked(path.marks());
-                self.check_template(call, display_name, &template, &values)
+                let spans = TemplateSpans {
+                    path: self.argument_span(call, 0),
+                    variables: self.argument_span(call, 1),
+                };
+                self.check_template(path, &template, values?, spans)
             }
         }
     }
@@ -133,18 +172,19 @@ impl Inference<'_> {
         }
     }
 
-    /// Checks the template in the file `name` with the variables in `values`. Returns the result of
-    /// the call, if anything is known of it.
+    /// Checks the template at `path` with the variables in `values`. Returns the rendered text, if anything is
+    /// known of it.
     fn check_template(
         &mut self,
-        call: &FuncCall,
-        name: &str,
+        path: &Type,
         template: &TemplateFile,
         values: &Type,
+        spans: TemplateSpans,
     ) -> Option<Type> {
-        let position = |span: Span| format!("{name}:{}", template.line_and_column(span));
-        let path_span = self.argument_span(call, 0);
-        let variables_span = self.argument_span(call, 1);
+        self.fuel = self.fuel.saturating_sub(template.source().len());
+        let values = &values.clone().marked(path.marks());
+        let position =
+            |span: Span| format!("{}:{}", display_name(path), template.line_and_column(span));
 
         // The tool only renders the template once it knows the object with the variables.
         let at_most = if values.is_present() { Certainty::Always } else { Certainty::Evaluated };
@@ -153,21 +193,24 @@ impl Inference<'_> {
         let tree = match &template.tree {
             Ok(tree) => tree.as_ref()?,
             Err(error) => {
-                let diagnostic = invalid_template::syntax(path_span, &position(*error));
+                let diagnostic = invalid_template::syntax(spans.path, &position(*error));
                 return Some(self.fail(certainty, diagnostic));
             }
         };
 
-        let functions = self.scope.functions();
-        let mut scope =
-            TemplateScope { values, functions, budget: self.budget.clone(), missing: Vec::new() };
-        let inferred =
-            infer(&mut scope, tree, template.source(), &|span| template.span_in_heredoc(span));
+        let mut scope = TemplateScope {
+            values,
+            functions: self.scope.functions(),
+            budget: self.budget.clone(),
+            is_planning: self.is_planning,
+            missing: Vec::new(),
+        };
+        let inferred = template.render(tree, &mut scope);
 
         for (_, span) in scope.missing {
             self.fail(
                 certainty,
-                invalid_template::missing_variable(variables_span, &position(span)),
+                invalid_template::missing_variable(spans.variables, &position(span)),
             );
         }
 
@@ -179,7 +222,7 @@ impl Inference<'_> {
             let at = position(problem.diagnostic.span);
             self.fail(
                 certainty.min(problem.certainty),
-                invalid_template::fails(path_span, &at, lint),
+                invalid_template::fails(spans.path, &at, lint),
             );
         }
 
@@ -189,10 +232,7 @@ impl Inference<'_> {
         }
 
         // Known text is content of the file, and its marks keep it out of messages.
-        let result = match template.result() {
-            known if known.text().is_some() => known.clone().marked(Marks::OF_FILE),
-            unknown => unknown.clone(),
-        };
-        Some(result.marked(inferred.of.marks()))
+        let has_text = inferred.of.text().is_some();
+        Some(inferred.of.marked(Marks::OF_FILE.when(has_text)))
     }
 }

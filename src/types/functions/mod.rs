@@ -28,6 +28,7 @@ mod strings;
 mod try_can;
 mod yaml;
 
+pub(crate) use files::{TemplateSpans, check_template_file};
 pub(crate) use yaml::decode as decode_yaml;
 
 use super::constraint::constraint;

@@ -1,7 +1,7 @@
 //! Decoding of YAML for `yamldecode`.
 //!
 //! Terraform reads a mix of YAML 1.1 and 1.2 with a parser of its own. A value that it might read
-//! differently is unknown, and so is a text that the parser here rejects.
+//! differently is unknown, and so is a text that only the parser here may reject.
 
 use crate::eval::Number;
 use crate::types::value::{Collection, Field, Type};
@@ -21,6 +21,19 @@ const ENTRIES_PER_BYTE: usize = 1;
 
 /// The ID that the parser gives to a node without an anchor.
 const NO_ANCHOR: usize = 0;
+
+/// The errors of the parser for which Terraform rejects the text too. For most others, such as a wrong
+/// indentation inside of brackets or quotes, its parser is more lenient.
+const CERTAIN_ERRORS: [&str; 8] = [
+    "block sequence entries are not allowed in this context",
+    "mapping values are not allowed in this context",
+    "simple key expect ':'",
+    "simple key expected",
+    "while parsing a block collection, did not find expected '-' indicator",
+    "while parsing a block mapping, did not find expected key",
+    "while parsing node, found unknown anchor",
+    "while scanning a quoted scalar, found unexpected end of stream",
+];
 
 /// A sequence or a mapping whose end has not been read yet.
 struct OpenCollection {
@@ -81,6 +94,24 @@ pub(crate) fn decode(text: &str) -> Option<Type> {
     }
 
     if documents.len() == 1 { documents.pop() } else { None }
+}
+
+/// Returns the reason why Terraform certainly cannot decode a text. It does not quote the text.
+pub(super) fn find_error(text: &str) -> Option<String> {
+    let mut documents = 0;
+    for event in Parser::new_from_str(text.trim_start_matches('\u{feff}')) {
+        match event {
+            Ok((Event::DocumentStart(_), _)) => documents += 1,
+            Ok(_) => {}
+            Err(error) if CERTAIN_ERRORS.contains(&error.info()) => {
+                let line = error.marker().line();
+                return Some(format!("expected valid YAML, found a syntax error in line {line}"));
+            }
+            Err(_) => return None,
+        }
+    }
+
+    (documents > 1).then(|| format!("expected one YAML document, found {documents}"))
 }
 
 /// Returns the number of entries of a mapping, including those that are merged into it.

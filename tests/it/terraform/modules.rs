@@ -34,7 +34,7 @@ run "setup" {
   }
 }
 "#;
-    let main = "resource \"a\" \"b\" {}\n";
+    let main = "resource \"a\" \"b\" {}\noutput \"o\" {\n  value = 1\n}\n";
     let mock = "override_resource {\n  target = module.m.a.b\n}\n";
     assert_right(&[("main.tf", main), ("tests/mock.tftest.hcl", mock)]);
     assert_right(&[("main.tf", main), ("tests/unit.tftest.hcl", test)]);

@@ -38,6 +38,11 @@ fn defaults_versions_and_addresses_have_their_verdicts() {
     assert_verdicts(include_str!("plans.txt"), &lints);
 }
 
+#[test]
+fn outputs_templates_and_tests_have_their_verdicts() {
+    assert_verdicts(include_str!("boundaries.txt"), &FAILURES);
+}
+
 fn assert_verdicts(table: &'static str, others: &[&str]) {
     let dir = TestDir::new(&[]);
     let cases = cases_in(table);

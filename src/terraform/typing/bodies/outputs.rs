@@ -6,7 +6,7 @@ use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::checker::{Checker, find, flag};
 use crate::terraform::typing::context::Section;
-use crate::types::{Certainty, Marks, Type};
+use crate::types::{Certainty, Marks, Scope, Type};
 
 /// The `sensitive` and `ephemeral` arguments of an output. Each is `None` if it is not a literal, and nothing
 /// is reported about it then.
@@ -90,12 +90,14 @@ impl<'m> Checker<'m> {
         let OutputFlags { is_sensitive, is_ephemeral } = flags;
 
         // Marks on parts do not count here, since the plans of callers mark a listed output as a whole.
-        if value.marks().has(Marks::SENSITIVE) && is_sensitive == Some(false) {
+        let is_unmarked = value.marks().has(Marks::SENSITIVE) && is_sensitive == Some(false);
+        if is_unmarked && !self.is_planning() {
             self.unmarked_sensitive_outputs.push(output.id);
         }
 
-        // Callers only see the marks that the output declares.
-        let kept = Marks::SENSITIVE.when(is_sensitive == Some(true))
+        // Before a plan, callers only see the marks that the output declares.
+        let kept = Marks::SENSITIVE
+            .when(is_sensitive == Some(true) || (is_unmarked && self.is_planning()))
             | Marks::EPHEMERAL.when(is_ephemeral == Some(true) && marks.has(Marks::EPHEMERAL));
         self.declaration_values[output.id] =
             Some(value.unmarked(Marks::SENSITIVE | Marks::EPHEMERAL).marked(kept));

@@ -8,7 +8,7 @@ pub(super) use conversion::convert_attribute;
 use super::FUNCTIONS;
 use super::checker::Checker;
 use super::context::Occasions;
-use super::interface::{Forward, Input, Rejection};
+use super::input::{Forward, Input, Rejection};
 use crate::messages::{failed_validation, wrong_type};
 use crate::span::Span;
 use crate::syntax::document::Node;

@@ -1,20 +1,19 @@
 //! The calls of modules in a scenario. Each instance of a call is a scenario for the called module.
 
 use super::MAX_EVALUATIONS;
-use super::exposure::exposing_instance;
 use super::planner::Planner;
-use super::plans::Observed;
+use super::plans::{Observed, Purpose};
 use super::scenario::{CallSite, Layer, Scenario, Unset};
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::unwrapped;
 use crate::terraform::model::Declaration;
-use crate::terraform::typing::block_references::{any_instances, with_instances};
 use crate::terraform::typing::checker::find;
+use crate::terraform::typing::directories::into_called;
 use crate::terraform::typing::inputs::Given;
 use crate::types::{Shape, Type};
 use hcl_edit::expr::Expression;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 /// A scenario for the module in a directory.
 #[derive(Clone)]
@@ -23,8 +22,13 @@ pub(super) struct Call {
     pub(super) scenario: Scenario,
 }
 
+pub(super) fn is_local(call: &Declaration) -> bool {
+    call.source().is_some_and(|source| source.local_path().is_some())
+}
+
 impl<'m> Planner<'m> {
-    /// Evaluates the arguments of each instance of a call, and returns the values in them.
+    /// Evaluates the arguments and the outputs of each instance of a call, and returns the values in the
+    /// arguments.
     pub(super) fn plan_call(
         &mut self,
         call: &'m Declaration,
@@ -37,12 +41,16 @@ impl<'m> Planner<'m> {
             // The instances are not known. The arguments as inferred without a scenario still hold whenever
             // the module is called, so the called module is evaluated with them.
             assume_enabled(&items, &mut arguments);
-            self.add_call(call, &arguments, None);
-            self.checker.declaration_values[call.id] = self.call_value(call, &arguments, None);
+            let without_environment = Scenario { environment: None, ..scenario.clone() };
+            let runs =
+                Vec::from_iter(self.scenario_of_call(call, &arguments, &without_environment));
+            self.checker.declaration_values[call.id] = self.call_value(call, None, &runs);
+            self.add_runs(call, runs);
             return None;
         };
 
         let mut observed = Vec::new();
+        let mut runs = Vec::new();
         for context in instances.contexts(&self.checker.context) {
             self.checker.context = context;
             for new in self.checker.check_arguments(call, &items) {
@@ -51,68 +59,70 @@ impl<'m> Planner<'m> {
                 }
             }
 
-            self.add_call(call, &arguments, scenario.environment.as_deref());
+            runs.extend(self.scenario_of_call(call, &arguments, scenario));
             self.check_custom(call, scenario);
             observed.push(self.checker.finish_instance());
         }
 
-        self.checker.declaration_values[call.id] =
-            self.call_value(call, &arguments, instances.keys());
+        self.checker.declaration_values[call.id] = self.call_value(call, Some(&instances), &runs);
+        self.add_runs(call, runs);
         Some(observed)
     }
 
-    /// Returns the value of a call if the scenario adds something to its type: the `keys` of its instances,
-    /// or outputs that its arguments make sensitive.
-    fn call_value(
+    /// Returns the scenario that one instance of a call gives to the called module, if that module is known.
+    fn scenario_of_call(
         &self,
         call: &Declaration,
         arguments: &[Given],
-        keys: Option<Type>,
-    ) -> Option<Type> {
-        let called = self.checker.graph.called(call.id);
-        let exposing =
-            called.and_then(|called| exposing_instance(&self.checker, called, arguments));
-
-        if let Some(keys) = keys {
-            let instance = exposing.unwrap_or_else(|| self.checker.call_instance(call));
-            return Some(with_instances(&keys, &instance));
-        }
-        match call.repetition {
-            Some(repetition) => Some(any_instances(repetition, exposing?)),
-            None => exposing,
-        }
-    }
-
-    /// Records the scenario of one instance of a call of a local module.
-    fn add_call(&mut self, call: &Declaration, arguments: &[Given], environment: Option<&Path>) {
-        let is_local = call.source().is_some_and(|source| source.local_path().is_some());
-        let Some(called) = self.checker.graph.called(call.id).filter(|_| is_local) else { return };
+        outer: &Scenario,
+    ) -> Option<Scenario> {
+        self.checker.graph.called(call.id)?;
+        let module = self.checker.module;
 
         // The arguments of a call with overrides are in several files, and a layer has only one.
-        let (given, unset) = if call.overrides.is_empty() {
-            (arguments.to_vec(), Unset::Default)
+        let (arguments, unset) = if call.overrides.is_empty() {
+            (arguments, Unset::Default)
         } else {
-            (Vec::new(), Unset::Unknown)
+            (&[][..], Unset::Unknown)
         };
-        let path = self.checker.module.files[call.file].path.clone();
+        let depth = outer.callers.len();
+        let passed = |given: &Given| Given { value: into_called(&given.value, depth), ..*given };
+
+        let path = module.files[call.file].path.clone();
         let layer = Layer {
             call: Some(CallSite {
                 address: call.symbol.address.as_ref().into(),
                 header: call.header,
             }),
             is_checked: true,
-            ..Layer::new(path, given, self.checker.files)
+            ..Layer::new(path, arguments.iter().map(passed).collect(), self.checker.files)
         };
-        let environment = environment.map(Path::to_owned);
-        let scenario = Scenario { layers: vec![layer], unset, environment };
+        Some(Scenario {
+            layers: vec![layer],
+            unset,
+            environment: outer.environment.clone(),
+            callers: outer.callers.iter().chain([&module.directory]).cloned().collect(),
+            is_test: outer.is_test,
+        })
+    }
+
+    /// Records the scenarios that a call gives to a local module.
+    fn add_runs(&mut self, call: &Declaration, runs: Vec<Scenario>) {
+        let Some(called) = self.checker.graph.called(call.id) else { return };
+        if self.purpose == Purpose::Outputs || !is_local(call) {
+            return;
+        }
 
         let directory = &called.module.directory;
-        let earlier = || self.calls.iter().filter(|other| other.directory.as_os_str() == directory);
-        // Keep one scenario beyond the limit, so that the called module notices that there are too many.
-        if earlier().count() <= MAX_EVALUATIONS
-            && !earlier().any(|other| other.scenario.has_same_inputs(&scenario))
-        {
-            self.calls.push(Call { directory: directory.clone(), scenario });
+        for scenario in runs {
+            let earlier =
+                || self.calls.iter().filter(|other| other.directory.as_os_str() == directory);
+            // Keep one scenario beyond the limit, so that the called module notices that there are too many.
+            if earlier().count() <= MAX_EVALUATIONS
+                && !earlier().any(|other| other.scenario.has_same_inputs(&scenario))
+            {
+                self.calls.push(Call { directory: directory.clone(), scenario });
+            }
         }
     }
 }

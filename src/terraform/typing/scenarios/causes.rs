@@ -61,14 +61,32 @@ impl<'a> Causes<'a> {
             direct_causes.insert(0, declaration.id);
         }
 
-        // A value that is written for this scenario explains more than a default.
-        let mut variables = self.variables_behind(direct_causes);
-        variables.sort_by_key(|id| self.scenario.given(*id).is_none());
-        variables.truncate(MAX_CAUSES);
-
         let module = self.sources.module;
         let reported_in = &module.files[file].path;
-        variables.into_iter().map(|id| self.origin(&module.declarations[id], reported_in)).collect()
+        let behind = self.declarations_behind(direct_causes);
+        let of_kind = |kind| {
+            let all = behind.iter().map(|id| &module.declarations[*id]);
+            all.filter(move |found| found.symbol.kind == kind)
+        };
+
+        // A value that is written for this scenario explains more than a default.
+        let mut variables: Vec<&Declaration> = of_kind(SymbolKind::Variable).collect();
+        variables.sort_by_key(|variable| self.scenario.given(variable.id).is_none());
+        variables.truncate(MAX_CAUSES);
+
+        let origins = variables.into_iter().map(|variable| self.origin(variable, reported_in));
+        let call = of_kind(SymbolKind::Module).next().map(|call| self.call(call, reported_in));
+        origins.chain(call).collect()
+    }
+
+    /// Returns the place of a call whose outputs or instances are a cause.
+    fn call(&self, call: &Declaration, reported_in: &Path) -> Related {
+        let path = &self.sources.module.files[call.file].path;
+        Related {
+            file: (path != reported_in).then(|| self.related_file(path)),
+            span: call.header,
+            message: "the value comes from this call".to_owned(),
+        }
     }
 
     /// Returns the place from which a variable gets its value: where it is set, the call that does not set
@@ -103,16 +121,16 @@ impl<'a> Causes<'a> {
             return inside;
         }
 
-        let is_related = |edge: &&Edge| match self.attribute_around(edge) {
-            Some(attribute) => is_repetition(attribute) || attribute.extent().covers(span),
-            None => false,
+        let is_related = |edge: &&Edge| {
+            edge.is_in_repetition()
+                || self.attribute_around(edge).is_some_and(|around| around.extent().covers(span))
         };
         let distance = |edge: &&Edge| edge.span.end.abs_diff(span.start);
         Vec::from_iter(references().filter(is_related).min_by_key(distance).map(Edge::target))
     }
 
-    /// Returns the variables that the values of declarations are computed from, the nearest first.
-    fn variables_behind(&self, mut queue: Vec<usize>) -> Vec<usize> {
+    /// Returns the declarations in `queue`, followed by those that their values are computed from.
+    fn declarations_behind(&self, mut queue: Vec<usize>) -> Vec<usize> {
         let kind = |id: usize| self.sources.module.declarations[id].symbol.kind;
         let mut seen = HashSet::default();
         queue.retain(|id| seen.insert(*id));
@@ -120,18 +138,16 @@ impl<'a> Causes<'a> {
         let mut visited = 0;
         while let Some(&id) = queue.get(visited) {
             for edge in self.references(id) {
-                // A scenario only knows the instance keys of a resource or a call, so only the references in
-                // its `count` or `for_each` can be causes.
-                let is_needed = kind(id) == SymbolKind::Local
-                    || self.attribute_around(edge).is_some_and(is_repetition);
+                // A scenario only knows the instance keys of a resource, so only the references in its
+                // `count` or `for_each` can be causes.
+                let is_needed = matches!(kind(id), SymbolKind::Local | SymbolKind::Module)
+                    || edge.is_in_repetition();
                 if is_needed && seen.insert(edge.target()) {
                     queue.push(edge.target());
                 }
             }
             visited += 1;
         }
-
-        queue.retain(|id| kind(*id) == SymbolKind::Variable);
         queue
     }
 
@@ -139,7 +155,7 @@ impl<'a> Causes<'a> {
     fn references(&self, id: usize) -> impl Iterator<Item = &Edge> {
         let all = self.graph.references(id);
         self.budget.spend(1 + all.len());
-        all.iter().filter(|edge| (self.is_refined)(edge.target()))
+        all.iter().filter(|edge| edge.uses_value() && (self.is_refined)(edge.target()))
     }
 
     fn attribute_around(&self, edge: &Edge) -> Option<Node<'a>> {
@@ -153,8 +169,4 @@ impl<'a> Causes<'a> {
             self.files.get(path)
         }
     }
-}
-
-fn is_repetition(attribute: Node<'_>) -> bool {
-    attribute.is("count") || attribute.is("for_each")
 }

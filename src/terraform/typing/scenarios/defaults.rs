@@ -20,7 +20,7 @@ pub(crate) fn failures_with_defaults(
 ) -> Vec<FileDiagnostic> {
     let mut planner = Planner::new(typing, sources, Purpose::Mistakes, files);
     let layers = ValueFiles::of(typing, files).automatic;
-    planner.run(&Scenario { layers, unset: Unset::Default, environment: None });
+    planner.run(&Scenario { layers, unset: Unset::Default, ..Scenario::default() });
 
     let mut results = ScenarioResults::default();
     planner.finish(&mut results);

@@ -1,9 +1,12 @@
 //! The parts of a declaration that are evaluated again in a scenario.
 
 use super::plans::Observed;
+use super::scenario::Scenario;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::typing::checker::Checker;
+use std::path::PathBuf;
+use std::sync::Arc;
 
 /// The state of the evaluation of one declaration in a scenario.
 #[derive(Default)]
@@ -14,12 +17,22 @@ pub(in crate::terraform::typing) struct Focus {
     pub(in crate::terraform::typing) has_secret: bool,
     /// The values in the current instance.
     pub(in crate::terraform::typing) observed: Observed,
+    /// See [`Scenario::callers`].
+    callers: Arc<[PathBuf]>,
+    /// Whether a value depends on the `callers`, which can differ between scenarios with the same inputs.
+    pub(super) depends_on_callers: bool,
 }
 
 impl Focus {
-    pub(super) fn on(mut references: Vec<(usize, Span)>) -> Self {
+    pub(super) fn on(mut references: Vec<(usize, Span)>, scenario: &Scenario) -> Self {
         references.sort_unstable();
-        Self { references, ..Self::default() }
+        Self { references, callers: Arc::clone(&scenario.callers), ..Self::default() }
+    }
+
+    /// Returns the directories of the calling modules, and records that the declaration depends on them.
+    pub(in crate::terraform::typing) fn read_callers(&mut self) -> &[PathBuf] {
+        self.depends_on_callers = true;
+        &self.callers
     }
 
     fn has_reference_in(&self, item: Node<'_>) -> bool {

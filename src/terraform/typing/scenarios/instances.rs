@@ -8,6 +8,7 @@ use crate::terraform::model::Repetition;
 use crate::terraform::typing::checker::{Checker, find};
 use crate::terraform::typing::context::{BlockIterator, Context, Section};
 use crate::types::{Certainty, Collection, Field, Marks, Type, convert, infer_constant};
+use std::iter::repeat;
 use std::sync::Arc;
 
 /// The instances of a resource or a call.
@@ -51,19 +52,29 @@ impl Instances {
         }
     }
 
-    /// Returns a tuple or an object with an element for each instance of a repeated block.
-    pub(super) fn keys(&self) -> Option<Type> {
+    /// Returns the value of the block from the `values` of its instances, which are in the order of
+    /// [`Self::contexts`]. Returns `None` unless all instances are evaluated.
+    pub(super) fn collect(&self, mut values: impl Iterator<Item = Type>) -> Option<Type> {
         let count = self.count().filter(|count| *count <= MAX_EVALUATIONS)?;
         match self {
-            Self::Count(_) => Some(Type::tuple(vec![Type::UNKNOWN; count])),
+            Self::Count(_) => Some(Type::tuple(values.take(count))),
             Self::ForEach(collection) => {
                 let mut fields = Vec::new();
-                for each in iterators(collection) {
-                    fields.push(Field::new(each.field("key")?.as_str()?, Type::UNKNOWN));
+                for (each, value) in iterators(collection).zip(values) {
+                    fields.push(Field::new(each.field("key")?.as_str()?, value));
                 }
                 Some(Type::object(fields).marked(collection.all_marks() & Marks::ORIGIN))
             }
-            Self::Single { .. } | Self::Unknown(_) => None,
+            Self::Single { exists: true } => values.next(),
+            Self::Single { exists: false } | Self::Unknown(_) => None,
+        }
+    }
+
+    /// Returns a tuple or an object with an unknown element for each instance of a repeated block.
+    pub(super) fn keys(&self) -> Option<Type> {
+        match self {
+            Self::Single { .. } => None,
+            _ => self.collect(repeat(Type::UNKNOWN)),
         }
     }
 }
@@ -116,6 +127,8 @@ impl<'m> Checker<'m> {
     /// Evaluates the arguments and the preconditions of one instance of a resource. Provisioners and
     /// postconditions only run in an apply.
     pub(super) fn plan_resource(&mut self, items: &[Node<'m>]) {
+        self.check_template_source(items);
+
         for &item in items {
             match &*item.name() {
                 "count" | "for_each" | "provider" | "depends_on" | "provisioner" | "connection" => {

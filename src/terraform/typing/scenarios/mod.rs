@@ -2,7 +2,8 @@
 //! them would show.
 //!
 //! Types flow from called modules to their callers, and scenarios the other way. So the [`Typing`] of a
-//! module never depends on its scenarios.
+//! module never depends on its scenarios. The values of outputs come back because the caller evaluates them
+//! itself, with the arguments of each call.
 //!
 //! # Terms
 //!
@@ -16,19 +17,19 @@ mod calls;
 mod causes;
 mod custom;
 mod defaults;
-mod exposure;
 mod focus;
 mod instances;
+mod outputs;
 mod places;
 mod planner;
 mod plans;
 mod scenario;
 mod sources;
+mod test_runs;
 mod value_files;
 mod variables;
 
 pub(crate) use defaults::failures_with_defaults;
-pub(super) use exposure::Exposure;
 pub(super) use focus::Focus;
 pub(crate) use plans::{CauseSearch, Evaluation, Plans, Purpose};
 pub(crate) use sources::evaluated_callers;
@@ -47,7 +48,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Maximum number of scenarios of a module, and of instances of a block, that are evaluated.
-const MAX_EVALUATIONS: usize = 64;
+pub(super) const MAX_EVALUATIONS: usize = 64;
 
 /// The part of the [`Plans`] of a module that is kept after its check: the mistakes, and the inputs that
 /// it gives to other modules.

@@ -7,13 +7,14 @@ use super::calls::Call;
 use super::causes::Causes;
 use super::custom::CustomRun;
 use super::instances::Instances;
+use super::outputs::UsedOutputs;
 use super::places::ReportedPlaces;
 use super::plans::{Evaluation, Observed, Purpose};
 use super::scenario::Scenario;
 use super::{Focus, MAX_EVALUATIONS, ScenarioResults};
 use crate::analysis::cycles::{Order, dependencies_first};
 use crate::db::Files;
-use crate::messages::exposed_value;
+use crate::messages::{exposed_value, late_repetition};
 use crate::omission::OmissionKind;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Sources, SymbolKind};
@@ -37,7 +38,12 @@ pub(super) struct Planner<'m> {
     pub(super) purpose: Purpose,
     pub(super) scripts: OnceCell<Arc<Scripts>>,
     pub(super) custom: Option<CustomRun<'m>>,
-    order: Order,
+    pub(super) order: Order,
+    /// The outputs that the declarations in `order` use. It is computed for the first call.
+    pub(super) used_outputs: OnceCell<UsedOutputs>,
+    /// The steps for the outputs of called modules. They are separate, so that these cannot use up the steps for
+    /// the module itself.
+    pub(super) output_budget: Rc<StepBudget>,
     /// By the ids of the declarations.
     states: Vec<State>,
     /// The number of scenarios that have been evaluated.
@@ -63,8 +69,8 @@ struct State {
     /// Whether its value differs from that in the scenario before.
     has_changed: bool,
     has_instances: Option<bool>,
-    /// Whether it is an output that has a sensitive value, but no `sensitive = true`.
-    is_unmarked_sensitive_output: bool,
+    /// Whether it has to be evaluated in each scenario, since it reads files of the callers.
+    depends_on_callers: bool,
 }
 
 impl<'m> Planner<'m> {
@@ -76,14 +82,29 @@ impl<'m> Planner<'m> {
     ) -> Self {
         let graph = &typing.interface.graph;
         let count = sources.module.declarations.len();
+        let targets_of = |id| graph.references(id).iter().map(Edge::target);
+        let order = dependencies_first(count, 0..count, targets_of);
+        Self::with_order(typing, sources, purpose, order, files)
+    }
+
+    /// Returns a planner that only evaluates the declarations in `order`.
+    pub(super) fn with_order(
+        typing: &'m Typing,
+        sources: &'m Sources<'m>,
+        purpose: Purpose,
+        order: Order,
+        files: Files<'m>,
+    ) -> Self {
         Self {
             typing,
             checker: Checker::resume(typing, sources, files),
             purpose,
             scripts: OnceCell::new(),
             custom: None,
-            order: dependencies_first(count, |id| graph.references(id).iter().map(Edge::target)),
-            states: vec![State::default(); count],
+            order,
+            used_outputs: OnceCell::new(),
+            output_budget: Rc::new(StepBudget::for_size(0)),
+            states: vec![State::default(); sources.module.declarations.len()],
             scenario_count: 0,
             findings: Vec::new(),
             reported: ReportedPlaces::of(&typing.findings),
@@ -91,17 +112,6 @@ impl<'m> Planner<'m> {
             evaluations: HashMap::default(),
             with_skipped_instances: BTreeSet::new(),
         }
-    }
-
-    /// Returns a planner that skips resources, from which no output can get the marks of a variable.
-    pub(super) fn for_outputs(
-        typing: &'m Typing,
-        sources: &'m Sources<'m>,
-        files: Files<'m>,
-    ) -> Self {
-        let mut planner = Self::new(typing, sources, Purpose::Mistakes, files);
-        planner.order.vertices.retain(|id| sources.module.declarations[*id].resource().is_none());
-        planner
     }
 
     /// Evaluates the declarations in a scenario, each after the declarations that it refers to.
@@ -123,9 +133,11 @@ impl<'m> Planner<'m> {
         }
 
         // The references of a `provider` block are not recorded, so it has no place in the order.
-        for provider in module.declarations.iter().filter(|found| found.provider().is_some()) {
-            self.checker.context = Context::default();
-            self.check_custom(provider, scenario);
+        if self.custom.is_some() {
+            for provider in module.declarations.iter().filter(|found| found.provider().is_some()) {
+                self.checker.context = Context::default();
+                self.check_custom(provider, scenario);
+            }
         }
         self.scenario_count += 1;
     }
@@ -145,9 +157,9 @@ impl<'m> Planner<'m> {
         self.states.iter().map(|state| state.has_instances).collect()
     }
 
-    /// Returns the ids of the outputs that have a sensitive value, but no `sensitive = true`.
-    pub(super) fn unmarked_sensitive_outputs(&self) -> Vec<usize> {
-        (0..self.states.len()).filter(|id| self.states[*id].is_unmarked_sensitive_output).collect()
+    /// Checks whether any value depends on the [callers](Scenario::callers).
+    pub(super) fn depends_on_callers(&self) -> bool {
+        self.order.vertices.iter().any(|id| self.states[*id].depends_on_callers)
     }
 
     pub(super) fn has_skipped_instances(&self) -> bool {
@@ -167,6 +179,10 @@ impl<'m> Planner<'m> {
             let addresses = self.with_skipped_instances.into_iter().map(str::to_owned);
             results.omissions.add(OmissionKind::Values, &reason, addresses);
         }
+        if self.output_budget.is_exhausted() {
+            let reason = "the outputs of called modules need more steps than their budget has";
+            results.omissions.add(OmissionKind::Values, reason, None);
+        }
 
         results.findings = self.findings;
         results.calls = self.calls;
@@ -180,16 +196,18 @@ impl<'m> Planner<'m> {
         let references = self.typing.interface.graph.references(id);
         self.checker.budget.spend(1 + references.len());
 
+        let used = || references.iter().filter(|edge| edge.uses_value());
         let is_outdated = !self.states[id].is_evaluated
+            || self.states[id].depends_on_callers
             || declaration.symbol.kind == SymbolKind::Variable
-            || references.iter().any(|edge| self.states[edge.target()].has_changed);
+            || used().any(|edge| self.states[edge.target()].has_changed);
         self.states[id].has_changed = false;
         if !is_outdated {
             return;
         }
 
-        let refined = references.iter().filter(|edge| self.states[edge.target()].is_refined);
-        let focus = Focus::on(refined.map(|edge| (edge.file, edge.span)).collect());
+        let refined = used().filter(|edge| self.is_refined_at(edge));
+        let focus = Focus::on(refined.map(|edge| (edge.file, edge.span)).collect(), scenario);
         let is_affected = !focus.references.is_empty();
         self.checker.focus = Some(focus);
         self.checker.context = Context::of(declaration);
@@ -205,9 +223,32 @@ impl<'m> Planner<'m> {
         state.is_evaluated = true;
         state.is_refined = *value != self.typing.declaration_values[id];
         state.has_changed = *value != before;
+        state.depends_on_callers =
+            self.checker.focus.as_ref().is_some_and(|focus| focus.depends_on_callers);
 
+        // The mistakes in a called module are found in its own scenarios.
+        if self.purpose == Purpose::Outputs {
+            return self.checker.findings.clear();
+        }
         self.keep_findings(declaration, scenario);
-        self.keep_values(declaration, instances);
+        if !scenario.is_test {
+            self.keep_values(declaration, instances);
+        }
+    }
+
+    /// Checks whether the value that a reference selects is refined. Most outputs of a refined call are not.
+    fn is_refined_at(&self, reference: &Edge) -> bool {
+        let id = reference.target();
+        let Some(value) = self.refined_value(id) else { return false };
+
+        let is_repeated = self.checker.module.declarations[id].repetition.is_some();
+        match (reference.output(), self.checker.graph.called(id)) {
+            (Some(output), Some(called)) if !is_repeated => {
+                let name = called.module.declarations[output].symbol.name();
+                value.field(name) != called.instance().field(name)
+            }
+            _ => true,
+        }
     }
 
     /// Updates the value of a declaration, and returns the values in its instances if it has evaluated them.
@@ -236,7 +277,9 @@ impl<'m> Planner<'m> {
     /// Keeps the mistakes in a declaration that were not reported before, with their causes.
     fn keep_findings(&mut self, declaration: &Declaration, scenario: &Scenario) {
         for mut finding in mem::take(&mut self.checker.findings) {
-            if !self.reported.insert(&finding) {
+            // In a test, earlier runs and mocks give values to attributes that are otherwise late.
+            let may_be_known = scenario.is_test && finding.diagnostic.lint == late_repetition::NAME;
+            if may_be_known || !self.reported.insert(&finding) {
                 continue;
             }
 
@@ -271,7 +314,9 @@ impl<'m> Planner<'m> {
 
     /// Runs the custom lints for the current instance of a block.
     pub(super) fn check_custom(&mut self, declaration: &Declaration, scenario: &Scenario) {
-        if let Some(custom) = &mut self.custom {
+        if let Some(custom) = &mut self.custom
+            && !scenario.is_test
+        {
             let is_refined = |id: usize| self.states[id].is_refined;
             custom.check(declaration, &mut self.checker, scenario, &is_refined);
         }
@@ -307,9 +352,6 @@ impl<'m> Planner<'m> {
                 self.checker.check_conditions(precondition, Section::Condition);
             }
         }
-
-        self.states[output.id].is_unmarked_sensitive_output =
-            self.checker.unmarked_sensitive_outputs.pop().is_some();
         is_affected.then(|| vec![self.checker.finish_instance()])
     }
 
@@ -353,6 +395,12 @@ impl<'m> Planner<'m> {
 
         let items = self.checker.sources.items(resource);
         let instances = self.evaluate_repetition(resource, &items)?;
+
+        // An output cannot get the arguments of a resource, only its instance keys.
+        if self.purpose == Purpose::Outputs {
+            self.checker.declaration_values[resource.id] = instances.keys();
+            return None;
+        }
 
         let mut observed = Vec::new();
         for context in instances.contexts(&self.checker.context) {

@@ -28,6 +28,8 @@ pub(crate) enum Purpose {
     /// Everything that may happen counts, since a fix has to be right for all of it. Each block is evaluated,
     /// and a variable that nothing sets has its default. Without a default, it is assumed not to be `null`.
     Proof,
+    /// A caller needs the values of outputs. They are as for [`Self::Mistakes`], but nothing is reported.
+    Outputs,
 }
 
 /// A module after its evaluation in all scenarios. It is freed with the syntax of the module.
@@ -170,6 +172,11 @@ impl Plans {
                 results.presence.push(planner.presence());
             }
             scenarios.push(PlannedScenario { inputs, is_refined: planner.refinements() });
+        }
+
+        // Tests come last, since the values of a declaration are not recorded for them.
+        for inputs in &found.tests {
+            planner.run(inputs);
         }
 
         // If inference has already used up the budget, it has recorded an omission itself.

@@ -3,7 +3,7 @@
 use crate::db::{Files, parent};
 use crate::span::Span;
 use crate::terraform::typing::inputs::Given;
-use crate::types::Type;
+use crate::types::{Marks, Type};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -15,6 +15,10 @@ pub(super) struct Scenario {
     pub(super) unset: Unset,
     /// The file of values or the Terragrunt unit with which the root module is run.
     pub(super) environment: Option<PathBuf>,
+    /// The directories of the modules whose calls lead to this run, starting with the outermost.
+    pub(super) callers: Arc<[PathBuf]>,
+    /// Whether it comes from a test. Tests use made-up values, so lints do not see them.
+    pub(super) is_test: bool,
 }
 
 /// The values that one file gives.
@@ -81,6 +85,11 @@ impl Scenario {
     /// Returns the value that a variable is given, with its layer.
     pub(super) fn given(&self, variable: usize) -> Option<(&Given, &Layer)> {
         self.layers.iter().rev().find_map(|layer| Some((layer.value_for(variable)?, layer)))
+    }
+
+    pub(super) fn has_sensitive_input(&self) -> bool {
+        let mut given = self.layers.iter().flat_map(|layer| layer.given.iter());
+        given.any(|given| given.value.marks().has(Marks::SENSITIVE))
     }
 
     /// Checks whether both have the same values, wherever these are written.

@@ -1,6 +1,7 @@
-//! Where the scenarios of a module come from: its callers, Terragrunt units, and files of values.
+//! Where the scenarios of a module come from: its callers, Terragrunt units, files of values, and tests.
 
 use super::scenario::{Layer, Scenario, Unset};
+use super::test_runs::test_scenarios;
 use super::value_files::ValueFiles;
 use super::{MAX_EVALUATIONS, Plans, Purpose, ScenarioResults};
 use crate::db::{Derived, Files};
@@ -37,6 +38,8 @@ pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBu
 pub(super) struct FoundScenarios {
     /// There is at least one.
     pub(super) scenarios: Vec<Scenario>,
+    /// Those that come from tests. They have a limit of their own, so that they do not displace the others.
+    pub(super) tests: Vec<Scenario>,
     /// Whether the list is complete. It is `false` if a limit has left out a scenario.
     pub(super) is_complete: bool,
     pub(super) omissions: Omissions,
@@ -44,14 +47,15 @@ pub(super) struct FoundScenarios {
 
 impl FoundScenarios {
     fn add(&mut self, scenario: &Scenario) {
-        if self.scenarios.iter().any(|other| other.has_same_inputs(scenario)) {
+        let list = if scenario.is_test { &mut self.tests } else { &mut self.scenarios };
+        if list.iter().any(|other| other.has_same_inputs(scenario)) {
             return;
         }
 
-        if self.scenarios.len() == MAX_EVALUATIONS {
+        if list.len() == MAX_EVALUATIONS {
             self.is_complete = false;
         } else {
-            self.scenarios.push(scenario.clone());
+            list.push(scenario.clone());
         }
     }
 
@@ -69,7 +73,7 @@ impl FoundScenarios {
 
         for caller in evaluated_callers(module, files) {
             let caller_scenarios = match purpose {
-                Purpose::Mistakes => ScenarioResults::of(&caller, files),
+                Purpose::Mistakes | Purpose::Outputs => ScenarioResults::of(&caller, files),
                 Purpose::Proof => {
                     let for_proof = files.get::<ProofScenarios>(&caller);
                     self.is_complete &= for_proof.is_exhaustive;
@@ -108,6 +112,7 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
     let directory = &module.directory;
     let mut found = FoundScenarios {
         scenarios: Vec::new(),
+        tests: Vec::new(),
         is_complete: true,
         omissions: Omissions::default(),
     };
@@ -143,6 +148,12 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
                 found.omissions.add(OmissionKind::Values, reason, None);
                 found.add(&Scenario { environment, ..Scenario::default() });
             }
+        }
+    }
+
+    if purpose == Purpose::Mistakes {
+        for scenario in test_scenarios(typing, &value_files.automatic, files) {
+            found.add(&scenario);
         }
     }
 

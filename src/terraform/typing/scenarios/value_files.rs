@@ -141,7 +141,7 @@ impl ValueFiles {
         let base = Scenario {
             layers: self.automatic.clone(),
             unset: Unset::RealDefault,
-            environment: None,
+            ..Scenario::default()
         };
         let without_selection = self.selected.is_empty().then(|| base.clone());
 

@@ -7,9 +7,9 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::wrong_type;
 use crate::terraform::model::{Declaration, SymbolKind, is_placeholder};
 use crate::terraform::scripts::Scripts;
-use crate::terraform::typing::interface::Input;
+use crate::terraform::typing::input::Input;
 use crate::terraform::typing::variables::DefaultValue;
-use crate::types::{Certainty, Key, Marks, Type, convert};
+use crate::types::{Certainty, Marks, Type};
 
 /// The value of a variable in a scenario.
 struct Assignment {
@@ -28,7 +28,7 @@ impl Planner<'_> {
             needs_validation |= !assignment.is_validated;
             self.set_value(variable, assignment.value);
         }
-        if needs_validation {
+        if needs_validation && self.purpose != Purpose::Outputs {
             self.checker.check_validations(variable);
         }
 
@@ -87,18 +87,13 @@ impl Planner<'_> {
             return Some(Assignment { value: value.clone(), is_validated: true });
         }
 
-        let value = declared.marked(value);
-        let mismatch = match convert(&value, &declared.constraint) {
-            Ok(value) => return Some(Assignment { value, is_validated: false }),
-            Err(mut mismatches) => mismatches.swap_remove(0),
-        };
-
-        // The path to the wrong part could show the keys of a secret.
-        let is_secret = value.all_marks().has(Marks::SECRET);
-        let path = if is_secret { &[] } else { &mismatch.path[..] };
-        let name = format!("{}{}", declared.name, Key::written(path));
-        self.reject(variable, wrong_type::mismatch(variable.name, &name, &mismatch.reason, None));
-        None
+        match declared.convert(value, variable.name) {
+            Ok(value) => Some(Assignment { value, is_validated: false }),
+            Err(diagnostic) => {
+                self.reject(variable, *diagnostic);
+                None
+            }
+        }
     }
 
     /// Returns the value of a variable that no layer sets.

@@ -1,0 +1,230 @@
+//! Checks the `run` blocks of tests against the module that they run: their variables, expected failures and
+//! providers.
+
+use super::Checker;
+use crate::db::Files;
+use crate::diagnostic::Diagnostic;
+use crate::messages::{failed_validation, missing_argument, unknown_argument, unknown_symbol};
+use crate::span::Span;
+use crate::suggest::Budget;
+use crate::syntax::document::Node;
+use crate::syntax::selections::Selections;
+use crate::terraform::address::Address;
+use crate::terraform::model::{Module, SymbolKind, has_finite_calls};
+use crate::terraform::scripts::Scripts;
+use crate::terraform::test_run::{TestRun, is_of_own_module};
+use crate::terraform::typing::{Interface, Typing};
+use crate::types::{StepBudget, Type};
+use foldhash::HashSet;
+use std::rc::Rc;
+
+impl Checker<'_> {
+    pub(super) fn check_test_runs(&mut self) {
+        let Self { module: owner, sources, files, .. } = *self;
+        let budget = Rc::new(StepBudget::for_size(sources.size()));
+        let mut searches = Budget::default();
+        // A value at the top level of a file is checked for each run.
+        let mut reported = HashSet::default();
+
+        for run in TestRun::all(sources) {
+            let mut diagnostics = undefined_providers(run);
+
+            if let Some(directory) = run.directory(owner, files)
+                && has_finite_calls(&directory, files)
+                && let module = files.get::<Module>(&directory)
+                && module.is_complete
+            {
+                let check = RunCheck {
+                    run,
+                    owner,
+                    typing: self.queries.analysis().typing(),
+                    module: &module,
+                    interface: &Interface::of(&directory, files),
+                    budget: &budget,
+                    files,
+                };
+                diagnostics.extend(check.invalid_values());
+                diagnostics.extend(check.impossible_failures());
+
+                // A misspelled name is reported in place of the variable that it leaves without a value.
+                let unknown = check.unknown_variables(&mut searches);
+                if unknown.is_empty() {
+                    diagnostics.extend(check.missing_variables());
+                }
+                diagnostics.extend(unknown);
+            }
+
+            for diagnostic in diagnostics {
+                if reported.insert((run.block.file, diagnostic.span)) {
+                    self.report(run.block.file, diagnostic);
+                }
+            }
+        }
+    }
+}
+
+/// A run with the module that it runs. All of its diagnostics are warnings, since only `terraform test` fails.
+struct RunCheck<'a> {
+    run: TestRun<'a>,
+    /// The module that the test file belongs to, and its types.
+    owner: &'a Module,
+    typing: &'a Typing,
+    /// The module that is run, and its interface.
+    module: &'a Module,
+    interface: &'a Interface,
+    budget: &'a Rc<StepBudget>,
+    files: Files<'a>,
+}
+
+impl RunCheck<'_> {
+    /// Returns the diagnostics for values of the wrong type, and for failed validations that are not expected.
+    fn invalid_values(&self) -> Vec<Diagnostic> {
+        let expected = self.run.expected_failures();
+
+        let mut diagnostics = Vec::new();
+        for attribute in self.run.values() {
+            let name = attribute.name();
+            let Some(input) = self.interface.variable(&name) else { continue };
+            // Only the secrets of the module that a file belongs to are hidden in its excerpts.
+            if self.interface.is_secret_variable(&name) && !is_of_own_module(self.run.block) {
+                continue;
+            }
+
+            let (value, span) = (self.typing.value_of(attribute), attribute.value_span());
+            let is_expected =
+                expected.iter().any(|(address, _)| address.strip_prefix("var.") == Some(&name));
+            let result = if is_expected && self.run.is_plan() {
+                input.convert(&value, span)
+            } else {
+                input.accept(&value, span, self.budget)
+            };
+
+            let Err(diagnostic) = result else { continue };
+            let diagnostic = diagnostic.warning();
+            diagnostics.push(if is_expected && diagnostic.lint == failed_validation::NAME {
+                diagnostic.help("add `command = plan`, since an apply cannot expect this failure")
+            } else {
+                diagnostic
+            });
+        }
+        diagnostics
+    }
+
+    /// Returns the diagnostics for the objects in `expect_failures` that certainly do not fail.
+    fn impossible_failures(&self) -> Vec<Diagnostic> {
+        let check = |(address, span): (String, Span)| {
+            let reason = self.reason_for_success(&address)?;
+            Some(failed_validation::does_not_fail(span, &address, reason))
+        };
+        self.run.expected_failures().into_iter().filter_map(check).collect()
+    }
+
+    /// Returns why no condition of the object at `address` can fail, if that is certain.
+    fn reason_for_success(&self, address: &str) -> Option<&'static str> {
+        let Some(name) = address.strip_prefix("var.") else {
+            let has_conditions = self.module.symbol(address)?.resource()?.has_conditions;
+            return (!has_conditions).then_some("it has no precondition or postcondition");
+        };
+        if self.module.symbol(address).is_none() {
+            return Some("the module has no such variable");
+        }
+
+        let input = self.interface.variable(name)?;
+        let attribute = self.run.values().into_iter().find(|attribute| attribute.is(name));
+        let value = match attribute {
+            Some(attribute) => input.convert(&self.typing.value_of(attribute), Span::at(0)).ok()?,
+            None => Type::UNKNOWN,
+        };
+        // With `nullable = false`, the default would be validated in place of `null`.
+        let is_valid = !value.is_null() && input.is_certainly_valid(&value, self.budget);
+        is_valid.then_some("no validation rejects its value")
+    }
+
+    /// Returns the diagnostics for values in the run that neither the module nor the test file uses.
+    fn unknown_variables(&self, searches: &mut Budget) -> Vec<Diagnostic> {
+        let mut diagnostics = Vec::new();
+        for attribute in self.run.own_values() {
+            let name = attribute.name();
+            let is_used_by_test = || {
+                Selections::with_name(attribute.document(), &name).may_have(|selection| {
+                    selection.root_named("var").is_some() && selection.has_step(0, &name)
+                })
+            };
+            if self.module.named(SymbolKind::Variable, &[&name]).is_some() || is_used_by_test() {
+                continue;
+            }
+
+            let unset = self.module.symbols(SymbolKind::Variable).map(|known| known.symbol.name());
+            let unset = unset.filter(|known| !self.run.own_values().any(|value| value.is(known)));
+            let suggestion = searches.similar_name(&name, unset);
+            diagnostics.push(unknown_argument::ignored(attribute.name_span(), &name, suggestion));
+        }
+        diagnostics
+    }
+
+    /// Returns the diagnostic for the required variables that nothing in the repository sets for the run.
+    fn missing_variables(&self) -> Option<Diagnostic> {
+        // The inputs of a deployed module often come from a wrapper around Terraform.
+        if self.module.has_backend() {
+            return None;
+        }
+
+        let values = self.run.values();
+        let is_in_file = |name: &str| {
+            let mut in_files = self.owner.files.iter().flat_map(|file| &file.values);
+            in_files.any(|value| &*value.name.name == name)
+        };
+
+        let mut missing = Vec::new();
+        for declaration in self.module.symbols(SymbolKind::Variable) {
+            let name = declaration.symbol.name();
+            let is_required = declaration.variable().is_some_and(|variable| !variable.has_default);
+            // A secret is usually passed in the environment.
+            if is_required
+                && !values.iter().any(|value| value.is(name))
+                && !is_in_file(name)
+                && !self.interface.is_secret_variable(name)
+            {
+                missing.push(name);
+            }
+        }
+        if missing.is_empty() || self.run.has_other_inputs(self.owner, self.files) {
+            return None;
+        }
+
+        let scripts = Scripts::around(&self.owner.directory, self.files);
+        missing.retain(|name| !scripts.may_pass(name));
+        let header = self.run.block.header();
+        (!missing.is_empty())
+            .then(|| missing_argument::missing(header, "variable", &missing).warning())
+    }
+}
+
+/// Returns the diagnostics for the entries of `providers` that name no provider of the test file.
+fn undefined_providers(run: TestRun<'_>) -> Vec<Diagnostic> {
+    let text = run.block.document().text();
+    let entries = run.block.attribute("providers").and_then(Node::entries).unwrap_or_default();
+    let blocks =
+        || run.top_level.blocks("provider", 1).chain(run.top_level.blocks("mock_provider", 1));
+
+    let mut diagnostics = Vec::new();
+    for (_, value) in entries {
+        let Some(address) = Address::of(text, value) else { continue };
+        let (Some(name), alias) = (address.name(0), address.name(1)) else { continue };
+
+        if !blocks().any(|block| may_configure(block, name, alias)) {
+            let full_name = [name].into_iter().chain(alias).collect::<Vec<_>>().join(".");
+            diagnostics.push(unknown_symbol::provider_of_test(value.span(), &full_name));
+        }
+    }
+    diagnostics
+}
+
+/// Checks whether a `provider` or `mock_provider` block may have this name and alias.
+fn may_configure(block: Node<'_>, name: &str, alias: Option<&str>) -> bool {
+    let has_alias = match block.attribute("alias") {
+        Some(written) => written.literal().is_none_or(|written| Some(&*written.text) == alias),
+        None => alias.is_none(),
+    };
+    has_alias && block.label().is_some_and(|label| label.text == name)
+}

@@ -1,0 +1,71 @@
+//! The directories in which paths start.
+//!
+//! The text of `path.module` depends on how the module is run. So it is a [gap](Type::gap) in a partly known
+//! string, which is only resolved when a file is read.
+
+use super::checker::Checker;
+use crate::terraform::model::callers;
+use crate::types::{Type, UNKNOWN_GAP};
+use std::path::{Path, PathBuf};
+
+/// The gap for `path.module`.
+pub(super) const MODULE: char = '\u{1}';
+/// The gap for `path.root`.
+pub(super) const ROOT: char = '\u{2}';
+/// The gaps for the `path.module` of each module in a chain of calls, starting with the outermost.
+const CALLERS: [char; 5] = ['\u{4}', '\u{5}', '\u{6}', '\u{7}', '\u{8}'];
+
+/// Returns an argument as the called module sees it. `depth` is the number of calls above the caller.
+pub(super) fn into_called(argument: &Type, depth: usize) -> Type {
+    argument.replace_gap(MODULE, CALLERS.get(depth).copied().unwrap_or(UNKNOWN_GAP))
+}
+
+/// Returns an output as the caller sees it. This undoes [`into_called`].
+pub(super) fn into_caller(output: &Type, depth: usize) -> Type {
+    let output = output.replace_gap(MODULE, UNKNOWN_GAP);
+    match CALLERS.get(depth) {
+        Some(caller) => output.replace_gap(*caller, MODULE),
+        None => output,
+    }
+}
+
+/// Splits a path into the gap for the directory that it starts in, and the rest. A relative path starts in
+/// [`ROOT`]. Returns `None` if the path is absolute, is not known, or has a backslash.
+pub(super) fn split_path(path: &Type) -> Option<(char, &Path)> {
+    let text = path.as_path()?;
+    if text.contains('\\') {
+        return None;
+    }
+    if path.is_constant() {
+        let is_absolute = text.starts_with(['/', '~']) || text.contains(':');
+        return if is_absolute { None } else { Some((ROOT, Path::new(text))) };
+    }
+
+    let base = text.chars().next()?;
+    let rest = text.strip_prefix(base)?;
+    let is_separate = rest.is_empty() || rest.starts_with('/');
+    is_separate.then(|| (base, Path::new(rest.trim_start_matches('/'))))
+}
+
+impl Checker<'_> {
+    /// Returns the directory that a gap stands for, if that is certain.
+    pub(super) fn directory_of(&mut self, gap: char) -> Option<PathBuf> {
+        let own = &self.module.directory;
+        if gap == MODULE {
+            return Some(own.clone());
+        }
+
+        let chain = match &mut self.focus {
+            Some(focus) => focus.read_callers(),
+            None => &[],
+        };
+        if gap != ROOT {
+            let depth = CALLERS.iter().position(|caller| *caller == gap)?;
+            return chain.get(depth).cloned();
+        }
+
+        // A module with callers can be run from the directory of any of them.
+        let outermost = chain.first().unwrap_or(own);
+        callers(outermost, self.files).is_empty().then(|| outermost.clone())
+    }
+}

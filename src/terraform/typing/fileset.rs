@@ -1,0 +1,102 @@
+//! The result of `fileset`: the files in a directory that match a pattern.
+
+use super::checker::Checker;
+use super::context::Section;
+use super::directories::split_path;
+use super::scenarios::MAX_EVALUATIONS;
+use crate::db::{AllEntries, EntryKind, Files};
+use crate::types::{Collection, Marks, Type, convert};
+use globset::GlobBuilder;
+use std::path::Path;
+
+/// Maximum number of files and directories that are listed for one call.
+const MAX_ENTRIES: usize = 1_000;
+
+/// The steps of the budget for compiling a pattern, and for each file that is compared with it.
+const STEPS_PER_PATTERN: usize = 2_000;
+const STEPS_PER_FILE: usize = 16;
+
+impl Checker<'_> {
+    /// Returns the names of the matching files. Returns `None` if there are none, since a build probably
+    /// creates them, or more than a block can have instances that are evaluated.
+    pub(super) fn evaluate_fileset(&mut self, directory: &Type, pattern: &Type) -> Option<Type> {
+        let marks = directory.marks() | pattern.marks();
+        if marks.has(Marks::CONFIDENTIAL)
+            || self.context.section == Section::Test
+            || self.budget.is_exhausted()
+        {
+            return None;
+        }
+
+        let (base, relative) = split_path(directory)?;
+        let directory = self.files.directory(&self.directory_of(base)?, relative)?;
+        let pattern = Pattern::parse(pattern.as_str()?)?;
+
+        self.budget.spend(STEPS_PER_PATTERN);
+        let mut names = pattern.candidates(&directory, self.files)?;
+        self.budget.spend(STEPS_PER_FILE * names.len());
+        let glob = GlobBuilder::new(pattern.text).literal_separator(true).build().ok()?;
+        let matcher = glob.compile_matcher();
+        names.retain(|name| matcher.is_match(name));
+        if names.is_empty() || names.len() > MAX_EVALUATIONS {
+            return None;
+        }
+
+        // The result is deferred, since a build can add files.
+        let names = Type::tuple(names.into_iter().map(Type::string));
+        let set = convert(&names, &Type::collection(Collection::Set, Type::STRING)).ok()?;
+        Some(set.marked(Marks::DEFERRED | (marks & Marks::ORIGIN)))
+    }
+}
+
+/// A pattern such as `policies/*/*.json`.
+struct Pattern<'a> {
+    text: &'a str,
+    /// The directories before the first wildcard, such as `policies/`.
+    prefix: &'a str,
+    /// The number of levels below the prefix in which files can match.
+    depth: usize,
+}
+
+impl<'a> Pattern<'a> {
+    /// Returns `None` for syntax that Terraform may read differently: classes, escapes, empty alternatives, and
+    /// parts such as `..`, which it removes.
+    fn parse(text: &'a str) -> Option<Self> {
+        let is_doubtful = ["[", "\\", "{,", ",,", ",}"].iter().any(|syntax| text.contains(syntax))
+            || text.split('/').any(|part| matches!(part, "" | "." | ".."));
+        if is_doubtful {
+            return None;
+        }
+
+        let wildcard = text.find(['*', '?', '{']).unwrap_or(text.len());
+        let (prefix, rest) = text.split_at(text[..wildcard].rfind('/').map_or(0, |at| at + 1));
+        let depth = if rest.contains("**") { usize::MAX } else { rest.split('/').count() };
+        Some(Self { text, prefix, depth })
+    }
+
+    /// Returns the paths, relative to `directory`, of the files that may match. Returns `None` if there are too
+    /// many, or if an entry is neither a file nor a directory.
+    fn candidates(&self, directory: &Path, files: Files<'_>) -> Option<Vec<String>> {
+        let start = files.directory(directory, self.prefix)?;
+        let mut pending = vec![(start, self.prefix.to_owned(), self.depth)];
+        let mut entries_left = MAX_ENTRIES;
+
+        let mut paths = Vec::new();
+        while let Some((directory, prefix, depth)) = pending.pop() {
+            for (name, kind) in &files.get::<AllEntries>(&directory).0 {
+                entries_left = entries_left.checked_sub(1)?;
+                let path = format!("{prefix}{}", name.to_str()?);
+                match kind {
+                    EntryKind::File => paths.push(path),
+                    EntryKind::Directory if depth == 1 => {}
+                    // The content of `.git` is never read.
+                    EntryKind::Directory if name != ".git" => {
+                        pending.push((directory.join(name), path + "/", depth - 1));
+                    }
+                    EntryKind::Directory | EntryKind::Unreadable => return None,
+                }
+            }
+        }
+        Some(paths)
+    }
+}

@@ -1,0 +1,68 @@
+//! The scenarios that the `run` blocks of tests give to their own module.
+
+use super::scenario::{Layer, Scenario, Unset};
+use crate::db::Files;
+use crate::terraform::model::{Role, Sources, SymbolKind};
+use crate::terraform::test_run::{TestRun, is_of_own_module};
+use crate::terraform::typing::Typing;
+use crate::terraform::typing::inputs::Given;
+use crate::types::{StepBudget, Type};
+use std::rc::Rc;
+
+/// Returns a scenario for each run that plans the whole module and expects it to succeed. `automatic` are the
+/// files of values that Terraform loads by itself.
+pub(super) fn test_scenarios(
+    typing: &Typing,
+    automatic: &[Layer],
+    files: Files<'_>,
+) -> Vec<Scenario> {
+    let module = &*typing.interface.module;
+    if module.files.iter().all(|file| file.role != Role::Test) {
+        return Vec::new();
+    }
+
+    let sources = Sources::new(module, files);
+    let budget = Rc::new(StepBudget::for_size(sources.size()));
+
+    let mut scenarios = Vec::new();
+    for run in TestRun::all(&sources).into_iter().filter(|run| plans_whole_module(*run)) {
+        let path = &module.files[run.block.file].path;
+        let (mut layers, unset) = if run.has_other_inputs(module, files) {
+            (Vec::new(), Unset::Unknown)
+        } else {
+            (automatic.to_vec(), Unset::RealDefault)
+        };
+        layers.push(Layer::of_checked(path.clone(), given_values(run, typing, &budget)));
+
+        let environment = Some(path.clone());
+        scenarios.push(Scenario {
+            layers,
+            unset,
+            environment,
+            is_test: true,
+            ..Scenario::default()
+        });
+    }
+    scenarios
+}
+
+/// Checks whether Terraform evaluates all of the own module in a run. An expected failure ends the plan early,
+/// `plan_options` can select a part, and `override_module` skips a called module.
+fn plans_whole_module(run: TestRun<'_>) -> bool {
+    let limits = ["expect_failures", "plan_options", "override_module"];
+    is_of_own_module(run.block)
+        && limits.iter().all(|name| run.block.items().find(name).is_none())
+        && run.top_level.find("override_module").is_none()
+}
+
+/// Returns the values of a run. An invalid one is unknown, since it is reported where it is written.
+fn given_values(run: TestRun<'_>, typing: &Typing, budget: &Rc<StepBudget>) -> Vec<Given> {
+    let interface = &typing.interface;
+    let given = run.values().into_iter().filter_map(|attribute| {
+        let variable = interface.find(SymbolKind::Variable, &attribute.name())?;
+        let value = typing.value_of(attribute);
+        let accepted = interface.input(variable)?.accept(&value, attribute.value_span(), budget);
+        Some(Given::new(variable, attribute, accepted.unwrap_or(Type::UNKNOWN)))
+    });
+    given.collect()
+}

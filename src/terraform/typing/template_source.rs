@@ -1,0 +1,66 @@
+//! Checks the data source `template_file`, which renders a file as the function `templatefile` does.
+
+use super::checker::{Checker, find};
+use crate::syntax::document::Node;
+use crate::syntax::parse::unwrapped;
+use crate::terraform::model::SymbolKind;
+use crate::types::{Marks, Problem, TemplateSpans, Type, check_template_file, infer};
+
+impl<'m> Checker<'m> {
+    /// Checks the template of a `template_file` with `template = file(…)` against its `vars`. Does nothing for
+    /// the items of any other block.
+    pub(super) fn check_template_source(&mut self, items: &[Node<'m>]) {
+        let Some(owner) = self.context.owner.map(|owner| &owner.symbol) else { return };
+        if owner.kind != SymbolKind::Data || owner.type_name() != Some("template_file") {
+            return;
+        }
+
+        let Some(template) = find(items, "template") else { return };
+        let Some(path) = self.path_of_read_file(template) else { return };
+
+        let variables = find(items, "vars");
+        let values = match variables {
+            // A mistake is reported in one file, but an override can be in another.
+            Some(variables) if variables.file != template.file => return,
+            Some(variables) => as_strings(&self.infer_without_reporting(variables)),
+            None => Type::object([]),
+        };
+
+        self.file = template.file;
+        let spans = TemplateSpans {
+            path: template.value_span(),
+            variables: variables.unwrap_or(template).value_span(),
+        };
+        // The provider renders the template, and old versions of it have a different syntax.
+        for problem in check_template_file(self, &path, &values, spans) {
+            self.report_problem(Problem { diagnostic: problem.diagnostic.warning(), ..problem });
+        }
+    }
+
+    /// Returns the path in a value that is a call of `file`.
+    fn path_of_read_file(&mut self, attribute: Node<'m>) -> Option<Type> {
+        let tree = attribute.document().template_tree(attribute.value()?)?;
+        let call = unwrapped(tree.expression()).as_func_call()?;
+        if call.name.name.as_str() != "file" || call.name.is_namespaced() {
+            return None;
+        }
+
+        // The mistakes in the path are reported when the attribute itself is checked.
+        self.file = attribute.file;
+        let first_finding = self.findings.len();
+        let path = infer(self, call.args.get(0)?, tree.source(), &|span| tree.place(span)).of;
+        self.findings.truncate(first_finding);
+        Some(path)
+    }
+}
+
+/// Returns `vars` as the provider receives it: with a string for each name.
+fn as_strings(variables: &Type) -> Type {
+    match variables.fields() {
+        Some(fields) if variables.is_present() => {
+            let strings = Type::object(fields.iter().map(|field| field.with(Type::STRING)));
+            strings.marked(variables.marks() & Marks::INHERITED)
+        }
+        _ => Type::UNKNOWN,
+    }
+}

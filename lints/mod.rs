@@ -143,6 +143,10 @@ catalogue! {
     ineffective_iam_action
     wrong_identifier
     duplicate_resource
+    competing_resources
+    malformed_argument
+    misspelled_move
+    lost_leading_zero
     skipped_file + messages
     // deprecated
     deprecated_block + messages

@@ -96,6 +96,11 @@ pub(crate) fn split_plain(path: &Path) -> Option<(&Path, &OsStr)> {
     path.parent().zip(path.file_name())
 }
 
+/// Compares two [`absolute`] paths as text, which is much faster than by their components.
+pub(crate) fn is_same_path(a: &Path, b: &Path) -> bool {
+    a.as_os_str() == b.as_os_str()
+}
+
 /// Like [`Path::file_name`], but faster.
 pub(crate) fn file_name(path: &Path) -> Option<&OsStr> {
     split_plain(path).map(|(_, name)| name).or_else(|| path.file_name())

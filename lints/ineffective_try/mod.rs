@@ -89,11 +89,10 @@ fn has_object(declared: &Type, attributes: &[&str]) -> bool {
     }
 }
 
-/// Checks whether two names differ by a typo, or have the same first word apart from a plural.
+/// Checks whether two names differ by a typo, or one is the plural of the first word of the other.
 fn are_related(a: &str, b: &str) -> bool {
-    let [first_of_a, first_of_b] =
-        [a, b].map(|name| name.split('_').next().unwrap_or(name).trim_end_matches('s'));
-    first_of_a == first_of_b || similar_name(a, &[b]).is_some()
+    let is_plural = |plural: &str, other: &str| plural.strip_suffix('s') == other.split('_').next();
+    is_plural(a, b) || is_plural(b, a) || similar_name(a, &[b]).is_some()
 }
 
 /// Visitor that checks the calls of `try` in one value.
@@ -227,7 +226,7 @@ impl TryCalls<'_> {
     }
 
     /// Reports an attribute that is read and never set, if a related one among those that are `known` is set
-    /// and never read. Both are then probably meant to be the same, as `port` and `port_number` are.
+    /// and never read. Both are then probably meant to be the same, as `ports` and `port_numbers` are.
     fn check_unread_attribute(
         &self,
         known: &[&str],

@@ -14,8 +14,16 @@ pub(super) fn check_resource(text: &str, needs_arn: bool) -> Option<String> {
     let has_policy_variable = || text.contains("${");
 
     if !text.starts_with("arn:") {
-        let may_be_valid = text == "*" || text.contains([ANY, FIELD]) || has_policy_variable();
+        // An unknown field can be the word `arn`, but cannot hold the other fields.
+        let may_become_arn = text.contains(ANY) || (text.contains(FIELD) && text.contains(':'));
+        let may_be_valid = text == "*" || may_become_arn || has_policy_variable();
         return if needs_arn && !may_be_valid { Some(FORM.to_owned()) } else { None };
+    }
+
+    if has_inner_arn(text) {
+        return Some(
+            "it contains another ARN: use that alone, or the name of the resource".to_owned(),
+        );
     }
 
     // A word directly after an unknown partition is the service without its `:`, as in `arn:${…}s3:::logs`.
@@ -38,6 +46,13 @@ pub(super) fn check_resource(text: &str, needs_arn: bool) -> Option<String> {
         return None;
     }
     check_separator(service, resource)
+}
+
+/// Checks whether a field of an ARN, or the name after its resource type, is an ARN itself.
+fn has_inner_arn(arn: &str) -> bool {
+    // The key of an object and the path of an API can contain anything.
+    let has_free_path = matches!(arn.split(':').nth(2), Some("s3" | "apigateway"));
+    arn.contains(":arn:") || (!has_free_path && arn.contains("/arn:"))
 }
 
 /// Returns a help text if the last field of an ARN has the wrong separator after its resource type, such as

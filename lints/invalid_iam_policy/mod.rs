@@ -6,7 +6,7 @@ use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::policies::{Kind, Part, Place, Policy, Value};
+use crate::terraform::policies::{KeyRule, Kind, Part, Place, Policy, Value};
 use crate::text::listed;
 use foldhash::HashSet;
 
@@ -120,6 +120,7 @@ impl Checker<'_> {
             self.check_condition_operators(statement);
             self.check_actions_and_resources(statement);
             self.check_principals(statement);
+            self.check_negated_keys(statement);
             self.check_keys_for_kind(statement);
 
             // Only identity policies are checked, since some services accept the same `Sid` twice.
@@ -203,7 +204,8 @@ impl Checker<'_> {
 
     fn check_resource(&self, resource: &Part) {
         let Some(text) = resource.text() else { return };
-        let needs_arn = self.policy.kind == Some(Kind::Identity);
+        let needs_arn =
+            matches!(self.policy.kind, Some(Kind::Identity | Kind::Resource(KeyRule::Required)));
 
         if let Some(help) = arns::check_resource(text, needs_arn) {
             let message = format!("invalid ARN {}", resource.place.quote(text));
@@ -231,6 +233,18 @@ impl Checker<'_> {
         }
     }
 
+    /// Reports a key such as `NotAction` beside the key that it negates.
+    fn check_negated_keys(&self, statement: &Part) {
+        for (key, negated) in [("Action", "NotAction"), ("Resource", "NotResource")] {
+            if statement.get(key).is_some_and(has_value)
+                && let Some(part) = statement.get(negated).filter(|part| has_value(part))
+            {
+                let message = format!("a statement cannot have both `{key}` and `{negated}`");
+                self.report(part.place, message, "use two statements".to_owned());
+            }
+        }
+    }
+
     /// Checks that a statement has the keys that its kind of policy requires, and none that it forbids.
     fn check_keys_for_kind(&self, statement: &Part) {
         let Some(kind) = self.policy.kind else { return };
@@ -244,23 +258,33 @@ impl Checker<'_> {
         let find = |key: &str| statement.get(key).or_else(|| statement.get(&format!("Not{key}")));
 
         for key in required {
-            if find(key).is_none() {
-                let message = format!("missing `{key}` in a statement of {noun}");
-                self.report(statement.place, message, format!("add `{key}`"));
+            let written = [statement.get(key), statement.get(&format!("Not{key}"))];
+            let is_empty = |part: &&Part| part.elements().is_empty();
+            match find(key) {
+                None => {
+                    let message = format!("missing `{key}` in a statement of {noun}");
+                    self.report(statement.place, message, format!("add `{key}`"));
+                }
+                Some(part) if written.iter().flatten().all(is_empty) => {
+                    let help = "leave out the statement if the list is empty".to_owned();
+                    self.report(part.place, format!("`{key}` is an empty list"), help);
+                }
+                Some(_) => {}
             }
         }
 
         for key in forbidden {
-            // The key only counts if it certainly has a value: an unknown one could turn out to be empty.
-            if let Some(part) = find(key)
-                && !matches!(part.value, Value::Unknown)
-                && !part.elements().is_empty()
-            {
+            if let Some(part) = find(key).filter(|part| has_value(part)) {
                 let message = format!("a statement of {noun} cannot have `{key}`");
                 self.report(part.place, message, "remove it".to_owned());
             }
         }
     }
+}
+
+/// Checks whether a key certainly has a value. An unknown one could turn out to be empty.
+fn has_value(part: &Part) -> bool {
+    !matches!(part.value, Value::Unknown) && !part.elements().is_empty()
 }
 
 /// Returns a help that suggests the `known` word of which `word` is probably a misspelling.
@@ -294,10 +318,20 @@ impl KeyRules {
                 required: &["Effect", "Action", "Principal"],
                 forbidden: &["Resource"],
             },
-            Kind::Resource => Self {
+            Kind::Resource(KeyRule::Optional) => Self {
                 noun: "a resource policy",
                 required: &["Effect", "Action", "Principal"],
                 forbidden: &[],
+            },
+            Kind::Resource(KeyRule::Required) => Self {
+                noun: "a resource policy",
+                required: &["Effect", "Action", "Principal", "Resource"],
+                forbidden: &[],
+            },
+            Kind::Resource(KeyRule::Forbidden) => Self {
+                noun: "a repository policy",
+                required: &["Effect", "Action", "Principal"],
+                forbidden: &["Resource"],
             },
             Kind::ServiceControl => Self {
                 noun: "a service control policy",

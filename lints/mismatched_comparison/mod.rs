@@ -1,10 +1,13 @@
-//! `mismatched-comparison`: `==` or `!=` between a bool, a number and a string.
+//! `mismatched-comparison`: `==` or `!=` between values whose types are never equal.
 
 use crate::analysis::{UnitContext, UnitPass};
 use crate::diagnostic::Diagnostic;
+use crate::edit::Fix;
 use crate::lint::declare_lint;
+use crate::span::Span;
 use crate::syntax::document::ValueTree;
-use crate::types::{Marks, Type};
+use crate::syntax::parse::unwrapped;
+use crate::types::{Collection, Marks, Type};
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
 use hcl_edit::visit::{Visit, visit_binary_op};
 use memchr::memmem::Finder;
@@ -13,8 +16,9 @@ use std::sync::LazyLock;
 declare_lint! {
     name: "mismatched-comparison",
     group: Suspicious,
-    summary: "comparison of a bool, a number or a string with another type",
+    summary: "comparison of values whose types are never equal",
     languages: [Terraform],
+    fix: Unsafe,
     passes: [UnitPass(check)],
 }
 
@@ -61,19 +65,79 @@ impl Comparisons<'_> {
             return None;
         }
 
-        let left = self.primitive_type(lhs_expr)?.noun();
-        let right = self.primitive_type(rhs_expr)?.noun();
+        let span = self.tree.span_of(lhs_expr).to(self.tree.span_of(rhs_expr));
+        let diagnostic = self
+            .check_primitives(lhs_expr, rhs_expr, span)
+            .or_else(|| self.check_collection(lhs_expr, rhs_expr, span))
+            .or_else(|| self.check_collection(rhs_expr, lhs_expr, span))?;
+        Some(diagnostic.label(format!("this is always {result}")))
+    }
+
+    fn check_primitives(
+        &self,
+        left: &Expression,
+        right: &Expression,
+        span: Span,
+    ) -> Option<Diagnostic> {
+        let left = self.primitive_type(left)?.noun();
+        let right = self.primitive_type(right)?.noun();
         if left == right {
             return None;
         }
 
-        let span = self.tree.span_of(lhs_expr).to(self.tree.span_of(rhs_expr));
         let help =
             "give both sides the same type; to test whether a value is set, compare it with `null`";
-        let diagnostic = Diagnostic::new(NAME, span, format!("{left} is never equal to {right}"))
-            .label(format!("this is always {result}"))
-            .help(help);
+        Some(Diagnostic::new(NAME, span, format!("{left} is never equal to {right}")).help(help))
+    }
+
+    /// Checks a comparison of a list, a set or a map with a value in brackets, which is a tuple or an object.
+    fn check_collection(
+        &self,
+        operand: &Expression,
+        written: &Expression,
+        span: Span,
+    ) -> Option<Diagnostic> {
+        // `empty-collection-comparison` reports `[]` and `{}`.
+        let is_keyed = match unwrapped(written) {
+            Expression::Array(items) if !items.is_empty() => false,
+            Expression::Object(items) if !items.is_empty() => true,
+            Expression::ForExpr(for_expression) => for_expression.key_expr.is_some(),
+            _ => return None,
+        };
+
+        let collection = self.context.type_at(self.file, self.tree.span_of(operand));
+        let conversion = match (collection.kind()?, is_keyed) {
+            (Collection::List, false) => "tolist",
+            (Collection::Set, false) => "toset",
+            (Collection::Map, true) => "tomap",
+            _ => return None,
+        };
+
+        let found = if is_keyed { "an object" } else { "a tuple" };
+        let message = format!("{} is never equal to {found}", collection.noun());
+        let written_span = self.tree.span_of(unwrapped(written));
+        let mut diagnostic =
+            Diagnostic::new(NAME, span, message).fix(Fix::call(written_span, conversion));
+        if !self.can_convert(&collection, written_span) {
+            diagnostic.fix_in_words();
+        }
         Some(diagnostic)
+    }
+
+    /// Checks whether the value at `span` gets exactly the type of `collection` by a conversion, and whether a
+    /// fix may change the result of the comparison.
+    fn can_convert(&self, collection: &Type, span: Span) -> bool {
+        // The result of a `for` can be empty, and then has no element type.
+        let written = self.context.type_at(self.file, span);
+        let element = collection.element();
+        let has_same_elements = written.is_present()
+            && written.length() > Some(0)
+            && written.parts().all(|part| part.is_primitive() && part.noun() == element.noun());
+
+        // In `count` and `for_each`, a corrected comparison can destroy instances.
+        let attribute = self.context.attribute_at(self.file, span);
+        has_same_elements
+            && attribute.is_some_and(|it| !it.is_json() && !it.is("count") && !it.is("for_each"))
     }
 }
 

@@ -1,16 +1,19 @@
-//! `reference-in-string`: a reference that is in quotes by mistake, such as `"var.zone"`.
+//! `reference-in-string`: a reference that is in quotes by mistake, such as `"var.zone"`, or that lacks
+//! the dollar sign of an interpolation, such as `"{var.zone}-a"`.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::Fix;
+use crate::edit::{Edit, Fix};
 use crate::lint::declare_lint;
+use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueRef, ValueTree};
 use crate::syntax::parse::{key_name, step_name};
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Declaration, Module, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use hcl_edit::Decorated;
-use hcl_edit::expr::{ObjectKey, ObjectValue, TraversalOperator};
-use hcl_edit::visit::{Visit, visit_traversal_operator};
+use crate::types::Type;
+use hcl_edit::expr::{FuncCall, ObjectKey, ObjectValue, TraversalOperator};
+use hcl_edit::visit::{Visit, visit_func_call, visit_traversal_operator};
+use hcl_edit::{Decorated, Spanned};
 
 declare_lint! {
     name: "reference-in-string",
@@ -26,6 +29,9 @@ const ADDRESSES: [&str; 4] = ["depends_on", "lifecycle", "provider", "providers"
 
 /// Ends of the names of arguments and keys whose values are text for people.
 const PROSE: [&str; 3] = ["comment", "description", "message"];
+
+/// The references to the instance of a repeated block.
+const INSTANCE_KEYS: [&str; 3] = ["count.index", "each.key", "each.value"];
 
 fn check(context: &ModuleContext<'_>) {
     let module = context.module;
@@ -51,10 +57,29 @@ fn check(context: &ModuleContext<'_>) {
     }
 }
 
-/// Checks quickly whether any string in these tokens has the text of a reference, such as `"var.zone"`.
+/// Checks quickly whether any string in these tokens may have the text of a reference.
 fn spells_symbol(module: &Module, text: &str, tokens: &[Token]) -> bool {
+    let is_symbol = |name: &str| spelled_symbol(module, name).is_some();
+    let (Some(first), Some(last)) = (tokens.first(), tokens.last()) else { return false };
+
+    let mut in_braces = names_in_braces(&text[first.span.to(last.span).range()]);
     let mut strings = tokens.iter().filter(|token| token.kind == TokenKind::QuotedText);
-    strings.any(|string| spelled_symbol(module, string.text(text)).is_some())
+    in_braces.any(|(_, name)| INSTANCE_KEYS.contains(&name) || is_symbol(name))
+        || strings.any(|string| is_symbol(string.text(text)))
+}
+
+/// Returns the texts in the source of a string that are in single braces without a `$` or `%` before them, each
+/// with the offset of its `{`.
+fn names_in_braces(source: &str) -> impl Iterator<Item = (usize, &str)> {
+    memchr::memchr_iter(b'{', source.as_bytes()).filter_map(|start| {
+        let rest = &source[start + 1..];
+        if !rest.starts_with(char::is_alphabetic) || source[..start].ends_with(['$', '%', '{']) {
+            return None;
+        }
+
+        let length = rest.find(|c: char| !c.is_alphanumeric() && !"._-[]*".contains(c))?;
+        rest[length..].starts_with('}').then(|| (start, &rest[..length]))
+    })
 }
 
 /// Checks a block or an attribute of the declaration `owner`, and all items inside of it.
@@ -72,7 +97,7 @@ fn check_item(context: &ModuleContext<'_>, owner: &Declaration, outermost: Node<
             && !is_prose(&item.name())
             && let Some(tree) = item.tree()
         {
-            StringFinder { context, owner, attribute: item, tree: &tree }
+            StringFinder { context, owner, attribute: item, tree: &tree, is_in_replace: false }
                 .visit_expr(tree.expression());
         }
     }
@@ -91,12 +116,60 @@ struct StringFinder<'a> {
     owner: &'a Declaration,
     attribute: Node<'a>,
     tree: &'a ValueTree<'a>,
+    /// Whether it is in a call of `replace`, where a text in braces can be a placeholder.
+    is_in_replace: bool,
+}
+
+impl StringFinder<'_> {
+    /// Reports the references in braces in the literal text at `span`.
+    fn check_braces(&self, span: Span) {
+        for (offset, name) in names_in_braces(self.attribute.text(span)) {
+            let target = spelled_symbol(self.context.module, name);
+            let is_defined = match target {
+                Some(target) => target.id != self.owner.id,
+                None => INSTANCE_KEYS.contains(&name) && self.owner.repetition.is_some(),
+            };
+            if !is_defined || self.is_in_replace {
+                continue;
+            }
+
+            let start = span.start as usize + offset;
+            let braces = Span::new(start, start + name.len() + 2);
+            let mut diagnostic =
+                Diagnostic::new(NAME, braces, format!("missing `$` before `{{{name}}}`"))
+                    .label("this is text, and not an interpolation")
+                    .fix(Fix::risky("add the `$`", [Edit::insert(start, "$")]));
+            if !self.is_primitive_variable(name) {
+                diagnostic.fix_in_words();
+            }
+            self.context.report(self.attribute.file, diagnostic);
+        }
+    }
+
+    /// Checks whether a reference is a variable that can be interpolated, and cannot form a cycle.
+    fn is_primitive_variable(&self, reference: &str) -> bool {
+        let Some(name) = reference.strip_prefix("var.") else { return false };
+        self.context.interface().variable_type(name).is_some_and(Type::is_primitive)
+    }
 }
 
 impl Visit for StringFinder<'_> {
+    fn visit_literal(&mut self, literal: &Spanned<String>) {
+        self.check_braces(self.tree.span_of(literal));
+    }
+
+    fn visit_func_call(&mut self, call: &FuncCall) {
+        let was_in_replace = self.is_in_replace;
+        self.is_in_replace |= call.name.name.as_str() == "replace";
+        visit_func_call(self, call);
+        self.is_in_replace = was_in_replace;
+    }
+
     fn visit_string(&mut self, string: &Decorated<String>) {
         // The source is read, because an author who writes an escape means text.
         let span = self.tree.span_of(string);
+        self.check_braces(span);
+
         let text = self.attribute.text(span).trim_matches('"');
         let Some(target) = spelled_symbol(self.context.module, text) else { return };
 

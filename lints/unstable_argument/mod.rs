@@ -59,8 +59,7 @@ fn check(context: &ModuleContext<'_>) {
 
 fn check_resource(context: &ModuleContext<'_>, resource: &Declaration) {
     let items = context.sources().items(resource);
-    let mut lifecycles = items.iter().filter(|item| item.is("lifecycle"));
-    let ignore_changes = lifecycles.find_map(|lifecycle| lifecycle.attribute("ignore_changes"));
+    let ignore_changes = context.lifecycle(resource, "ignore_changes");
 
     let mut pending: Vec<Node<'_>> =
         items.into_iter().filter(|item| !is_exempt(*item, ignore_changes)).collect();

@@ -1,4 +1,4 @@
-//! `wrong-identifier`: the name of an AWS resource where its ARN is needed, or the ID of another type.
+//! `wrong-identifier`: the name of a resource where its ID or ARN is needed, or the ID of another type.
 
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
@@ -8,9 +8,9 @@ use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::terraform::identifiers::reference_names;
-use crate::terraform::model::SymbolKind;
+use crate::terraform::model::{Declaration, SymbolKind, is_placeholder};
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::types::Type;
+use crate::types::{Type, known_parts};
 use foldhash::HashMap;
 use hcl_edit::expr::{Expression, TraversalOperator};
 use std::sync::LazyLock;
@@ -41,6 +41,7 @@ const fn id(
     Identifier { resource_type, attribute: "id", prefix: Some(prefix), arguments }
 }
 
+// Source of the prefixes: https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/resource-ids.html
 static IDENTIFIERS: [Identifier; 7] = [
     id("aws_vpc", "vpc-", &["vpc_id", "peer_vpc_id"]),
     id("aws_subnet", "subnet-", &["subnet_id", "subnet_ids"]),
@@ -75,11 +76,13 @@ static BY_ARGUMENT: LazyLock<HashMap<&str, &Identifier>> = LazyLock::new(|| {
 });
 
 fn check(context: &ModuleContext<'_>) {
-    let is_of_aws = |type_name: &str| type_name.starts_with("aws_");
-    for declaration in &context.module.declarations {
-        if !declaration.symbol.type_name().is_some_and(is_of_aws)
-            || declaration.resource().is_none()
-        {
+    for declaration in context.module.declarations.iter().filter(|found| found.resource().is_some())
+    {
+        let type_name = declaration.symbol.type_name().unwrap_or_default();
+        if type_name.starts_with("google_") && type_name.contains("_iam_") {
+            check_members(declaration, context);
+        }
+        if !type_name.starts_with("aws_") {
             continue;
         }
 
@@ -91,6 +94,20 @@ fn check(context: &ModuleContext<'_>) {
                 check_argument(item, context);
             }
         }
+    }
+}
+
+/// Reports the `email` of a service account as a member in Google Cloud, since it lacks `serviceAccount:`.
+///
+/// Source: <https://cloud.google.com/iam/docs/principal-identifiers>.
+fn check_members(resource: &Declaration, context: &ModuleContext<'_>) {
+    for name in ["member", "members"] {
+        let Some(argument) = context.argument(resource, name) else { continue };
+        check_references(argument, context, |found| {
+            let is_email =
+                found.resource_type == "google_service_account" && found.attribute == "email";
+            is_email.then(|| wrong_attribute(found, "member", name))
+        });
     }
 }
 
@@ -141,19 +158,37 @@ fn needs_arn(member: &Member) -> bool {
     member.rules().is_some_and(|rules| rules.format == Some(Format::Arn))
 }
 
-/// Reports a known ID, such as `"subnet-0a1b2c3d"`, in an argument for a different resource type.
+/// Reports a known value that is a name such as `"private"`, or the ID of a different resource type.
 fn check_values(argument: Node<'_>, expected: &Identifier, context: &ModuleContext<'_>) {
-    if expected.prefix.is_none() {
-        return;
-    }
+    let Some(prefix) = expected.prefix else { return };
+    let name = argument.name();
 
+    let check = |string: &Type| {
+        if let Some(found) = string.as_str().and_then(identifier_of) {
+            let is_other = found.resource_type != expected.resource_type;
+            return is_other.then(|| wrong_type(&name, expected, found.resource_type));
+        }
+        is_name(string, prefix).then(|| format!("`{name}` needs an ID that starts with `{prefix}`"))
+    };
     for value in context.values_of(argument) {
-        let texts = value.parts().chain([&*value]).filter_map(Type::as_str);
-        let mut types = texts.filter_map(identifier_of).map(|identifier| identifier.resource_type);
-        if let Some(found) = types.find(|found| *found != expected.resource_type) {
-            let message = wrong_type(&argument.name(), expected, found);
+        if let Some(message) = value.parts().chain([&*value]).find_map(check) {
             context.report_value(&value, Diagnostic::new(NAME, value.span, message));
         }
+    }
+}
+
+/// Checks whether a string certainly has no ID with this prefix, and is not meant to be replaced. An ID can come
+/// after an account, as in `123456789012/sg-0a1b2c3d`.
+fn is_name(string: &Type, prefix: &str) -> bool {
+    match (string.as_str(), string.text()) {
+        (Some(text), _) => !text.is_empty() && !text.contains(prefix) && !is_placeholder(text),
+        (None, Some(text)) => {
+            // Whatever is unknown, an ID ends with its prefix and hexadecimal digits.
+            let end = known_parts(text).next_back().unwrap_or_default();
+            let before_digits = end.trim_end_matches(|digit: char| digit.is_ascii_hexdigit());
+            !prefix.ends_with(before_digits) && !before_digits.contains(prefix)
+        }
+        (None, None) => false,
     }
 }
 
@@ -166,7 +201,7 @@ fn identifier_of(text: &str) -> Option<&'static Identifier> {
     IDENTIFIERS.iter().find(|identifier| identifier.prefix == Some(prefix))
 }
 
-/// A reference to the `id`, `arn` or `name` of an AWS resource or data source, such as `aws_vpc.main.arn`.
+/// A reference to an attribute that identifies a resource or a data source, such as `aws_vpc.main.arn`.
 struct IdentifierReference<'e> {
     resource_type: &'e str,
     /// The span of `aws_vpc.main` or `data.aws_vpc.main`.
@@ -189,7 +224,12 @@ impl<'e> IdentifierReference<'e> {
             [type_name, label, attribute] => (SymbolKind::Resource, type_name, label, attribute),
             _ => return None,
         };
-        if !resource_type.starts_with("aws_") || !matches!(attribute, "id" | "arn" | "name") {
+        let is_identifier = match attribute {
+            "id" | "arn" | "name" => resource_type.starts_with("aws_"),
+            "email" => resource_type.starts_with("google_"),
+            _ => false,
+        };
+        if !is_identifier {
             return None;
         }
         context.module.named(kind, &[resource_type, label])?;

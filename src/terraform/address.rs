@@ -9,7 +9,7 @@ use std::iter::successors;
 
 /// A name or an index in an address.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(super) enum Step {
+pub(crate) enum Step {
     Name(String),
     /// A literal index, as HCL would write it.
     Key(String),
@@ -19,18 +19,18 @@ pub(super) enum Step {
 
 /// A name with attributes and indexes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(super) struct Address {
-    pub(super) steps: Vec<Step>,
+pub(crate) struct Address {
+    pub(crate) steps: Vec<Step>,
 }
 
 /// A module call, a resource or a data source within an address.
 #[derive(Clone, Copy)]
-pub(super) struct Object {
-    pub(super) kind: SymbolKind,
+pub(crate) struct Object {
+    pub(crate) kind: SymbolKind,
     /// The index of its first step.
     start: usize,
     /// The index of the step after its names and its key. For the call in `module.a["x"].b`, this is 3.
-    pub(super) end: usize,
+    pub(crate) end: usize,
 }
 
 impl Step {
@@ -69,7 +69,7 @@ impl Step {
 
 impl Address {
     /// Reads a value, which can be quoted.
-    pub(super) fn of(text: &str, value: ValueRef<'_>) -> Option<Self> {
+    pub(crate) fn of(text: &str, value: ValueRef<'_>) -> Option<Self> {
         match (value.string(text), value) {
             (Some(string), _) => Self::parse(&string.text, &lex(&string.text)),
             (None, ValueRef::Native(tokens)) => Self::parse(text, tokens),
@@ -95,28 +95,28 @@ impl Address {
     }
 
     /// Returns the step with the index `at`, if it is a name.
-    pub(super) fn name(&self, at: usize) -> Option<&str> {
+    pub(crate) fn name(&self, at: usize) -> Option<&str> {
         match self.steps.get(at)? {
             Step::Name(name) => Some(name),
             Step::Key(_) | Step::Computed => None,
         }
     }
 
-    pub(super) fn is_constant(&self) -> bool {
+    pub(crate) fn is_constant(&self) -> bool {
         !self.steps.contains(&Step::Computed)
     }
 
-    pub(super) fn has_keys(&self) -> bool {
+    pub(crate) fn has_keys(&self) -> bool {
         (0..self.steps.len()).any(|at| self.name(at).is_none())
     }
 
     /// Checks whether it ends with an index, as `aws_instance.a[0]` does.
-    pub(super) fn is_instance(&self) -> bool {
+    pub(crate) fn is_instance(&self) -> bool {
         !matches!(self.steps.last(), Some(Step::Name(_)))
     }
 
     /// Returns the object with which the address starts, such as `module.a` in `module.a.aws_vpc.b`.
-    pub(super) fn first_object(&self) -> Option<Object> {
+    pub(crate) fn first_object(&self) -> Option<Object> {
         self.object_at(0)
     }
 
@@ -141,26 +141,26 @@ impl Address {
     }
 
     /// Returns the calls that the address leads through, followed by the object that it names.
-    pub(super) fn objects(&self) -> impl Iterator<Item = Object> {
+    pub(crate) fn objects(&self) -> impl Iterator<Item = Object> {
         successors(self.first_object(), |outer| {
             if outer.kind == SymbolKind::Module { self.object_at(outer.end) } else { None }
         })
     }
 
     /// Returns the kind of the object that the whole address names, which can be inside of module calls.
-    pub(super) fn kind(&self) -> Option<SymbolKind> {
+    pub(crate) fn kind(&self) -> Option<SymbolKind> {
         let object = self.objects().last()?;
         (object.end == self.steps.len()).then_some(object.kind)
     }
 
     /// Returns the instance key of an object in the address.
-    pub(super) fn key_of(&self, object: Object) -> Option<&Step> {
+    pub(crate) fn key_of(&self, object: Object) -> Option<&Step> {
         self.steps.get(object.end - 1).filter(|step| !matches!(step, Step::Name(_)))
     }
 
     /// Returns the address of an object in its own module, without its key: `aws_instance.a` for the resource in
     /// `module.m.aws_instance.a[0]`.
-    pub(super) fn symbol_of(&self, object: Object) -> String {
+    pub(crate) fn symbol_of(&self, object: Object) -> String {
         // The optional prefix `resource.` is not a part of the address of a symbol.
         let start = object.start + usize::from(self.name(object.start) == Some("resource"));
         let names: Vec<&str> = (start..object.end).filter_map(|at| self.name(at)).collect();

@@ -18,6 +18,9 @@ const ONE_FIELD: &str = "\u{3}";
 /// The ARN of a bucket, with a [`FIELD`] for the partition and one for the name.
 const BUCKET_ARN: &str = "arn:\u{3}:s3:::\u{3}";
 
+/// Any other ARN.
+const SOME_ARN: &str = "arn:\0";
+
 /// The attributes that identify a resource.
 const IDENTIFIERS: [&str; 5] = ["account_id", "arn", "bucket", "id", "name"];
 
@@ -44,11 +47,14 @@ pub(super) fn is_always_set(root: &str, steps: &[Step<'_>]) -> bool {
     (is_document || (is_resource && IDENTIFIERS.contains(&last))) && !has_splat()
 }
 
-/// Returns the text, with gaps, of a reference to the ARN of a bucket or to one field of an ARN.
+/// Returns the text, with gaps, of a reference to an ARN or to one field of an ARN.
 pub(super) fn form_of(expression: &Expression) -> Option<&'static str> {
     match reference_names(expression)?[..] {
         ["aws_s3_bucket", _, "arn"] => Some(BUCKET_ARN),
-        [.., "aws_region", "current", "name" | "id"] => Some(ONE_FIELD),
+        [type_name, _, "arn"] if type_name.starts_with("aws_") => Some(SOME_ARN),
+        ["aws_s3_bucket", _, "id" | "bucket"] | [.., "aws_region", "current", "name" | "id"] => {
+            Some(ONE_FIELD)
+        }
         [.., last] if FIELD_NAMES.iter().any(|end| last.ends_with(end)) => Some(ONE_FIELD),
         _ => None,
     }
@@ -68,4 +74,10 @@ pub(crate) fn reference_names(expression: &Expression) -> Option<SmallVec<[&str;
         }
     }
     Some(names)
+}
+
+/// Like [`reference_names`], but returns `None` if the reference has an index.
+pub(crate) fn plain_reference(expression: &Expression) -> Option<SmallVec<[&str; 6]>> {
+    let step_count = unwrapped(expression).as_traversal()?.operators.len();
+    reference_names(expression).filter(|names| names.len() == 1 + step_count)
 }

@@ -4,7 +4,7 @@
 //! providers, all other checks, the lints and the editor read that model. The public items here are a
 //! view of it for single files: see [`FileIndex`] and [`Module`].
 
-mod address;
+pub(crate) mod address;
 pub(crate) mod analyzer;
 mod checks;
 pub(crate) mod deployment;
@@ -13,6 +13,7 @@ pub(crate) mod grammar;
 pub(crate) mod identifiers;
 pub(crate) mod ignore_changes;
 pub(crate) mod model;
+pub(crate) mod nested_blocks;
 pub(crate) mod pass;
 pub(crate) mod policies;
 pub(crate) mod provider_functions;

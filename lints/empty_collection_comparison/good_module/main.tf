@@ -10,5 +10,5 @@ variable "names" {
 
 output "has_zones" {
   description = "Whether there are servers in several zones."
-  value       = var.zones != [] && length(var.names) != 0 && var.names != ["a"]
+  value       = var.zones != [] && length(var.names) != 0 && var.names != tolist(["a"])
 }

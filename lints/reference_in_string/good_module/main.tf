@@ -12,6 +12,8 @@ output "texts" {
   value = [
     "terraform_data.network",
     "var.region",
+    "{var.region} $${var.zone} {{var.zone}} {each.key}",
+    replace("{var.zone}-a", "{var.zone}", var.zone),
     "var.zone is required",
     terraform_data.network.output["var.zone"],
   ]

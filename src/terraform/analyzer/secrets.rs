@@ -3,6 +3,7 @@
 use super::CheckedModule;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
+use crate::path::is_same_path;
 use crate::providers::is_misspelled;
 use crate::schema::recover;
 use crate::span::Span;
@@ -69,7 +70,8 @@ fn in_broken_configuration(text: &str) -> Vec<Span> {
 fn in_configuration(path: &Path, files: Files<'_>) -> Vec<Span> {
     let directory = module_directory(path);
     let checked = files.get::<CheckedModule>(directory);
-    let Some(index) = checked.module.files.iter().position(|file| file.path == path) else {
+    let Some(index) = checked.module.files.iter().position(|file| is_same_path(&file.path, path))
+    else {
         return Vec::new();
     };
 

@@ -11,6 +11,7 @@ use super::{Checker, Position};
 use crate::db::{Derived, Files};
 use crate::diagnostic::{Location, Severity};
 use crate::messages::invalid_version;
+use crate::path::is_same_path;
 use crate::providers::CORE;
 use crate::terraform::model::{
     Audience, Declaration, Demand, Module, SymbolKind, callers, has_finite_calls,
@@ -123,7 +124,8 @@ impl Checker<'_> {
         called.retain(|called| called.audience >= audience);
 
         let direct = direct_demands(module).filter_map(|demand| {
-            let file = module.files.iter().position(|file| file.path == demand.path)?;
+            let file =
+                module.files.iter().position(|file| is_same_path(&file.path, &demand.path))?;
             Some(Side { demand, position: Position { file, span: demand.span }, is_direct: true })
         });
         let from_calls = called.iter().flat_map(|CalledModule { call, demands, .. }| {

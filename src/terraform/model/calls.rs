@@ -4,6 +4,7 @@ use super::files::terraform_files;
 use super::{Declaration, FileDefinitions, Module, SymbolKind, installed};
 use crate::db::{Derived, Files, Listing};
 use crate::omission::NOT_INSTALLED;
+use crate::path::is_same_path;
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
 use std::ops::Deref;
@@ -182,7 +183,7 @@ pub(crate) fn called_directories(caller: &Path, files: Files<'_>) -> Directories
 
 /// Checks whether the module in `caller` calls the module in `directory`, after overrides are applied.
 pub(crate) fn runs(caller: &Path, directory: &Path, files: Files<'_>) -> bool {
-    files.get::<Targets>(caller).0.iter().any(|target| target.as_os_str() == directory.as_os_str())
+    files.get::<Targets>(caller).0.iter().any(|target| is_same_path(target, directory))
 }
 
 /// Checks whether every chain of calls from the module in `directory` ends within [`MAX_DEPTH`] steps.

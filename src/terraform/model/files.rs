@@ -3,6 +3,7 @@
 use super::{FileDefinitions, FileReferences, Gap, Role};
 use crate::db::{Derived, Entry, EntryKind, Files, Listing, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
+use crate::path::is_same_path;
 use crate::terraform::deployment::Generated;
 use std::collections::VecDeque;
 use std::ops::Deref;
@@ -203,7 +204,7 @@ pub(crate) fn module_paths(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
     // `tests` can be a module too: only its tests belong to the module above it.
     let paths = [&listing].into_iter().chain(&tests).flat_map(|listing| terraform_files(listing));
     paths
-        .filter(|path| module_directory(path).as_os_str() == directory.as_os_str())
+        .filter(|path| is_same_path(module_directory(path), directory))
         .map(Path::to_owned)
         .collect()
 }

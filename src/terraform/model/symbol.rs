@@ -98,7 +98,7 @@ impl Symbol {
     fn parts(&self) -> (Option<&str>, &str) {
         let name = self.full_name();
         if self.kind.has_type()
-            && let Some(dot) = name.bytes().rposition(|byte| byte == b'.')
+            && let Some(dot) = memchr::memrchr(b'.', name.as_bytes())
         {
             return (Some(&name[..dot]), &name[dot + 1..]);
         }

@@ -102,7 +102,8 @@ pub(crate) fn is_placeholder(text: &str) -> bool {
     };
     let is_shell_variable =
         text.strip_prefix('$').is_some_and(|name| name.starts_with(char::is_uppercase));
-    if PLACEHOLDER_MARKS.iter().any(has_marks) || is_shell_variable || text == "TODO" {
+    let is_instruction = text == "TODO" || text.starts_with("REPLACE_");
+    if PLACEHOLDER_MARKS.iter().any(has_marks) || is_shell_variable || is_instruction {
         return true;
     }
 

@@ -3,10 +3,12 @@
 //! Each answer is computed when a lint first needs it, and is then shared with the others.
 
 mod analysis;
+mod equal_blocks;
 mod fixes;
 mod values;
 
 pub(crate) use analysis::Analysis;
+pub(crate) use equal_blocks::{ArgumentKey, EqualPair, may_be_random};
 pub(crate) use values::{Instance, InstanceId, Value};
 
 use super::model::{Declaration, Module, References, Sources, SymbolKind};
@@ -128,6 +130,15 @@ impl<'a> ModuleContext<'a> {
         self.sources().nodes(declaration).filter_map(|block| block.attribute(name)).last()
     }
 
+    /// Returns an attribute in the `lifecycle` block of a declaration, such as `ignore_changes`.
+    pub(crate) fn lifecycle(&self, declaration: &Declaration, name: &str) -> Option<Node<'a>> {
+        let blocks = self
+            .sources()
+            .nodes(declaration)
+            .flat_map(|block| block.items().blocks("lifecycle", 0));
+        blocks.filter_map(|lifecycle| lifecycle.attribute(name)).last()
+    }
+
     /// Returns the types of the variables, also of those in called modules.
     pub(crate) fn interface(&self) -> &'a Interface {
         &self.typing().interface
@@ -162,6 +173,11 @@ impl<'a> ModuleContext<'a> {
     /// Returns the result of evaluating the module with the inputs that the repository gives it.
     pub(crate) fn scenarios(&self) -> Arc<ScenarioResults> {
         ScenarioResults::of(&self.module.directory, self.files())
+    }
+
+    /// Checks whether inference reports a mistake that overlaps a span, for all inputs or in a scenario.
+    pub(crate) fn has_type_error_at(&self, file: usize, span: Span) -> bool {
+        self.typing().has_mistake_at(file, span) || self.scenarios().has_mistake_at(file, span)
     }
 
     /// Returns a place for a diagnostic in the file `reported_in` to refer to.

@@ -118,12 +118,8 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Checks whether a declaration certainly has an instance in a scenario.
-    pub(crate) fn exists_in(&self, declaration: &Declaration, scenario: usize) -> bool {
-        match self.plans().evaluation_in(declaration, scenario).and_then(Evaluation::instance_count)
-        {
-            Some(count) => count > 0,
-            None => declaration.repetition.is_none(),
-        }
+    pub(crate) fn exists_in(&self, declaration: &'a Declaration, scenario: usize) -> bool {
+        self.instances_in(declaration, scenario).next().is_some()
     }
 
     /// Returns the only instance of a declaration in a scenario. If it has none or several there, the values
@@ -142,6 +138,23 @@ impl<'a> ModuleContext<'a> {
         }
         instance.id.scenario = scenario;
         instance
+    }
+
+    /// Returns the instances that a declaration certainly has in a scenario.
+    pub(crate) fn instances_in(
+        &self,
+        declaration: &'a Declaration,
+        scenario: usize,
+    ) -> impl Iterator<Item = Instance<'a>> + use<'a> {
+        let evaluation = self.plans().evaluation_in(declaration, scenario);
+        let count = evaluation.and_then(Evaluation::instance_count);
+        let count = count.unwrap_or_else(|| usize::from(declaration.repetition.is_none()));
+
+        let typing = self.typing();
+        (0..count).map(move |index| {
+            let id = InstanceId { declaration: declaration.id, scenario: Some(scenario), index };
+            Instance { declaration, id, evaluation, typing }
+        })
     }
 
     /// Returns the value that an attribute has for all inputs, followed by those in each scenario and

@@ -1,14 +1,23 @@
 //! The arguments of resources that take a policy, with the limits for their sizes.
 
-use super::{Kind, Limit};
+use super::{KeyRule, Kind, Limit};
 
 /// The unit in which the size of a policy is limited.
 const UNIT: &str = "characters without white space";
 
+const OF_RESOURCE: Kind = Kind::Resource(KeyRule::Optional);
+/// S3 rejects a statement without `Resource`, and KMS ignores it. Sources:
+/// <https://docs.aws.amazon.com/AmazonS3/latest/userguide/access-policy-language-overview.html>, and
+/// <https://docs.aws.amazon.com/kms/latest/developerguide/key-policy-overview.html>.
+const WITH_RESOURCE: Kind = Kind::Resource(KeyRule::Required);
+/// ECR answers "Invalid repository policy provided". Source: reports of users, and the examples at
+/// <https://docs.aws.amazon.com/AmazonECR/latest/userguide/repository-policy-examples.html>.
+const WITHOUT_RESOURCE: Kind = Kind::Resource(KeyRule::Forbidden);
+
 /// All known arguments, sorted by resource type.
 static POLICY_ARGUMENTS: [PolicyArgument; 17] = [
-    argument("aws_ecr_repository_policy", "policy", Kind::Resource),
-    argument("aws_efs_file_system_policy", "policy", Kind::Resource),
+    argument("aws_ecr_repository_policy", "policy", WITHOUT_RESOURCE),
+    argument("aws_efs_file_system_policy", "policy", OF_RESOURCE),
     argument("aws_iam_group_policy", "policy", Kind::Identity)
         .with_limit("the inline policies of a group", 5_120),
     argument("aws_iam_policy", "policy", Kind::Identity).with_limit("a managed policy", 6_144),
@@ -17,16 +26,15 @@ static POLICY_ARGUMENTS: [PolicyArgument; 17] = [
         .with_limit("the inline policies of a role", 10_240),
     argument("aws_iam_user_policy", "policy", Kind::Identity)
         .with_limit("the inline policies of a user", 2_048),
-    argument("aws_kms_key", "policy", Kind::Resource).with_limit("a key policy", 32_768),
-    argument("aws_kms_key_policy", "policy", Kind::Resource).with_limit("a key policy", 32_768),
+    argument("aws_kms_key", "policy", WITH_RESOURCE).with_limit("a key policy", 32_768),
+    argument("aws_kms_key_policy", "policy", WITH_RESOURCE).with_limit("a key policy", 32_768),
     argument("aws_organizations_policy", "content", Kind::ServiceControl),
-    argument("aws_s3_bucket_policy", "policy", Kind::Resource)
-        .with_limit("a bucket policy", 20_480),
-    argument("aws_secretsmanager_secret_policy", "policy", Kind::Resource),
-    argument("aws_sns_topic", "policy", Kind::Resource),
-    argument("aws_sns_topic_policy", "policy", Kind::Resource),
-    argument("aws_sqs_queue", "policy", Kind::Resource),
-    argument("aws_sqs_queue_policy", "policy", Kind::Resource),
+    argument("aws_s3_bucket_policy", "policy", WITH_RESOURCE).with_limit("a bucket policy", 20_480),
+    argument("aws_secretsmanager_secret_policy", "policy", OF_RESOURCE),
+    argument("aws_sns_topic", "policy", OF_RESOURCE),
+    argument("aws_sns_topic_policy", "policy", OF_RESOURCE),
+    argument("aws_sqs_queue", "policy", OF_RESOURCE),
+    argument("aws_sqs_queue_policy", "policy", OF_RESOURCE),
     argument("aws_ssoadmin_permission_set_inline_policy", "inline_policy", Kind::Identity),
 ];
 

@@ -25,10 +25,18 @@ pub(crate) enum Kind {
     Identity,
     /// A policy that says who may assume a role.
     Trust,
-    /// A policy of a resource such as a bucket or a queue.
-    Resource,
+    /// A policy of a resource such as a bucket or a queue, with the rule for `Resource` in its statements.
+    Resource(KeyRule),
     /// A policy that limits the permissions in the accounts of an organization.
     ServiceControl,
+}
+
+/// Whether a statement needs a key.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum KeyRule {
+    Required,
+    Optional,
+    Forbidden,
 }
 
 /// A limit for the size of a value.

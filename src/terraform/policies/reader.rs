@@ -6,8 +6,9 @@
 use super::part::{Entry, Part, Place, Value};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{keys, unwrapped};
-use crate::terraform::identifiers::{form_of, reference_names};
+use crate::terraform::identifiers::{form_of, plain_reference, reference_names};
 use crate::terraform::model::{Declaration, Module, SymbolKind};
+use crate::terraform::nested_blocks::{NestedBlock, blocks_of_type};
 use crate::terraform::pass::{Instance, ModuleContext};
 use crate::types::{NoScope, Type, infer};
 use hcl_edit::expr::Expression;
@@ -38,11 +39,18 @@ pub(super) fn defining_declaration<'m>(
         ["data", POLICY_DOCUMENT, name, "json" | "minified_json"] => {
             module.named(SymbolKind::Data, &[POLICY_DOCUMENT, name])
         }
-        // `reference_names` skips indexes, so `local.a[0]` has the same names as `local.a`.
-        ["local", name] if value.as_traversal()?.operators.len() == 1 => {
+        ["local", name] if plain_reference(value).is_some() => {
             module.named(SymbolKind::Local, &[name])
         }
         _ => None,
+    }
+}
+
+/// Checks whether an expression refers to a resource or a data source of AWS. A variable can be `null` or a list.
+fn is_of_resource(expression: &Expression) -> bool {
+    match reference_names(expression).as_deref() {
+        Some(["data", type_name, ..] | [type_name, ..]) => type_name.starts_with("aws_"),
+        _ => false,
     }
 }
 
@@ -133,9 +141,9 @@ impl<'a> Reader<'_, 'a> {
             || infer(&mut NoScope, expression, tree.source(), &|span| tree.place(span)).of;
         let value = self.instance.value_at(place.file, place.span).unwrap_or_else(constant);
 
-        // An unknown reference such as `aws_s3_bucket.logs.arn` is still known to have the form of an ARN.
+        // Of an unknown reference such as `aws_s3_bucket.logs.arn`, the form is still known.
         match form_of(expression) {
-            Some(form) if form.starts_with("arn:") && !value.is_present() => Type::partial(form),
+            Some(form) if !value.is_present() && is_of_resource(expression) => Type::partial(form),
             _ => value,
         }
     }
@@ -224,26 +232,4 @@ impl<'a> Reader<'_, 'a> {
 
 fn entry(key: &str, value: Part) -> Entry {
     Entry { key: key.to_owned(), place: value.place, value }
-}
-
-/// A nested block, or the content of a `dynamic` one.
-struct NestedBlock<'t> {
-    node: Node<'t>,
-    is_dynamic: bool,
-}
-
-/// Returns the blocks of a type among `items`, including those that `dynamic` blocks generate.
-fn blocks_of_type<'t>(items: &[Node<'t>], block_type: &str) -> Vec<NestedBlock<'t>> {
-    let mut found = Vec::new();
-    for item in items {
-        if item.is(block_type) {
-            found.extend(
-                item.blocks(0).into_iter().map(|node| NestedBlock { node, is_dynamic: false }),
-            );
-        }
-        for dynamic in item.dynamic_blocks().filter(|dynamic| dynamic.label.text == block_type) {
-            found.extend(dynamic.generated().map(|node| NestedBlock { node, is_dynamic: true }));
-        }
-    }
-    found
 }

@@ -9,8 +9,7 @@ use super::interface::Interface;
 use crate::messages::exposed_value;
 use crate::omission::OmissionKind;
 use crate::syntax::document::Node;
-use crate::syntax::parse::unwrapped;
-use crate::terraform::identifiers::reference_names;
+use crate::terraform::identifiers::plain_reference;
 use crate::terraform::model::{Declaration, SymbolKind, has_finite_calls};
 use crate::types::{Certainty, Marks, Scope, Type};
 use std::sync::Arc;
@@ -120,12 +119,7 @@ impl<'m> Checker<'m> {
             return None;
         }
         let tree = argument.document().template_tree(argument.value()?)?;
-        let value = unwrapped(tree.expression());
-        let ["var", name] = reference_names(value)?[..] else { return None };
-        // `reference_names` skips indexes, so `var.a[0]` has the same names as `var.a`.
-        if value.as_traversal()?.operators.len() != 1 {
-            return None;
-        }
+        let ["var", name] = plain_reference(tree.expression())?[..] else { return None };
 
         let variable = self.declaration(SymbolKind::Variable, &[name])?;
         self.inputs.to_mut()[variable.id].as_deref_mut()

@@ -101,6 +101,10 @@ impl Interface {
         }
     }
 
+    pub(crate) fn directory(&self) -> &Path {
+        &self.module.directory
+    }
+
     pub(super) fn input(&self, id: usize) -> Option<&Input> {
         self.inputs[id].as_deref()
     }
@@ -146,24 +150,35 @@ impl Interface {
         file: usize,
         span: Span,
     ) -> Vec<&Declaration> {
+        let mut declarations = self.declarations_at(user, file, span);
+        declarations.retain(|declaration| declaration.symbol.kind == SymbolKind::Variable);
+        declarations
+    }
+
+    /// Like [`Self::variables_at`], but returns declarations of all kinds.
+    pub(crate) fn declarations_at(
+        &self,
+        user: &Declaration,
+        file: usize,
+        span: Span,
+    ) -> Vec<&Declaration> {
         let edges = self.graph.references(user.id).iter();
         let in_span = edges.filter(|edge| edge.file == file && span.covers(edge.span));
         let mut pending: Vec<&Declaration> =
             in_span.map(|edge| &self.module.declarations[edge.target()]).collect();
 
         let mut seen = HashSet::default();
-        let mut variables = Vec::new();
+        let mut found = Vec::new();
         while let Some(declaration) = pending.pop() {
             if !seen.insert(declaration.id) {
                 continue;
             }
-            match declaration.symbol.kind {
-                SymbolKind::Variable => variables.push(declaration),
-                SymbolKind::Local => pending.extend(self.referenced_by(declaration)),
-                _ => {}
+            if declaration.symbol.kind == SymbolKind::Local {
+                pending.extend(self.referenced_by(declaration));
             }
+            found.push(declaration);
         }
-        variables
+        found
     }
 
     /// Returns the type of one instance of the module: the object with its outputs.

@@ -126,9 +126,19 @@ impl Typing {
         inferred.unwrap_or_else(|| infer_constant(attribute).of)
     }
 
+    /// Checks whether a mistake is reported at a place, whatever the inputs are.
+    pub(crate) fn has_mistake_at(&self, file: usize, span: Span) -> bool {
+        self.findings.iter().any(|finding| finding.overlaps(file, span))
+    }
+
+    /// Returns the default of a variable, if it has a valid one.
+    pub(crate) fn default_of(&self, variable: &Declaration) -> Option<&Type> {
+        Some(&self.given.defaults.get(&variable.id)?.value)
+    }
+
     /// Checks whether a variable has a valid default that is `null`.
     pub(crate) fn is_null_by_default(&self, variable: &Declaration) -> bool {
-        self.given.defaults.get(&variable.id).is_some_and(|default| default.value.is_null())
+        self.default_of(variable).is_some_and(Type::is_null)
     }
 
     /// Returns the definition of an argument by its provider, if that is known.

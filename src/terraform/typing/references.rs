@@ -115,7 +115,9 @@ impl Scope for Checker<'_> {
     fn observe(&mut self, span: Span, of: &Type) {
         if let Some(focus) = &mut self.focus {
             focus.has_secret |= of.all_marks().has(Marks::CONFIDENTIAL);
-            focus.observed.record(self.file, span, of);
+            if let Some(observed) = &mut focus.observed {
+                observed.record(self.file, span, of);
+            }
         } else if self.context.section != Section::Addresses {
             self.types.record(self.file, span, of);
         }

@@ -304,6 +304,10 @@ impl Primitive<'_> {
     }
 
     fn check_characters(&self) -> Option<Diagnostic> {
+        if self.rules.forbidden.is_empty() {
+            return None;
+        }
+
         // In the rules, `A` stands for all capital letters.
         let class = |c: char| if c.is_ascii_uppercase() { 'A' } else { c };
         let forbidden = self.text.chars().map(class).find(|c| self.rules.forbidden.contains(*c))?;

@@ -8,14 +8,13 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::wrong_type;
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::syntax::parse::{calls_any, keys, unwrapped};
+use crate::syntax::parse::{calls_any, keys};
 use crate::table_checker::{Checker, Item};
-use crate::terraform::identifiers::reference_names;
+use crate::terraform::identifiers::plain_reference;
 use crate::terraform::model::{Module, References, Sources, SymbolKind};
 use crate::terraform::typing::Interface;
 use crate::terragrunt::evaluation::tree_of;
 use crate::types::{Shape, StepBudget, Type};
-use hcl_edit::expr::Expression;
 use std::path::Path;
 use std::rc::Rc;
 
@@ -33,7 +32,8 @@ pub(super) fn check<'a>(
 
     let mut diagnostics = Vec::new();
     for input in keys(tree.expression()) {
-        let Some((label, output)) = passed_output(input.value) else { continue };
+        let names = plain_reference(input.value).unwrap_or_default();
+        let ["dependency", label, "outputs", output] = names[..] else { continue };
         let Some(variable) = interface.variable(input.name) else { continue };
         let Some(variable_type) = interface.variable_type(input.name) else { continue };
 
@@ -58,13 +58,6 @@ pub(super) fn check<'a>(
         }
     }
     diagnostics
-}
-
-/// Returns the label and the output in a value that is exactly `dependency.LABEL.outputs.OUTPUT`.
-fn passed_output(value: &Expression) -> Option<(&str, &str)> {
-    let ["dependency", label, "outputs", output] = reference_names(value)?[..] else { return None };
-    // `reference_names` skips indexes.
-    (unwrapped(value).as_traversal()?.operators.len() == 3).then_some((label, output))
 }
 
 /// Checks whether a value is a list without objects. A list of objects may be meant as a JSON document.

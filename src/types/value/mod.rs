@@ -5,6 +5,7 @@ mod accessors;
 use super::Marks;
 use crate::eval::Number;
 use std::sync::Arc;
+use unicode_normalization::{IsNormalized, UnicodeNormalization, is_nfc_quick};
 
 /// Number of bytes of a string that add 1 to its [weight](Type::weight).
 const BYTES_PER_PART: usize = 16;
@@ -184,9 +185,8 @@ impl Type {
     /// Returns a constant string, normalized to Unicode NFC.
     pub(crate) fn string(value: impl Into<Arc<str>>) -> Self {
         let mut value: Arc<str> = value.into();
-        if !value.is_ascii() {
-            let normalized = unicode_normalization::UnicodeNormalization::nfc(&*value);
-            value = normalized.collect::<String>().into();
+        if !value.is_ascii() && is_nfc_quick(value.chars()) != IsNormalized::Yes {
+            value = value.nfc().collect::<String>().into();
         }
 
         let weight = 1 + (value.len() / BYTES_PER_PART) as u32;

@@ -43,6 +43,20 @@ fn outputs_templates_and_tests_have_their_verdicts() {
     assert_verdicts(include_str!("boundaries.txt"), &FAILURES);
 }
 
+#[test]
+fn mistakes_that_pass_every_plan_have_their_verdicts() {
+    let lints = [
+        "competing-resources",
+        "duplicate-resource",
+        "invalid-iam-policy",
+        "lost-leading-zero",
+        "malformed-argument",
+        "misspelled-move",
+        "wrong-identifier",
+    ];
+    assert_verdicts(include_str!("after_plan.txt"), &lints);
+}
+
 fn assert_verdicts(table: &'static str, others: &[&str]) {
     let dir = TestDir::new(&[]);
     let cases = cases_in(table);

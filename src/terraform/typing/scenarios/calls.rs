@@ -4,6 +4,7 @@ use super::MAX_EVALUATIONS;
 use super::planner::Planner;
 use super::plans::{Observed, Purpose};
 use super::scenario::{CallSite, Layer, Scenario, Unset};
+use crate::path::is_same_path;
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::unwrapped;
@@ -116,7 +117,7 @@ impl<'m> Planner<'m> {
         let directory = &called.module.directory;
         for scenario in runs {
             let earlier =
-                || self.calls.iter().filter(|other| other.directory.as_os_str() == directory);
+                || self.calls.iter().filter(|other| is_same_path(&other.directory, directory));
             // Keep one scenario beyond the limit, so that the called module notices that there are too many.
             if earlier().count() <= MAX_EVALUATIONS
                 && !earlier().any(|other| other.scenario.has_same_inputs(&scenario))

@@ -15,8 +15,8 @@ pub(in crate::terraform::typing) struct Focus {
     pub(super) references: Vec<(usize, Span)>,
     /// Whether a secret was evaluated in the declaration. Its inputs may then be secret even without a mark.
     pub(in crate::terraform::typing) has_secret: bool,
-    /// The values in the current instance.
-    pub(in crate::terraform::typing) observed: Observed,
+    /// The values in the current instance, if a lint may ask for them.
+    pub(in crate::terraform::typing) observed: Option<Observed>,
     /// See [`Scenario::callers`].
     callers: Arc<[PathBuf]>,
     /// Whether a value depends on the `callers`, which can differ between scenarios with the same inputs.
@@ -24,9 +24,18 @@ pub(in crate::terraform::typing) struct Focus {
 }
 
 impl Focus {
-    pub(super) fn on(mut references: Vec<(usize, Span)>, scenario: &Scenario) -> Self {
+    pub(super) fn on(
+        mut references: Vec<(usize, Span)>,
+        scenario: &Scenario,
+        is_observed: bool,
+    ) -> Self {
         references.sort_unstable();
-        Self { references, callers: Arc::clone(&scenario.callers), ..Self::default() }
+        Self {
+            references,
+            observed: is_observed.then(Observed::default),
+            callers: Arc::clone(&scenario.callers),
+            ..Self::default()
+        }
     }
 
     /// Returns the directories of the calling modules, and records that the declaration depends on them.
@@ -52,7 +61,7 @@ impl Checker<'_> {
     pub(super) fn finish_instance(&mut self) -> Observed {
         let Some(focus) = &mut self.focus else { return Observed::default() };
         focus.references.clear();
-        std::mem::take(&mut focus.observed)
+        focus.observed.as_mut().map(std::mem::take).unwrap_or_default()
     }
 
     /// Checks whether an item has to be evaluated. In a scenario, it only has to if it refers to a refined

@@ -207,7 +207,9 @@ impl<'m> Planner<'m> {
         }
 
         let refined = used().filter(|edge| self.is_refined_at(edge));
-        let focus = Focus::on(refined.map(|edge| (edge.file, edge.span)).collect(), scenario);
+        let is_observed = self.purpose != Purpose::Outputs && !scenario.is_test;
+        let focus =
+            Focus::on(refined.map(|edge| (edge.file, edge.span)).collect(), scenario, is_observed);
         let is_affected = !focus.references.is_empty();
         self.checker.focus = Some(focus);
         self.checker.context = Context::of(declaration);
@@ -231,7 +233,7 @@ impl<'m> Planner<'m> {
             return self.checker.findings.clear();
         }
         self.keep_findings(declaration, scenario);
-        if !scenario.is_test {
+        if is_observed {
             self.keep_values(declaration, instances);
         }
     }

@@ -6,6 +6,7 @@ use super::value_files::ValueFiles;
 use super::{MAX_EVALUATIONS, Plans, Purpose, ScenarioResults};
 use crate::db::{Derived, Files};
 use crate::omission::{OmissionKind, Omissions};
+use crate::path::is_same_path;
 use crate::terraform::deployment::{Inputs, orchestrator};
 use crate::terraform::model::{Module, Sources, SymbolKind, callers, has_finite_calls, runs};
 use crate::terraform::typing::Typing;
@@ -80,8 +81,10 @@ impl FoundScenarios {
                     Arc::clone(&for_proof.scenarios)
                 }
             };
-            for call in
-                caller_scenarios.calls.iter().filter(|call| call.directory == module.directory)
+            for call in caller_scenarios
+                .calls
+                .iter()
+                .filter(|call| is_same_path(&call.directory, &module.directory))
             {
                 self.add(&call.scenario);
             }

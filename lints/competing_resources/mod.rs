@@ -1,0 +1,16 @@
+//! `competing-resources`: two resources that manage the same settings, and undo the changes of each other.
+
+mod google_iam;
+mod inline;
+mod table;
+
+use crate::lint::declare_lint;
+use crate::terraform::pass::ModulePass;
+
+declare_lint! {
+    name: "competing-resources",
+    group: Suspicious,
+    summary: "resources that undo the changes of each other",
+    languages: [Terraform],
+    passes: [ModulePass(inline::check), ModulePass(google_iam::check)],
+}

@@ -1,0 +1,103 @@
+//! The arguments that tell the object of a resource from other objects of its type.
+
+use crate::providers::{Member, flag};
+use crate::terraform::model::Declaration;
+use crate::terraform::typing::Typing;
+use std::sync::Arc;
+
+/// The optional parts of an identity that default to a setting of the provider. A type with any other optional
+/// part, such as the destination of a route, is not checked.
+const PROVIDER_SCOPES: [&str; 3] = ["account_id", "project", "region"];
+
+/// Types of AWS with the argument that has to be unique in an account and a region. Versions of the provider
+/// before 6 have no identities. Source: "ResourceAlreadyExists" and similar errors of each `Create` action in
+/// the API references at <https://docs.aws.amazon.com/>.
+const AWS_NAMES: [(&str, &str); 14] = [
+    ("aws_cloudwatch_event_bus", "name"),
+    ("aws_cloudwatch_log_group", "name"),
+    ("aws_db_instance", "identifier"),
+    ("aws_db_subnet_group", "name"),
+    ("aws_dynamodb_table", "name"),
+    ("aws_ecr_repository", "name"),
+    ("aws_iam_group", "name"),
+    ("aws_iam_instance_profile", "name"),
+    ("aws_iam_policy", "name"),
+    ("aws_iam_role", "name"),
+    ("aws_iam_user", "name"),
+    ("aws_lambda_function", "function_name"),
+    ("aws_s3_bucket", "bucket"),
+    ("aws_secretsmanager_secret", "name"),
+];
+
+/// Optional arguments in Azure and Google Cloud that can be a part of the path of an object, besides those that
+/// end in `_id` or `_name`.
+const PATH_ARGUMENTS: [&str; 9] =
+    ["folder", "host", "label", "location", "parent", "project", "region", "scope", "zone"];
+
+/// The arguments of a resource type that are equal if two resources manage the same object.
+pub(super) struct Identity {
+    /// The arguments that name the object. If one is not set, the cloud chooses a name.
+    pub(super) names: Vec<Arc<str>>,
+    /// The arguments that say where it is. They need not be set.
+    pub(super) scopes: Vec<Arc<str>>,
+}
+
+impl Identity {
+    pub(super) fn of(resource: &Declaration, typing: &Typing) -> Option<Self> {
+        let schema = typing.schemas[resource.id].as_deref()?;
+        let declared = typing.identity(resource);
+
+        let mut identity = declared
+            .and_then(|declared| Self::from_provider(&declared, schema))
+            .or_else(|| Self::from_table(schema))
+            .or_else(|| Self::from_path(schema))?;
+        identity.scopes.push("provider".into());
+        Some(identity)
+    }
+
+    /// Reads the identity that a provider has `declared` for a type with this `schema`.
+    fn from_provider(declared: &Member, schema: &Member) -> Option<Self> {
+        let mut identity = Self { names: Vec::new(), scopes: Vec::new() };
+        for part in declared.members() {
+            let name = Arc::clone(&part.name);
+            if part.is(flag::REQUIRED) {
+                // A part such as `arn` is only known once the object exists.
+                schema.get(&name).filter(|argument| !argument.is(flag::READ_ONLY))?;
+                identity.names.push(name);
+            } else if PROVIDER_SCOPES.contains(&&*name) {
+                identity.scopes.push(name);
+            } else {
+                return None;
+            }
+        }
+        if identity.names.is_empty() { None } else { Some(identity) }
+    }
+
+    fn from_table(schema: &Member) -> Option<Self> {
+        let (_, name) = AWS_NAMES.iter().find(|(type_name, _)| **type_name == *schema.name)?;
+        Some(Self { names: vec![(*name).into()], scopes: vec!["region".into()] })
+    }
+
+    /// In Azure and Google Cloud, an object is identified by a path that ends with its `name`. It is not known
+    /// which arguments give the rest of the path, so all that may do so have to be equal.
+    ///
+    /// Sources: <https://google.aip.dev/122>, and
+    /// <https://learn.microsoft.com/azure/azure-resource-manager/management/resource-name-rules>.
+    fn from_path(schema: &Member) -> Option<Self> {
+        let has_path = schema.name.starts_with("azurerm_") || schema.name.starts_with("google_");
+        let name = schema.get("name").filter(|name| has_path && name.is(flag::REQUIRED))?;
+
+        let may_be_in_path = |argument: &&Arc<Member>| {
+            let is_plain = argument.layers.is_empty() && argument.body().is_none();
+            let is_named_so = argument.name.ends_with("_id")
+                || argument.name.ends_with("_name")
+                || PATH_ARGUMENTS.contains(&&*argument.name);
+            is_plain && argument.name != name.name && (argument.is(flag::REQUIRED) || is_named_so)
+        };
+        let scopes = schema.members().iter().filter(may_be_in_path);
+        Some(Self {
+            names: vec![Arc::clone(&name.name)],
+            scopes: scopes.map(|argument| Arc::clone(&argument.name)).collect(),
+        })
+    }
+}

@@ -1,0 +1,162 @@
+//! Finds blocks, or instances of one block, that exist together and have equal arguments.
+
+use super::{Instance, ModuleContext};
+use crate::eval::Number;
+use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::fingerprint::Fingerprint;
+use crate::syntax::parse::calls_any;
+use crate::syntax::selections::selections;
+use crate::terraform::model::Declaration;
+use crate::types::{Type, convert};
+use foldhash::HashMap;
+use std::collections::BTreeSet;
+use std::hash::Hash;
+
+/// Functions with a different result in each call, so that equal expressions have different values.
+const IMPURE_FUNCTIONS: [&str; 3] = ["bcrypt", "timestamp", "uuid"];
+
+/// Maximum number of earlier blocks with the same key that a block is compared with.
+const MAX_EARLIER: usize = 16;
+
+/// An argument in the form in which it is compared. Equal keys mean equal values.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(crate) enum ArgumentKey {
+    /// It is not written, is `null`, or is empty.
+    Unset,
+    Value(String),
+    /// The value is not known, and is the same in all instances.
+    Expression(Fingerprint),
+    /// The value depends on the instance, so it can only be compared in blocks with the same `repetition`.
+    PerInstance {
+        expression: Fingerprint,
+        repetition: Fingerprint,
+    },
+}
+
+/// Two instances with equal keys. `first` comes earlier in the list of blocks, or is of the same block.
+pub(crate) struct EqualPair<'a> {
+    pub(crate) first: Instance<'a>,
+    pub(crate) second: Instance<'a>,
+}
+
+fn tree_of(attribute: Node<'_>) -> Option<ValueTree<'_>> {
+    attribute.document().template_tree(attribute.value()?)
+}
+
+/// Checks whether an attribute may have a different value each time that it is evaluated.
+pub(crate) fn may_be_random(attribute: Node<'_>) -> bool {
+    let may_call = IMPURE_FUNCTIONS.iter().any(|function| attribute.has_name_in_code(function));
+    may_call
+        && tree_of(attribute).is_none_or(|tree| calls_any(tree.expression(), &IMPURE_FUNCTIONS))
+}
+
+/// Checks whether an attribute refers to `each` or `count`.
+fn uses_instance_key(attribute: Node<'_>, tree: &ValueTree<'_>) -> bool {
+    ["each", "count"].into_iter().any(|root| {
+        attribute.has_name_in_code(root)
+            && selections(tree).iter().any(|selection| selection.root_named(root).is_some())
+    })
+}
+
+impl<'a> ModuleContext<'a> {
+    /// Returns the form in which an argument of an instance is compared, or `None` if it cannot be.
+    pub(crate) fn argument_key(&self, instance: &Instance<'_>, name: &str) -> Option<ArgumentKey> {
+        let Some(argument) = self.argument(instance.declaration, name) else {
+            return Some(ArgumentKey::Unset);
+        };
+
+        let value = instance.value_of(argument);
+        if value.is_null() || value.as_str() == Some("") {
+            return Some(ArgumentKey::Unset);
+        }
+        if value.is_constant()
+            && let Ok(text) = convert(&value, &Type::STRING)
+            && let Some(text) = text.as_str()
+        {
+            return Some(ArgumentKey::Value(text.to_owned()));
+        }
+
+        let tree = tree_of(argument).filter(|_| !may_be_random(argument))?;
+        let expression = Fingerprint::of(tree.expression());
+        if instance.declaration.repetition.is_none() || !uses_instance_key(argument, &tree) {
+            return Some(ArgumentKey::Expression(expression));
+        }
+
+        // In a scenario, each instance has another key, so the same expression says nothing about the value.
+        if instance.id.scenario.is_some() {
+            return None;
+        }
+        let repetition = self.repetition_fingerprint(instance.declaration)?;
+        Some(ArgumentKey::PerInstance { expression, repetition })
+    }
+
+    /// Returns the instances of `blocks` that exist together with an earlier one that has the same key: first
+    /// for all inputs, and then in each scenario. Instances without a key are skipped.
+    pub(crate) fn equal_pairs<K: Eq + Hash>(
+        &self,
+        blocks: &[&'a Declaration],
+        key_of: impl Fn(&Instance<'a>) -> Option<K>,
+    ) -> Vec<EqualPair<'a>> {
+        let blocks: Vec<&Declaration> =
+            blocks.iter().copied().filter(|block| !self.may_be_disabled(block)).collect();
+
+        let mut pairs = Vec::new();
+        let mut compare = |instances: Vec<Instance<'a>>| {
+            if instances.len() < 2 {
+                return;
+            }
+
+            let mut by_key: HashMap<K, Vec<Instance<'a>>> = HashMap::default();
+            for second in instances {
+                let Some(key) = key_of(&second) else { continue };
+                let earlier = by_key.entry(key).or_default();
+
+                let mut candidates = earlier.iter().take(MAX_EARLIER);
+                if let Some(&first) = candidates.find(|first| self.exist_together(first, &second)) {
+                    pairs.push(EqualPair { first, second });
+                }
+                earlier.push(second);
+            }
+        };
+
+        compare(blocks.iter().map(|block| self.for_all_inputs(block)).collect());
+        let scenarios: BTreeSet<usize> =
+            blocks.iter().flat_map(|block| self.scenarios_of(block)).collect();
+        for scenario in scenarios {
+            compare(blocks.iter().flat_map(|block| self.instances_in(block, scenario)).collect());
+        }
+        pairs
+    }
+
+    /// Checks whether a block never has an instance, or has OpenTofu's `enabled`.
+    pub(crate) fn may_be_disabled(&self, block: &Declaration) -> bool {
+        let is_empty = |repetition: Node<'_>| {
+            let value = self.value_of(repetition);
+            value.length() == Some(0) || value.as_number().is_some_and(Number::is_zero)
+        };
+        self.repetition(block).is_some_and(is_empty) || self.lifecycle(block, "enabled").is_some()
+    }
+
+    /// Checks whether one of two instances exists whenever the other does. In a scenario, both do.
+    fn exist_together(&self, first: &Instance<'_>, second: &Instance<'_>) -> bool {
+        let [first_block, second_block] = [first.declaration, second.declaration];
+        if first.id.scenario.is_some()
+            || first_block.repetition.is_none()
+            || second_block.repetition.is_none()
+        {
+            return true;
+        }
+
+        let repetition = self.repetition_fingerprint(first_block);
+        repetition.is_some() && repetition == self.repetition_fingerprint(second_block)
+    }
+
+    /// Returns the `count` or the `for_each` of a block.
+    pub(crate) fn repetition(&self, block: &Declaration) -> Option<Node<'a>> {
+        self.argument(block, block.repetition?.argument())
+    }
+
+    fn repetition_fingerprint(&self, block: &Declaration) -> Option<Fingerprint> {
+        Some(Fingerprint::of(tree_of(self.repetition(block)?)?.expression()))
+    }
+}

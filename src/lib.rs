@@ -23,7 +23,7 @@
 extern crate self as rf_lint;
 
 #[cfg(test)]
-#[path = "../tests/it/cases.rs"]
+#[path = "../tests/it/helpers/cases.rs"]
 mod cases;
 
 #[cfg(doctest)]

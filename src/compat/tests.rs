@@ -1,4 +1,4 @@
-//! Tests of the spans in an index. `tests/it/terraform.rs` tests what is a definition or reference.
+//! Tests of the spans in an index. `tests/it/terraform/` tests what is a definition or reference.
 
 use crate::span::Span;
 use crate::syntax::document::Document;

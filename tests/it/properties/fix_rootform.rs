@@ -2,9 +2,9 @@
 //! almost valid, and cause many warnings.
 
 use super::rootform_documents::Maker;
-use crate::cases::config;
 use crate::fuzz::fixing::{check, check_any, check_format, diagnostics};
-use crate::to_json::to_json;
+use crate::helpers::cases::config;
+use crate::helpers::to_json::to_json;
 use proptest::prelude::*;
 use proptest::sample::select;
 use rf_lint::languages::FileType;

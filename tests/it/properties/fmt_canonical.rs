@@ -2,8 +2,8 @@
 //! documents.
 
 use super::rootform_documents::Maker;
-use crate::cases::config;
 use crate::fuzz::comments::comments;
+use crate::helpers::cases::config;
 use proptest::prelude::*;
 use rf_lint::fmt::canonical::{Options, format};
 use rf_lint::fmt::layout::{Scratch, layout};

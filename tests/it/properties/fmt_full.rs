@@ -1,8 +1,8 @@
 //! Properties of the full style, for random documents and widths.
 
 use super::hcl_documents::documents;
-use crate::cases::config;
 use crate::fuzz::style::holds_at;
+use crate::helpers::cases::config;
 use proptest::prelude::*;
 
 /// Generates expressions in one line, which the style has to split by itself.

@@ -1,6 +1,7 @@
 //! Properties that hold for any document, tested with random documents. `PROPTEST_CASES` sets the
 //! number of documents.
 
+mod fuzz_corpus;
 mod hcl_documents;
 mod rootform_documents;
 mod rootform_packs;

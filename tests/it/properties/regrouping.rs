@@ -1,7 +1,7 @@
 //! Regrouping a long chain of `||` or `&&` keeps its result for true, false and unknown operands.
 
-use crate::cases::config;
-use crate::to_json::to_json;
+use crate::helpers::cases::config;
+use crate::helpers::to_json::to_json;
 use proptest::prelude::*;
 use proptest::sample::select;
 use rf_lint::edit::Safety;

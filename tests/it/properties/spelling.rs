@@ -1,7 +1,7 @@
 //! Diagnostics depend on what code means, and not on how it is spelled: spaces, comments, redundant
 //! parentheses and unrelated strings change none of them.
 
-use crate::lint_sources::{Sources, lint};
+use crate::helpers::lint_sources::{Sources, lint};
 use crate::terraform::structure::{cases_in, files_of};
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Expression, ObjectKey};
@@ -207,7 +207,7 @@ fn findings(sources: &Sources) -> Vec<String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: crate::cases::config().cases * 3, max_shrink_iters: 0, ..crate::cases::config() })]
+    #![proptest_config(ProptestConfig { cases: crate::helpers::cases::config().cases * 3, max_shrink_iters: 0, ..crate::helpers::cases::config() })]
 
     #[test]
     fn spelling_changes_no_diagnostic(sources in select(examples()), seed: [u8; 32]) {

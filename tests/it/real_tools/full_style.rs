@@ -1,7 +1,7 @@
 //! The real tools accept the full style, and compute the same values from it.
 
 use super::{TERRAFORM, Tool};
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 use proptest::prelude::*;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 

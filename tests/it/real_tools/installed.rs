@@ -1,7 +1,7 @@
 //! Calls of modules that the real `get` has installed from a Git repository on this machine.
 
 use super::{TERRAFORM, TOFU, Tool};
-use crate::program::{TestDir, finish};
+use crate::helpers::program::{TestDir, finish};
 
 const GIT: Tool = Tool("git");
 

@@ -4,7 +4,7 @@
 //! directory with the provider, in the version that the fixtures require. `.ci/migrations` sets it up.
 
 use super::TERRAFORM;
-use crate::program::{Run, TestDir, clean_command, finish};
+use crate::helpers::program::{Run, TestDir, clean_command, finish};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader};

@@ -1,5 +1,5 @@
 //! Comparisons with the programs whose files `rf` reads. These tests are ignored by default, and
-//! fail if a program is not on `PATH`. `.ci/run` installs the programs and runs them.
+//! fail if a program is not on `PATH`. `.ci/run long-tests` installs the programs and runs them.
 
 mod full_style;
 mod installed;
@@ -10,7 +10,7 @@ mod structure;
 mod tools;
 mod types;
 
-use crate::program::{Run, TestDir, clean_command, finish};
+use crate::helpers::program::{Run, TestDir, clean_command, finish};
 use std::process::{Command, Stdio};
 
 /// Name of a program on `PATH`.

@@ -2,7 +2,7 @@
 //! and fail if they failed before.
 
 use super::{TERRAFORM, TOFU, Tool};
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;

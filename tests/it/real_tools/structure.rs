@@ -1,7 +1,7 @@
 //! The cases of `terraform/structure.txt`: both tools reject an error, and one accepts what is valid.
 
 use super::{TERRAFORM, TOFU, Tool};
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 use crate::terraform::structure::{cases, write};
 
 /// The state after `get`. With it, cases with remote modules need no download.

@@ -1,7 +1,7 @@
 //! Lets the tools judge the cases of [`crate::tools`], with commands that work offline.
 
 use super::Tool;
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 use crate::tools::{self, cases};
 
 fn judge(program: &'static str, commands: &[&[&str]], table: &'static str) {

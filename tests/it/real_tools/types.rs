@@ -1,7 +1,7 @@
 //! `rf lint` reports errors in the expressions and modules that Terraform rejects, and in no others.
 
 use super::TERRAFORM;
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 use crate::terraform::types::{SHARED, cases, diagnostics, expanded, module};
 use proptest::prelude::*;
 use proptest::sample::Index;

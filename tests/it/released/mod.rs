@@ -1,7 +1,7 @@
 //! Names that scripts and configurations depend on. Add to these lists after a release, and never
 //! remove from them. `.ci/api` checks the library.
 
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 use serde_json::{Value, json};
 
 #[test]

@@ -1,6 +1,6 @@
 //! A client of the language server that runs in the same process.
 
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 use gen_lsp_types::Uri;
 use lsp_server::{Connection, Message, Notification, Request, RequestId};
 use rf_lint::edit::{Edit, apply};

@@ -1,6 +1,6 @@
 //! The language server in a real editor. Skipped where Neovim is not installed.
 
-use crate::program::{TestDir, clean_command};
+use crate::helpers::program::{TestDir, clean_command};
 
 #[test]
 fn neovim_shows_fixes_renames_and_formats() {

@@ -1,7 +1,7 @@
 //! Tests of the protocol: start and end, options, order of messages, and positions.
 
 use super::client::{Client, uri_of};
-use crate::program::{TestDir, command};
+use crate::helpers::program::{TestDir, command};
 use lsp_server::Message;
 use serde_json::{Value, json};
 use std::io::{BufReader, Write};

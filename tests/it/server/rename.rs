@@ -2,7 +2,7 @@
 //! `MOVED` the place of the new block. The rename starts at the first mark of the first file.
 
 use super::client::Client;
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 
 pub(crate) type Files<'a> = &'a [(&'a str, &'a str)];
 

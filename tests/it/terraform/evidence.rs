@@ -2,7 +2,7 @@
 //! reported without that.
 
 use super::fixes::fixed;
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 
 /// Returns the paths of the files in which `lint` is reported.
 fn reported(lint: &str, files: &[(&str, &str)]) -> Vec<String> {

@@ -1,6 +1,6 @@
 //! Modules on the disk, of which only some files are requested.
 
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 
 /// Runs the lints for errors on `path` in `dir`, and returns standard output.
 fn errors(dir: &TestDir, path: &str) -> String {

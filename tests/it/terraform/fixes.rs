@@ -1,6 +1,6 @@
 //! Helpers for the tests of unsafe fixes.
 
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 
 /// Applies all fixes of `lints`, and returns the text of the first of the files.
 pub(super) fn fixed(lints: &str, files: &[(&str, &str)]) -> String {

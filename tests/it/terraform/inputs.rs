@@ -1,7 +1,7 @@
 //! Lints and fixes see the values that files of values, calls and Terragrunt units give a module.
 
 use super::fixes::{assert_no_fix, fixed};
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 use serde_json::Value;
 
 const VARIABLE: &str = "variable \"v\" {}\n";

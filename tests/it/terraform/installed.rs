@@ -1,6 +1,6 @@
 //! Calls of modules that `terraform get` has installed.
 
-use crate::program::{TestDir, finish};
+use crate::helpers::program::{TestDir, finish};
 
 const MODULE: &str = "variable \"name\" {}\n\noutput \"id\" {\n  value = var.name\n}\n";
 

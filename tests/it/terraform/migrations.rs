@@ -2,7 +2,7 @@
 //! `deprecated-attribute` have one example of each.
 
 use super::fixes::{assert_no_fix, fixed};
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 
 const LINTS: &str = "deprecated,unknown-attribute";
 const VERSIONING: &str = "versioning {\nenabled = true\n}";

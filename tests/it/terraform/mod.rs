@@ -19,7 +19,7 @@ mod values;
 mod versions;
 mod working_code;
 
-use crate::lint_sources::{Sources, lint};
+use crate::helpers::lint_sources::{Sources, lint};
 use std::path::PathBuf;
 
 /// Lints that check whole modules, except for those that report a missing version or type.

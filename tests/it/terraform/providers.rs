@@ -1,6 +1,6 @@
 //! Checks against the schemas of providers, the choice of their versions, and exports.
 
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 use serde_json::{Value, json};
 
 /// A misspelled name, a name that no version has, and one that version 6 has removed.

@@ -304,7 +304,7 @@ fn some_names_are_built_in() {
 fn misspelled_first_parts_of_addresses_are_recognized() {
     let text = "variable \"region\" {\n  type = string\n}\n\nresource \"null_resource\" \"web\" {}\n\n\
                 output \"a\" {\n  value = [var.region, vars.region, null_resouce.web]\n}\n";
-    let dir = crate::program::TestDir::new(&[("main.tf", text)]);
+    let dir = crate::helpers::program::TestDir::new(&[("main.tf", text)]);
     let out = dir.rf(&["lint", "--select", "unknown-symbol"]).status(1).out;
     for meant in ["did you mean `var.region`?", "did you mean `null_resource.web`?"] {
         assert!(out.contains(meant), "{out}");

@@ -2,7 +2,7 @@
 //! generated cases with the real `terraform plan`.
 
 use super::structure::{cases_in, write_files};
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 use serde_json::Value;
 
 /// The lints of other groups than `correctness` and `schema` that report a failure.

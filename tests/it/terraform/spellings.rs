@@ -1,7 +1,7 @@
 //! Two spellings of the same code get the same diagnostics and fixes.
 
 use super::structure::{cases_in, files_of};
-use crate::lint_sources::lint;
+use crate::helpers::lint_sources::lint;
 
 /// Returns the severity of each diagnostic of one lint in a case, and whether it has a fix.
 fn findings(case: &str, name: &str) -> Vec<String> {

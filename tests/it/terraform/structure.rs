@@ -1,6 +1,6 @@
 //! Rules for the structure of modules. `real_tools` checks the verdicts of the same cases.
 
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 use serde_json::Value;
 
 /// Files that are part of every case.

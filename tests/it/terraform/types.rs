@@ -4,7 +4,7 @@
 //! diagnostic. A line contains an expression or blocks, then further files as ` -- PATH: TEXT`. In
 //! blocks, `; ` is a line break. `real_tools::types` checks the expectations with Terraform.
 
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 use serde_json::Value;
 use std::fmt::Write as _;
 
@@ -233,7 +233,7 @@ fn modules_that_call_each_other_are_checked() {
 }
 
 proptest::proptest! {
-    #![proptest_config(crate::cases::config())]
+    #![proptest_config(crate::helpers::cases::config())]
 
     /// Two cases are spliced, and get spaces and comments in unusual places.
     #[test]

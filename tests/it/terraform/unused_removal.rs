@@ -224,7 +224,8 @@ fn generated_files_overrides_and_open_modules_stay() {
 #[cfg(unix)]
 #[test]
 fn linked_file_stays() {
-    let dir = crate::program::TestDir::new(&[("a/variables.tf", VARIABLE), ("b/main.tf", "")]);
+    let dir =
+        crate::helpers::program::TestDir::new(&[("a/variables.tf", VARIABLE), ("b/main.tf", "")]);
     dir.link("b/variables.tf", "a/variables.tf");
     super::fixes::fix(LINT, &dir);
     assert_eq!(dir.read("a/variables.tf"), VARIABLE);
@@ -237,7 +238,7 @@ fn fixes_that_depend_on_each_other_are_written_together() {
     // The variable is only unused after the local value is removed, whichever file is written first.
     for name in ["main.tf", "z.tf"] {
         let files = [(name, user), ("variables.tf", VARIABLE), ("other/main.tf", VARIABLE)];
-        let dir = crate::program::TestDir::new(&files);
+        let dir = crate::helpers::program::TestDir::new(&files);
         // Unlike a read-only file, this one is also refused to the superuser.
         std::fs::hard_link(dir.path(name), dir.path("backup.txt")).unwrap();
 

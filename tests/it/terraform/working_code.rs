@@ -1,6 +1,6 @@
 //! Code that Terraform or OpenTofu runs gets no error, and no fix breaks it.
 
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 
 /// Returns the lines of the errors in a module.
 fn errors(files: &[(&str, &str)]) -> Vec<String> {

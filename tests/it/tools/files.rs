@@ -1,7 +1,7 @@
 //! Which files have which language, and which are checked together.
 
 use super::{borrowed, files, reported};
-use crate::program::TestDir;
+use crate::helpers::program::TestDir;
 
 fn dir(line: &str) -> TestDir {
     TestDir::new(&borrowed(&files(line)))

@@ -15,8 +15,8 @@
 mod editor;
 mod files;
 
-use crate::lint_sources::lint;
-use crate::program::TestDir;
+use crate::helpers::lint_sources::lint;
+use crate::helpers::program::TestDir;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use std::collections::BTreeSet;
@@ -91,7 +91,7 @@ fn each_mistake_is_reported_by_one_lint() {
 }
 
 proptest! {
-    #![proptest_config(crate::cases::config())]
+    #![proptest_config(crate::helpers::cases::config())]
 
     #[test]
     fn cycles_are_reported_exactly_if_there_is_one(next in prop::collection::vec(0..40_usize, 1..30)) {

@@ -1,6 +1,6 @@
 //! Tests of the diagnostics for a single file, in native syntax and in JSON.
 
-#[path = "../../../../tests/it/to_json.rs"]
+#[path = "../../../../tests/it/helpers/to_json.rs"]
 mod convert;
 mod faults;
 mod fixes;

@@ -1,0 +1,161 @@
+//! Tests of `rf init`, `explain`, `lints`, `completions` and `man`, and of the help and version.
+
+use crate::helpers::program::TestDir;
+use serde_json::Value;
+
+const LINTS: [&str; 3] = ["syntax-error", "duplicate-attribute", "byte-order-mark"];
+
+#[test]
+fn init_writes_every_setting() {
+    let dir = TestDir::new(&[("a.rf.hcl", "dialect \"d\" { version = \"1.0.0\" }\n")]);
+    dir.rf(&["init"]).status(0).out("rf-lint.toml\n").err("");
+    let example = concat!(env!("CARGO_MANIFEST_DIR"), "/rf-lint.toml.example");
+    assert_eq!(dir.read("rf-lint.toml"), std::fs::read_to_string(example).unwrap());
+    for command in ["fmt", "lint"] {
+        dir.rf(&[command]).status(0).out("").err("");
+    }
+    dir.write("rf-lint.toml", "# mine\n");
+    let said = "error: `rf-lint.toml` already exists\n";
+    dir.rf(&["init"]).status(2).out("").err(said);
+    assert_eq!(dir.read("rf-lint.toml"), "# mine\n");
+}
+
+#[test]
+fn explain_prints_the_page_of_a_lint_or_code() {
+    let dir = TestDir::new(&[]);
+    for lint in LINTS {
+        let run = dir.rf(&["explain", lint]).status(0).err("");
+        assert!(run.out.starts_with(&format!("# {lint}\n\n## What it does\n")), "{}", run.out);
+        assert!(run.out.ends_with('\n') && !run.out.ends_with("\n\n"));
+    }
+    let pages = dir.rf(&["explain", "HCL_PARSE"]).status(0).out;
+    assert!(pages.contains("# syntax-error\n") && pages.contains("\n# duplicate-attribute\n"));
+    dir.rf(&["explain", "hcl_parse"]).status(0).out(&pages);
+}
+
+#[test]
+fn explain_suggests_similar_names() {
+    let dir = TestDir::new(&[]);
+    for (name, message) in [
+        ("sintax-error", "unknown lint or code `sintax-error`; did you mean `syntax-error`?"),
+        ("HCL_PRSE", "unknown lint or code `HCL_PRSE`; did you mean `HCL_PARSE`?"),
+        ("hcl_prse", "unknown lint or code `hcl_prse`; did you mean `HCL_PARSE`?"),
+        ("qqqqqqqq", "unknown lint or code `qqqqqqqq`; run `rf lints` to list all lints"),
+    ] {
+        dir.rf(&["explain", name]).status(2).out("").err(&format!("error: {message}\n"));
+    }
+    dir.rf(&["explain"]).status(2).out("").err_holds(&["<NAME>"]);
+}
+
+#[test]
+fn lints_are_listed_in_three_formats() {
+    let dir = TestDir::new(&[]);
+    let text = dir.rf(&["lints"]).status(0).err("").out;
+    let markdown = dir.rf(&["lints", "--format", "markdown"]).status(0).err("").out;
+    let json = dir.rf(&["lints", "--format", "json"]).status(0).err("").out;
+    let json: Value = serde_json::from_str(&json).expect("it is one JSON value");
+    let lints = json.as_array().expect("it is an array");
+    assert_eq!(dir.rf(&["lints", "--format=text"]).out, text, "text is the default");
+
+    let rows: Vec<_> = text.lines().collect();
+    assert!(rows[0].starts_with("lint ") && rows[0].ends_with(" finds"), "{text}");
+    let column = rows[0].find("group").unwrap();
+    assert!(markdown.starts_with("| lint | files | group | level | fix | finds |\n"));
+    let table: Vec<_> = markdown.lines().skip(2).collect();
+    assert_eq!((rows.len() - 1, table.len()), (lints.len(), lints.len()));
+    for (n, lint) in lints.iter().enumerate() {
+        let [name, group, level, fix, summary] =
+            ["name", "group", "level", "fix", "summary"].map(|field| lint[field].as_str().unwrap());
+        let scope =
+            serde_json::from_value::<Vec<String>>(lint["languages"].clone()).unwrap().join(", ");
+        assert!(name != "unknown-function" || scope.contains("Nomad"), "{scope}");
+        assert!(rows[n + 1].starts_with(&format!("{name} ")), "{}", rows[n + 1]);
+        assert!(rows[n + 1][column..].starts_with(&format!("{group} ")), "{}", rows[n + 1]);
+        assert!(rows[n + 1].ends_with(summary), "{}", rows[n + 1]);
+        assert!(
+            table[n].starts_with(&format!("| `{name}` | {scope} | {group} | {level} | {fix} |")),
+            "{}",
+            table[n]
+        );
+        assert!(lint["codes"].is_array());
+    }
+    for name in LINTS {
+        assert!(lints.iter().any(|lint| lint["name"] == name), "{name}");
+    }
+    dir.rf(&["lints", "--format", "csv"])
+        .status(2)
+        .err_holds(&["[possible values: text, markdown, json]"]);
+}
+
+#[test]
+fn completions_exist_for_every_shell() {
+    let dir = TestDir::new(&[]);
+    for (shell, mark) in [
+        ("bash", "complete -F _rf"),
+        ("zsh", "#compdef rf"),
+        ("fish", "complete -c rf"),
+        ("elvish", "edit:completion:arg-completer[rf]"),
+        ("powershell", "Register-ArgumentCompleter"),
+    ] {
+        let script = dir.rf(&["completions", shell]).status(0).err("").out;
+        for piece in [mark, "stdin-filename", "max-warnings"] {
+            assert!(script.contains(piece), "{shell}: no {piece:?}");
+        }
+    }
+    dir.rf(&["completions", "tcsh"])
+        .status(2)
+        .out("")
+        .err_holds(&["bash, elvish, fish, powershell, zsh"]);
+}
+
+#[test]
+fn manual_page_contains_every_command() {
+    let manual = TestDir::new(&[]).rf(&["man"]).status(0).err("").out;
+    assert!(manual.contains(".TH rf 1"), "{}", &manual[..200]);
+    for piece in ["\\-\\-check", "\\-\\-max\\-warnings", "\\-\\-stdin\\-filename", "Exit statuses"]
+    {
+        assert!(manual.contains(piece), "no {piece:?}");
+    }
+    let pages =
+        ["rf\\-fmt", "rf\\-lint", "rf\\-explain", "rf\\-init", "rf\\-completions", "rf\\-man"];
+    for page in pages {
+        assert!(manual.contains(page), "no {page:?}");
+    }
+}
+
+#[test]
+fn help_describes_every_option() {
+    let dir = TestDir::new(&[]);
+    dir.rf(&["--version"]).status(0).out("rf 0.1.0\n").err("");
+    dir.rf(&["-V"]).status(0).out("rf 0.1.0\n").err("");
+    for command in ["fmt", "lint"] {
+        let help = dir.rf(&["help", command]).status(0).err("").out;
+        assert_eq!(dir.rf(&[command, "--help"]).status(0).out, help);
+        let (options, ends) = help.split_once("Examples:\n").expect("there are examples");
+        assert!(
+            ends.contains(&format!("  rf {command}")) && ends.contains("Exit statuses:\n  0  ")
+        );
+        assert!(options.contains("[default: by the blocks"));
+        // Each flag is on its own line, with its description below.
+        let mut lines = options.lines().skip_while(|line| *line != "Options:").skip(1).peekable();
+        let mut flags = 0;
+        while let Some(line) = lines.next() {
+            if line.trim_start().starts_with('-') && !line.contains(" - ") {
+                flags += 1;
+                let words = lines.peek().map_or("", |next| next.trim());
+                assert!(
+                    words.starts_with(char::is_uppercase) || words.starts_with('`'),
+                    "{line}: {words}"
+                );
+            }
+        }
+        assert!(flags >= 10, "{flags} flags");
+    }
+}
+
+#[test]
+fn rules_of_tflint_are_explained() {
+    let dir = TestDir::new(&[]);
+    let page = dir.rf(&["explain", "unused-definition"]).status(0).out;
+    dir.rf(&["explain", "terraform_unused_declarations"]).status(0).out(&page);
+}

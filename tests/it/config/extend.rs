@@ -1,0 +1,89 @@
+//! Tests of `extend`, `--exclude` and `--show-settings`.
+
+use crate::helpers::program::TestDir;
+
+const UNTIDY: &str = "a = b.0\n";
+const EXTEND: &str = "extend = \"../rf-lint.toml\"\n";
+
+/// Returns the path and the level of each diagnostic.
+fn reported(dir: &TestDir, args: &[&str]) -> Vec<String> {
+    let out = dir.rf(&[&["lint", "--format", "concise"], args].concat()).out;
+    let short = |line: &str| {
+        let (path, _) = line.split_once(':').unwrap();
+        format!("{path} {}", line.split([' ', '[']).nth(1).unwrap())
+    };
+    out.lines().map(short).collect()
+}
+
+#[test]
+fn settings_are_inherited_and_globs_stay_relative_to_their_file() {
+    let root = "[files]\nexclude = [\"sub/vendor\", \"own\"]\n[lints]\nlegacy-index = \"deny\"\n\
+                [[overrides]]\nfiles = [\"sub/old/**\"]\nlints = { legacy-index = \"warn\" }\n";
+    let dir = TestDir::new(&[
+        ("rf-lint.toml", root),
+        ("sub/rf-lint.toml", &format!("{EXTEND}[files]\nexclude = [\"made\"]\n")),
+        ("sub/quiet/rf-lint.toml", &format!("{EXTEND}[lints]\nlegacy-index = \"allow\"\n")),
+    ]);
+    for directory in ["made", "sub/made", "sub/old", "sub/own", "sub/quiet", "sub/vendor"] {
+        dir.write(&format!("{directory}/a.hcl"), UNTIDY);
+    }
+    let expected = ["made/a.hcl error", "sub/old/a.hcl warning", "sub/own/a.hcl error"];
+    assert_eq!(reported(&dir, &[]), expected);
+    assert_eq!(reported(&dir, &["--exclude", "made", "--exclude", "**/old"]), expected[2..]);
+}
+
+#[test]
+fn broken_chain_is_an_error_with_its_place() {
+    for (base, pieces) in [
+        (Some("extend = \"sub/rf-lint.toml\"\n"), ["extends itself", "base.toml:1"]),
+        (Some("[lints]\nlegacy-indx = \"deny\"\n"), ["legacy-indx", "base.toml:2"]),
+        (Some("[lints]\nextend = \"a.toml\"\n"), ["extend", "base.toml:2"]),
+        (None, ["base.toml", "sub/rf-lint.toml:1"]),
+    ] {
+        let dir = TestDir::new(&[
+            ("sub/rf-lint.toml", "extend = \"../base.toml\"\n"),
+            ("sub/a.hcl", UNTIDY),
+        ]);
+        if let Some(text) = base {
+            dir.write("base.toml", text);
+        }
+        dir.rf(&["check", "--fix"]).status(2).err_holds(&pieces);
+        assert_eq!(dir.read("sub/a.hcl"), UNTIDY);
+    }
+}
+
+#[test]
+fn new_configuration_keeps_the_settings_from_above() {
+    let tflint = r#"{"rule": {"terraform_comment_syntax": {"enabled": true}}}"#;
+    let dir = TestDir::new(&[
+        ("rf-lint.toml", "[lints]\nlegacy-index = \"deny\"\n"),
+        ("a/b/.tflint.json", tflint),
+        ("a/b/c.hcl", "// Note.\na = b.0\n"),
+    ]);
+    assert!(dir.command(&["init"]).current_dir(dir.path("a/b")).status().unwrap().success());
+    assert_eq!(reported(&dir, &[]), ["a/b/c.hcl warning", "a/b/c.hcl error"]);
+}
+
+#[test]
+fn settings_of_a_file_are_shown() {
+    let dir = TestDir::new(&[
+        (
+            "rf-lint.toml",
+            "[files]\nexclude = [\"sub/made.tf\"]\n[lints]\nlegacy-index = \"deny\"\n",
+        ),
+        ("sub/rf-lint.toml", EXTEND),
+        ("sub/main.tf", ""),
+        ("sub/made.tf", ""),
+    ]);
+    let shown = |path| dir.rf(&["lint", "--show-settings", path]).status(0).out;
+    let out = shown("sub/main.tf");
+    assert!(
+        out.contains(
+            "language: terraform\nconfiguration: sub/rf-lint.toml\nextends: rf-lint.toml\n"
+        ),
+        "{out}"
+    );
+    assert!(out.lines().any(|line| line.split_whitespace().eq(["legacy-index", "deny"])), "{out}");
+    let out = shown("sub/made.tf");
+    assert!(out.contains("skipped: ") && out.contains("exclude"), "{out}");
+}

@@ -1,0 +1,103 @@
+//! Tests that the JSON Schema of `rf-lint.toml` in the repository is up to date, and that it
+//! accepts the same configurations as `rf`.
+
+use crate::helpers::program::TestDir;
+use rf_lint::config::{Config, EXAMPLE};
+use serde_json::Value;
+use std::collections::BTreeSet;
+use std::path::Path;
+
+const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/schemas/rf-lint.schema.json");
+
+/// Returns a function that checks whether a TOML configuration is valid according to the schema.
+fn validator() -> impl Fn(&str) -> bool {
+    let mut schemas = boon::Schemas::new();
+    let schema = boon::Compiler::new().compile(FILE, &mut schemas).expect("it is a schema");
+    move |toml| {
+        let value: Value = toml::from_str(toml).expect("it is TOML");
+        schemas.validate(&value, schema).is_ok()
+    }
+}
+
+#[test]
+fn schema_file_matches_the_printed_schema() {
+    let dir = TestDir::new(&[]);
+    let printed = dir.rf(&["init", "--schema"]).status(0).err("").out;
+    assert!(!dir.path("rf-lint.toml").exists());
+    let file = std::fs::read_to_string(FILE).expect("the schema is there");
+    let update = "cargo run -- init --schema > schemas/rf-lint.schema.json";
+    assert!(printed == file, "the schema is stale; write it anew: {update}");
+}
+
+#[test]
+fn json_schema_agrees_with_the_configuration_parser() {
+    let takes = validator();
+    let dir = TestDir::new(&[("a.hcl", "a = 1\n")]);
+    dir.write("a", "body {\n  open = true\n}\n");
+    dir.write(
+        "own.lint.hcl",
+        "lint own {\nblocks = [\"a\"]\ncondition = true\nmessage = \"a\"\n}\n",
+    );
+    for (toml, valid) in [
+        (EXAMPLE, true),
+        ("", true),
+        ("[files]\ninclude = [\"a/**\"]\nexclude = []", true),
+        ("[files]\nincldue = []", false),
+        ("[files]\ninclude = \"a\"", false),
+        ("[files]\ninclude = [1]", false),
+        ("[fmt]\norder = false\nliterals = true", true),
+        ("[fmt]\norder = 1", false),
+        ("[fmt]\nstyle = \"full\"\nline-width = 10", true),
+        ("[fmt]\nstyle = \"wide\"", false),
+        ("[fmt]\nline-width = 9", false),
+        ("[[overrides]]\nfiles = [\"a\"]\nfmt = { style = \"full\" }", true),
+        ("[[overrides]]\nfiles = [\"a\"]\nfmt = { width = 80 }", false),
+        ("[lints]\nstyle = \"deny\"\nall = \"allow\"\nwarnings = { level = \"warn\" }", true),
+        ("[lints]\nsyntax-error = \"deny\"", true),
+        ("[lints]\nsyntax-error = \"warn\"", false),
+        ("[lints]\nsyntax-error = { level = \"allow\" }", false),
+        ("[lints]\nstyle = \"forbid\"", false),
+        ("[lints]\nno-such-lint = \"deny\"", false),
+        ("custom-lints = [\"own.lint.hcl\"]\n[lints]\nown = \"deny\"", true),
+        ("[lints]\nstyle = 1", false),
+        ("[link]\ndialects = [\"a\"]\ncomplete = true", true),
+        ("[link]\ndialects = \"a\"", false),
+        ("[[schema]]\nfiles = [\"*.hcl\"]\npath = \"a\"", true),
+        ("[[schema]]\nfiles = [\"*.hcl\"]", false),
+        ("[schema]\nfiles = [\"*.hcl\"]\npath = \"a\"", false),
+        ("[schema-map]\n\"https://example.com/\" = \"a\"", true),
+        ("[schema-map]\n\"https://example.com/\" = 1", false),
+        ("[[overrides]]\nfiles = [\"a\"]\nlints = { style = \"allow\" }", true),
+        ("[[overrides]]\nfiles = [\"a\"]", false),
+        ("[[overrides]]\nfiles = [\"a\"]\nlints = { styl = \"allow\" }", false),
+        ("[terraform]\nprovider-schemas = []\nbuiltin-providers = false", true),
+        ("[terraform]\nprovider-schemas = 1", false),
+        ("[linst]\nstyle = \"allow\"", false),
+    ] {
+        assert_eq!(takes(toml), valid, "the schema: {toml}");
+        dir.write("rf-lint.toml", toml);
+        dir.rf(&["lint", "a.hcl"]).status(if valid { 0 } else { 2 });
+    }
+}
+
+#[test]
+fn json_schema_contains_every_key() {
+    let schema: Value =
+        serde_json::from_str(&std::fs::read_to_string(FILE).expect("it is there")).unwrap();
+    let top = &schema["properties"];
+    for (toml, properties) in [
+        ("[no-such-key]", top),
+        ("[files]\nno-such-key = 1", &top["files"]["properties"]),
+        ("[fmt]\nno-such-key = 1", &top["fmt"]["properties"]),
+        ("[link]\nno-such-key = 1", &top["link"]["properties"]),
+        ("[[schema]]\nno-such-key = 1", &top["schema"]["items"]["properties"]),
+        ("[[overrides]]\nno-such-key = 1", &top["overrides"]["items"]["properties"]),
+    ] {
+        let errors = Config::parse(Path::new("rf-lint.toml"), Path::new("/"), toml).unwrap_err();
+        // The help lists the keys, as in "the keys are `a`, `b`".
+        let help = errors.iter().filter_map(|error| error.help.as_deref()).collect::<String>();
+        let known: BTreeSet<&str> = help.split('`').skip(1).step_by(2).collect();
+        let keys = properties.as_object().expect("they are an object").keys();
+        assert_eq!(keys.map(String::as_str).collect::<BTreeSet<_>>(), known, "{toml}: {help}");
+    }
+}

@@ -1,0 +1,5 @@
+//! Tests of `rf-lint.toml`.
+
+mod extend;
+mod json_schema;
+mod lookup;

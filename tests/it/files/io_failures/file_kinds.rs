@@ -1,0 +1,167 @@
+//! Pipes, sockets, devices, directories and links in place of a source.
+
+use super::{TIDY, UNTIDY, left_behind};
+use crate::helpers::program::{TestDir, make_pipe};
+use std::fs;
+use std::os::unix::fs::{MetadataExt, PermissionsExt, symlink};
+use std::os::unix::net::UnixListener;
+use std::process::Command;
+
+/// Creates a directory with an unformatted source and the files that `make` creates.
+fn beside(make: impl FnOnce(&TestDir)) -> TestDir {
+    let dir = TestDir::new(&[("z.rf.hcl", UNTIDY)]);
+    make(&dir);
+    dir
+}
+
+/// Checks that `fmt` prints `sentence` as an error and formats the other file.
+fn assert_said(dir: &TestDir, sentence: &str) {
+    let sentence = format!("error: {sentence}\n");
+    dir.rf(&["fmt"]).status(4).out("z.rf.hcl\n").err(&sentence);
+    assert_eq!(dir.read("z.rf.hcl"), TIDY);
+    assert_eq!(left_behind(&dir.path("")), [""; 0]);
+}
+
+#[test]
+fn only_regular_files_are_opened() {
+    let sentence = "`a.rf.hcl` is not a regular file; exclude it or pass its content on \
+        standard input (FILE_NOT_REGULAR)";
+    let makers: [fn(&TestDir); 5] = [
+        |dir| {
+            make_pipe(&dir.path("a.rf.hcl"));
+        },
+        |dir| drop(UnixListener::bind(dir.path("a.rf.hcl")).expect("it is new")),
+        |dir| symlink("/dev/zero", dir.path("a.rf.hcl")).expect("it is new"),
+        |dir| symlink("/dev/tty", dir.path("a.rf.hcl")).expect("it is new"),
+        |dir| {
+            let path = dir.path("a.rf.hcl");
+            let made = Command::new("mknod").arg(&path).args(["c", "1", "5"]).output();
+            if !made.is_ok_and(|run| run.status.success()) {
+                println!("skipped: no device can be made here");
+                symlink("/dev/zero", path).expect("it is new");
+            }
+        },
+    ];
+    for make in makers {
+        let dir = beside(make);
+        dir.rf(&["lint", "-A", "all"]).status(4).out("").err(&format!("error: {sentence}\n"));
+        assert_said(&dir, sentence);
+    }
+}
+
+#[test]
+fn named_pipe_as_configuration_or_schema_does_not_block() {
+    let dir = TestDir::new(&[("a.hcl", "a = 1\n"), ("z.rf.hcl", TIDY)]);
+    make_pipe(&dir.path("pipe"));
+    let said = "error: cannot read `pipe`: it is not a regular file";
+    dir.rf(&["fmt", "--config", "pipe"]).status(2).err_holds(&[said]);
+    dir.rf(&["schema", "check", "pipe"]).status(4).err_holds(&[said]);
+    let run = dir.rf(&["lint", "--schema", "pipe"]).status(1);
+    assert!(run.out.contains("`pipe`: it is not a regular file"), "{run:?}");
+    fs::rename(dir.path("pipe"), dir.path("rf-lint.toml")).unwrap();
+    dir.rf(&["fmt"]).status(2).err_holds(&["cannot read `rf-lint.toml`"]);
+}
+
+#[test]
+fn named_pipe_as_ignore_file_does_not_block() {
+    for (pipe, left) in [
+        ("a/b/.gitignore", "z.rf.hcl"),
+        ("a/.ignore", "z.rf.hcl"),
+        (".gitignore", ""),
+        (".git/info/exclude", ""),
+    ] {
+        let dir = TestDir::new(&[("a/b/c.rf.hcl", UNTIDY), ("z.rf.hcl", UNTIDY)]);
+        std::fs::create_dir_all(dir.path(".git/info")).unwrap();
+        make_pipe(&dir.path(pipe));
+        let said = format!("`{pipe}` is not a regular file");
+        let run = dir.rf(&["fmt", "--check"]).status(4).err_holds(&[&said]);
+        assert_eq!(run.out.lines().collect::<Vec<_>>().join(" "), left);
+        // Files in the parent directories matter as well.
+        dir.rf(&["fmt", "--check", "a/b"]).status(4).err_holds(&[pipe]);
+        let run = dir.rf(&["fmt", "--check", "--no-ignore"]).status(1);
+        assert_eq!(run.out, "a/b/c.rf.hcl\nz.rf.hcl\n");
+    }
+}
+
+#[test]
+fn directory_is_not_a_source_file() {
+    let dir = beside(|dir| dir.write("a.hcl/b.rf.hcl", UNTIDY));
+    dir.rf(&["fmt"]).status(0).out("a.hcl/b.rf.hcl\nz.rf.hcl\n").err("");
+    dir.write("rf-lint.toml/x", "");
+    dir.rf(&["fmt"]).status(2).err("error: cannot read `rf-lint.toml`: it is a directory\n");
+}
+
+#[test]
+fn file_with_several_paths_is_written_once() {
+    let dir = beside(|dir| symlink("z.rf.hcl", dir.path("a.rf.hcl")).expect("it is new"));
+    let names = ["fmt", "a.rf.hcl", "z.rf.hcl", "./z.rf.hcl", ".", "a.rf.hcl"];
+    dir.rf(&names).status(0).out("z.rf.hcl\n").err("");
+    assert_eq!(dir.read("z.rf.hcl"), TIDY);
+    assert!(dir.path("a.rf.hcl").is_symlink());
+}
+
+#[test]
+fn files_with_several_hard_links_are_refused() {
+    let dir = beside(|dir| {
+        dir.write("a.rf.hcl", UNTIDY);
+        fs::hard_link(dir.path("a.rf.hcl"), dir.path("backup")).expect("it is new");
+    });
+    assert_said(
+        &dir,
+        "cannot write `a.rf.hcl`: it has 2 hard links, which writing would break; \
+         replace them with copies or symlinks, or exclude it",
+    );
+}
+
+#[test]
+fn symlink_cycle_ends() {
+    let dir = beside(|dir| {
+        dir.write("d/a.rf.hcl", UNTIDY);
+        symlink("..", dir.path("d/up")).expect("it is new");
+        symlink("d", dir.path("again")).expect("it is new");
+        symlink("round.rf.hcl", dir.path("round.rf.hcl")).expect("it is new");
+    });
+    let run = dir.rf(&["fmt"]).status(4).out("d/a.rf.hcl\nz.rf.hcl\n");
+    run.err(
+        "error: `round.rf.hcl` is a broken symlink; restore its target or \
+         remove it (FILE_UNREADABLE)\n",
+    );
+}
+
+#[test]
+fn symlink_target_outside_is_written_only_if_named() {
+    let outside = TestDir::new(&[("a.rf.hcl", UNTIDY), ("more/b.rf.hcl", UNTIDY)]);
+    let dir = beside(|dir| {
+        symlink(outside.path("a.rf.hcl"), dir.path("a.rf.hcl")).expect("it is new");
+        symlink(outside.path("more"), dir.path("more")).expect("it is new");
+    });
+    for args in [&["fmt"][..], &["lint", "--fix", "-W", "all"]] {
+        let run = dir.rf(args).status(4);
+        assert_eq!(run.err.matches("(SYMLINK_OUTSIDE_ROOT)").count(), 2, "{run:?}");
+        assert_eq!(
+            (outside.read("a.rf.hcl"), outside.read("more/b.rf.hcl")),
+            (UNTIDY.into(), UNTIDY.into())
+        );
+    }
+    dir.rf(&["fmt", "a.rf.hcl", "more"]).status(0).out("a.rf.hcl\nmore/b.rf.hcl\n");
+    assert_eq!(
+        (outside.read("a.rf.hcl"), outside.read("more/b.rf.hcl")),
+        (TIDY.into(), TIDY.into())
+    );
+    assert!(dir.path("a.rf.hcl").is_symlink() && dir.path("more").is_symlink());
+}
+
+#[test]
+fn permissions_and_owner_are_kept() {
+    let dir = beside(|_| {});
+    let path = dir.path("z.rf.hcl");
+    let owned = std::os::unix::fs::chown(&path, Some(12_345), Some(54_321)).is_ok();
+    if !owned {
+        println!("skipped: this user may not give files away");
+    }
+    fs::set_permissions(&path, fs::Permissions::from_mode(0o4751)).unwrap();
+    dir.rf(&["fmt"]).status(0).out("z.rf.hcl\n").err("");
+    let metadata = fs::metadata(&path).unwrap();
+    assert_eq!(metadata.mode() & 0o7777, 0o4751);
+    assert!(!owned || (metadata.uid(), metadata.gid()) == (12_345, 54_321));
+}

@@ -1,0 +1,14 @@
+//! Tests of finding, reading and writing files.
+
+#[cfg(unix)]
+mod atomic_write;
+#[cfg(unix)]
+mod discovery;
+mod encodings;
+#[cfg(target_os = "linux")]
+mod io_failures;
+mod selection;
+mod skipped;
+mod types;
+#[cfg(unix)]
+mod units;

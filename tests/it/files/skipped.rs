@@ -1,0 +1,309 @@
+//! Files that are not HCL 2 are left alone and reported once. Typos stay errors.
+
+use crate::helpers::program::TestDir;
+use serde_json::Value;
+
+/// Returns `PATH LEVEL[LINT] MESSAGE` for each diagnostic of a run.
+fn diagnostics(dir: &TestDir, args: &[&str]) -> Vec<String> {
+    let run = dir.rf(&[&["lint", "--format", "json"], args].concat());
+    let report: Value = serde_json::from_str(&run.out).unwrap();
+    let line = |found: &Value| {
+        let [path, level, lint, message] =
+            ["path", "level", "lint", "message"].map(|key| found[key].as_str().unwrap());
+        format!("{path} {level}[{lint}] {message}")
+    };
+    report["diagnostics"].as_array().unwrap().iter().map(line).collect()
+}
+
+/// Checks that the first of `files` is skipped for `cause`, and that nothing changes it.
+fn assert_skipped(files: &[(&str, &str)], cause: &str) {
+    let (path, text) = files[0];
+    let dir = TestDir::new(files);
+    for args in [&["."][..], &["--force-exclude", path], &["--affected", path]] {
+        let mut found = diagnostics(&dir, args);
+        found.retain(|line| line.starts_with(path));
+        assert_eq!(found, [format!("{path} warning[skipped-file] skipped: {cause}")], "{text}");
+    }
+    dir.rf(&["fmt"]).status(0);
+    dir.rf(&["lint", "--fix", "--unsafe-fixes"]).status(0);
+    assert_eq!(dir.read(path), text);
+}
+
+fn assert_syntax_error(files: &[(&str, &str)]) {
+    let (path, text) = files[0];
+    let found = diagnostics(&TestDir::new(files), &[]);
+    let error = format!("{path} error[syntax-error]");
+    assert!(found.iter().any(|line| line.starts_with(&error)), "{text}: {found:?}");
+}
+
+fn job(line: &str) -> String {
+    format!("job \"a\" {{\n  group \"a\" {{\n    {line}\n  }}\n}}\n")
+}
+
+#[test]
+fn tags_that_cause_errors_make_a_template() {
+    for (path, text) in [
+        ("main.tf", "locals {\n  a = \"<%= env(\"A\") %>\"\n}\n"),
+        ("main.tf", "<% zones.each do |zone|\n%>\nlocals {}\n<% end %>\n"),
+        ("main.tf", "terraform {\n  required_version = \"<%= version %>\"\n}\n"),
+        ("dev.tfvars", "size = <%= output('db.size') %>\n"),
+        ("main.tf", "locals {\n  {{- if .Large }}\n  a = 1\n  {{- end }}\n}\n"),
+        ("main.tf", "locals {\n  a = {{ toJson .Zones }}\n}\n"),
+        ("main.tf", "locals {\n  a = {{ zones | tojson }}\n}\n"),
+        ("main.tf", "{{/* a comment */}}\n"),
+        ("main.tf", "resource \"terraform_data\" \"{{ name }}\" {}\n"),
+        ("main.tf", "locals {\n  a = \"${{ values.name }}\"\n}\n"),
+        ("a.nomad", &job("count = [[ .count ]]")),
+        ("a.nomad", &job("count = [[ var \"count\" . ]]")),
+        ("a.nomad", &job("[[ range $port := .ports ]]\n[[ end ]]")),
+        ("agent.hcl", "address = ${address}\r\n"),
+        ("main.tf", "locals {\n  a = tonumber(\"<NODE_COUNT>\")\n}\n"),
+        ("main.tf", "locals {\n  a = {\n    b_<CLUSTER_NAME> = 1\n  }\n}\n"),
+        ("main.tf", "locals {\n  a = \"{{get . \"b\"}}\"\n}\n{{.c}}\n"),
+    ] {
+        assert_skipped(&[(path, text)], "looks like a template");
+    }
+}
+
+#[test]
+fn typos_that_resemble_other_formats_stay_errors() {
+    for (path, text) in [
+        ("main.tf", "locals {\n  a = {{ b = 1 }}\n}\n"),
+        ("main.tf", "locals {\n  a = {{ for b in c : b => b }}\n}\n"),
+        ("main.tf", "locals {\n  a = {{ var.b }}\n}\n"),
+        ("main.tf", "locals {\n  a = \"${{ var.b }}\"\n}\n"),
+        ("main.tf", "locals {\n  a = <<EOT\n${{ secrets.TOKEN }}\nEOT\n}\n"),
+        ("main.tf", "locals {\n  a = ${var.b}\n}\n"),
+        ("main.tf", "locals {\n  a = \"<CLUSTER_NAME>\" b\n}\n"),
+        ("main.tf", "locals {\n  a = [[1 2]]\n}\n"),
+        ("main.tf", "locals {\n  a = \"{{ .Values.b }}\" c\n}\n"),
+        ("main.tf", "locals {\n  a = \"{{ .Values.b }}\n}\n"),
+        ("main.tf", "locals {\n  \"a\" = 1\n}\n"),
+        ("main.tf", "locals {\n  a = <<EOT\nb: ENC[AES256_GCM,data:]\nsops:\nEOT\n  c =\n}\n"),
+        ("a.nomad", &job("meta {\n a = \"{{ key \"b\" }}\"\n}")),
+        ("a.nomad", &job("meta {\n a = \"if [[ -z \"b\" ]]\"\n}")),
+        ("a.nomad", &job("meta {\n a = \"if [[ $b == \"c\" ]]\"\n}")),
+        ("a.nomad", &job("count = 1,")),
+        ("main.tf", "locals {\n  a = <EOT\n{{ .Release.Name }}\n{% if b %}\nEOT\n}\n"),
+        ("a.pkr.hcl", "locals {\n  a = \"{{ .Vars }} sh \"{{ .Path }}\"\"\n}\n"),
+        ("prod.hcl", "locals {\n  a = 1,\n}\n"),
+        ("agent.hcl", "name \"a\"\nports {\n}\n"),
+        ("agent.hcl", "tags = [\"a\" \"b\"]\n"),
+        ("agent.hcl", "name = \"a\nport = \"b\"\n"),
+        ("agent.hcl", "name = \"${a +}\"\n"),
+        ("agent.hcl", "ports {\n  http = 1\n"),
+        ("agent.hcl", "a = upper(\"b\"),\n"),
+    ] {
+        assert_syntax_error(&[(path, text)]);
+    }
+}
+
+#[test]
+fn hcl_1_is_only_assumed_without_a_reader_of_hcl_2() {
+    for text in [
+        "a = {\n  b \"c\" {\n    d = 1\n  }\n}\n",
+        "a { b { c = -1 } }\n",
+        "a = 1,\nb.c = [true, { d = <<EOT\ne\nEOT\n}]\n",
+        "path \"a\"\n{\n  b = \"${c(\"d\")}\"\n}\n",
+    ] {
+        assert_skipped(&[("agent.hcl", text)], "looks like HCL 1");
+    }
+    let file = ("env.hcl", "inputs = {\n  a = 1\n},\n");
+    let reader = "inputs = read_terragrunt_config(\"env.hcl\").locals\n";
+    assert_syntax_error(&[file, ("terragrunt.hcl", reader)]);
+    let config = "[[schema]]\nfiles = [\"env.hcl\"]\npath = \"a.schema.hcl\"\n";
+    assert_syntax_error(&[file, ("rf-lint.toml", config), ("a.schema.hcl", "body {}\n")]);
+
+    let file = ("main.tf", "resource \"a_b\" \"c\" {\n  tags {\n    \"Name\" = \"d\"\n  }\n}\n");
+    let versions = |allowed| format!("terraform {{\n  required_version = \"{allowed}\"\n}}\n");
+    let cause = "is HCL 1 for Terraform 0.11 or older";
+    assert_skipped(&[file, ("versions.tf", &versions("~> 0.11.14"))], cause);
+    // This is valid in both, but only HCL 2 has the result of the fix.
+    let wrapped = ("main.tf", "output \"a\" {\n  value = \"${path.module}\"\n}\n");
+    assert_skipped(&[wrapped, (".terraform-version", "0.11.15\n")], cause);
+    assert_syntax_error(&[("main.tf", "locals {\n"), (".terraform-version", "0.11.15\n")]);
+    assert_syntax_error(&[file, ("versions.tf", &versions(">= 0.11"))]);
+}
+
+#[test]
+fn generators_are_recognized_by_their_settings() {
+    let quoted = "locals {\n  a = \"{{ printf \"%s\" .A }}\"\n}\n";
+    assert_syntax_error(&[("app/sub/main.tf", quoted)]);
+    for (text, settings, name) in [
+        (quoted, ("app/boilerplate.yml", ""), "Boilerplate"),
+        ("{# a comment #}\n", ("cookiecutter.json", "{}"), "Cookiecutter"),
+        (
+            "a = ${{ b }}\n",
+            ("template.yaml", "apiVersion: scaffolder.backstage.io/v1beta3"),
+            "Backstage",
+        ),
+        ("output \"<%= a %>\" {}\n", ("config/app.rb", ""), "Terraspace"),
+    ] {
+        let cause = format!("is a template that {name} renders");
+        assert_skipped(&[("app/sub/main.tf", text), settings], &cause);
+        assert_syntax_error(&[("app/sub/main.tf", "locals {\n"), settings]);
+    }
+    let file = ("{{cookiecutter.name}}/main.tf", "locals {\n  a=var.b\n}\n");
+    assert_skipped(&[file], "is a template that Cookiecutter renders");
+}
+
+#[test]
+fn files_that_templatefile_renders_are_skipped() {
+    let cause = "is a template that `templatefile` renders";
+    let caller = |value: &str| format!("output \"a\" {{\n  value = {value}\n}}\n");
+    let template = job("count = ${count}");
+    for path in ["${path.module}/../jobs/a.nomad", "../jobs/${terraform.workspace}.nomad"] {
+        let caller = caller(&format!("templatefile(\"{path}\", local.values)"));
+        let locals = "locals {\n  values = yamldecode(\"\")\n}\n";
+        assert_skipped(
+            &[("jobs/a.nomad", &template), ("app/a.tf", &caller), ("app/b.tf", locals)],
+            cause,
+        );
+    }
+    for value in ["file(\"jobs/a.nomad\")", "templatefile(\"jobs/b.nomad\", {})"] {
+        assert_syntax_error(&[("jobs/a.nomad", &template), ("main.tf", &caller(value))]);
+    }
+    let reader =
+        caller("templatestring(local.a, {})") + "locals {\n  a = file(\"jobs/a.nomad\")\n}\n";
+    assert_skipped(&[("jobs/a.nomad", &template), ("main.tf", &reader)], cause);
+    // The canonical form would remove the placeholder.
+    let caller = caller("templatefile(\"parts/a.tf\", { b = 1 })");
+    assert_skipped(&[("parts/a.tf", "locals {\n  a = \"${b}\"\n}\n"), ("main.tf", &caller)], cause);
+}
+
+#[test]
+fn encrypted_files_and_pointers_are_skipped_even_if_named() {
+    let sops = "{\"data\": \"ENC[AES256_GCM,data:AA]\", \"sops\": {}}";
+    for (path, text, cause) in [
+        ("a.tfvars", sops, "is encrypted with SOPS"),
+        ("a.tfvars.json", sops, "is encrypted with SOPS"),
+        ("a.tfvars", "a=ENC[AES256_GCM,data:AA]\nsops_mac=ENC[]\n", "is encrypted with SOPS"),
+        ("a.tf", "$ANSIBLE_VAULT;1.1;AES256\n6162\n", "is encrypted with Ansible Vault"),
+        ("a.tf", "\0GITCRYPT\0abc", "is encrypted with git-crypt"),
+        (
+            "a.tfvars",
+            "version https://git-lfs.github.com/spec/v1\noid sha256:ab\nsize 1\n",
+            "is a Git LFS pointer; run `git lfs pull`",
+        ),
+    ] {
+        let files = [(path, text), ("main.tf", "terraform {\n  required_version = \">= 1\"\n}\n")];
+        assert_skipped(&files, cause);
+        TestDir::new(&files).rf(&["lint", path]).status(0).err_holds(&[cause]);
+        TestDir::new(&files).rf(&["lint", "main.tf"]).status(0).err("");
+    }
+}
+
+#[test]
+fn skipped_file_is_a_lint_that_max_warnings_does_not_count() {
+    let template = "a = {{ .B }}\n";
+    let dir = TestDir::new(&[("a.hcl", template)]);
+    dir.rf(&["lint", "--max-warnings", "0"]).status(0);
+    dir.rf(&["lint", "-D", "warnings"]).status(1).err_holds(&["error: skipped `a.hcl`"]);
+    let junit = dir.rf(&["lint", "-D", "skipped-file", "--format", "junit"]).status(1);
+    assert!(junit.out.contains("<failure"), "{}", junit.out);
+    assert_eq!(diagnostics(&dir, &["-A", "skipped-file"]), [""; 0]);
+
+    dir.rf(&["lint", "--write-baseline"]).status(0);
+    dir.rf(&["lint", "-D", "warnings"]).status(0);
+
+    let allowed = format!("# rf-lint: allow-file(skipped-file) for Helm\n{template}");
+    TestDir::new(&[("a.hcl", &allowed)]).rf(&["lint", "-D", "warnings"]).status(0);
+}
+
+#[test]
+fn a_merge_conflict_is_one_error() {
+    let conflict = |ours: &str, theirs: &str| {
+        format!("<<<<<<< HEAD\n{ours}\n||||||| base\n=======\n{theirs}\n>>>>>>> topic\n")
+    };
+    for (path, text) in [
+        ("main.tf", format!("locals {{\n{}}}\n", conflict("a = 1", "a = {{ b }}"))),
+        ("main.tf", conflict("variable \"a\" {}", "variable \"a\" {}").replace('\n', "\r\n")),
+        ("main.tf.json", format!("{{\n{}}}\n", conflict("\"a\": 1", "\"a\": 2"))),
+        ("a.rf.hcl", conflict("concept \"a\" {}", "concept \"a\" {}")),
+        ("a.nomad", job(&format!("\n{}", conflict("count = 1", "count = 2")))),
+    ] {
+        let found = diagnostics(&TestDir::new(&[(path, &text)]), &[path]);
+        assert_eq!(found, [format!("{path} error[syntax-error] unresolved merge conflict")]);
+    }
+    let text = format!("a = <<EOT\n{}EOT\n", conflict("b", "c"));
+    assert_eq!(diagnostics(&TestDir::new(&[("a.hcl", &text)]), &[]), [""; 0]);
+}
+
+#[test]
+fn named_files_of_other_formats_are_not_changed() {
+    let (untidy, tidy) = ("a=\"b\"\n", "a = \"b\"\n");
+    let script = "#!/bin/sh\nA=\"b\"\n";
+    let others = [
+        "a.sh",
+        "a.toml",
+        "a.ini",
+        ".env",
+        "prod.env",
+        "Makefile",
+        "a.tf.j2",
+        "A.SH",
+        "a.sh.in",
+        "env.example",
+    ];
+    let files = others.map(|name| (name, untidy));
+    for (name, text) in files.into_iter().chain([
+        ("deploy", script),
+        ("release", "# a\nB=\"c\"\n"),
+        ("package.json", "{\"a\":1}"),
+    ]) {
+        let dir = TestDir::new(&[(name, text)]);
+        dir.rf(&["fmt", name]).status(0).err_holds(&["is not an HCL file"]);
+        dir.rf(&["lint", "--fix", name]).status(0).err_holds(&["is not an HCL file"]);
+        dir.rf(&["lint", "-D", "warnings", "--force-exclude", name]).status(0);
+        dir.pipe(&["fmt", "--force-exclude", "--stdin-filename", name], text).status(0).out(text);
+        assert_eq!(dir.read(name), text);
+    }
+    for name in [
+        "a.conf",
+        "a.cfg",
+        "a.config",
+        "Settings",
+        "README.hcl",
+        "env.hcl",
+        "a.tfvars.example",
+        ".terraformrc",
+        "a.txt",
+    ] {
+        let dir =
+            TestDir::new(&[(name, untidy), ("rf-lint.toml", "[files]\ninclude = [\"*.txt\"]\n")]);
+        dir.rf(&["fmt", "--force-exclude", name]).status(0);
+        assert_eq!(dir.read(name), tidy, "{name}");
+    }
+}
+
+#[test]
+fn a_list_of_changes_can_contain_anything() {
+    let files = [("README.md", "# a\n\n* b\n"), ("OWNERSHIP", "* @team\n"), ("a.tf", "")];
+    let dir = TestDir::new(&files);
+    dir.write("logo.unknown", b"\x89\xff\0");
+    dir.write("setup.cfg", "[a]\nb=c\n");
+    dir.write("nginx.conf", "server {\n  listen 80;\n  root /a;\n}\n");
+    let paths = [
+        "setup.cfg",
+        "nginx.conf",
+        "README.md",
+        "OWNERSHIP",
+        "logo.unknown",
+        "gone.tf",
+        "gone/a.md",
+    ];
+    dir.rf(&[&["lint", "--affected", "-D", "warnings"][..], &paths].concat()).status(0).out("");
+    dir.write("Settings", "# a\nb = [\n");
+    dir.rf(&["lint", "--affected", "Settings"]).status(1);
+}
+
+#[test]
+fn hooks_leave_the_directories_of_tools_alone() {
+    for path in [".rootform/a/a.rf.hcl", "a/.terraform/modules/b/a.tf", ".terragrunt-cache/a.tf"] {
+        let dir = TestDir::new(&[(path, "a=1\n")]);
+        dir.rf(&["fmt", "--force-exclude", path]).status(0);
+        dir.rf(&["lint", "--force-exclude", "--affected", path]).status(0);
+        assert_eq!(dir.read(path), "a=1\n");
+        dir.rf(&["fmt", "--check", path]).status(1);
+    }
+}

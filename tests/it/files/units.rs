@@ -1,0 +1,189 @@
+//! Modules whose files come from other directories, and the files that a change affects.
+
+use crate::helpers::program::TestDir;
+
+/// Returns the file and the message of each error and unused definition.
+fn found(dir: &TestDir, args: &[&str]) -> Vec<String> {
+    let lint = [
+        "lint",
+        "--format",
+        "concise",
+        "--select",
+        "unknown-symbol,unknown-argument,missing-argument,unused-definition",
+    ];
+    let out = dir.rf(&[&lint, args].concat()).out;
+    let short = |line: &str| {
+        format!("{} {}", line.split(':').next().unwrap(), line.split_once("] ").unwrap().1)
+    };
+    out.lines().map(short).collect()
+}
+
+const MODULE: (&str, &str) =
+    ("parts/app/main.tf", "terraform {}\noutput \"o\" {\n  value = [var.stage, local.typo]\n}\n");
+
+fn terragrunt(source: &str, contents: &str) -> TestDir {
+    let root = format!(
+        "locals {{\n  base = \"${{get_repo_root()}}/parts\"\n}}\ngenerate \"a\" {{\n  path     = \"a.tf\"\n  contents = {contents}\n}}\ninputs = {{ stage = local.base }}\n"
+    );
+    let unit = format!(
+        "include \"root\" {{\n  path   = find_in_parent_folders(\"root.hcl\")\n  expose = true\n}}\nterraform {{\n  source = {source}\n}}\n"
+    );
+    TestDir::new(&[
+        MODULE,
+        ("live/root.hcl", &root),
+        ("live/app/terragrunt.hcl", &unit),
+        ("live/common/a.tf", "variable \"stage\" {}\n"),
+    ])
+}
+
+#[test]
+fn generated_definitions_count_in_the_module_of_the_source() {
+    for source in [
+        r#""../../parts//app""#,
+        r#""${get_terragrunt_dir()}/../../parts/app""#,
+        r#""${get_parent_terragrunt_dir()}/../parts/${path_relative_to_include()}""#,
+        r#""${dirname(find_in_parent_folders("root.hcl"))}/..//parts/app""#,
+        r#""${include.root.locals.base}/${basename(get_terragrunt_dir())}""#,
+        r#"get_env("A") == "" ? "git::https://example.com/a.git" : "../../parts/app""#,
+        r#""git::https://example.com/a.git//parts/app?ref=v1""#,
+        r#""${get_env("MODULES")}/app""#,
+    ] {
+        let dir = terragrunt(source, "file(\"common/a.tf\")");
+        for path in [".", MODULE.0] {
+            assert_eq!(
+                found(&dir, &[path]),
+                ["parts/app/main.tf unknown local value `typo`"],
+                "{source}"
+            );
+        }
+    }
+    assert_eq!(found(&terragrunt("\"../other\"", "file(\"common/a.tf\")"), &["parts"]).len(), 2);
+}
+
+#[test]
+fn nothing_is_missing_if_generated_names_are_unknown() {
+    for (contents, errors) in [
+        ("<<E\nvariable \"stage\" {\n  default = \"${get_env(\"A\")}\"\n}\nE", 1),
+        ("<<E\n%{if get_env(\"A\") == \"\"}\nvariable \"stage\" {}\n%{endif}\nE", 1),
+        ("<<E\nvariable \"${get_env(\"A\")}\" {}\nE", 0),
+        ("run_cmd(\"a\")", 0),
+    ] {
+        assert_eq!(
+            found(&terragrunt("\"../../parts/app\"", contents), &["parts"]).len(),
+            errors,
+            "{contents}"
+        );
+    }
+}
+
+fn shared() -> TestDir {
+    let dir = TestDir::new(&[
+        ("common/a.tf", "locals {\n  used=\"${local.own}\"\n  unused = 1\n}\n"),
+        ("a/main.tf", "locals {\n  own = 1\n}\noutput \"o\" {\n  value = local.used\n}\n"),
+    ]);
+    dir.link("a/a.tf", "common/a.tf");
+    dir.link("b/a.tf", "common/a.tf");
+    dir
+}
+
+#[test]
+fn linked_file_is_checked_in_each_module() {
+    let dir = shared();
+    let (unknown, unused) =
+        ("b/a.tf unknown local value `own`", "common/a.tf unused local value `unused`");
+    assert_eq!(found(&dir, &[]), [unknown, unused]);
+    assert_eq!(found(&dir, &["common/a.tf"]), [unused]);
+    assert_eq!(found(&dir, &["--affected", "common/a.tf"]), [unknown, unused]);
+    assert_eq!(found(&dir, &["a"]), ["a/a.tf unused local value `unused`"]);
+}
+
+#[test]
+fn link_that_leaves_the_directory_is_not_written() {
+    let dir = shared();
+    let before = dir.read("common/a.tf");
+    dir.rf(&["lint", "--fix", "--affected", "a"]);
+    dir.rf(&["fmt", "a"]).status(4).err_holds(&["outside `a`"]);
+    assert_eq!(dir.read("common/a.tf"), before);
+    dir.rf(&["fmt"]).status(0);
+    dir.rf(&["fmt", "a"]).status(0);
+}
+
+#[test]
+fn nothing_outside_of_the_repository_is_read() {
+    let call = "module \"m\" {\n  source = \"../outside\"\n}\nmodule \"n\" {\n  source = \"./linked\"\n}\n";
+    let dir = TestDir::new(&[
+        ("outside/a.tf", "variable \"secret\" {}\n"),
+        ("inner/.git/HEAD", ""),
+        ("inner/main.tf", call),
+    ]);
+    dir.link("inner/linked", "outside");
+    dir.link("inner/more/a.tf", "outside/a.tf");
+    let run = dir.rf(&["lint", "inner"]).status(4);
+    assert!(!run.out.contains("secret"), "{}", run.out);
+}
+
+#[test]
+fn affected_files_report_their_errors() {
+    let broken = "locals {\n  unused = local.gone\n}\n";
+    let dir = TestDir::new(&[
+        ("m/variables.tf", ""),
+        ("m/main.tf", broken),
+        ("m/ignored.tf", "output \"o\" {\n  value = local.gone\n}\n"),
+        (".gitignore", "ignored.tf\n"),
+        ("app/main.tf", "module \"m\" {\n  source = \"../m\"\n  size   = 1\n}\n"),
+        ("other/main.tf", broken),
+    ]);
+    assert_eq!(found(&dir, &["m/variables.tf"]), [""; 0]);
+    let expected = [
+        "app/main.tf module `../m` has no variable `size`",
+        "m/main.tf unknown local value `gone`",
+    ];
+    assert_eq!(found(&dir, &["--affected", "m/variables.tf"]), expected);
+    assert_eq!(found(&dir, &["--affected", "m/removed.tf"]), expected);
+    assert_eq!(
+        found(&terragrunt("\"../../parts/app\"", "\"\""), &["--affected", "live/root.hcl"]).len(),
+        2
+    );
+}
+
+#[test]
+fn unreadable_file_of_another_language_hides_nothing() {
+    let dialect = "dialect \"a\" {\n  version = \"0.1.0\"\n}\nrule \"r\" {\n  match {\n    type = \"t\"\n  }\n  as = concept.gone\n}\n";
+    let dir = TestDir::new(&[("a.rf.hcl", dialect)]);
+    dir.write("b.nomad", b"\xff\xfea\0");
+    assert_eq!(found(&dir, &[])[1], "a.rf.hcl unknown concept `gone` (CONCEPT_UNKNOWN)");
+}
+
+#[test]
+fn calls_and_references_have_several_forms() {
+    let child = ("m/a.tf", "variable \"v\" {}\noutput \"o\" {\n  value = var.v\n}\n");
+    let call = |rest: &str, value: &str| {
+        format!(
+            "module \"m\" {{\n  source = \"./m\"\n{rest}\n}}\noutput \"o\" {{\n  value = {value}\n}}\n"
+        )
+    };
+    let cases: [&[(&str, &str)]; 6] = [
+        &[("a.tf", &call("v = 1\nfor_each = { k = 1 }", "module.m.k.o"))],
+        &[("a.tf", &call("_ {\nv = 1\n}", "module.m[\"o\"].x"))],
+        &[
+            ("a.tf", &call("w = 1", "1")),
+            ("override.tf", "module \"m\" {\n  source = \"a/b/c\"\n}\n"),
+        ],
+        &[("a.tofu", &call("", "1")), ("m/a.tofu", "")],
+        &[(
+            "a.tf",
+            "provider \"p\" {\n  alias = \"a\"\n}\naction \"p_a\" \"b\" {\n  provider = p.a\n}\n",
+        )],
+        &[(
+            "a.tf.json",
+            r#"{"variable": {"k": {}}, "output": {"o": {"value": {"${var.k}": 1}, "description": "${local.a}"}}}"#,
+        )],
+    ];
+    for files in cases {
+        assert_eq!(found(&TestDir::new(&[files, &[child]].concat()), &[]), [""; 0], "{files:?}");
+    }
+    let dir =
+        TestDir::new(&[("a.tf", "data \"a\" \"b\" {}\noutput \"o\" {\n  value = a.b.id\n}\n")]);
+    assert_eq!(found(&dir, &[]), ["a.tf unknown resource `a.b`"]);
+    assert!(dir.rf(&["lint"]).out.contains("did you mean `data.a.b`?"));
+}

@@ -1,0 +1,263 @@
+//! Tests of the command line of `rf fmt`: written files, output and exit statuses.
+
+use crate::helpers::program::{TestDir, finish};
+
+/// Text with the same result as a Rootform source and as plain HCL.
+const UNTIDY: &str = "context \"a\"{\ndescription=  \"b\"\n}\n";
+const TIDY: &str = "context \"a\" {\n  description = \"b\"\n}\n";
+const BROKEN: &str = "a = [1 2]\n";
+const DIFF: &str = "@@ -1,3 +1,3 @@\n-context \"a\"{\n-description=  \"b\"\n+context \"a\" {\n+  description = \"b\"\n }\n";
+
+#[test]
+fn files_in_subdirectories_are_formatted_and_listed() {
+    let dir = TestDir::new(&[
+        ("b.rf.hcl", UNTIDY),
+        ("a/deep/c.rf", UNTIDY),
+        ("a.rf.json", "{\"concept\":{\"c\":{}}}"),
+        ("tidy.rf.hcl", TIDY),
+        ("other.hcl", UNTIDY),
+        ("main.tf", UNTIDY),
+        (".hidden/d.rf.hcl", UNTIDY),
+    ]);
+    dir.rf(&["fmt"])
+        .status(0)
+        .out("a/deep/c.rf\na.rf.json\nb.rf.hcl\nmain.tf\nother.hcl\n")
+        .err("");
+    assert_eq!(dir.read("b.rf.hcl"), TIDY);
+    assert_eq!(dir.read("a/deep/c.rf"), TIDY);
+    assert_eq!(dir.read("a.rf.json"), "{\n  \"concept\": {\n    \"c\": {}\n  }\n}\n");
+    assert_eq!(dir.read("main.tf"), TIDY);
+    assert_eq!(dir.read(".hidden/d.rf.hcl"), UNTIDY);
+    dir.rf(&["fmt"]).status(0).out("").err("");
+}
+
+#[test]
+fn named_files_are_formatted_with_any_extension() {
+    let dir = TestDir::new(&[("job.nomad", UNTIDY), ("x", UNTIDY), ("d/a.rf.hcl", UNTIDY)]);
+    dir.rf(&["fmt", "x", "job.nomad", "d", "./x"])
+        .status(0)
+        .out("d/a.rf.hcl\njob.nomad\nx\n")
+        .err("");
+    assert_eq!(dir.read("x"), TIDY);
+    dir.write("-dash", UNTIDY);
+    dir.rf(&["fmt", "--", "-dash"]).status(0).out("-dash\n");
+}
+
+#[test]
+fn check_lists_unformatted_files_and_does_not_write() {
+    let dir = TestDir::new(&[("a.rf.hcl", UNTIDY), ("b.rf.hcl", TIDY)]);
+    dir.rf(&["fmt", "--check"]).status(1).out("a.rf.hcl\n").err("");
+    dir.rf(&["fmt", "--check", "--quiet"]).status(1).out("").err("");
+    dir.rf(&["fmt", "--check", "b.rf.hcl"]).status(0).out("").err("");
+    assert_eq!(dir.read("a.rf.hcl"), UNTIDY);
+}
+
+#[test]
+fn diff_shows_changes_and_does_not_write() {
+    let dir = TestDir::new(&[("a.rf.hcl", UNTIDY), ("b.rf.hcl", TIDY)]);
+    let shown = format!("--- a.rf.hcl\n+++ a.rf.hcl\n{DIFF}");
+    dir.rf(&["fmt", "--diff"]).status(1).out(&shown).err("");
+    dir.rf(&["fmt", "--diff", "--check"]).status(1).out(&format!("a.rf.hcl\n{shown}")).err("");
+    dir.rf(&["fmt", "--diff", "--check", "-q"]).status(1).out(&shown).err("");
+    dir.rf(&["fmt", "--diff", "b.rf.hcl"]).status(0).out("").err("");
+    assert_eq!(dir.read("a.rf.hcl"), UNTIDY);
+}
+
+#[test]
+fn diff_marks_a_missing_final_line_break() {
+    let dir = TestDir::new(&[("a.hcl", "c \"a\"{}"), ("a.rf.hcl", "concept \"a\"{}")]);
+    let missing = "\\ No newline at end of file\n";
+    // Formatting plain HCL does not add a line break at the end of the file.
+    let shown = format!(
+        "--- a.hcl\n+++ a.hcl\n@@ -1 +1 @@\n-c \"a\"{{}}\n{missing}+c \"a\" {{}}\n{missing}"
+    );
+    dir.rf(&["fmt", "--diff", "a.hcl"]).status(1).out(&shown);
+    // The canonical form ends with a line break.
+    let shown = format!(
+        "--- a.rf.hcl\n+++ a.rf.hcl\n@@ -1 +1 @@\n-concept \"a\"{{}}\n{missing}+concept \"a\" {{}}\n"
+    );
+    dir.rf(&["fmt", "--diff", "a.rf.hcl"]).status(1).out(&shown);
+    dir.write("a.rf.hcl", "concept \"a\" {}");
+    dir.rf(&["fmt", "--check", "a.rf.hcl"]).status(1).out("a.rf.hcl\n");
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn diff_paths_can_be_applied() {
+    use std::os::unix::ffi::OsStrExt as _;
+    let dir = TestDir::new(&[("a b.rf.hcl", UNTIDY), ("n\nl.rf.hcl", UNTIDY)]);
+    let name = std::ffi::OsStr::from_bytes(b"x\xff.rf.hcl");
+    std::fs::write(dir.path("").join(name), UNTIDY).expect("a file");
+    let shown = |name: &str| format!("--- {name}\n+++ {name}\n{DIFF}");
+    let diffs =
+        [shown("a b.rf.hcl\t"), shown(r#""n\nl.rf.hcl""#), shown(r#""x\377.rf.hcl""#)].concat();
+    dir.rf(&["fmt", "--diff"]).status(1).out(&diffs).err("");
+}
+
+#[test]
+fn carriage_return_does_not_end_a_diff_line() {
+    let dir = TestDir::new(&[("a.hcl", "# a\rb\nc=1\n")]);
+    let shown = "--- a.hcl\n+++ a.hcl\n@@ -1,2 +1,2 @@\n # a\rb\n-c=1\n+c = 1\n";
+    dir.rf(&["fmt", "--diff", "a.hcl"]).status(1).out(shown).err("");
+}
+
+#[test]
+fn quiet_hides_file_names() {
+    let dir = TestDir::new(&[("a.rf.hcl", UNTIDY)]);
+    dir.rf(&["fmt", "-q"]).status(0).out("").err("");
+    assert_eq!(dir.read("a.rf.hcl"), TIDY);
+}
+
+#[test]
+fn standard_input_is_formatted_to_standard_output() {
+    let dir = TestDir::new(&[]);
+    dir.pipe(&["fmt", "-"], UNTIDY).status(0).out(TIDY).err("");
+    dir.pipe(&["fmt", "-"], TIDY).status(0).out(TIDY).err("");
+    dir.pipe(&["fmt", "-"], "").status(0).out("").err("");
+    dir.pipe(&["fmt", "-q", "-"], UNTIDY).status(0).out(TIDY).err("");
+    dir.pipe(&["fmt", "--check", "-"], UNTIDY).status(1).out("stdin.rf.hcl\n").err("");
+    dir.pipe(&["fmt", "--check", "-"], TIDY).status(0).out("").err("");
+    let diff = format!("--- x.hcl\n+++ x.hcl\n{DIFF}");
+    dir.pipe(&["fmt", "--diff", "--stdin-filename", "x.hcl", "-"], UNTIDY).status(1).out(&diff);
+}
+
+#[test]
+fn name_of_standard_input_selects_the_language() {
+    let dir = TestDir::new(&[]);
+    let twice = "concept \"c\" {\ndescription=\"a\"\ndescription=\"b\"\n}\n";
+    let run = |name: &str, text: &str| dir.pipe(&["fmt", "--stdin-filename", name, "-"], text);
+    run("x.json", "[1]").status(0).out("[\n  1\n]\n");
+    run("x.rf.json", "{}").status(0).out("{}\n");
+    run("x.json", UNTIDY)
+        .status(1)
+        .out("")
+        .err_holds(&["error[syntax-error]", " --> x.json:1:1\n"]);
+    run("main.tf", UNTIDY).status(0).out(TIDY);
+    run("x.hcl", twice)
+        .status(1)
+        .out("")
+        .err_holds(&["error[duplicate-attribute]", " --> x.hcl:3:1\n"]);
+    run("x.rf.hcl", twice)
+        .status(0)
+        .out("concept \"c\" {\n  description = \"a\"\n  description = \"b\"\n}\n");
+}
+
+#[test]
+fn invalid_files_are_reported_and_not_changed() {
+    let dir =
+        TestDir::new(&[("a.rf.hcl", BROKEN), ("b.rf.hcl", UNTIDY), ("c.rf.json", "{\"a\" 1}")]);
+    let run = dir.rf(&["fmt"]).status(1).out("b.rf.hcl\n");
+    run.err_holds(&[
+        "error[syntax-error]: expected `,` before the next item, found `2` (HCL_PARSE)\n --> a.rf.hcl:1:8\n",
+        " --> c.rf.json:1:6\n",
+    ]);
+    assert_eq!(dir.read("a.rf.hcl"), BROKEN);
+    assert_eq!(dir.read("c.rf.json"), "{\"a\" 1}");
+    dir.rf(&["fmt", "--check", "a.rf.hcl"]).status(1).out("").err_holds(&[" --> a.rf.hcl:1:8\n"]);
+    dir.pipe(&["fmt", "-"], BROKEN).status(1).out("").err_holds(&[" --> stdin.tfvars:1:8\n"]);
+}
+
+#[test]
+fn line_endings_and_byte_order_marks_are_normalized() {
+    let mark = format!("\u{feff}{TIDY}");
+    let crlf = UNTIDY.replace('\n', "\r\n");
+    let dir = TestDir::new(&[("crlf.rf.hcl", &crlf), ("bom.rf.hcl", &mark)]);
+    dir.rf(&["fmt"]).status(0).out("bom.rf.hcl\ncrlf.rf.hcl\n").err("");
+    assert_eq!(dir.read("crlf.rf.hcl"), TIDY.replace('\n', "\r\n"));
+    assert_eq!(dir.read("bom.rf.hcl"), TIDY);
+}
+
+#[test]
+fn usage_errors_have_exit_status_2() {
+    let dir = TestDir::new(&[("a.rf.hcl", UNTIDY)]);
+    for (args, message) in [
+        (
+            &["fmt", "--chek"][..],
+            "error: unexpected argument '--chek' found\n\n  tip: a similar argument exists: '--check'\n",
+        ),
+        (
+            &["fmt", "-", "a.rf.hcl"],
+            "error: `-` (standard input) cannot be combined with other paths\n",
+        ),
+        (
+            &["fmt", "--color", "sometimes"],
+            "error: invalid value 'sometimes' for '--color <WHEN>'\n  [possible values: auto, always, never]\n",
+        ),
+        (&["fmt", "-j", "x"], "error: invalid value 'x' for '--jobs <N>'"),
+        (
+            &["fmt", "--config", "x", "--no-config"],
+            "error: the argument '--config <FILE>' cannot be used with '--no-config'",
+        ),
+        (&["fmt", "--config", "x.toml"], "error: cannot read `x.toml`: the file does not exist\n"),
+        (&["fmt", "--stdin-filename"], "error: a value is required for '--stdin-filename <NAME>'"),
+        (&["tidy"], "error: unrecognized subcommand 'tidy'"),
+        (&[], "Usage: rf <COMMAND>"),
+    ] {
+        dir.rf(args).status(2).out("").err_holds(&[message]);
+    }
+    assert_eq!(dir.read("a.rf.hcl"), UNTIDY);
+}
+
+#[test]
+fn color_is_used_on_terminals_or_on_request() {
+    let dir = TestDir::new(&[("a.rf.hcl", UNTIDY), ("b.rf.hcl", BROKEN)]);
+    let colored = |args: &[&str], no_color: &str| {
+        let mut command = dir.command(args);
+        command.env("NO_COLOR", no_color);
+        let run = finish(&mut command, b"").status(1);
+        (run.out.contains('\u{1b}'), run.err.contains('\u{1b}'))
+    };
+    assert_eq!(colored(&["fmt", "--diff"], ""), (false, false));
+    assert_eq!(colored(&["fmt", "--diff", "--color", "auto"], "1"), (false, false));
+    assert_eq!(colored(&["fmt", "--diff", "--color", "never"], ""), (false, false));
+    assert_eq!(colored(&["fmt", "--diff", "--color", "always"], ""), (true, true));
+    assert_eq!(colored(&["fmt", "--diff", "--color=always"], "1"), (true, true));
+}
+
+#[test]
+fn output_does_not_depend_on_the_number_of_threads() {
+    let dir = TestDir::new(&[]);
+    for n in 0..1500 {
+        let text =
+            if n % 7 == 0 { BROKEN.to_owned() } else { format!("concept c{}{{}}\n", n % 90) };
+        dir.write(&format!("d{}/f{n}.rf.hcl", n % 13), text);
+    }
+    let one = dir.rf(&["fmt", "--check", "--diff", "-j", "1"]).status(1);
+    assert_eq!(one.out.matches("--- ").count(), 1500 - 215);
+    assert_eq!(one.err.matches("error[").count(), 215);
+    assert_eq!(dir.rf(&["fmt", "--check", "--diff", "-j", "8"]), one);
+    assert_eq!(dir.rf(&["fmt", "--check", "--diff", "--jobs=3"]), one);
+    let names = dir.rf(&["fmt", "--check", "-j8"]).out;
+    assert_eq!(dir.rf(&["fmt", "-j", "8"]).status(1).out, names);
+    dir.rf(&["fmt", "--check"]).status(1).out("");
+}
+
+#[test]
+fn expressions_stay_as_they_are_if_formatting_would_make_them_too_long() {
+    for form in [
+        "source.a==\"@\"",
+        "\"${/* c */source.a==\"@\"||source.b==1e18}\"",
+        "(\nsource.a == \"@\" ||\nsource.b == 1\n)",
+        "source.a == \"@\" || source.b == 1e18",
+        "\"${source.a == \"@\" ||\nsource.b == 1}\"",
+    ] {
+        for length in [4000, 4090, 4095, 4096] {
+            let value = form.replace('@', &"v".repeat(length + 1 - form.len()));
+            let rule = |name, value| {
+                format!(
+                    "rule \"{name}\" {{\nas=rf.concept.subnet\nmatch {{\nwhere={value}\ntype=\"{name}\"\n}}\n}}\n"
+                )
+            };
+            let text = rule("z", &*value) + &rule("a", "source.c==1");
+            let dir = TestDir::new(&[("a.rf.hcl", &text)]);
+            dir.rf(&["fmt"]).status(0);
+            dir.rf(&["lint", "--select", "limit-exceeded"]).status(0);
+            dir.rf(&["fmt", "--check"]).status(0);
+            let text = dir.read("a.rf.hcl");
+            assert!(text.contains("    where = source.c == 1\n"), "{form}");
+            if matches!(length, 4000 | 4096) {
+                assert_eq!(text.contains(&value), length == 4096, "{form}");
+            }
+        }
+    }
+}

@@ -1,0 +1,7 @@
+//! Tests of the formatter.
+
+mod canonical;
+mod command;
+mod full;
+mod layout;
+mod order;

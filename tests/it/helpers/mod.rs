@@ -1,0 +1,7 @@
+//! Code that the tests of several subjects share.
+
+pub(crate) mod cases;
+pub(crate) mod lint_sources;
+pub(crate) mod program;
+pub(crate) mod snapshot;
+pub(crate) mod to_json;

@@ -1,0 +1,139 @@
+//! Tests of baselines, on the command line and in editors.
+
+use crate::helpers::program::{Run, TestDir};
+use crate::server::client::Client;
+use serde_json::json;
+
+const FILE: &str = "rf-baseline.jsonl";
+const WRITE: &[&str] = &["lint", "--write-baseline"];
+const OLD: &str = "b x {\nc={k=1,k=2}\n}\n";
+
+/// The baseline of `OLD`. Every release has to accept this text.
+const VERSION_1: &str = r#"{"version":1}
+{"path":"d/a.hcl","item":"b.x.c","lint":"duplicate-object-key","source":"ee0c38ea","message":"cf45b346"}
+"#;
+
+fn lint(dir: &TestDir) -> Run {
+    dir.rf(&["lint", "-D", "warnings", "--format", "concise"])
+}
+
+#[test]
+fn version_1_is_written_and_read() {
+    let dir = TestDir::new(&[("d/a.hcl", OLD)]);
+    dir.rf(WRITE).status(0).out("");
+    assert_eq!(dir.read(FILE), VERSION_1);
+    for (old, new) in
+        [("\n", "\r\n\r\n"), ("}", ",\"later\":1}"), ("message\":\"", "message\":\"0")]
+    {
+        dir.write(FILE, VERSION_1.replace(old, new));
+        lint(&dir).status(0).err_holds(&["baseline: 1 hidden"]);
+    }
+    dir.pipe(&["lint", "--stdin-filename", "d/a.hcl"], OLD).out("");
+    crate::helpers::program::finish(
+        dir.command(&["lint", "a.hcl"]).current_dir(dir.path("d")),
+        b"",
+    )
+    .status(0)
+    .out("");
+    dir.rf(&["lint", "--no-baseline", "-D", "warnings"]).status(1);
+    dir.pipe(&["lint", "--write-baseline", "-"], OLD).status(2);
+}
+
+#[test]
+fn only_the_new_mistake_is_reported_after_formatting() {
+    let dir = TestDir::new(&[
+        ("a.tf", "variable v {}\noutput o {\nvalue=[\nvar.a,\nvar.b]\n}\n"),
+        ("b.tf.json", r#"{"variable":[{"w":{}}]}"#),
+    ]);
+    dir.rf(WRITE).status(0);
+    assert!(dir.read(FILE).contains("\"variable.w\""));
+    dir.rf(&["fmt"]).status(0);
+    let text = dir.read("a.tf");
+    for new in ["var.new,\nvar.a", "var.new"] {
+        dir.write("a.tf", format!("\n\n{}", text.replace("var.a", new)));
+        let out = lint(&dir).status(1).out;
+        assert!(out.lines().count() == 1 && out.contains("new`"), "{out}");
+    }
+}
+
+#[test]
+fn diagnostics_about_a_module_can_move_to_another_block() {
+    let dir = TestDir::new(&[("a.tf", "resource \"x_y\" \"a\" {}\n")]);
+    dir.rf(WRITE).status(0);
+    dir.write("a.tf", format!("resource \"x_y\" \"b\" {{}}\n{}", dir.read("a.tf")));
+    lint(&dir).status(0).err_holds(&["1 hidden"]);
+}
+
+#[test]
+fn an_entry_hides_one_diagnostic() {
+    let dir = TestDir::new(&[("d/a.hcl", &OLD.replace("k=2", "k=2,k=3")), (FILE, VERSION_1)]);
+    assert_eq!(lint(&dir).out.lines().count(), 1);
+}
+
+#[test]
+fn only_fixed_entries_are_removed() {
+    let dir = TestDir::new(&[("d/a.hcl", OLD), ("b.hcl", OLD), ("c.hcl", OLD)]);
+    dir.rf(WRITE).status(0);
+    let all = dir.read(FILE);
+    dir.write("b.hcl", "a = [");
+    dir.rf(WRITE).status(1);
+    dir.write("b.hcl", "");
+    dir.rf(&["lint", "--write-baseline", "--select", "legacy-index"]).status(0);
+    std::fs::remove_file(dir.path("c.hcl")).unwrap();
+    dir.rf(&["lint", "--write-baseline", "d"]).status(0);
+    assert_eq!(dir.read(FILE), all);
+    lint(&dir).status(0).err_holds(&["1 hidden, 2 fixed"]);
+    dir.rf(WRITE).status(0);
+    assert_eq!(dir.read(FILE), VERSION_1);
+}
+
+#[test]
+fn invalid_baselines_are_errors_and_are_kept() {
+    for (text, reason) in [
+        ("", "`version`"),
+        ("{\"version\":2}", "update"),
+        ("{\"version\":1}\n{}", "an entry in line 2"),
+        ("{\"version\":1}\n<<<<<<< HEAD", "merge conflict"),
+    ] {
+        let dir = TestDir::new(&[("a.hcl", OLD), (FILE, text)]);
+        lint(&dir).status(2).out("").err_holds(&[FILE, reason]);
+        dir.rf(WRITE).status(2);
+        assert_eq!(dir.read(FILE), text);
+    }
+}
+
+#[test]
+fn entries_do_not_depend_on_sensitive_values() {
+    let schema = "body {\n  attribute \"a\" {\n    type = number\n    sensitive = true\n  }\n}\n";
+    let [one, other] = ["one", "other"].map(|secret| {
+        let text = format!("# rf-lint: schema(s.schema.hcl)\na = \"{secret}\"\n");
+        let dir = TestDir::new(&[("a.hcl", &text), ("s.schema.hcl", schema)]);
+        dir.rf(WRITE).status(0);
+        dir.read(FILE)
+    });
+    assert!(one == other && one.contains("\"item\":\"a\""), "{one}{other}");
+}
+
+#[cfg(unix)]
+#[test]
+fn links_are_refused() {
+    let dir = TestDir::new(&[("a.hcl", OLD), ("other", VERSION_1)]);
+    dir.link(FILE, "other");
+    dir.rf(WRITE).status(2);
+    assert_eq!(dir.read("other"), VERSION_1);
+}
+
+#[test]
+fn editors_follow_the_baseline() {
+    let files = [("d/a.hcl", OLD), (FILE, VERSION_1)];
+    let mut client = Client::with(&files, &json!({}), &json!({"diagnosticMode": "workspace"}));
+    assert_eq!(client.lints("d/a.hcl"), [""; 0]);
+    for (text, count) in [("broken", 1), (VERSION_1, 0)] {
+        client.dir.write(FILE, text);
+        let changes = json!([{"uri": client.uri(FILE), "type": 2}]);
+        client.notify("workspace/didChangeWatchedFiles", json!({"changes": changes}));
+        assert_eq!(client.lints("d/a.hcl").len(), count);
+    }
+    client.open("d/a.hcl", &format!("n = a.0\n{OLD}"));
+    assert_eq!(client.lints("d/a.hcl"), ["legacy-index"]);
+}

@@ -1,0 +1,13 @@
+//! Tests of the linter that do not belong to one language.
+
+mod baseline;
+mod command;
+mod custom;
+mod fix;
+mod fixtures;
+mod follow_on_errors;
+mod not_checked;
+mod project;
+mod registry;
+mod safe_fixes;
+mod single_mistakes;

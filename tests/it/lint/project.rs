@@ -1,0 +1,57 @@
+//! Tests of a [`Project`] whose texts change after it was opened, as in an editor.
+
+use crate::helpers::program::TestDir;
+use rf_lint::project::{Overrides, Project};
+
+/// Returns the lints that are reported, in the order of the files.
+fn lints(project: &mut Project) -> Vec<&'static str> {
+    project.check();
+    project.diagnostics().flat_map(|file| file.diagnostics).map(|(_, found)| found.lint).collect()
+}
+
+fn open(dir: &TestDir, overrides: Overrides) -> Project {
+    let Ok(project) = Project::open(&[dir.path("")], overrides) else { panic!("no configuration") };
+    project
+}
+
+#[test]
+fn open_text_replaces_the_file_until_it_is_closed() {
+    let dir = TestDir::new(&[
+        ("dialect.rf.hcl", "dialect \"a\" {\n  version = \"0.1.0\"\n}\n"),
+        ("concepts.rf.hcl", "concept \"b\" {\n  description = \"B.\"\n}\n"),
+        ("rules.rf.hcl", "rule \"c\" {\n  match {\n    type = \"d\"\n  }\n\n  as = concept.b\n}\n"),
+    ]);
+    let mut project = open(&dir, Overrides::default());
+    let saved = lints(&mut project);
+    assert!(!saved.contains(&"unknown-symbol"), "{saved:?}");
+    let concepts = dir.path("concepts.rf.hcl");
+    project.set_text(&concepts, Some("concept \"e\" {\n  description = \"E.\"\n}\n"));
+    assert!(lints(&mut project).contains(&"unknown-symbol"));
+    project.set_text(&concepts, None);
+    assert_eq!(lints(&mut project), saved);
+}
+
+#[test]
+fn changed_schema_applies_to_the_files_that_use_it() {
+    let schema =
+        |name| format!("body {{\n  attribute \"{name}\" {{\n    type = number\n  }}\n}}\n");
+    let dir = TestDir::new(&[("a.hcl", "a = 1\n"), ("s.schema.hcl", &schema("a"))]);
+    let path = dir.path("s.schema.hcl");
+    let overrides = Overrides { schema: Some(path.clone()), ..Overrides::default() };
+    let mut project = open(&dir, overrides);
+    assert_eq!(lints(&mut project), [""; 0]);
+    project.set_text(&path, Some(&schema("b")));
+    assert_eq!(lints(&mut project), ["unknown-attribute"]);
+    project.set_text(&path, None);
+    assert_eq!(lints(&mut project), [""; 0]);
+}
+
+#[test]
+fn unused_suppression_of_a_module_lint_is_reported_in_memory() {
+    let text = "# rf-lint: allow(unknown-symbol)\noutput \"a\" {\n  value = 1\n}\n";
+    let files = [("main.tf".into(), text.to_owned())];
+    let mut project = Project::in_memory(files, Overrides::default()).unwrap();
+    project.check();
+    let found = project.diagnostics().flat_map(|file| file.diagnostics);
+    assert_eq!(found.map(|(_, found)| found.lint).collect::<Vec<_>>(), ["unused-allow"]);
+}

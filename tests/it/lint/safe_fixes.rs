@@ -1,0 +1,94 @@
+//! Safe fixes keep the value, type, sensitivity and errors. `real_tools` compares them with Terraform.
+
+use crate::helpers::program::TestDir;
+
+fn fixed(name: &str, text: &str, flags: &[&str]) -> String {
+    let dir = TestDir::new(&[(name, text)]);
+    dir.rf(&[&["lint", "--fix", "-A", "unknown-symbol"], flags].concat());
+    dir.read(name)
+}
+
+fn local(value: &str) -> String {
+    format!("locals {{\n  e = {value}\n}}\n")
+}
+
+#[test]
+fn fixes_that_may_change_the_result_are_unsafe() {
+    for value in [
+        "true ? 8080 : var.port",
+        r#"true ? "x" : var.secret"#,
+        r#"true ? "x" : sensitive("y")"#,
+        r#"true ? "x" : "y${var.secret}""#,
+        "true ? 1 : (true ? 2 : var.port)",
+        "(true ? true : var.secret) ? 1 : 2",
+        r#"true ? "x${var.a}" : []"#,
+        "[for k in var.a : { true ? k : null = 1 }]",
+        r#"{ var.a[true ? "a" : "b"] = 1 }"#,
+        r#"{ var.a["${0}"].b = 1 }"#,
+        "lookup(var.a, 0)",
+        r#"lookup(var.a, "0")"#,
+        "lookup(var.a, var.secret)",
+        r#"can([lookup(var.a, "b")])"#,
+        r#"lookup(terraform_data.a, "id")"#,
+        r#"lookup(data.http.a, "id")"#,
+    ] {
+        let text = local(value);
+        assert_eq!(fixed("main.tf", &text, &[]), text);
+        let report = TestDir::new(&[("main.tf", &text)]).rf(&["lint", "--format", "json"]).out;
+        assert!(report.contains(r#""safety":"unsafe""#), "{value}: {report}");
+    }
+}
+
+#[test]
+fn fixes_that_keep_the_result_are_safe() {
+    for (before, after) in [
+        ("true ? var.a : null", "var.a"),
+        (r#"false ? 1 : "x${var.a}""#, r#""x${var.a}""#),
+        (r#"{ lookup(var.a, "b") = 1 }"#, r#"{ (var.a["b"]) = 1 }"#),
+        (r#"{ lookup(var.a, "b").c = 1 }"#, r#"{ (var.a["b"]).c = 1 }"#),
+        (r#"{ (lookup(var.a, "b")) = 1 }"#, r#"{ (var.a["b"]) = 1 }"#),
+        (r#"[try(1), lookup(var.a, "b")]"#, r#"[try(1), var.a["b"]]"#),
+    ] {
+        assert_eq!(fixed("main.tf", &local(before), &[]), local(after));
+    }
+}
+
+#[test]
+fn text_that_only_looks_like_an_expression_is_not_changed() {
+    for (name, text) in [
+        ("a.tfvars.json", r#"{"a": ["${b.0}", "${true ? 1 : 2}"]}"#),
+        ("a.pkrvars.json", r#"{"a": "${b.0}"}"#),
+        ("a.tf.json", r#"{"variable": [{"a": {"default": {"b": "${lookup(c.0, \"d\")}"}}}]}"#),
+        ("a.tf.json", r#"{"output": {"a": {"value": 1, "description": "${b.0}"}}}"#),
+        ("a.nomad", "job \"a\" {\n  region = \"x${lower(meta.disk.0)}\"\n  type = meta.a.0\n}\n"),
+    ] {
+        assert_eq!(fixed(name, text, &[]), text);
+    }
+    let text = r#"{"output": {"default": {"value": "${var.b.0}"}}}"#;
+    assert_eq!(fixed("a.tf.json", text, &[]), text.replace(".0", "[0]"));
+}
+
+#[test]
+fn deprecated_items_are_only_renamed_to_a_stated_replacement() {
+    for (message, name) in [
+        ("use allow", "allow"),
+        ("Do not set it. Please use the `allow` block instead.", "allow"),
+        ("renamed to 'allow' in 2.0; it will be removed", "allow"),
+        ("deprecated in favor of allow", "allow"),
+        ("remove it; whatever has no allow block is refused", "deny"),
+        ("do not use allow", "deny"),
+        ("if you need the opposite, use allow", "deny"),
+        ("use allow with the inverse condition", "deny"),
+        ("use allow.except instead", "deny"),
+        ("use a policy instead of allow", "deny"),
+    ] {
+        for (kind, rest) in [("block_header", "{}"), ("attribute", "= 1")] {
+            let old = format!("{kind} \"deny\" {{\ndeprecated = \"{message}\"\n}}");
+            let schema = format!("body {{\n{old}\n{kind} \"allow\" {{}}\n}}\n");
+            let file = |name| format!("__schema = \"s.schema.hcl\"\n\n{name} {rest}\n");
+            let dir = TestDir::new(&[("s.schema.hcl", &schema), ("a.hcl", &file("deny"))]);
+            dir.rf(&["lint", "--fix", "--unsafe-fixes", "a.hcl"]).status(0);
+            assert_eq!(dir.read("a.hcl"), file(name), "{message}");
+        }
+    }
+}

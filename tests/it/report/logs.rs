@@ -1,0 +1,105 @@
+//! Reports as CI services read them: paths, names of tests, and no commands from files.
+
+use crate::helpers::program::{TestDir, command, finish};
+use std::collections::HashSet;
+
+const UNTIDY: &str = "a = b.0\n";
+
+#[test]
+fn paths_are_relative_to_the_repository_of_the_file() {
+    // As after `actions/checkout` with `path: project`.
+    let workspace = TestDir::new(&[
+        ("project/.git/HEAD", ""),
+        ("project/infra/a.hcl", UNTIDY),
+        ("project/vendor/.git", "gitdir: ../.git/modules/vendor\n"),
+        ("project/vendor/b.hcl", UNTIDY),
+    ]);
+    std::fs::remove_dir(workspace.path(".git")).unwrap();
+    for (directory, path) in [("", "."), ("", "project"), ("project", "."), ("project/infra", "..")]
+    {
+        for (format, before) in
+            [("github", "file="), ("gitlab", "\"path\":\""), ("sarif", "\"uri\":\"")]
+        {
+            for is_in_ci in [true, false] {
+                let mut rf =
+                    command(&workspace.path(directory), &["lint", "--format", format, path]);
+                rf.envs(is_in_ci.then(|| ("GITHUB_WORKSPACE", workspace.path(""))));
+                let out = finish(&mut rf, b"").out;
+                for expected in ["infra/a.hcl", "vendor/b.hcl"] {
+                    assert!(
+                        out.contains(&format!("{before}{expected}")),
+                        "{directory} {path}: {out}"
+                    );
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn names_of_tests_are_unique() {
+    let text = "resource \"aws_route53_record\" \"a\" {}\n";
+    let dir = TestDir::new(&[("a/main.tf", text), ("b/main.tf", text)]);
+    let out = dir.rf(&["lint", "--format", "junit"]).out;
+    let xml = roxmltree::Document::parse(&out).unwrap();
+    let tests = xml.descendants().filter(|node| node.has_tag_name("testcase"));
+    let names: Vec<&str> = tests.map(|test| test.attribute("name").unwrap()).collect();
+    assert!(names.iter().any(|name| name.ends_with(" #2")), "{names:?}");
+    assert_eq!(names.iter().collect::<HashSet<_>>().len(), names.len(), "{names:?}");
+}
+
+#[test]
+#[cfg(unix)]
+fn files_cannot_write_commands_or_escape_sequences() {
+    let text = "locals {\n  a=local.b[\"##[error]\u{1b}[2J\u{9b}\"] # ##[error]\u{1b}[2J\n}\n\
+                resource \"##[error]\\u001b\\n::error::\\u009b\" \"a\" {}\n";
+    let names = [
+        "::error::a.tf",
+        " ::error::b.tf",
+        "##[error].tf",
+        "\u{1b}[2J\u{9b}.tf",
+        "c\n::error::.tf",
+    ];
+    let dir = TestDir::new(&names.map(|name| (name, text)));
+    dir.write("::error::##[error]\u{1b}.hcl", "a = {{ .B }}\n");
+    dir.write("::error::##[error]\u{1b}/a.tf", "a = [\n##[error]\n");
+    let formats = ["text", "concise", "json", "sarif", "github", "gitlab", "junit"];
+    let lints = formats.map(|format| vec!["lint", "--format", format]);
+    let others = [
+        vec!["fmt", "--check"],
+        vec!["providers"],
+        vec!["providers", "--format", "json"],
+        vec!["lint", "::error::##[gone"],
+    ];
+    for args in lints.into_iter().chain(others) {
+        let run = dir.rf(&args);
+        for line in run.out.lines().chain(run.err.lines()) {
+            let is_own = args.contains(&"github")
+                && (line.starts_with("::error file=") || line.starts_with("::warning file="));
+            let start = line.trim_start();
+            assert!(
+                is_own || !start.starts_with("::") || start.starts_with("::: "),
+                "{args:?}: {line}"
+            );
+            assert!(
+                !line.contains("##[") && !line.contains(char::is_control),
+                "{args:?}: {line:?}"
+            );
+        }
+    }
+    let report: serde_json::Value =
+        serde_json::from_str(&dir.rf(&["lint", "--format", "json"]).out).unwrap();
+    let diagnostics = report["diagnostics"].as_array().unwrap();
+    assert!(names.iter().all(|name| diagnostics.iter().any(|found| found["path"] == *name)));
+    assert!(dir.rf(&["fmt", "--diff", names[2]]).out.contains("# ##[error]\u{1b}[2J\n"));
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_terminal_gets_no_escape_sequence_from_a_diff() {
+    let dir = TestDir::new(&[("a.hcl", "a=1 # \u{1b}[2J\n")]);
+    for args in ["--diff", "- < a.hcl"] {
+        let Some(shown) = dir.on_terminal(&format!("fmt {args}")) else { return };
+        assert!(shown.contains("a = 1 # ␛[2J") && !shown.contains('\u{1b}'), "{shown:?}");
+    }
+}

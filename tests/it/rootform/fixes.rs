@@ -1,0 +1,54 @@
+//! Fixes of Rootform errors that do not fit into the fixtures of one lint.
+
+use crate::helpers::program::TestDir;
+use crate::helpers::to_json::to_json;
+
+fn rule(condition: &str) -> String {
+    format!(
+        "rule \"r\" {{\nmatch {{\ntype = \"t\"\nwhere = {condition}\n}}\nas = rf.concept.subnet\n}}\n"
+    )
+}
+
+fn policy(assertion: &str) -> String {
+    format!(
+        "policy \"p\" {{\ntarget {{\nconcept = rf.concept.subnet\n}}\nassert = {assertion}\nmessage = \"m\"\n}}\n"
+    )
+}
+
+/// Checks the result of all fixes in both syntaxes.
+#[track_caller]
+fn assert_fixed(before: &str, after: &str) {
+    let dir = TestDir::new(&[("a.rf.hcl", before), ("b.rf.json", &to_json(before))]);
+    dir.rf(&["lint", "--fix", "--unsafe-fixes", "a.rf.hcl", "b.rf.json"]);
+    assert_eq!(dir.read("a.rf.hcl"), after);
+    assert_eq!(dir.read("b.rf.json"), to_json(after));
+}
+
+#[test]
+fn constant_conditionals_in_conditions_are_replaced() {
+    assert_fixed(&rule("1 > 2 ? false : source.a == \"x\""), &rule("source.a == \"x\""));
+    let query = "exists(contexts(rf.context.network))";
+    assert_fixed(&policy(&format!("true ? {query} : true")), &policy(query));
+}
+
+#[test]
+fn guesses_that_would_be_wrong_are_not_fixes() {
+    for text in [rule("!source.a == !source.b"), policy("contexts(rf.context.network) > 1")] {
+        assert_fixed(&text, &text);
+    }
+}
+
+#[test]
+fn missing_identity_is_added_to_the_only_target() {
+    let target = "rule \"net\" {\n  match { type = \"n\" }\n  as = rf.concept.subnet\n}\n";
+    let link = "rule \"host\" {\nmatch { type = \"h\" }\ncontribution {\nto = rule.net\nvia = source.net\n\
+        on_null = \"absent\"\non_empty = \"absent\"\nmatch {\nby = target.id\nstrategy = \"exact\"\n}\n}\n}\n";
+    let manifest =
+        "dialect \"d\" {\nversion = \"1.0.0\"\nprovider \"a/b\" { version = \"= 1.0.0\" }\n}\n";
+    let dir = TestDir::new(&[("d.rf.hcl", &[manifest, target, link].concat())]);
+    dir.rf(&["lint"]).status(1);
+    dir.rf(&["lint", "--fix", "--unsafe-fixes"]).status(0);
+    assert!(
+        dir.read("d.rf.hcl").contains("\"net\" {\n  identity {\n    attributes = [\"id\"]\n  }\n")
+    );
+}

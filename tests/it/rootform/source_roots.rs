@@ -1,0 +1,345 @@
+//! Integration tests of source roots: references between files and roots, files outside the
+//! selection, manifests, configured dialects, and fixes that affect other files.
+
+use crate::helpers::program::TestDir;
+
+const DIALECT: &str = "dialect \"acme\" {\n  version = \"0.1.0\"\n\n  provider \"acme/net\" {\n    \
+                       version = \">= 1.0.0\"\n  }\n}\n";
+const VOCABULARY: &str = "concept \"subnet\" {\n  description = \"A subnet.\"\n}\n";
+const RULES: &str = "rule \"net\" {\n  match {\n    type = \"acme_subnet\"\n  }\n\n  as = \
+                     concept.subnet\n}\n";
+const PACK: &str = "policy_pack \"base\" {\n  version = \"0.1.0\"\n}\n";
+
+fn policy(rule: &str) -> String {
+    format!(
+        "policy \"one\" {{\n  target {{\n    rules = [{rule}]\n  }}\n\n  assert  = true\n  message \
+         = \"Why.\"\n}}\n"
+    )
+}
+
+/// Creates a dialect in `acme/` and a policy pack in `base/` without any diagnostics.
+fn dir() -> TestDir {
+    TestDir::new(&[
+        ("acme/dialect.rf.hcl", DIALECT),
+        ("acme/vocabulary.rf.hcl", VOCABULARY),
+        ("acme/net/rules.rf.hcl", RULES),
+        ("base/pack.rf.hcl", PACK),
+        ("base/policies.rf.hcl", &policy("acme.rule.net")),
+    ])
+}
+
+/// Returns the diagnostics of a run as `path:line:column level[name]`.
+fn found(dir: &TestDir, args: &[&str]) -> Vec<String> {
+    let args: Vec<&str> =
+        ["lint", "-A", "suspicious", "--format", "concise"].iter().chain(args).copied().collect();
+    let out = dir.rf(&args).out;
+    let short = |line: &str| line.split_once(']').map(|(head, _)| format!("{head}]"));
+    out.lines().filter_map(short).collect()
+}
+
+#[test]
+fn valid_source_roots_have_no_diagnostics() {
+    assert_eq!(found(&dir(), &[]), [""; 0]);
+}
+
+#[test]
+fn undefined_name_is_reported() {
+    let dir = dir();
+    dir.write("acme/vocabulary.rf.hcl", VOCABULARY.replace("subnet\"", "subset\""));
+    assert_eq!(found(&dir, &[]), ["acme/net/rules.rf.hcl:6:8: error[unknown-symbol]"]);
+}
+
+#[test]
+fn checking_one_file_reads_the_whole_source_root() {
+    let dir = dir();
+    assert_eq!(found(&dir, &["acme/net/rules.rf.hcl"]), [""; 0]);
+    assert_eq!(found(&dir, &["acme/net"]), [""; 0]);
+    dir.write("acme/vocabulary.rf.hcl", VOCABULARY.replace("subnet\"", "subset\""));
+    let unknown = ["acme/net/rules.rf.hcl:6:8: error[unknown-symbol]"];
+    assert_eq!(found(&dir, &["acme/net/rules.rf.hcl"]), unknown);
+    assert_eq!(found(&dir, &["acme/net"]), unknown);
+    // Files that were not selected are not reported.
+    assert_eq!(found(&dir, &["acme/dialect.rf.hcl"]), [""; 0]);
+}
+
+#[test]
+fn unsaved_text_is_checked_with_its_source_root() {
+    let dir = dir();
+    let file = "acme/net/rules.rf.hcl";
+    let lint = ["lint", "-A", "suspicious", "--format", "concise", "--stdin-filename", file, "-"];
+    dir.pipe(&lint, RULES).status(0).out("");
+    let run = dir.pipe(&lint, RULES.replace("concept.subnet", "concept.subset")).status(1);
+    assert!(run.out.starts_with("acme/net/rules.rf.hcl:6:8: error[unknown-symbol]"), "{}", run.out);
+}
+
+#[test]
+fn duplicate_definition_refers_to_both_files() {
+    let dir = dir();
+    dir.write("acme/zone.rf.hcl", VOCABULARY);
+    let run = dir.rf(&["lint", "-A", "suspicious"]).status(1);
+    assert!(run.out.contains("error[duplicate-definition]"), "{}", run.out);
+    assert!(run.out.contains("acme/vocabulary.rf.hcl:1:"), "{}", run.out);
+    assert!(run.out.contains("acme/zone.rf.hcl:1:"), "{}", run.out);
+}
+
+#[test]
+fn policies_are_checked_against_the_dialects_of_the_repository() {
+    let dir = dir();
+    dir.write("base/policies.rf.hcl", policy("acme.rule.nat"));
+    let wrong = ["base/policies.rf.hcl:3:14: error[unlinked-reference]"];
+    assert_eq!(found(&dir, &[]), wrong);
+    assert_eq!(found(&dir, &["base"]), wrong);
+    // References to dialects that are not available are not checked.
+    dir.write(".gitignore", "acme/\n");
+    assert_eq!(found(&dir, &["base"]), [""; 0]);
+    dir.write("rf-lint.toml", "[link]\ndialects = [\"acme\"]\n");
+    assert_eq!(found(&dir, &["base"]), wrong);
+    dir.write("base/policies.rf.hcl", policy("other.rule.net"));
+    assert_eq!(found(&dir, &["base"]), [""; 0]);
+    dir.write("rf-lint.toml", "[link]\ndialects = [\"acme\"]\ncomplete = true\n");
+    assert_eq!(found(&dir, &["base"]), wrong);
+}
+
+#[test]
+fn missing_manifest_of_a_named_directory_is_reported_once() {
+    let dir = TestDir::new(&[("a/one.rf.hcl", VOCABULARY), ("a/two.rf.hcl", RULES)]);
+    assert_eq!(found(&dir, &["a"]), ["a/one.rf.hcl:1:1: error[missing-manifest]"]);
+    assert_eq!(found(&dir, &[]), [""; 0]);
+    assert_eq!(found(&dir, &["a/one.rf.hcl"]), [""; 0]);
+}
+
+#[test]
+fn definition_after_a_syntax_error_is_not_unknown() {
+    let dir = dir();
+    dir.write("acme/vocabulary.rf.hcl", VOCABULARY.replace('=', ""));
+    assert_eq!(found(&dir, &[]), ["acme/vocabulary.rf.hcl:2:27: error[syntax-error]"]);
+}
+
+#[test]
+fn errors_caused_by_a_rename_are_reported() {
+    let dir = dir();
+    dir.write("acme/net/rules.rf.hcl", RULES.replace("concept.subnet", "concept.subnt"));
+    dir.rf(&["lint", "--fix", "-A", "suspicious"]).status(1);
+    dir.rf(&["lint", "--fix", "--unsafe-fixes", "-A", "suspicious"]).status(0).err("1 fixed\n");
+    assert_eq!(dir.read("acme/net/rules.rf.hcl"), RULES);
+}
+
+#[test]
+fn fix_that_breaks_another_file_is_undone() {
+    let dir = dir();
+    // The fix must not rename the label without its references.
+    dir.write("acme/vocabulary.rf.hcl", VOCABULARY.replace("subnet\"", "Subnet\""));
+    dir.write("acme/more.rf.hcl", "concept \"subnet\" {\n  description = \"Another.\"\n}\n");
+    let before = dir.read("acme/vocabulary.rf.hcl");
+    let run = dir.rf(&["lint", "--fix", "--unsafe-fixes", "-A", "suspicious"]).status(1);
+    assert!(run.err.contains("`invalid-label`"), "{}", run.err);
+    assert!(run.err.contains("were reverted"), "{}", run.err);
+    assert_eq!(dir.read("acme/vocabulary.rf.hcl"), before);
+}
+
+#[test]
+fn fix_may_cause_new_warnings_at_any_level() {
+    // Without the part that is always true, the first rule matches the same resources as the
+    // second.
+    let rules = "rule \"all\" {\n  match {\n    type  = \"acme_subnet\"\n    where = source.a == 1 && true\n  }\n\n  \
+                 as = concept.subnet\n}\n\nrule \"some\" {\n  match {\n    type  = \
+                 \"acme_subnet\"\n    where = source.a == 1\n  }\n\n  as = concept.subnet\n}\n";
+    for (args, summary) in
+        [(&[][..], "1 fixed, 1 warning\n"), (&["-D", "warnings"], "1 fixed, 1 error\n")]
+    {
+        let dir = dir();
+        dir.write("acme/net/rules.rf.hcl", rules);
+        dir.rf(&[&["lint", "--fix", "acme"], args].concat()).err(summary);
+        assert_eq!(dir.read("acme/net/rules.rf.hcl"), rules.replace(" && true", ""));
+    }
+}
+
+#[test]
+fn order_of_diagnostics_does_not_depend_on_threads() {
+    let dir = dir();
+    for n in 0..60 {
+        let rules = RULES.replace("net\"", &format!("r{n}\"")).replace("subnet\n", "gone\n");
+        dir.write(&format!("acme/x{n}/rules.rf.hcl"), rules);
+    }
+    let one = dir.rf(&["lint", "-j", "1"]);
+    assert!(one.out.matches("unknown-symbol").count() >= 60);
+    for jobs in ["2", "8"] {
+        assert_eq!(dir.rf(&["lint", "-j", jobs]).out, one.out);
+    }
+}
+
+#[test]
+fn source_root_can_have_many_files() {
+    // More files than are processed in one batch, with a reference from one end to the other, and
+    // another source root after them.
+    let dir = dir();
+    for n in 0..8200 {
+        let text = format!("concept \"c{n}\" {{\n  description = \"C.\"\n}}\n");
+        dir.write(&format!("acme/many/{n:04}.rf.hcl"), text);
+    }
+    let rule = RULES.replace("\"net\"", "\"last\"").replace("concept.subnet", "concept.c0");
+    dir.write("acme/zone/rules.rf.hcl", &rule);
+    assert_eq!(found(&dir, &[]), [""; 0]);
+    dir.write("acme/zone/rules.rf.hcl", rule.replace("concept.c0", "concept.none"));
+    assert_eq!(found(&dir, &[]), ["acme/zone/rules.rf.hcl:6:8: error[unknown-symbol]"]);
+    // The source root before them is complete before all files are processed. It includes excluded
+    // files.
+    std::fs::remove_dir_all(dir.path("acme/zone")).unwrap();
+    dir.write("zone/dialect.rf.hcl", DIALECT.replace("\"acme\"", "\"zone\""));
+    std::fs::rename(dir.path("acme/many"), dir.path("zone/many")).unwrap();
+    dir.write(".gitignore", "acme/vocabulary.rf.hcl\n");
+    assert_eq!(found(&dir, &[]), [""; 0]);
+}
+
+#[test]
+fn source_root_contains_files_outside_the_run() {
+    let dir = dir();
+    dir.write("rf-lint.toml", "[files]\nexclude = [\"**/vocabulary.rf.hcl\"]\n");
+    assert_eq!(found(&dir, &[]), [""; 0]);
+    let named = ["acme/net/rules.rf.hcl", "acme/vocabulary.rf.hcl"];
+    assert_eq!(found(&dir, &[&["--force-exclude"][..], &named].concat()), [""; 0]);
+    // Excluded files are parsed, but not reported.
+    dir.write(
+        "acme/vocabulary.rf.hcl",
+        VOCABULARY.replace("subnet\"", "subset\"").replace("description", "descriptio"),
+    );
+    assert_eq!(found(&dir, &[]), ["acme/net/rules.rf.hcl:6:8: error[unknown-symbol]"]);
+    dir.write("acme/vocabulary.rf.hcl", VOCABULARY);
+    dir.write("rf-lint.toml", "[files]\nexclude = [\"acme/dialect.rf.hcl\"]\n");
+    assert_eq!(found(&dir, &[]), [""; 0]);
+    dir.write("acme/net/rules.rf.hcl", RULES.replace("concept.subnet", "concept.subnets"));
+    assert_eq!(found(&dir, &[]), ["acme/net/rules.rf.hcl:6:8: error[unknown-symbol]"]);
+}
+
+#[test]
+fn ignored_files_are_read_for_their_source_root() {
+    let dir = dir();
+    let faulty = VOCABULARY.replace("description", "descriptio");
+    // If the whole directory is ignored, the directory traversal does not visit the file at all.
+    for (ignore, rule, file) in [
+        (".gitignore", "vocabulary.rf.hcl\n", "acme/vocabulary.rf.hcl"),
+        ("acme/.ignore", "/vocabulary.rf.hcl\n", "acme/vocabulary.rf.hcl"),
+        ("acme/gen/.gitignore", "*\n", "acme/gen/vocabulary.rf.hcl"),
+        (".git/info/exclude", "gen/\n", "acme/gen/vocabulary.rf.hcl"),
+    ] {
+        let _ = std::fs::remove_file(dir.path("acme/vocabulary.rf.hcl"));
+        dir.write(ignore, rule);
+        dir.write(file, &faulty);
+        for paths in [&[][..], &["acme"], &["acme", "base"], &["acme/net"], &["base", "acme/net"]] {
+            assert_eq!(found(&dir, paths), [""; 0], "{ignore} {paths:?}");
+        }
+        let inside = [format!("{file}:2:3: error[unknown-attribute]")];
+        assert_eq!(found(&dir, &["--no-ignore"]), inside, "{ignore}");
+        assert_eq!(found(&dir, &[file]), inside, "{ignore}");
+        // Without the file, its definitions are missing.
+        std::fs::remove_file(dir.path(file)).unwrap();
+        let unknown = ["acme/net/rules.rf.hcl:6:8: error[unknown-symbol]"];
+        assert_eq!(found(&dir, &[]), unknown, "{ignore}");
+        std::fs::remove_file(dir.path(ignore)).unwrap();
+    }
+}
+
+#[test]
+fn ignored_manifest_defines_a_source_root() {
+    let dir = dir();
+    dir.write(".gitignore", "dialect.rf.hcl\n");
+    assert_eq!(found(&dir, &["acme"]), [""; 0]);
+    dir.write("acme/net/rules.rf.hcl", RULES.replace("concept.subnet", "concept.subnets"));
+    assert_eq!(found(&dir, &["acme"]), ["acme/net/rules.rf.hcl:6:8: error[unknown-symbol]"]);
+}
+
+#[test]
+fn ignored_copy_of_a_source_root_is_not_checked() {
+    let dir = dir();
+    dir.write(".gitignore", "dist/\n");
+    dir.write("acme/dist/dialect.rf.hcl", DIALECT);
+    dir.write("acme/dist/rules.rf.hcl", RULES.replace("net\"", "old\""));
+    dir.write("base/policies.rf.hcl", policy("acme.rule.old"));
+    let unlinked = ["base/policies.rf.hcl:3:14: error[unlinked-reference]"];
+    assert_eq!(found(&dir, &[]), unlinked);
+    dir.write("rf-lint.toml", "[files]\nexclude = [\"**/dist\"]\n");
+    std::fs::remove_file(dir.path(".gitignore")).unwrap();
+    assert_eq!(found(&dir, &[]), unlinked);
+}
+
+#[test]
+fn a_directory_that_rootform_does_not_read_is_an_error() {
+    let dir = TestDir::new(&[("acme/dialect.rf", DIALECT), ("acme/vocabulary.rf", VOCABULARY)]);
+    let expected = [
+        "acme/dialect.rf:1:1: error[missing-manifest]",
+        "acme/dialect.rf:1:1: warning[legacy-file-name]",
+        "acme/vocabulary.rf:1:1: warning[legacy-file-name]",
+    ];
+    assert_eq!(found(&dir, &[]), expected);
+    dir.write("acme/net.rf.hcl", RULES);
+    assert_eq!(found(&dir, &["acme/net.rf.hcl"]), [""; 0]);
+    // Beside a manifest that is read, only the names in such files are missing.
+    std::fs::rename(dir.path("acme/dialect.rf"), dir.path("acme/dialect.rf.hcl")).unwrap();
+    let expected = [
+        "acme/net.rf.hcl:6:8: error[unknown-symbol]",
+        "acme/vocabulary.rf:1:1: warning[legacy-file-name]",
+    ];
+    assert_eq!(found(&dir, &[]), expected);
+}
+
+#[test]
+fn a_policy_is_wrong_only_if_it_is_for_every_dialect_of_that_name() {
+    let dir = dir();
+    dir.write("copy/dialect.rf.hcl", DIALECT);
+    assert_eq!(found(&dir, &[]), [""; 0]);
+    dir.write("base/policies.rf.hcl", policy("acme.rule.nat"));
+    let run = dir.rf(&["lint", "-A", "suspicious"]).status(1);
+    for text in ["unknown rule `nat` in dialect `acme`", "acme/dialect.rf.hcl:1", "copy/dialect"] {
+        assert!(run.out.contains(text), "{}", run.out);
+    }
+}
+
+#[test]
+fn the_presentation_of_a_dialect_is_checked_with_it() {
+    let dir = dir();
+    let text = "{\"format_version\": \"1\", \"rules\": {\"nat\": \"network/subnet\"}}";
+    for name in ["acme/presentation.json", "acme/net/presentation.json", "base/presentation.json"] {
+        dir.write(name, text);
+    }
+    let unknown = ["acme/presentation.json:1:35: error[invalid-presentation]"];
+    assert_eq!(found(&dir, &[]), unknown);
+    assert_eq!(found(&dir, &["acme/presentation.json"]), unknown);
+    assert_eq!(found(&dir, &["acme/dialect.rf.hcl"]), [""; 0]);
+    dir.rf(&["fmt", "--check"]).status(0);
+    dir.rf(&["lint", "-A", "suspicious", "--fix", "--unsafe-fixes"]).status(0);
+    assert_eq!(dir.read("acme/presentation.json"), text.replace("nat", "net"));
+}
+
+/// A dialect with one concept and a rule that assigns `concept`.
+fn dialect(concept: &str) -> String {
+    format!(
+        "dialect \"acme\" {{\n  version = \"1.0.0\"\n\n  provider \"acme/acme\" {{\n    \
+         version = \">= 1.0.0\"\n  }}\n}}\n\nconcept \"queue\" {{}}\n\nrule \"a\" {{\n  match {{\n    \
+         type = \"acme_a\"\n  }}\n\n  as = concept.{concept}\n}}\n"
+    )
+}
+
+#[test]
+fn rule_with_an_unknown_concept_is_not_redundant() {
+    for (concept, lint) in [("queue", "redundant-rule"), ("queu", "unknown-symbol")] {
+        let dir = TestDir::new(&[("a.rf.hcl", &*dialect(concept))]);
+        let out = dir.rf(&["lint", "--format", "concise"]).out;
+        assert!(out.lines().count() == 1 && out.contains(lint), "{out}");
+    }
+}
+
+#[test]
+fn fix_does_not_repeat_a_name_in_a_presentation() {
+    let presentation =
+        |keys: &str| format!("{{\"format_version\": \"1\", \"concepts\": {{{keys}}}}}\n");
+    for (keys, fixed) in [
+        ("\"queues\": \"a/b\"", "\"queue\": \"a/b\""),
+        ("\"queues\": \"a/b\", \"queue\": \"a/c\"", "\"queues\": \"a/b\", \"queue\": \"a/c\""),
+    ] {
+        let text = presentation(keys);
+        let dir = TestDir::new(&[("a.rf.hcl", &*dialect("queue")), ("presentation.json", &*text)]);
+        dir.rf(&["lint", "--fix", "--unsafe-fixes"]);
+        let spaceless = |text: &str| text.replace([' ', '\n'], "");
+        assert_eq!(spaceless(&dir.read("presentation.json")), spaceless(&presentation(fixed)));
+    }
+}

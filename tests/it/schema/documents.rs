@@ -1,0 +1,104 @@
+//! Tests of the diagnostics in schema documents: contradictions, limits, references and bundles.
+
+use crate::helpers::program::TestDir;
+
+const META: &str = "__schema = \"https://hcl-schema.example/draft/2026-09/schema\"\n";
+
+/// Returns the diagnostics of `rf schema check` for a document, one per line.
+fn faults(document: &str) -> String {
+    let dir = TestDir::new(&[("s.schema.hcl", &format!("{META}{document}"))]);
+    dir.rf(&["schema", "check", "--format", "concise", "s.schema.hcl"]).out
+}
+
+#[test]
+fn contradictory_types_and_rules_are_schema_errors() {
+    let validation = |of: &str, condition: &str| {
+        format!("type = {of}\nvalidation {{\ncondition = {condition}\nerror_message = \"no\"\n}}")
+    };
+    for (inside, said) in [
+        ("type = list(string...)".to_owned(), "one type argument for `list`"),
+        (
+            "type = object({ a = string, \"a\" = number })".to_owned(),
+            "attribute `a` is already declared",
+        ),
+        (
+            "type = map(object({ b = any, b = any }))".to_owned(),
+            "attribute `b` is already declared",
+        ),
+        ("type = string\nmax = -1".to_owned(), "`max` excludes every value"),
+        ("type = tuple([string])\nmin = 2".to_owned(), "`min` excludes every value"),
+        (validation("number", "self > \"a\""), "expected a number, found `a`"),
+        (validation("list(number)", "self > 1"), "`self` is a list"),
+        (validation("number", "!self"), "`self` is a number"),
+        (validation("number", "(self + true) > 1"), "expected a number, found a boolean"),
+        (validation("number", "null"), "expected a boolean"),
+    ] {
+        let found = faults(&format!("body {{\nattribute \"a\" {{\n{inside}\n}}\n}}\n"));
+        assert_eq!(found.lines().count(), 1, "{inside}: {found}");
+        assert!(found.contains("error[invalid-schema]") && found.contains(said), "{found}");
+    }
+    let import = "import \"c\" {\nsource = null\n}\nbody {}\n";
+    assert!(faults(import).contains("`source` must not be null"), "{}", faults(import));
+    for inside in [
+        "type = string\nmax = 0".to_owned(),
+        "type = any\nmax = -1".to_owned(),
+        validation("string", "self > 1"),
+        validation("any", "self ? true : false"),
+        validation("number", "self > 1 && self < \"10\""),
+        validation("list(number)", "[for x in self : x > 1] != []"),
+    ] {
+        let found = faults(&format!("body {{\nattribute \"a\" {{\n{inside}\n}}\n}}\n"));
+        assert_eq!(found, "", "{inside}");
+    }
+}
+
+#[test]
+fn limits_are_reported_with_their_value() {
+    let forms = "one_of {\nvariant \"a\" {}\nvariant \"b\" {}\n}\n".repeat(14);
+    let found = faults(&format!("body {{\n{forms}}}\n"));
+    assert!(found.contains("at most 4,096 combinations"), "{found}");
+    let chain = |at: usize| {
+        let import = format!("import \"next\" {{\nsource = \"{}.schema.hcl\"\n}}\n", at + 1);
+        format!("{META}{}body {{}}\n", if at < 17 { import } else { String::new() })
+    };
+    let dir = TestDir::new(&[]);
+    for at in 0..=17 {
+        dir.write(&format!("{at}.schema.hcl"), chain(at));
+    }
+    let run = dir.rf(&["schema", "check", "--format", "concise", "0.schema.hcl"]).status(1);
+    assert!(run.out.starts_with("0.schema.hcl:3:10: "), "{}", run.out);
+    assert!(run.out.contains("imports are nested more than 16 levels deep"), "{}", run.out);
+}
+
+#[test]
+fn documentation_and_bundles_keep_the_schema_content() {
+    let forms = "__id = \"https://example.com/a\"\nbody {\nattribute \"t\" {\ntype = string\nmin = 1\nmax = \
+                 5\ndescription = \"of <b>, `<i>`\"\n}\nattribute \"l\" {\ntype = set(bool)\nmin \
+                 = 1\n}\none_of {\nvariant \"a\" {\ndescription = \"The <first>\"\nbody \
+                 {\nblock_header \"k\" {\nbody {\nattribute \"x\" {}\n}\n}\n}\n}\nvariant \"b\" \
+                 {\nbody {\nblock_header \"k\" {\nbody {\nattribute \"y\" {}\n}\n}\n}\n}\n}\n}\n";
+    let dir = TestDir::new(&[("s.schema.hcl", &format!("{META}{forms}"))]);
+    let docs = dir.rf(&["schema", "docs", "s.schema.hcl"]).status(0).out;
+    let order = [
+        "From 1 to 5 characters.",
+        "At least 1 element.",
+        "### The file as `a`",
+        "The \\<first\\>.",
+        "[`k`](#the-file-as-a--k)",
+        "### The file as `b`",
+        "[`k`](#the-file-as-b--k)",
+        "## The file as `a` › `k`",
+        "| `x` |",
+        "## The file as `b` › `k`",
+        "| `y` |",
+    ];
+    let mut rest = docs.as_str();
+    for part in order {
+        let at = rest.find(part).unwrap_or_else(|| panic!("{part} in {docs}"));
+        rest = &rest[at + part.len()..];
+    }
+    assert!(docs.contains("of \\<b\\>, `<i>`."), "{docs}");
+    let bundle = dir.rf(&["schema", "bundle", "s.schema.hcl"]).status(0).out;
+    assert!(bundle.contains("__id     = \"https://example.com/a\""), "{bundle}");
+    assert!(bundle.contains("description = \"The <first>\""), "{bundle}");
+}

@@ -1,0 +1,9 @@
+//! Tests of schemas for HCL files.
+
+mod attributes;
+mod blocks;
+mod command;
+mod diagnostics;
+mod documents;
+mod manual;
+mod usage;

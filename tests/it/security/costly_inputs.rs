@@ -1,0 +1,91 @@
+//! Small inputs that would take very long without a limit. Each test ends only because of its limit, and
+//! checks that the run names what it has left out.
+
+use crate::helpers::program::TestDir;
+use serde_json::Value;
+
+fn report(dir: &TestDir) -> Value {
+    let run = dir.rf(&["lint", "--select", "correctness,custom", "--format", "json"]);
+    serde_json::from_str(&run.out).unwrap_or_else(|_| panic!("{run:?}"))
+}
+
+fn repeated(count: usize, line: impl Fn(usize) -> String) -> String {
+    (0..count).map(line).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn custom_lints_have_a_budget() {
+    let lint = r#"lint "slow" {
+  blocks    = ["*"]
+  condition = can(regex("^[\\p{L}\\p{N}_]{1,255}$|${labels[0]}", "a"))
+  message   = "no"
+}
+"#;
+    for (name, block_type) in [("main.tf", "variable"), ("a.nomad.hcl", "job"), ("a.hcl", "any")] {
+        let blocks = repeated(2_000, |index| format!("{block_type} \"n{index}\" {{}}"));
+        let config = "custom-lints = [\"a.lint.hcl\"]\n";
+        let dir = TestDir::new(&[("rf-lint.toml", config), ("a.lint.hcl", lint), (name, &blocks)]);
+        let not_checked = report(&dir)["not_checked"].to_string();
+        assert!(not_checked.contains("custom lints need more steps"), "{name}: {not_checked}");
+    }
+}
+
+#[test]
+fn decoding_is_paid_for() {
+    let keys = repeated(2_000, |index| format!("  k{index}: 1"));
+    let data = format!("a: &a\n{keys}\nb:\n{}", "- <<: *a\n".repeat(4_500));
+    let reads = repeated(1_000, |index| format!("a{index} = yamldecode(file(\"a.yaml\"))"));
+    let dir = TestDir::new(&[("a.yaml", &data), ("main.tf", &format!("locals {{\n{reads}\n}}\n"))]);
+    assert!(report(&dir)["not_checked"].to_string().contains("more steps"));
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn large_data_files_are_not_read() {
+    let main = "locals {\n  a = file(\"a.json\")\n  b = templatefile(\"a.tftpl\", {})\n}\n";
+    let dir = TestDir::new(&[
+        ("main.tf", main),
+        ("u/terragrunt.hcl", "terraform {\n  source = file(\"../a.json\")\n}\n"),
+    ]);
+    for name in ["a.json", "a.tftpl", "a.sh", ".terraform-version"] {
+        // The files are sparse.
+        std::fs::File::create(dir.path(name)).unwrap().set_len(3 << 30).unwrap();
+    }
+    assert!(report(&dir)["not_checked"].to_string().contains("a template is too large"));
+}
+
+#[test]
+fn a_chain_of_configurations_has_a_limit() {
+    for (length, status) in [(99, 0), (1_000, 2)] {
+        let dir = TestDir::new(&[("rf-lint.toml", "extend = \"1.toml\"\n"), ("main.tf", "")]);
+        for index in 1..length {
+            dir.write(&format!("{index}.toml"), format!("extend = \"{}.toml\"\n", index + 1));
+        }
+        dir.write(&format!("{length}.toml"), "");
+        dir.rf(&["lint"]).status(status);
+    }
+}
+
+#[test]
+fn a_secret_is_followed_through_many_levels_of_calls() {
+    const LEVELS: usize = 25;
+    let calls = |level: usize, count| {
+        repeated(count, |index| {
+            format!("module \"m{index}\" {{\n  source = \"../{}\"\n  v = var.v\n}}\n", level + 1)
+        })
+    };
+    let output = |value: &str| format!("output \"o\" {{\n  value = {value}\n}}\n");
+
+    let dir = TestDir::new(&[]);
+    let root = "variable \"v\" {\n  sensitive = true\n}\n".to_owned();
+    dir.write("0/main.tf", root + &calls(0, 1) + &output("module.m0.o"));
+    for level in 1..LEVELS {
+        let text = "variable \"v\" {}\n".to_owned() + &calls(level, 4) + &output("module.m3.o");
+        dir.write(&format!("{level}/main.tf"), text);
+    }
+    dir.write(&format!("{LEVELS}/main.tf"), "variable \"v\" {}\n".to_owned() + &output("var.v"));
+
+    let report = report(&dir);
+    assert_eq!(report["diagnostics"][0]["lint"], "exposed-value", "{report}");
+    assert_eq!(report["not_checked"], serde_json::json!([]));
+}

@@ -1,0 +1,342 @@
+//! No output shows a secret. A marker is planted in every kind of source, and searched in every output.
+
+use crate::helpers::program::TestDir;
+use crate::server::client::Client;
+use serde_json::Value;
+
+const MARKER: &str = "zqxsecret";
+
+const FORMATS: [&str; 8] =
+    ["text", "concise", "json", "sarif", "github", "gitlab", "junit", "checkstyle"];
+
+const SENSITIVE: &str = "variable \"pin\" {\n  type      = number\n  sensitive = true\n}\n";
+const PLAIN: &str = "variable \"pin\" {}\n";
+const UNIT: &str = "terraform {\n  source = \"../m\"\n}\n";
+const CALL: &str = "module \"m\" {\n  source = \"../m\"\n  pin    = \"zqxsecret\"\n}\n";
+const VALUE: &str = "pin = \"zqxsecret\"\n";
+const DATABASE: &str =
+    "resource \"aws_db_instance\" \"a\" {\n  instance_class = \"a\"\n  password = PASSWORD\n}\n";
+
+/// Uses of `var.pin` that fail, and whose messages would quote it.
+const USES: &str = r#"output "a" {
+  value = tonumber(var.pin)
+}
+output "b" {
+  value = { a = 1 }[lower(var.pin)]
+}
+output "c" {
+  value = file("${path.module}/${var.pin}.txt")
+}
+output "d" {
+  value = { for x in [1, 2] : var.pin => x }
+}
+output "e" {
+  value = { (var.pin) = 1 }.zqxsecre
+}
+resource "aws_sqs_queue" "a" {
+  deduplication_scope = var.pin
+}
+"#;
+
+type Files = Vec<(&'static str, String)>;
+
+/// Returns repositories with a mistake next to a secret. Paths that start with `../` are outside of them.
+fn sources() -> Vec<Files> {
+    let module = |variable: &str| ("m/main.tf", format!("{variable}{USES}"));
+    let file = |name, text: &str| (name, text.to_owned());
+    let database = |password: &str| file("m/main.tf", &DATABASE.replace("PASSWORD", password));
+    let ignored = |name: &str| file(".gitignore", name);
+    let config = |text: &str| file("rf-lint.toml", text);
+    let unit = |rest: &str| ("u/terragrunt.hcl", format!("{UNIT}{rest}"));
+    let outside = || file("../outside", "[a]\nzqxsecret zqxsecret = \"zqxsecret\"\n");
+
+    vec![
+        // Files that Git ignores, or that are excluded.
+        vec![module(PLAIN), file("m/a.auto.tfvars", VALUE), ignored("*.tfvars")],
+        vec![module(PLAIN), file("m/.a.auto.tfvars", VALUE), ignored("*.tfvars")],
+        vec![
+            module(PLAIN),
+            file("m/env/a.tfvars.json", r#"{"pin": "zqxsecret"}"#),
+            ignored("env/"),
+        ],
+        vec![module(PLAIN), file("m/a.tfvars", VALUE), file(".git/info/exclude", "a.tfvars")],
+        vec![
+            module(PLAIN),
+            file("m/a.tfvars", VALUE),
+            config("[files]\nexclude = [\"**/*.tfvars\"]\n"),
+        ],
+        vec![module(PLAIN), file("private/main.tf", CALL), ignored("private")],
+        vec![
+            module(""),
+            file("m/own.tf", "variable \"pin\" { default = \"zqxsecret\" }\n"),
+            ignored("own.tf"),
+        ],
+        vec![
+            file("m/main.tf", &USES.replace("var.", "local.")),
+            file("m/own.tf", "locals { pin = \"zqxsecret\" }\n"),
+            ignored("own.tf"),
+        ],
+        vec![
+            module(PLAIN),
+            unit("include \"a\" {\n  path = \"../own.hcl\"\n}\n"),
+            file("own.hcl", "inputs = { pin = \"zqxsecret\" }\n"),
+            ignored("own.hcl"),
+        ],
+        vec![
+            file(
+                "u/terragrunt.hcl",
+                "terraform {\n  source = \"../${read_terragrunt_config(\"../own.hcl\").locals.a}\"\n}\n",
+            ),
+            file("own.hcl", "locals { a = \"zqxsecret\" }\n"),
+            ignored("own.hcl"),
+        ],
+        // Sensitive variables.
+        vec![module(SENSITIVE), file("m/terraform.tfvars", "pin   = \"zqxsecret\"\n")],
+        vec![module(SENSITIVE), file("m/a.tfvars", "pin = \"zqxsecret\"\npin = \"zqxsecret\"\n")],
+        vec![module(SENSITIVE), file("m/a.tfvars", "pin = zqxsecret zqxsecret\n")],
+        vec![module(SENSITIVE), file("m/a.tfvars", "pin \"zqxsecret\n")],
+        vec![module(SENSITIVE), file("m/a.tfvars", "pinn = \"zqxsecret\"\n")],
+        vec![module(SENSITIVE), file("m/a.tfvars.json", r#"{"pin": "zqxsecret", "other": 1}"#)],
+        vec![module(SENSITIVE), file("values/a.tfvars", "pin   = \"zqxsecret\"\n")],
+        vec![module(SENSITIVE), file("root/main.tf", CALL)],
+        vec![module(&SENSITIVE.replace('}', "  default = \"zqxsecret\"\n}"))],
+        vec![module(SENSITIVE), unit("inputs = { pin = \"zqxsecret\", other = 1 }\n")],
+        vec![
+            module(SENSITIVE),
+            unit("locals {\n  a   = \"zqxsecret\"\n}\ninputs = { pin = local.a }\n"),
+        ],
+        vec![
+            module(SENSITIVE),
+            unit("locals {\n  a   = (\"zqxsecret\")\n}\ninputs = { pin = local[\"a\"] }\n"),
+        ],
+        vec![file("a.pkr.hcl", SENSITIVE), file("a.auto.pkrvars.hcl", &VALUE.repeat(2))],
+        // Arguments that a provider marks as sensitive.
+        vec![database("true ? \"zqxsecret\" : \"zqxsecret\"")],
+        vec![database("\"${\"zqxsecret\"}\"")],
+        vec![database("tonumber(\"zqxsecret\")")],
+        vec![database("\"zqxsecret\" \"")],
+        vec![database("local.pin"), file("m/a.tf", "locals {\n  pin   = \"zqxsecret\"\n}\n")],
+        vec![
+            database("var.pin"),
+            ("m/a.tf", format!("{PLAIN}{USES}")),
+            file("m/a.tfvars", "pin   = \"zqxsecret\"\n"),
+        ],
+        vec![
+            database("\"zqxsecret\""),
+            config("custom-lints = [\"a.lint.hcl\"]\n"),
+            file(
+                "a.lint.hcl",
+                "lint \"a\" {\n  blocks = [\"resource\"]\n  condition = self.password > 1\n  message = \"no\"\n}\n",
+            ),
+        ],
+        // The text of a file.
+        vec![
+            file(
+                "m/main.tf",
+                &format!(
+                    "locals {{\n  pin = jsondecode(file(\"a.json\"))\n}}\n{}",
+                    USES.replace("var.", "local.")
+                ),
+            ),
+            file("m/a.json", "\"zqxsecret\""),
+        ],
+        vec![
+            file("u/terragrunt.hcl", "terraform {\n  source = \"../${file(\"a.txt\")}\"\n}\n"),
+            file("u/a.txt", MARKER),
+        ],
+        vec![
+            file("u/terragrunt.hcl", "inputs = { a = find_in_parent_folders(file(\"a.txt\")) }\n"),
+            file("u/a.txt", MARKER),
+        ],
+        // Files outside of the repository, and in `.git`.
+        vec![config("extend = \"../outside\"\n"), outside()],
+        vec![
+            config("extend = \"../outside\"\n"),
+            file("../outside", "[lints]\nzqxsecret = \"warn\"\n"),
+        ],
+        vec![
+            config("custom-lints = [\".git/config\"]\n"),
+            file(".git/config", "[a]\nzqxsecret = 1\n"),
+        ],
+        vec![
+            config("[terraform]\nprovider-schemas = [\"../outside\"]\n"),
+            file("../outside", "\"zqxsecret\""),
+            module(PLAIN),
+        ],
+        vec![
+            config("[[schema]]\nfiles = [\"*.hcl\"]\npath = \"../outside\"\n"),
+            file("a.hcl", "a = 1\n"),
+            outside(),
+        ],
+        vec![file("a.hcl", "__schema = \"../outside\"\n"), outside()],
+        vec![
+            file("a.schema.hcl", "import \"a\" {\n  source = \"../outside\"\n}\nbody {}\n"),
+            outside(),
+        ],
+    ]
+}
+
+/// Creates a repository in the directory `repository`.
+fn repository(files: &Files) -> TestDir {
+    let dir = TestDir::new(&[("repository/.git/HEAD", "")]);
+    for (name, text) in files {
+        dir.write(&format!("repository/{name}"), text);
+    }
+    dir
+}
+
+/// Runs `rf` in the repository, checks that it shows no secret, and returns all that it prints.
+#[track_caller]
+fn output(dir: &TestDir, args: &[&str]) -> String {
+    let run =
+        crate::helpers::program::finish(dir.command(args).current_dir(dir.path("repository")), b"");
+    let all = run.out + &run.err;
+    assert!(!all.to_lowercase().contains(MARKER), "rf {args:?}\n{all}");
+    all
+}
+
+#[test]
+fn no_output_shows_a_secret() {
+    for files in sources() {
+        let dir = repository(&files);
+        for format in FORMATS {
+            output(&dir, &["check", "--format", format]);
+        }
+        output(&dir, &["fmt", "--check"]);
+        output(&dir, &["check", "--fix", "--unsafe-fixes", "--diff"]);
+        output(&dir, &["schema", "show", "a.schema.hcl"]);
+        output(&dir, &["explain", "a"]);
+
+        // Without the rule, the marker would be shown: the mistake is not hidden with it.
+        let reported = output(&dir, &["check", "--select", "correctness,schema,suspicious,custom"]);
+        let is_mistake = |line: &str| line.starts_with("error") || line.starts_with("warning");
+        assert!(
+            reported.lines().any(is_mistake) && !reported.contains("unknown lint or"),
+            "{files:?}{reported}"
+        );
+    }
+}
+
+#[test]
+fn an_ignored_file_of_values_is_hidden_even_if_it_is_checked() {
+    let main = "variable \"pin\" {\n  type = number\n}\n".to_owned();
+    let dir = repository(&vec![
+        ("main.tf", main),
+        ("a.tfvars", VALUE.to_owned()),
+        (".gitignore", "*.tfvars".to_owned()),
+    ]);
+    for args in [["check", "a.tfvars"], ["check", "--no-ignore"]] {
+        assert!(output(&dir, &args).contains("`pin`: expected a number"));
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn a_link_does_not_show_its_target() {
+    for (link, args) in
+        [("rf-lint.toml", &["check"][..]), ("a.tf", &["check", "a.tf"]), ("a.tf", &["fmt", "a.tf"])]
+    {
+        let dir = repository(&vec![
+            ("main.tf", String::new()),
+            ("../outside", "zqxsecret zqxsecret\n".to_owned()),
+        ]);
+        dir.link(&format!("repository/{link}"), "outside");
+        assert!(output(&dir, args).contains("error"));
+    }
+}
+
+#[test]
+fn a_valid_configuration_outside_of_the_repository_applies() {
+    let lint = "# zqxsecret\nlint \"team\" {\n  blocks = [\"variable\"]\n  condition = labels[0] == \"zqxsecret\"\n  message = \"no\"\n}\n";
+    let dir = repository(&vec![
+        ("rf-lint.toml", "extend = \"../base.toml\"\n".to_owned()),
+        ("../base.toml", "custom-lints = [\"a.lint.hcl\"]\n".to_owned()),
+        ("../a.lint.hcl", lint.to_owned()),
+        ("main.tf", PLAIN.to_owned()),
+    ]);
+    assert!(output(&dir, &["lint"]).contains("warning[team]"));
+    assert!(output(&dir, &["explain", "team"]).contains("custom lint"));
+}
+
+#[test]
+fn hover_shows_no_secret() {
+    let main = format!(
+        "{PLAIN}output \"o\" {{\n  value = [var.pin, local.own, var.other, local.passed]\n}}\n"
+    );
+    let passed = format!(
+        "locals {{\n  passed = \"{MARKER}\"\n}}\n{}",
+        DATABASE.replace("PASSWORD", "local.passed")
+    );
+    let mut client = Client::new(&[
+        ("main.tf", &*main),
+        ("database.tf", &passed),
+        (
+            "own.tf",
+            "locals {\n  own = { zqxsecret = \"zqxsecret\" }\n}\nvariable \"other\" {\n  default = \"zqxsecret\"\n}\n",
+        ),
+        ("terraform.tfvars", VALUE),
+        (".gitignore", "own.tf\n*.tfvars\n"),
+    ]);
+    client.open_file("main.tf");
+    for (before, after) in
+        [("[var.p", "in"), ("local.o", "wn"), ("var.o", "ther"), ("local.p", "assed")]
+    {
+        let position = client.at("main.tf", before, after);
+        let hover = client.request("textDocument/hover", position).to_string();
+        assert!(hover.contains("sensitive value") && !hover.contains(MARKER), "{hover}");
+    }
+}
+
+#[test]
+fn the_path_of_a_secret_file_is_shown() {
+    let dir = TestDir::new(&[("main.tf", &DATABASE.replace("PASSWORD", "file(\"pin.txt\")"))]);
+    assert!(dir.rf(&["lint"]).out.contains("file `pin.txt` does not exist"));
+}
+
+#[test]
+fn a_diff_of_the_format_shows_sensitive_inputs() {
+    let dir = TestDir::new(&[("main.tf", SENSITIVE), ("a.tfvars", "pin   = 1234\n")]);
+    assert!(dir.rf(&["fmt", "--diff"]).out.contains("+pin = 1234"));
+}
+
+#[test]
+fn a_mistake_in_a_policy_file_has_its_position_there() {
+    let main =
+        "resource \"aws_iam_policy\" \"a\" {\n  policy = file(\"${path.module}/a.json\")\n}\n";
+    let policy = "{\"Statement\": [{\"Effect\": \"Allow\", \"Resource\": \"zqxsecret\",\n  \"Action\": [\"s3:GetObjekt\",\n\"s3:PutObjekt\"]}]}";
+    let dir = repository(&vec![("main.tf", main.to_owned()), ("a.json", policy.to_owned())]);
+
+    let text = output(&dir, &["lint", "--select", "ineffective-iam-action"]);
+    assert!(
+        text.contains("main.tf:2:12") && text.contains("a.json:2:15") && !text.contains("Objekt"),
+        "{text}"
+    );
+
+    let json = output(&dir, &["lint", "--select", "ineffective-iam-action", "--format", "json"]);
+    let report: Value =
+        serde_json::Deserializer::from_str(&json).into_iter().next().unwrap().unwrap();
+    assert_eq!(report["diagnostics"].as_array().unwrap().len(), 1);
+    assert_eq!(report["diagnostics"][0]["related"].as_array().unwrap().len(), 2);
+}
+
+#[test]
+fn an_entry_of_a_baseline_outlasts_the_hiding_of_its_value() {
+    let unit = format!("{UNIT}inputs = {{ pin = \"{MARKER}\" }}\n");
+    let dir = TestDir::new(&[
+        ("m/main.tf", &SENSITIVE.replace("true", "false")),
+        ("u/terragrunt.hcl", &unit),
+    ]);
+    dir.rf(&["lint", "--select", "wrong-type"]).status(1);
+    dir.rf(&["lint", "--select", "wrong-type", "--write-baseline"]).status(0);
+
+    dir.write("m/main.tf", SENSITIVE);
+    dir.rf(&["lint", "--select", "wrong-type"]).status(0).out("");
+}
+
+#[test]
+fn a_diff_shows_that_a_secret_changes() {
+    let main = "variable \"p\" {}\nresource \"aws_db_instance\" \"d\" {\n  instance_class = \"a\"\n  password       = try(var.p.0, \"hunter2\")\n}\n";
+    let out = TestDir::new(&[("main.tf", main)]).rf(&["lint", "--diff"]).out;
+    assert!(out.contains("\n-  password") && out.contains("\n+  password"), "{out}");
+    assert!(!out.contains("hunter2"), "{out}");
+}

@@ -1,0 +1,5 @@
+//! Tests of the parser.
+
+mod errors;
+mod reference_data;
+mod valid;

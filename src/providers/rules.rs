@@ -1,5 +1,5 @@
 //! What a provider demands of a member besides its type. The rules are learned from the provider by
-//! `examples/provider_rules`, and stored as the JSON that it writes.
+//! `generator/rules`, and stored as the JSON that it writes.
 
 use regex::Regex;
 use serde::Deserialize;

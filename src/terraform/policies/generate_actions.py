@@ -1,6 +1,6 @@
 """Writes the table of IAM actions to standard output. `.ci/providers` runs it.
 
-usage: iam_actions.py CFN_LINT_WHEEL BOTOCORE_WHEEL
+usage: generate_actions.py CFN_LINT_WHEEL BOTOCORE_WHEEL
 
 The actions are from cfn-lint, which has them in lower case. botocore has the usual spelling of most.
 """
@@ -14,7 +14,7 @@ from zipfile import ZipFile
 
 HEADER = """\
 # The actions of AWS IAM, from the data of cfn-lint (MIT-0, copyright Amazon.com, Inc. or its affiliates).
-# `examples/iam_actions.py` generates it, and `actions.rs` describes the format."""
+# `generate_actions.py` generates it, and `actions.rs` describes the format."""
 # The resource types of S3 for which the ARNs of the data do not say that they are objects or buckets.
 S3_SCOPES = {"object": "/", "bucket": "."}
 

@@ -12,7 +12,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-SAMPLE = Path(__file__).resolve().parent.parent / "samples/untidy/web"
+SAMPLE = Path(__file__).resolve().parent.parent / "samples/untidy/stages"
 ESCAPE = re.compile(r"\x1b\[(\d+)m")
 RESET = "0"
 STYLES = {

@@ -26,8 +26,8 @@ jobs:
       fail-fast: false
       matrix:
         part: ${{ fromJSON((inputs.all || github.event_name == 'schedule')
-          && '["style", "tests", "long-tests", "program", "site", "other-systems", "fuzz", "packages"]'
-          || '["style", "tests", "long-tests", "program", "site"]') }}
+          && '["style", "tests", "program", "long-tests", "instructions", "editors", "site", "other-systems", "fuzz", "packages"]'
+          || '["style", "tests", "program"]') }}
     runs-on: ubuntu-24.04
     # `.ci/run` installs packages of Debian.
     container:

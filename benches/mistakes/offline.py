@@ -3,9 +3,13 @@
 import re
 from pathlib import Path
 
-# The days on which the major versions of the AWS provider were released.
-AWS_MAJORS = {2: "2019-02-27", 3: "2020-07-31", 4: "2022-02-10", 5: "2023-05-25", 6: "2025-06-18"}
-AWS_CONSTRAINT = re.compile(r'(?:\baws\s*=|provider\s+"aws")\s*\{(?:"[^"\n]*"|[^}"])*?\bversion\s*=\s*"([^"]*)"')
+# The days on which the major versions of the large providers were released.
+MAJORS = {
+    "aws": {2: "2019-02-27", 3: "2020-07-31", 4: "2022-02-10", 5: "2023-05-25", 6: "2025-06-18"},
+    "azurerm": {2: "2020-02-24", 3: "2022-03-24", 4: "2024-08-22"},
+    "google": {3: "2019-12-04", 4: "2021-11-02", 5: "2023-10-02", 6: "2024-08-26", 7: "2025-08-26"},
+}
+CONSTRAINT = r'(?:\bNAME\s*=|provider\s+"NAME")\s*\{(?:"[^"\n]*"|[^}"])*?\bversion\s*=\s*"([^"]*)"'
 MODULE_CALL = re.compile(r'^ ?module\s+"?([\w-]+)"?\s*\{.*?^ ?\}', re.MULTILINE | re.DOTALL)
 REMOTE_SOURCE = re.compile(r'^([ \t]*)source\s*=\s*"[^."].*', re.MULTILINE)
 QUOTED_TYPE = re.compile(r'(^variable\b(?:.*\n(?!\}))*? *type\s*=\s*)"(string|list|map)"', re.MULTILINE)
@@ -74,10 +78,11 @@ def prepare(root: Path) -> None:
         path.write_text(VERSION_SETTING.sub("", text))
 
 
-def aws_major(module: Path, day: str) -> int:
+def major_in_use(provider: str, module: Path, day: str) -> int:
     """Returns the newest major version that existed on a day, and that the constraints of a module allow."""
-    limits = [max(major for major, released in AWS_MAJORS.items() if released <= day)]
-    for constraint in ",".join(AWS_CONSTRAINT.findall(read_module(module))).replace(" ", "").split(","):
+    limits = [max(major for major, released in MAJORS[provider].items() if released <= day)]
+    constraints = re.findall(CONSTRAINT.replace("NAME", provider), read_module(module))
+    for constraint in ",".join(constraints).replace(" ", "").split(","):
         if below := re.fullmatch(r"<(\d+)[.0]*", constraint):
             limits.append(int(below[1]) - 1)
         elif within := re.match(r"(?:~>|<?=?)(\d+)", constraint):
@@ -85,12 +90,12 @@ def aws_major(module: Path, day: str) -> int:
     return min(limits)
 
 
-def provider_overrides(plugins: Path, major: int) -> str:
+def provider_overrides(plugins: Path, module: Path, day: str) -> str:
     """Returns a CLI configuration that uses the installed providers, whatever versions a module requires."""
     chosen: dict[str, Path] = {}
     for directory in sorted(plugins.glob("registry.terraform.io/*/*/*/*")):
         namespace, name, version = directory.parts[-4:-1]
-        if name != "aws" or version.startswith(f"{major}."):
+        if name not in MAJORS or version.startswith(f"{major_in_use(name, module, day)}."):
             chosen[f"{namespace}/{name}"] = directory
     entries = "".join(f'"{source}" = "{directory}"\n' for source, directory in chosen.items())
     return f"provider_installation {{\ndev_overrides {{\n{entries}}}\n}}\n"

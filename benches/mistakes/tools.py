@@ -91,7 +91,7 @@ def rf(program: Path, copy: Copy) -> list[Diagnostic]:
 def validate(plugins: Path, cache: Path | None, copy: Copy) -> list[Diagnostic]:
     """Returns the diagnostics of `init` and of `validate`, which reports syntax errors even if `init` fails."""
     offline.prepare(copy.root)
-    config = offline.provider_overrides(plugins, offline.aws_major(copy.root / copy.module, copy.day))
+    config = offline.provider_overrides(plugins, copy.root / copy.module, copy.day)
     # `init` is quick, and `validate` needs the files that it writes, so it is not cached.
     log = copy.run("terraform init -backend=false -plugin-dir . -json", None, config)
     reports = [event["diagnostic"] for event in map(json.loads, log.splitlines()) if "diagnostic" in event]

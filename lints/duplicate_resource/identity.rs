@@ -70,7 +70,11 @@ impl Identity {
                 return None;
             }
         }
-        if identity.names.is_empty() { None } else { Some(identity) }
+
+        // Google Cloud gives an entry of a list, such as one rule of a perimeter, the identity of its owner.
+        let is_specific =
+            |name: &Arc<str>| !schema.name.starts_with("google_") || names_itself(name, schema);
+        identity.names.iter().any(is_specific).then_some(identity)
     }
 
     fn from_table(schema: &Member) -> Option<Self> {
@@ -100,4 +104,11 @@ impl Identity {
             scopes: scopes.map(|argument| Arc::clone(&argument.name)).collect(),
         })
     }
+}
+
+/// Checks whether an argument names the object itself, and not its owner. `dataset_id` does in
+/// `google_bigquery_dataset`, but not in `google_bigquery_dataset_access`. A rule is named by its `priority`.
+fn names_itself(argument: &str, schema: &Member) -> bool {
+    let noun = argument.trim_end_matches("_id").trim_end_matches("_name");
+    matches!(argument, "name" | "priority") || schema.name.ends_with(noun)
 }

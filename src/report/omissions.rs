@@ -17,9 +17,15 @@ pub(crate) fn summary(omissions: &[(PathBuf, Omission)]) -> Option<String> {
     }
 
     let parts: Vec<String> = counts.into_iter().map(|(kind, count)| kind.describe(count)).collect();
-    let lacks_modules = omissions.iter().any(|(_, omission)| omission.reason == NOT_INSTALLED);
-    let advice = if lacks_modules { "; `terraform get` installs the modules" } else { "" };
-    Some(format!("not checked: {} (--format json lists them){advice}", parts.join(", ")))
+    let mut line = format!("not checked: {} (--format json lists them)", parts.join(", "));
+
+    if omissions.iter().any(|(_, omission)| omission.reason == NOT_INSTALLED) {
+        line += "; `terraform get` installs the modules";
+    }
+    if omissions.iter().any(|(_, omission)| omission.kind == OmissionKind::Resources) {
+        line += "; `rf providers` says which schemas are missing";
+    }
+    Some(line)
 }
 
 #[derive(Serialize)]

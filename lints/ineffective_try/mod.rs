@@ -14,6 +14,7 @@ use crate::types::{Marks, Shape, Type};
 use hcl_edit::expr::{Expression, FuncCall, Traversal, TraversalOperator};
 use hcl_edit::visit::{Visit, visit_func_call};
 use hcl_edit::{Decorated, Ident};
+use memchr::memmem::Finder;
 
 declare_lint! {
     name: "ineffective-try",
@@ -32,10 +33,11 @@ fn check(context: &ModuleContext<'_>) {
         return;
     }
 
+    let function = Finder::new("try");
     for (file, _) in context.module.configuration() {
         let Some(document) = context.sources().valid_document(file) else { continue };
         document.visit_trees(
-            |source| source.contains("try"),
+            |source| function.find(source.as_bytes()).is_some(),
             |tree| TryCalls { context, file, tree }.visit_expr(tree.expression()),
         );
     }

@@ -168,7 +168,10 @@ impl Files<'_> {
 
 impl Cache {
     fn shard(&self, path: &Path) -> MutexGuard<'_, Shard> {
-        lock(&self.0[FixedState::default().hash_one(path.as_os_str()) as usize % SHARDS])
+        // The map hashes the whole path. Its length and its end are enough to spread the paths, and faster.
+        let bytes = path.as_os_str().as_encoded_bytes();
+        let hash = FixedState::default().hash_one((bytes.len(), bytes.last_chunk::<8>()));
+        lock(&self.0[hash as usize % SHARDS])
     }
 
     /// Returns the node of a value. `new_key` returns the path for the first node that has it.

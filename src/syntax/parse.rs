@@ -138,8 +138,7 @@ pub fn expression(text: &str) -> Option<Expression> {
 /// Parses `text` like [`expression`], and returns the reason if hcl-edit rejects it.
 pub fn parse(text: &str) -> Result<Expression, Refusal> {
     let text = text.trim_end_matches([' ', '\t', '\r', '\n']);
-    // A key and its value take at least four bytes.
-    if text.len() > 4 * MAX_KEYS && has_large_object(text) {
+    if has_large_object(text) {
         return Err(Refusal::Keys);
     }
     if contains_rare(text, "<<") && has_misread_heredoc(text) {
@@ -162,6 +161,12 @@ pub fn parse(text: &str) -> Result<Expression, Refusal> {
 }
 
 fn has_large_object(text: &str) -> bool {
+    // A key and its value take at least four bytes, one of which separates them.
+    let count_separators = || memchr::memchr2_iter(b'=', b':', text.as_bytes()).count();
+    if text.len() <= 4 * MAX_KEYS || count_separators() <= MAX_KEYS {
+        return false;
+    }
+
     let mut keys = vec![0_usize];
     lex(text).iter().any(|token| {
         match token.kind {

@@ -11,10 +11,10 @@ use std::mem;
 use std::sync::{Arc, LazyLock, Mutex, MutexGuard, PoisonError};
 
 /// Maximum size in bytes of the texts of one generation. Their trees are some 30 times as large.
-const GENERATION_SIZE: usize = 256 << 10;
+const GENERATION_SIZE: usize = 512 << 10;
 
 /// Maximum size in bytes of a text that is kept.
-const MAX_TEXT_SIZE: usize = GENERATION_SIZE / 8;
+const MAX_TEXT_SIZE: usize = GENERATION_SIZE / 16;
 
 type Generation = HashMap<Box<str>, Arc<Expression>>;
 

@@ -7,7 +7,8 @@ use crate::languages::{FileType, Semantics};
 use crate::terraform::model::{FileDefinitions, FileReferences};
 use crate::types::may_equal;
 use foldhash::HashSet;
-use std::path::{Path, PathBuf};
+use std::ffi::OsString;
+use std::path::Path;
 
 /// Maximum number of paths in scripts that are compared with the files. With more, all files may be copied.
 const MAX_SOURCES: usize = 1_000;
@@ -20,13 +21,13 @@ const ANY: &str = "\0";
 pub(crate) fn is_in_copied_file(address: &str, path: &Path, files: Files<'_>) -> bool {
     let root = files.repository(parent(path));
     // A path such as `$DIR/*.tf` matches all files, which then need not be parsed.
-    files.get::<CopiedFiles>(&root).0.contains(path)
+    files.get::<CopiedFiles>(&root).0.contains(path.as_os_str())
         || files.get::<CopiedNames>(&root).0.contains(address)
 }
 
-/// The Terraform files of a repository that its scripts may copy.
+/// The paths of the Terraform files of a repository that its scripts may copy. A `PathBuf` is slower to hash.
 #[derive(PartialEq, Eq)]
-struct CopiedFiles(HashSet<PathBuf>);
+struct CopiedFiles(HashSet<OsString>);
 
 impl Derived for CopiedFiles {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
@@ -47,7 +48,7 @@ impl Derived for CopiedFiles {
             let is_terraform =
                 entry.file_type.map(FileType::semantics) == Some(Semantics::Terraform);
             if is_terraform && is_copied(&entry.path) {
-                paths.insert(entry.path.clone());
+                paths.insert(entry.path.clone().into_os_string());
             }
         }
         Self(paths)
@@ -63,7 +64,7 @@ impl Derived for CopiedNames {
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let mut addresses = HashSet::default();
-        for path in &files.get::<CopiedFiles>(root).0 {
+        for path in files.get::<CopiedFiles>(root).0.iter().map(Path::new) {
             let Some(text) = files.text(path) else { continue };
 
             // The syntax is not cached, since the check that would free it may be over.

@@ -1,6 +1,8 @@
 terraform {
   required_version = ">= 1.9"
 
+  backend "s3" {}
+
   required_providers {
     aws = {
       source  = "hashicorp/aws"

@@ -99,8 +99,15 @@ class Configuration:
             self.turn_into_test()
 
     def turn_into_test(self) -> None:
-        """Replaces the file of values for each environment by a `run` block with these values."""
-        for index, path in enumerate(self.var_files):
+        """Replaces the file of values for each environment by a `run` block with these values.
+
+        `rf` also evaluates the module as it is without a test. So the first run has to be that plan, and gets its
+        values from the last file that Terraform loads by itself."""
+        first, *others = self.var_files
+        self.append("z.auto.tfvars", self.files.pop(first))
+        self.append(TEST_FILE, block('run "automatic"', "command = plan"))
+
+        for index, path in enumerate(others):
             variables = block("variables", self.files.pop(path))
             self.append(TEST_FILE, block(f'run "run_{index}"', "command = plan", variables))
         self.var_files = []

@@ -31,6 +31,24 @@ fn custom_lints_have_a_budget() {
 }
 
 #[test]
+fn outputs_of_a_tree_of_calls_have_a_budget() {
+    const LEVELS: usize = 8;
+
+    let dir =
+        TestDir::new(&[("l0/main.tf", "variable \"v\" {}\noutput \"o\" {\nvalue = var.v\n}\n")]);
+    for below in 0..LEVELS {
+        let calls = repeated(8, |index| {
+            format!("module \"m{index}\" {{\nsource = \"../l{below}\"\nv = var.v\n}}")
+        });
+        let outputs = repeated(8, |index| format!("module.m{index}.o,"));
+        let variable = "variable \"v\" {\ndefault = 1\n}";
+        let main = format!("{variable}\n{calls}\noutput \"o\" {{\nvalue = max({outputs})\n}}\n");
+        dir.write(&format!("l{}/main.tf", below + 1), main);
+    }
+    assert!(report(&dir)["not_checked"].to_string().contains("the outputs of called modules"));
+}
+
+#[test]
 fn decoding_is_paid_for() {
     let keys = repeated(2_000, |index| format!("  k{index}: 1"));
     let data = format!("a: &a\n{keys}\nb:\n{}", "- <<: *a\n".repeat(4_500));

@@ -19,6 +19,9 @@ use std::collections::BTreeSet;
 use std::iter::repeat;
 use std::rc::Rc;
 
+/// The steps of the budget for setting up the evaluation of a called module, besides one for each declaration.
+const STEPS_PER_CALL: usize = 500;
+
 /// By the id of each call, the ids of the outputs in the called module whose values are used.
 pub(super) struct UsedOutputs(HashMap<usize, BTreeSet<usize>>);
 
@@ -103,7 +106,7 @@ impl Planner<'_> {
         let mut planner = Planner::with_order(&typing, &sources, Purpose::Outputs, order, files);
         planner.checker.budget = Rc::clone(&self.output_budget);
         planner.output_budget = Rc::clone(&self.output_budget);
-        self.output_budget.spend(called.module.declarations.len());
+        self.output_budget.spend(STEPS_PER_CALL + called.module.declarations.len());
 
         let mut values = Vec::new();
         for run in runs {

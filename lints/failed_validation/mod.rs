@@ -8,6 +8,6 @@ declare_lint! {
     name: "failed-validation",
     group: Schema,
     summary: "value that does not meet a `validation` condition",
-    languages: [Terraform, Nomad, Packer, Bake, WithSchema],
+    languages: [Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
     reported_for: File,
 }

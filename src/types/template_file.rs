@@ -29,7 +29,7 @@ pub(crate) struct TemplateFile {
     /// Whether it consists of one interpolation, whose value is then the result.
     pub(super) is_one_interpolation: bool,
     /// The tree of [`Self::source`], or the span of the first syntax error. There is no tree if the file
-    /// cannot be read or is too large, or if hcl-edit does not support it.
+    /// cannot be read or is too large, or if hcl-edit does not support it as a heredoc.
     pub(super) tree: Result<Option<Arc<Expression>>, Span>,
 }
 
@@ -106,6 +106,9 @@ impl TemplateFile {
         }
 
         let tree = match errors.first() {
+            // Only heredocs forbid a carriage return without a line feed. In a file, HCL takes it and all
+            // that follows as literal text.
+            Some(error) if wrapped.text.get(error.span.range()) == Some("\r") => Ok(None),
             Some(error) => Err(error.span),
             None if is_read => Ok(recent_trees::expression(&excerpt.text)),
             None => Ok(None),

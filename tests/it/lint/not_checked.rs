@@ -393,3 +393,17 @@ fn a_misspelled_input_in_a_file_that_a_unit_reads_is_reported_there() {
     assert_eq!(found("subnet = 1\nsubnets = 2"), [""; 0]);
     assert!(found("owner = 1")[0].contains("missing"));
 }
+
+#[test]
+fn a_template_with_a_lone_carriage_return_is_listed_and_not_reported() {
+    let main = "output \"a\" {\n  value = templatefile(\"${path.module}/t\", { a = 1 })\n}\n";
+
+    // Terraform accepts all of these.
+    for template in ["a\rb\r", "a\r\r\n${a}\r\r\n", "${a}\r${b"] {
+        let files = [("main.tf", main), ("t", template)];
+        assert_eq!(diagnostics(&files, &[]), [""; 0], "{template:?}");
+
+        let listed = not_checked(&files);
+        assert!(listed.len() == 1 && listed[0].contains("template"), "{template:?}: {listed:?}");
+    }
+}

@@ -4,6 +4,7 @@
 use super::Scripts;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
+use crate::path::{file_name, is_same_path};
 use crate::terraform::model::{FileDefinitions, FileReferences};
 use crate::types::may_equal;
 use foldhash::HashSet;
@@ -111,12 +112,24 @@ impl<'a> Source<'a> {
     }
 
     fn matches(&self, path: &Path) -> bool {
-        let fits = |(pattern, name): (&String, &std::ffi::OsStr)| {
-            let name = name.to_string_lossy();
-            if pattern.contains(ANY) { may_equal(pattern, &name) } else { *pattern == name }
-        };
-        self.names.iter().zip(path.iter().rev()).all(fits)
-            && self.directory.is_none_or(|directory| directory == parent(path))
+        if self.directory.is_some_and(|directory| !is_same_path(directory, parent(path))) {
+            return false;
+        }
+
+        let mut rest = path;
+        for pattern in &self.names {
+            let Some(name) = file_name(rest) else { return false };
+            let fits = if pattern.contains(ANY) {
+                may_equal(pattern, &name.to_string_lossy())
+            } else {
+                name == pattern.as_str()
+            };
+            if !fits {
+                return false;
+            }
+            rest = parent(rest);
+        }
+        true
     }
 }
 

@@ -2,20 +2,22 @@
 
 use super::copy_commands::copied_paths;
 use crate::db::{Derived, Files};
-use crate::text::file_contains;
 use foldhash::HashSet;
 use regex::Regex;
 use std::path::Path;
 use std::sync::LazyLock;
 
-/// Parts of words that show that a script has to do with Terraform.
-const TERRAFORM_MARKERS: [&str; 7] =
-    ["erraform", "ERRAFORM", "erragrunt", "tofu", "TF_VAR_", "-var", ".tf"];
-
 /// Compiles a regular expression in which classes such as `\w` only match ASCII.
 fn ascii_regex(source: &str) -> Regex {
     Regex::new(&format!("(?-u){source}")).expect("the pattern is valid")
 }
+
+/// Parts of words that show that a script has to do with Terraform.
+static TERRAFORM_MARKER: LazyLock<Regex> =
+    LazyLock::new(|| ascii_regex(r"erraform|ERRAFORM|erragrunt|tofu|TF_VAR_|-var|\.tf"));
+
+/// Parts of words without which a script copies no Terraform file.
+static COPY_MARKER: LazyLock<Regex> = LazyLock::new(|| ascii_regex(r"\.tf|\.tofu|cp |ln |rsync "));
 
 /// `TF_VAR_name`, or the start of a computed name. That has no `name`, as in `TF_VAR_$key` or
 /// `"TF_VAR_" + key`, or it has a `suffix`, as in `TF_VAR_size_$key`.
@@ -103,17 +105,13 @@ impl Derived for Script {
 
 impl Script {
     fn search(text: &str) -> Self {
-        let has_any = |parts: &[&str]| parts.iter().any(|part| file_contains(text, part));
         let mut script = Self::default();
 
-        if has_any(&TERRAFORM_MARKERS) {
+        if TERRAFORM_MARKER.is_match(text) {
             script.names.add_variables(text);
         }
-        if has_any(&["var.", "local.", "data."]) {
-            let addresses = ADDRESS.find_iter(text).map(|found| found.as_str().into());
-            script.names.addresses.extend(addresses);
-        }
-        if has_any(&[".tf", ".tofu", "cp ", "ln ", "rsync "]) {
+        script.names.addresses.extend(ADDRESS.find_iter(text).map(|found| found.as_str().into()));
+        if COPY_MARKER.is_match(text) {
             script.copied = copied_paths(text);
         }
         script

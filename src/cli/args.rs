@@ -377,7 +377,7 @@ pub(super) enum SchemaCommand {
 
 #[derive(Args, Debug)]
 pub(super) struct ExplainArgs {
-    /// A lint such as `duplicate-attribute` or a code such as `HCL_PARSE`
+    /// A lint such as `duplicate-attribute`, a group such as `style`, or a code such as `HCL_PARSE`
     pub(super) name: String,
 }
 

@@ -1,10 +1,10 @@
-//! `rf explain`: prints the page of a lint or a code.
+//! `rf explain`: prints the page of a lint, a group or a code.
 
 use super::args::{Color, ExplainArgs};
 use super::files;
 use super::output::Output;
 use super::status::Status;
-use crate::lint::Declaration;
+use crate::lint::{Declaration, Group};
 use crate::lints;
 use crate::project::RunOptions;
 use crate::project::discovery_error::CODE_PAGES;
@@ -16,36 +16,62 @@ use crate::suggest::{did_you_mean, similar_name};
 pub(super) fn run(args: &ExplainArgs) -> Status {
     let mut output = Output::new(Color::Auto);
     let name = args.name.as_str();
-    let code = name.to_ascii_uppercase();
-    let found: Vec<&Declaration> = match Declaration::named(name) {
-        Some(_) => lints::CATALOGUE
-            .iter()
-            .copied()
-            .filter(|lint| lints::renamed::refers_to(name, lint))
-            .collect(),
-        None => Declaration::with_code(&code).collect(),
-    };
-    if found.is_empty() {
-        let page = code_pages().find(|(known, _)| *known == code).map(|(_, page)| page);
-        let page = page.or_else(|| page_of(name).map(str::to_owned));
-        match page.map_or_else(|| custom_page(name, &mut output), Ok) {
-            Ok(page) => output.print_content(page.as_bytes()),
+
+    let page = match built_in_page(name) {
+        Some(page) => page,
+        None => match custom_page(name, &mut output) {
+            Ok(page) => page,
             Err(status) => return output.finish(status),
-        }
-    }
-    for (n, lint) in found.iter().enumerate() {
-        if n > 0 {
-            output.print("\n");
-        }
-        output.print(lint.page);
-        if !lint.options.is_empty() {
-            output.print("\n");
-        }
-        for option in lint.options {
-            output.print(format!("- {}\n", option.describe()));
-        }
-    }
+        },
+    };
+    output.print_content(page.as_bytes());
     output.finish(Status::Success)
+}
+
+/// Returns the page of a lint, a group or a code. A code or an old name can stand for several lints.
+fn built_in_page(name: &str) -> Option<String> {
+    if let Some(group) = Group::from_name(name) {
+        return Some(group_page(group));
+    }
+
+    let code = name.to_ascii_uppercase();
+    let pages: Vec<String> = if Declaration::named(name).is_some() {
+        let named = lints::CATALOGUE.iter().filter(|lint| lints::renamed::refers_to(name, lint));
+        named.map(|lint| lint_page(lint)).collect()
+    } else {
+        Declaration::with_code(&code).map(lint_page).collect()
+    };
+    if !pages.is_empty() {
+        return Some(pages.join("\n"));
+    }
+
+    match code_pages().find(|(known, _)| *known == code) {
+        Some((_, page)) => Some(page),
+        None => page_of(name).map(str::to_owned),
+    }
+}
+
+/// Returns the page of a lint, followed by its options.
+fn lint_page(lint: &Declaration) -> String {
+    let mut page = lint.page.to_owned();
+    if !lint.options.is_empty() {
+        page.push('\n');
+    }
+    page.extend(lint.options.iter().map(|option| format!("- {}\n", option.describe())));
+    page
+}
+
+/// Returns the purpose and the default level of a group, and a line for each of its lints.
+fn group_page(group: Group) -> String {
+    let mut page = format!(
+        "# {}\n\nThe group for {}.\nIts default level is `{}`.\n\n",
+        group.name(),
+        group.about(),
+        group.default_level().name(),
+    );
+    let members = lints::CATALOGUE.iter().filter(|lint| lint.group == group);
+    page.extend(members.map(|lint| format!("- `{}`: {}\n", lint.name, lint.summary)));
+    page
 }
 
 /// Returns the page of a custom lint of the current directory, or reports that the name is unknown.

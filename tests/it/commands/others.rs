@@ -34,6 +34,13 @@ fn explain_prints_the_page_of_a_lint_or_code() {
 }
 
 #[test]
+fn explain_lists_the_lints_of_a_group() {
+    let page = TestDir::new(&[]).rf(&["explain", "deprecated"]).status(0).err("").out;
+    assert!(page.starts_with("# deprecated\n") && page.contains("level is `warn`"), "{page}");
+    assert!(page.contains("\n- `deprecated-block`: ") && !page.contains("syntax-error"), "{page}");
+}
+
+#[test]
 fn explain_suggests_similar_names() {
     let dir = TestDir::new(&[]);
     for (name, message) in [

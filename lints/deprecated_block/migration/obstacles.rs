@@ -188,8 +188,7 @@ fn oldest_major(module: &Module, address: &str, files: Files<'_>) -> Option<u64>
 
     let directories = reachable(&module.directory, |directory| callers(directory, files));
     directories
-        .iter()
-        .filter_map(|caller| own_oldest_major(&files.get(caller), address, files))
+        .filter_map(|caller| own_oldest_major(&files.get(&caller), address, files))
         .min()
 }
 

@@ -28,10 +28,11 @@ pub(super) fn is_for_opentofu(module: &Module, files: Files<'_>) -> bool {
 /// Checks whether there is evidence that a module is run with OpenTofu. Searches the repository.
 pub(crate) fn is_run_with_opentofu(module: &Module, files: Files<'_>) -> bool {
     // The evidence can be in or above the module, a module that calls it, or a Terragrunt unit that runs it.
-    let mut users = reachable(&module.directory, |directory| callers(directory, files));
+    let modules = reachable(&module.directory, |directory| callers(directory, files));
     let units = orchestrator(files).deployments_of(&module.directory, files);
-    users.extend(units.iter().map(|unit| unit.directory.clone()));
-    users.iter().flat_map(|user| files.ancestors(user)).any(|above| has_evidence(above, files))
+    let mut users = modules.chain(units.iter().map(|unit| unit.directory.clone()));
+
+    users.any(|user| files.ancestors(&user).any(|above| has_evidence(above, files)))
 }
 
 /// Checks whether a file has a diagnostic that only holds for Terraform.

@@ -23,7 +23,8 @@ pub(super) struct Queries<'a> {
     files: Files<'a>,
     analysis: &'a Analysis<'a>,
     references: OnceCell<References>,
-    roots: OnceCell<Vec<Arc<Module>>>,
+    /// The results of [`root_in`], by directory.
+    roots: RefCell<HashMap<PathBuf, Option<Arc<Module>>>>,
     /// The called modules, by the id of the declaration of their call.
     called: RefCell<HashMap<usize, Option<Arc<Module>>>>,
     tested_for_null: OnceCell<HashSet<Fingerprint>>,
@@ -37,10 +38,18 @@ impl<'a> Queries<'a> {
             files: analysis.files,
             analysis,
             references: OnceCell::new(),
-            roots: OnceCell::new(),
+            roots: RefCell::default(),
             called: RefCell::default(),
             tested_for_null: OnceCell::new(),
         }
+    }
+
+    fn root(&self, directory: PathBuf) -> Option<Arc<Module>> {
+        let mut roots = self.roots.borrow_mut();
+        roots
+            .entry(directory)
+            .or_insert_with_key(|directory| root_in(directory, self.files))
+            .clone()
     }
 
     /// Checks whether the module compares an expression with `null`, and so expects that value.
@@ -78,18 +87,15 @@ impl Visit for NullTests {
     }
 }
 
-/// Returns the root modules that run the module in `directory`, with the files that Terragrunt adds to them.
+/// Returns the module in `directory` with the files that Terragrunt adds to it, if it is a root.
 ///
 /// A module is a root if Terragrunt runs it, if it has a backend, or if no module calls it.
-fn roots_of(directory: &Path, files: Files<'_>) -> Vec<Arc<Module>> {
-    let as_root = |directory: &PathBuf| {
-        let module = files.get::<Module>(directory);
-        if let Some(whole) = with_added_files(&module, files).filter(|whole| whole.is_deployed) {
-            return Some(Arc::new(whole));
-        }
-        (module.has_backend() || callers(directory, files).is_empty()).then_some(module)
-    };
-    reachable(directory, |called| callers(called, files)).iter().filter_map(as_root).collect()
+fn root_in(directory: &Path, files: Files<'_>) -> Option<Arc<Module>> {
+    let module = files.get::<Module>(directory);
+    if let Some(whole) = with_added_files(&module, files).filter(|whole| whole.is_deployed) {
+        return Some(Arc::new(whole));
+    }
+    (module.has_backend() || callers(directory, files).is_empty()).then_some(module)
 }
 
 impl ModuleQueries for Queries<'_> {
@@ -103,8 +109,10 @@ impl ModuleQueries for Queries<'_> {
     }
 
     fn all_roots(&self, test: &dyn Fn(&Module) -> bool) -> bool {
-        let roots = self.roots.get_or_init(|| roots_of(&self.module.directory, self.files));
-        !roots.is_empty() && roots.iter().all(|root| test(root))
+        let users = reachable(&self.module.directory, |called| callers(called, self.files));
+        let mut roots = users.filter_map(|directory| self.root(directory)).peekable();
+
+        roots.peek().is_some() && roots.all(|root| test(&root))
     }
 
     fn text(&self, file: usize) -> Arc<str> {
@@ -196,5 +204,25 @@ mod tests {
         let cause = &found.diagnostic.related[0];
         assert_eq!(cause.message, "`range` is set here");
         assert!(cause.file.as_ref().unwrap().path.ends_with("live.tfvars"));
+    }
+
+    /// A shared module is checked again at each key in one of its callers, and can have thousands of them.
+    #[test]
+    fn roots_after_the_first_that_fails_are_not_read() {
+        let repository = std::path::absolute("/memory").unwrap();
+        let call = "module \"shared\" {\n  source = \"../shared\"\n}\n";
+        let texts = [("a", call), ("b", call), ("c", call), ("shared", "")];
+        let texts = texts.map(|(name, text)| (repository.join(name).join("main.tf"), text.into()));
+        let project = Project::in_memory(texts, Overrides::default()).unwrap();
+
+        let files = project.workspace().files();
+        let module = files.get::<Module>(&repository.join("shared"));
+        let sources = Sources::new(&module, files);
+        let analysis = Analysis::new(&module, &sources, files);
+        let queries = Queries::new(&analysis);
+        let is_read = |name| queries.roots.borrow().contains_key(&repository.join(name));
+
+        assert!(!queries.all_roots(&|root| root.directory.ends_with("a")));
+        assert_eq!(["a", "b", "c"].map(is_read), [true, true, false]);
     }
 }

@@ -14,7 +14,7 @@ impl Derived for HasProviderBelow {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         // The first directory is the given one.
         let directories = reachable(directory, |caller| called_directories(caller, files));
-        Self(directories.iter().skip(1).any(|below| configures_provider(&files.get(below))))
+        Self(directories.skip(1).any(|below| configures_provider(&files.get(&below))))
     }
 }
 

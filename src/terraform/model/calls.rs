@@ -6,7 +6,8 @@ use crate::db::{Derived, Files, Listing};
 use crate::omission::NOT_INSTALLED;
 use crate::path::is_same_path;
 use foldhash::{HashMap, HashSet};
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, VecDeque};
+use std::iter;
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -134,29 +135,31 @@ impl Derived for CallGraph {
 }
 
 /// Returns `start`, followed by the directories that `next` leads to from it, in breadth-first order.
-pub(crate) fn reachable(start: &Path, next: impl Fn(&Path) -> Directories) -> Vec<PathBuf> {
-    let mut reached = vec![start.to_owned()];
+///
+/// The search stops when the iterator is dropped, which matters for a module with thousands of callers.
+pub(crate) fn reachable(
+    start: &Path,
+    next: impl Fn(&Path) -> Directories,
+) -> impl Iterator<Item = PathBuf> {
+    let mut queue = VecDeque::from([start.to_owned()]);
     let mut seen = HashSet::from_iter([start.to_owned()]);
 
-    // `reached` is also the queue.
-    let mut position = 0;
-    while let Some(directory) = reached.get(position) {
-        for neighbor in next(directory).iter() {
+    iter::from_fn(move || {
+        let directory = queue.pop_front()?;
+        for neighbor in next(&directory).iter() {
             if seen.insert(neighbor.clone()) {
-                reached.push(neighbor.clone());
+                queue.push_back(neighbor.clone());
             }
         }
-        position += 1;
-    }
-    reached
+        Some(directory)
+    })
 }
 
 /// Returns the modules that have variables, among the one in `directory` and the local modules that it
 /// calls, directly or not.
 pub(crate) fn modules_with_inputs(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
-    let mut modules = reachable(directory, |caller| local_calls(caller, files));
-    modules.retain(|module| files.get::<Module>(module).has_variables());
-    modules
+    let modules = reachable(directory, |caller| local_calls(caller, files));
+    modules.filter(|module| files.get::<Module>(module).has_variables()).collect()
 }
 
 /// The local and installed modules that a module calls.

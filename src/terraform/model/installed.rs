@@ -100,7 +100,7 @@ impl Derived for InstallingRoots {
         let roots = match root_of_installed(directory, files) {
             Some(root) => vec![root],
             // All direct and indirect callers. `reachable` starts with the module itself, which is skipped.
-            None => reachable(directory, |module| callers(module, files)).split_off(1),
+            None => reachable(directory, |module| callers(module, files)).skip(1).collect(),
         };
 
         let has_manifest = |root: &PathBuf| !files.get::<Manifest>(root).records.is_empty();

@@ -30,8 +30,8 @@ pub(crate) fn is_used(provider: &Definition, module: &Module, files: Files<'_>) 
     // A called module inherits it, unless it has a configuration of its own. The first directory is
     // that of `module`.
     let directories = reachable(&module.directory, |caller| local_calls(caller, files));
-    directories.iter().skip(1).any(|directory| {
-        let called = files.get::<Module>(directory);
+    directories.skip(1).any(|directory| {
+        let called = files.get::<Module>(&directory);
         called.declarations.iter().any(uses_default) && called.symbol(&symbol.address).is_none()
     })
 }

@@ -92,8 +92,7 @@ impl Derived for Runs {
         }
 
         let modules = reachable(directory, |caller| local_calls(caller, files));
-        let direct =
-            Run { modules: modules.iter().map(|module| files.get(module)).collect(), locks };
+        let direct = Run { modules: modules.map(|module| files.get(&module)).collect(), locks };
         if deployments.is_empty() {
             return Self { runs: vec![direct] };
         }

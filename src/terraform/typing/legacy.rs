@@ -28,10 +28,10 @@ pub(super) fn is_legacy(module: &Module, findings: &[Finding], files: Files<'_>)
         return true;
     }
 
-    let users = reachable(&module.directory, |called| callers(called, files));
-    users.iter().any(|directory| {
-        pinned_version(directory, files).is_some_and(|pinned| pinned.major == 0)
-            || requires_old(&files.get(directory))
+    let mut users = reachable(&module.directory, |called| callers(called, files));
+    users.any(|directory| {
+        pinned_version(&directory, files).is_some_and(|pinned| pinned.major == 0)
+            || requires_old(&files.get(&directory))
     })
 }
 

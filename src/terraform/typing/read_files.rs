@@ -73,17 +73,17 @@ impl Checker<'_> {
         }
 
         let files = self.files;
-        let is_root = |directory: &&PathBuf| {
+        let is_root = |directory: &PathBuf| {
             callers(directory, files).is_empty()
                 || files.get::<Module>(directory).has_backend()
-                || (self.module.is_deployed && **directory == self.module.directory)
+                || (self.module.is_deployed && *directory == self.module.directory)
         };
-        let is_missing = |root: &PathBuf| {
-            files.locate(root, relative).is_none() && !self.is_created_later(root, relative)
+        let is_missing = |root: PathBuf| {
+            files.locate(&root, relative).is_none() && !self.is_created_later(&root, relative)
         };
 
         let users = reachable(&self.module.directory, |directory| callers(directory, files));
-        users.iter().filter(is_root).all(is_missing)
+        users.filter(is_root).all(is_missing)
     }
 
     /// Returns whether a component of a path has the name of a Git submodule, which is empty until it is

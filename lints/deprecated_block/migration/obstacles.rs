@@ -187,9 +187,7 @@ fn oldest_major(module: &Module, address: &str, files: Files<'_>) -> Option<u64>
     }
 
     let directories = reachable(&module.directory, |directory| callers(directory, files));
-    directories
-        .filter_map(|caller| own_oldest_major(&files.get(&caller), address, files))
-        .min()
+    directories.filter_map(|caller| own_oldest_major(&files.get(&caller), address, files)).min()
 }
 
 /// Returns the major version of a provider in the lock file of a module, or else the oldest one that its

@@ -82,7 +82,7 @@ impl<'a> ModuleContext<'a> {
             return Some(ArgumentKey::Expression(expression));
         }
 
-        // In a scenario, each instance has another key, so the same expression says nothing about the value.
+        // In a scenario, each instance has its own key, so equal expressions can have different values.
         if instance.id.scenario.is_some() {
             return None;
         }

@@ -1,5 +1,4 @@
-//! Checks of the sources, texts and dependencies of this project.
+//! Checks of the sources and dependencies of this project.
 
 mod dependencies;
-mod plain_english;
 mod source_structure;

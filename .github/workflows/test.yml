@@ -32,8 +32,9 @@ jobs:
     # `.ci/run` installs packages of Debian.
     container:
       image: rust:1.95.0-bookworm
-      # The long tests write 390 MB to /dev/shm, which has 64 MB by default.
-      options: --shm-size=1g
+      # The long tests write 390 MB to /dev/shm, which has 64 MB by default. Other tests mount file
+      # systems and make files immutable.
+      options: --shm-size=1g --privileged
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7

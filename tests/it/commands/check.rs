@@ -59,24 +59,26 @@ fn text_ends_with_errors_and_other_formats_are_sorted_by_file() {
 }
 
 #[test]
+#[ignore = "needs script of util-linux"]
 fn only_a_terminal_leaves_out_warnings() {
     let dir = TestDir::new(&[("a.hcl", &format!("a = [\n{}]\n", "  b.0,\n".repeat(60)))]);
     let count = |text: &str| text.matches("[legacy-index]").count();
     let piped = dir.rf(&["lint"]).err_holds(&["--statistics", "--write-baseline"]);
     assert_eq!(count(&piped.out), 60);
-    let Some(shown) = dir.on_terminal("lint") else { return };
+    let shown = dir.on_terminal("lint");
     assert_eq!(count(&shown), 10);
     assert!(shown.contains("50 more warnings not shown; --show-all"), "{shown}");
     for args in ["lint --show-all", "lint --format concise", "lint -D warnings"] {
-        assert_eq!(count(&dir.on_terminal(args).unwrap()), 60, "{args}");
+        assert_eq!(count(&dir.on_terminal(args)), 60, "{args}");
     }
 }
 
 #[test]
+#[ignore = "needs script of util-linux"]
 fn tables_fit_a_terminal() {
     let dir = TestDir::new(&[("main.tf", "resource \"aws_vpc\" \"a\" {}\n")]);
     for args in ["lints", "providers", "lint --statistics"] {
-        let Some(shown) = dir.on_terminal(args) else { return };
+        let shown = dir.on_terminal(args);
         assert!(shown.lines().all(|line| line.chars().count() <= 100), "{shown}");
     }
 }

@@ -1,6 +1,6 @@
 //! Tests of replacing files: preserved metadata, rejected changes, and no leftover files.
 
-use crate::helpers::program::{rerun_as_nobody, rerun_path};
+use crate::helpers::rerun::{is_unprivileged, rerun_as_nobody, rerun_path};
 use rf_lint::source::Source;
 use rf_lint::source::atomic_write::{ReplaceErrorKind, Replacer};
 use std::fs::{self, Permissions};
@@ -119,12 +119,12 @@ fn hard_linked_file_is_refused() {
 
 #[test]
 fn read_only_file_is_refused() {
-    let (_dir, path, source) = file();
-    fs::set_permissions(&path, Permissions::from_mode(0o444)).unwrap();
-    if fs::File::options().write(true).open(&path).is_ok() {
-        println!("skipped: this user may write to every file");
+    if !is_unprivileged() {
         return;
     }
+
+    let (_dir, path, source) = file();
+    fs::set_permissions(&path, Permissions::from_mode(0o444)).unwrap();
     let (kind, message) = refused(&source, "old");
     assert!(matches!(kind, ReplaceErrorKind::ReadOnly));
     assert!(message.contains("it is read-only"), "{message}");
@@ -132,13 +132,12 @@ fn read_only_file_is_refused() {
 
 #[test]
 fn read_only_directory_is_refused() {
-    let (dir, _, source) = file();
-    fs::set_permissions(dir.path(), Permissions::from_mode(0o555)).unwrap();
-    if tempfile::tempfile_in(dir.path()).is_ok() {
-        fs::set_permissions(dir.path(), Permissions::from_mode(0o755)).unwrap();
-        println!("skipped: this user may write to every directory");
+    if !is_unprivileged() {
         return;
     }
+
+    let (dir, _, source) = file();
+    fs::set_permissions(dir.path(), Permissions::from_mode(0o555)).unwrap();
     let (kind, message) = refused(&source, "old");
     fs::set_permissions(dir.path(), Permissions::from_mode(0o755)).unwrap();
     assert!(matches!(kind, ReplaceErrorKind::Directory(_)));
@@ -146,12 +145,10 @@ fn read_only_directory_is_refused() {
 }
 
 #[test]
+#[ignore = "needs root"]
 fn owner_and_group_are_kept() {
     let (_dir, path, source) = file();
-    if chown(&path, Some(12_345), Some(54_321)).is_err() {
-        println!("skipped: this user may not give files away");
-        return;
-    }
+    chown(&path, Some(12_345), Some(54_321)).unwrap();
     fs::set_permissions(&path, Permissions::from_mode(0o4750)).unwrap();
     Replacer::default().replace(&source, "new").unwrap();
     let metadata = fs::metadata(&path).unwrap();
@@ -160,34 +157,17 @@ fn owner_and_group_are_kept() {
 }
 
 #[test]
+#[ignore = "needs root"]
 fn file_of_another_owner_is_refused() {
     let Some(path) = rerun_path() else {
-        println!("skipped: runs as another user, from the test below");
-        return;
+        let (dir, path, _) = file();
+        fs::set_permissions(dir.path(), Permissions::from_mode(0o777)).unwrap();
+        fs::set_permissions(&path, Permissions::from_mode(0o666)).unwrap();
+        return rerun_as_nobody(&path);
     };
     let source = Source::read(path).unwrap();
     let (kind, message) = refused(&source, "old");
     assert!(matches!(kind, ReplaceErrorKind::Owner { user: Some(0), .. }), "{message}");
     assert!(message.contains("its ownership by user 0"), "{message}");
     assert!(message.ends_with("run the command as its owner"), "{message}");
-}
-
-/// The superuser can write everywhere, so this runs the skipped tests again as another user.
-#[test]
-fn other_users_cannot_write_protected_files() {
-    let (dir, path, _) = file();
-    fs::set_permissions(dir.path(), Permissions::from_mode(0o777)).unwrap();
-    fs::set_permissions(&path, Permissions::from_mode(0o666)).unwrap();
-    if chown(&path, Some(0), Some(0)).is_err() {
-        println!("skipped: this user is not root, so nothing was skipped above");
-        return;
-    }
-    let tests = [
-        "files::atomic_write::read_only_directory_is_refused",
-        "files::atomic_write::file_of_another_owner_is_refused",
-        "files::atomic_write::read_only_file_is_refused",
-    ];
-    if let Some(out) = rerun_as_nobody(&tests, &path) {
-        assert!(!out.contains("skipped"), "{out}");
-    }
 }

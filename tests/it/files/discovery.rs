@@ -1,7 +1,8 @@
 //! Tests of finding, reading and replacing files: symlinks, ignore files, permissions and
 //! concurrent changes.
 
-use crate::helpers::program::{is_alone, make_pipe, rerun_as_nobody};
+use crate::helpers::program::make_pipe;
+use crate::helpers::rerun::{is_alone, is_unprivileged};
 use rf_lint::config::{Config, ConfigChoice, ConfigError, ConfigFinder};
 use rf_lint::project::discover::{Discovered, LeavesOut, Options, discover};
 use std::fs;
@@ -144,8 +145,7 @@ fn missing_path_is_reported() {
 fn gitignore_applies_only_in_a_repository() {
     let dir = tree(&["a.rf.hcl", "b.rf.hcl", "sub/c.rf.hcl", "d.rf.hcl"]);
     // The user's git configuration can ignore files in all repositories.
-    let test = "files::discovery::gitignore_applies_only_in_a_repository";
-    if !is_alone(test, dir.path()) {
+    if !is_alone(dir.path()) {
         return;
     }
     write(&dir, ".gitignore", "b.rf.hcl\nsub/\n");
@@ -255,16 +255,13 @@ fn named_pipe_is_reported_and_does_not_block() {
 #[test]
 fn unreadable_directory_is_reported() {
     use std::os::unix::fs::PermissionsExt;
+    if !is_unprivileged() {
+        return;
+    }
+
     let dir = tree(&["a.rf.hcl", "shut/b.rf.hcl"]);
     let shut = dir.path().join("shut");
     fs::set_permissions(&shut, fs::Permissions::from_mode(0o000)).unwrap();
-    if fs::read_dir(&shut).is_ok() {
-        // The superuser can read every directory, so run the test as another user.
-        fs::set_permissions(&shut, fs::Permissions::from_mode(0o755)).unwrap();
-        let test = "files::discovery::unreadable_directory_is_reported";
-        rerun_as_nobody(&[test], dir.path());
-        return;
-    }
     let found = find(&dir, &[""]);
     let root = find(&dir, &["shut"]);
     fs::set_permissions(&shut, fs::Permissions::from_mode(0o755)).unwrap();
@@ -273,17 +270,16 @@ fn unreadable_directory_is_reported() {
     assert_eq!(problems(&dir, &root), [("shut".to_owned(), Some("ROOT_UNREADABLE"))]);
 }
 
+/// The file system of macOS only takes names in UTF-8.
 #[test]
+#[cfg(target_os = "linux")]
 fn names_can_have_any_encoding() {
     use std::ffi::OsStr;
     use std::os::unix::ffi::OsStrExt;
     let dir = tree(&["rf-lint.toml"]);
     write(&dir, "rf-lint.toml", "[files]\ninclude = [\"*.conf\"]");
     for name in [b"\xff.rf.hcl".as_slice(), b"\xfe.conf"] {
-        if fs::write(dir.path().join(OsStr::from_bytes(name)), "").is_err() {
-            println!("skipped: this file system takes only UTF-8 names");
-            return;
-        }
+        fs::write(dir.path().join(OsStr::from_bytes(name)), "").unwrap();
     }
     assert_eq!(find(&dir, &[""]).files.len(), 2);
 }
@@ -305,7 +301,7 @@ fn many_source_roots_are_separated() {
 #[test]
 fn relative_paths_are_shown_as_given() {
     let dir = tree(&["a/b.rf.hcl", "-/c.rf.hcl", "d.rf.hcl"]);
-    if !is_alone("files::discovery::relative_paths_are_shown_as_given", dir.path()) {
+    if !is_alone(dir.path()) {
         return;
     }
     let finder = finder();

@@ -102,16 +102,15 @@ impl TestDir {
         finish(&mut self.command(args), b"")
     }
 
-    /// Returns what `rf` prints to a terminal of 100 columns, or `None` if none can be made.
-    pub(crate) fn on_terminal(&self, args: &str) -> Option<String> {
+    /// Returns what `rf` prints to a terminal of 100 columns. Needs `script` of util-linux.
+    pub(crate) fn on_terminal(&self, args: &str) -> String {
         let line = format!("stty cols 100; NO_COLOR=1 '{}' {args}", env!("CARGO_BIN_EXE_rf"));
         let mut script = clean_command("script");
         script.args(["-qc", &line, "/dev/null"]).current_dir(self.dir.path());
-        let Some(Ok(output)) = cfg!(target_os = "linux").then(|| script.output()) else {
-            println!("skipped: the `script` of Linux is not installed");
-            return None;
-        };
-        Some(String::from_utf8_lossy(&output.stdout).into_owned())
+
+        let output = script.output().expect("`script` is installed");
+        assert!(!output.stdout.is_empty(), "{output:?}");
+        String::from_utf8_lossy(&output.stdout).into_owned()
     }
 
     /// Runs `rf` in this directory with `input` on standard input.
@@ -208,58 +207,9 @@ fn without_summary(err: &str) -> String {
         .collect()
 }
 
-/// Environment variable with the path for tests that run again in a separate process.
+/// Creates a named pipe.
 #[cfg(unix)]
-const RERUN: &str = "RF_TEST_RERUN";
-
-/// Returns the path in [`RERUN`] if this is such a process.
-#[cfg(unix)]
-pub(crate) fn rerun_path() -> Option<PathBuf> {
-    std::env::var_os(RERUN).map(PathBuf::from)
-}
-
-/// Runs `test` again in a separate process with a clean environment and the current directory
-/// `dir`. Returns `true` in that process.
-#[cfg(unix)]
-pub(crate) fn is_alone(test: &str, dir: &Path) -> bool {
-    if rerun_path().is_some() {
-        return true;
-    }
-    let mut command = clean_command(std::env::current_exe().expect("it has a path"));
-    command.args(["--exact", test]).env(RERUN, dir).current_dir(dir);
-    let output = command.output().expect("it can be started");
-    let out = String::from_utf8_lossy(&output.stdout);
-    assert!(output.status.success() && out.contains("running 1 test"), "{out}");
-    false
-}
-
-/// Runs `tests` again as an unprivileged user, since the superuser can read and write everything.
-/// Returns their output, or `None` if that is not possible.
-#[cfg(unix)]
-pub(crate) fn rerun_as_nobody(tests: &[&str], path: &Path) -> Option<String> {
-    let mut command = clean_command("setpriv");
-    command.args(["--reuid", "65534", "--regid", "65534", "--clear-groups"]);
-    command.arg(std::env::current_exe().expect("it has a path"));
-    command.args(["--nocapture", "--exact"]).args(tests).env(RERUN, path);
-    let run = command.output().ok().filter(|output| output.stdout.starts_with(b"\nrunning "));
-    let Some(output) = run else {
-        println!("skipped: no `setpriv` is installed, or another user may not run this program");
-        return None;
-    };
-    let out = String::from_utf8_lossy(&output.stdout);
-    assert!(output.status.success(), "{out}{}", String::from_utf8_lossy(&output.stderr));
-    assert!(out.contains(&format!("running {} test", tests.len())), "{out}");
-    Some(out.into_owned())
-}
-
-/// Creates a named pipe, or a socket if there is no program that creates pipes. Returns whether it
-/// is a pipe.
-#[cfg(unix)]
-pub(crate) fn make_pipe(path: &Path) -> bool {
-    let made = Command::new("mkfifo").arg(path).status().is_ok_and(|status| status.success());
-    if !made {
-        println!("skipped: `mkfifo` is not installed; a socket takes the place of the pipe");
-        std::os::unix::net::UnixListener::bind(path).expect("the path is free");
-    }
-    made
+pub(crate) fn make_pipe(path: &Path) {
+    let status = Command::new("mkfifo").arg(path).status().expect("POSIX requires `mkfifo`");
+    assert!(status.success());
 }

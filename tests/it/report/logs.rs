@@ -95,11 +95,11 @@ fn files_cannot_write_commands_or_escape_sequences() {
 }
 
 #[test]
-#[cfg(target_os = "linux")]
+#[ignore = "needs script of util-linux"]
 fn a_terminal_gets_no_escape_sequence_from_a_diff() {
     let dir = TestDir::new(&[("a.hcl", "a=1 # \u{1b}[2J\n")]);
     for args in ["--diff", "- < a.hcl"] {
-        let Some(shown) = dir.on_terminal(&format!("fmt {args}")) else { return };
+        let shown = dir.on_terminal(&format!("fmt {args}"));
         assert!(shown.contains("a = 1 # ␛[2J") && !shown.contains('\u{1b}'), "{shown:?}");
     }
 }

@@ -48,9 +48,8 @@ const READING: [&[&str]; 14] = [
 const WRITING: [&[&str]; 3] =
     [&["fmt"], &["lint", "--fix", "--unsafe-fixes"], &["lint", "--report", "json=report.json"]];
 
-/// Returns the system calls of a run, one per line. `calls` selects their kinds. Returns `None` if
-/// `strace` is not available.
-fn calls_of(dir: &TestDir, args: &[&str], calls: &str) -> Option<Vec<String>> {
+/// Returns the system calls of a run, one per line. `calls` selects their kinds.
+fn calls_of(dir: &TestDir, args: &[&str], calls: &str) -> Vec<String> {
     let log = tempfile::NamedTempFile::new().expect("there is room for a file");
     let run = clean_command("strace")
         .args(["-f", "-qq", "-s", "300", "-e", &format!("trace={calls}"), "-o"])
@@ -58,27 +57,23 @@ fn calls_of(dir: &TestDir, args: &[&str], calls: &str) -> Option<Vec<String>> {
         .arg(env!("CARGO_BIN_EXE_rf"))
         .args(args)
         .current_dir(dir.path(""))
-        .output();
-    let Ok(run) = run else {
-        println!("skipped: strace is not here");
-        return None;
-    };
-    if String::from_utf8_lossy(&run.stderr).contains("strace:") {
-        println!("skipped: {}", String::from_utf8_lossy(&run.stderr));
-        return None;
-    }
+        .output()
+        .expect("`strace` is installed");
+    assert!(!String::from_utf8_lossy(&run.stderr).contains("strace:"), "{run:?}");
+
     let status = run.status.code();
     assert!(matches!(status, Some(0 | 1)), "{args:?}: {}", String::from_utf8_lossy(&run.stderr));
     let log = fs::read_to_string(log.path()).expect("strace has written it");
     // `strace` prints `???` for a thread that ends during the trace. It has not made a call.
     let calls = log.lines().filter(|line| !line.contains("???("));
-    Some(calls.map(str::to_owned).collect())
+    calls.map(str::to_owned).collect()
 }
 
 #[test]
+#[ignore = "needs strace"]
 fn no_socket_is_opened() {
     for args in READING.iter().chain(&WRITING) {
-        let Some(calls) = calls_of(&dir(), args, "%network") else { return };
+        let calls = calls_of(&dir(), args, "%network");
         // The signal handler uses a pair of sockets between two threads.
         let within = ["socketpair(", "recvfrom(", "sendto(", "<... "];
         let reaches_out = |call: &&String| !within.iter().any(|name| call.contains(name));
@@ -88,10 +83,11 @@ fn no_socket_is_opened() {
 }
 
 #[test]
+#[ignore = "needs strace"]
 fn no_other_program_is_started() {
     let kinds = "execve,execveat,fork,vfork,clone,clone3";
     for args in READING.iter().chain(&WRITING) {
-        let Some(calls) = calls_of(&dir(), args, kinds) else { return };
+        let calls = calls_of(&dir(), args, kinds);
         // The first call starts the program. The others can only create threads.
         let (first, others) = calls.split_first().expect("it is started");
         assert!(first.contains("execve("), "{first}");
@@ -102,11 +98,11 @@ fn no_other_program_is_started() {
 }
 
 /// Returns the system calls of a run that change the file system or open something for writing.
-fn changes(dir: &TestDir, args: &[&str]) -> Option<Vec<String>> {
+fn changes(dir: &TestDir, args: &[&str]) -> Vec<String> {
     let kinds = "open,openat,openat2,creat,rename,renameat,renameat2,unlink,unlinkat,mkdir,mkdirat,\
         rmdir,link,linkat,symlink,symlinkat,truncate,chmod,fchmodat,chown,lchown,fchownat,mknod,\
         mknodat,setxattr,utimensat,mount";
-    let calls = calls_of(dir, args, kinds)?;
+    let calls = calls_of(dir, args, kinds);
     let changes = |call: &String| {
         let opens = call.contains("open(") || call.contains("openat(") || call.contains("openat2(");
         let to_write = ["O_WRONLY", "O_RDWR", "O_CREAT", "O_TRUNC"];
@@ -114,7 +110,7 @@ fn changes(dir: &TestDir, args: &[&str]) -> Option<Vec<String>> {
     };
     let quiet =
         |call: &String| ["/dev/null", "/dev/tty", "<... "].iter().any(|at| call.contains(at));
-    Some(calls.into_iter().filter(|call| changes(call) && !quiet(call)).collect())
+    calls.into_iter().filter(|call| changes(call) && !quiet(call)).collect()
 }
 
 /// Returns the files below a directory and their contents.
@@ -133,6 +129,7 @@ fn files(directory: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
 }
 
 #[test]
+#[ignore = "needs strace"]
 fn reading_commands_write_nothing() {
     for args in READING {
         let dir = dir();
@@ -140,13 +137,12 @@ fn reading_commands_write_nothing() {
         let status = dir.rf(args).status;
         assert!(matches!(status, Some(0 | 1)), "{args:?}");
         assert_eq!(files(&dir.path("")), before, "{args:?}");
-        if let Some(changes) = changes(&dir, args) {
-            assert_eq!(changes, [""; 0], "{args:?}");
-        }
+        assert_eq!(changes(&dir, args), [""; 0], "{args:?}");
     }
 }
 
 #[test]
+#[ignore = "needs strace"]
 fn writing_commands_write_only_sources() {
     let may_change: [&[&str]; 3] = [
         &["a.rf.hcl", "b.rf.json", "s.schema.hcl", "x.hcl", "y.hcl"],
@@ -168,7 +164,7 @@ fn writing_commands_write_only_sources() {
             assert!(may_change.contains(&&*name), "{args:?} changed {name}");
         }
         let dir = self::dir();
-        for call in changes(&dir, args).unwrap_or_default() {
+        for call in changes(&dir, args) {
             let here = call.contains(".rf-writing-")
                 || call.contains("O_TMPFILE")
                 || may_change.iter().any(|name| call.contains(name));
@@ -178,6 +174,7 @@ fn writing_commands_write_only_sources() {
 }
 
 #[test]
+#[ignore = "needs unshare, and the right to create a network namespace"]
 fn everything_works_without_a_network() {
     let cut_off = |how: &[&str]| -> Command {
         let mut command = clean_command("unshare");
@@ -187,10 +184,7 @@ fn everything_works_without_a_network() {
     let able = [&["--net"][..], &["--net", "--map-root-user"]]
         .into_iter()
         .find(|how| cut_off(how).arg("true").output().is_ok_and(|run| run.status.success()));
-    let Some(how) = able else {
-        println!("skipped: no run can be cut off from the network here");
-        return;
-    };
+    let how = able.expect("`unshare` can create a network namespace");
     for args in READING.iter().chain(&WRITING) {
         let (with, without) = (dir(), dir());
         let expected = with.rf(args);

@@ -31,17 +31,13 @@ const FIXABLE: &str = concat!(
 );
 
 /// Runs `rf` in a directory with `a.rf.hcl` and `z.rf.hcl`, and calls `act` when it is about to
-/// write the first file. Returns `None` if this cannot be detected on the current system.
-fn between(args: &[&str], act: impl FnOnce(&Path)) -> Option<(TestDir, Run)> {
+/// write the first file.
+fn between(args: &[&str], act: impl FnOnce(&Path)) -> (TestDir, Run) {
     between_with(UNTIDY, args, act)
 }
 
 /// Like [`between`], but with `text` in both files.
-fn between_with(text: &str, args: &[&str], act: impl FnOnce(&Path)) -> Option<(TestDir, Run)> {
-    if !Path::new("/proc/self/fdinfo").exists() {
-        println!("skipped: this system does not tell what a process has open");
-        return None;
-    }
+fn between_with(text: &str, args: &[&str], act: impl FnOnce(&Path)) -> (TestDir, Run) {
     let dir = TestDir::new(&[("d/a.rf.hcl", text), ("z.rf.hcl", text)]);
     let path = fs::canonicalize(dir.path("d/a.rf.hcl")).expect("it is there");
     let lock = File::open(&path).expect("it can be read");
@@ -61,7 +57,7 @@ fn between_with(text: &str, args: &[&str], act: impl FnOnce(&Path)) -> Option<(T
         Run { status: output.status.code(), out: utf8(output.stdout), err: utf8(output.stderr) };
     assert_eq!(left_behind(&dir.path("")), [""; 0]);
     assert_ne!(dir.read("z.rf.hcl"), text, "the other files are still handled");
-    Some((dir, run))
+    (dir, run)
 }
 
 const FMT: [&str; 2] = ["fmt", "-j1"];
@@ -70,7 +66,7 @@ const CHANGED: &str =
 
 #[test]
 fn file_is_not_changed() {
-    let Some((dir, run)) = between(&FMT, |_| {}) else { return };
+    let (dir, run) = between(&FMT, |_| {});
     run.status(0).out("d/a.rf.hcl\nz.rf.hcl\n").err("");
     assert_eq!(dir.read("d/a.rf.hcl"), TIDY);
 }
@@ -79,7 +75,7 @@ fn file_is_not_changed() {
 fn file_is_changed() {
     for changed in ["# new\n", "", &UNTIDY.replace("what", "that")] {
         let act = |path: &Path| fs::write(path, changed).unwrap();
-        let Some((dir, run)) = between(&FMT, act) else { return };
+        let (dir, run) = between(&FMT, act);
         run.status(4).out("z.rf.hcl\n").err(CHANGED);
         assert_eq!(dir.read("d/a.rf.hcl"), changed);
     }
@@ -91,21 +87,21 @@ fn file_is_replaced() {
         fs::write(path.with_extension("new"), "# new\n").unwrap();
         fs::rename(path.with_extension("new"), path).unwrap();
     };
-    let Some((dir, run)) = between(&FMT, act) else { return };
+    let (dir, run) = between(&FMT, act);
     run.status(4).out("z.rf.hcl\n").err(CHANGED);
     assert_eq!(dir.read("d/a.rf.hcl"), "# new\n");
 }
 
 #[test]
 fn file_already_has_the_result() {
-    let Some((dir, run)) = between(&FMT, |path| fs::write(path, TIDY).unwrap()) else { return };
+    let (dir, run) = between(&FMT, |path| fs::write(path, TIDY).unwrap());
     run.status(0).out("d/a.rf.hcl\nz.rf.hcl\n").err("");
     assert_eq!(dir.read("d/a.rf.hcl"), TIDY);
 }
 
 #[test]
 fn file_is_removed() {
-    let Some((dir, run)) = between(&FMT, |path| fs::remove_file(path).unwrap()) else { return };
+    let (dir, run) = between(&FMT, |path| fs::remove_file(path).unwrap());
     let sentence = "error: cannot write `d/a.rf.hcl`: it was removed since it was read\n";
     run.status(4).out("z.rf.hcl\n").err(sentence);
     assert!(!dir.path("d/a.rf.hcl").exists());
@@ -114,7 +110,7 @@ fn file_is_removed() {
 #[test]
 fn directory_is_removed() {
     let act = |path: &Path| fs::remove_dir_all(path.parent().unwrap()).unwrap();
-    let Some((dir, run)) = between(&FMT, act) else { return };
+    let (dir, run) = between(&FMT, act);
     run.status(4).out("z.rf.hcl\n").err_holds(&["error: cannot write `d/a.rf.hcl`: "]);
     assert!(!dir.path("d").exists());
 }
@@ -125,23 +121,19 @@ fn file_becomes_a_directory() {
         fs::remove_file(path).unwrap();
         fs::create_dir(path).unwrap();
     };
-    let Some((dir, run)) = between(&FMT, act) else { return };
+    let (dir, run) = between(&FMT, act);
     run.status(4).out("z.rf.hcl\n").err(CHANGED);
     assert!(dir.path("d/a.rf.hcl").is_dir());
 }
 
 #[test]
 fn file_becomes_a_pipe() {
-    let mut is_pipe = false;
     let act = |path: &Path| {
         fs::remove_file(path).unwrap();
-        is_pipe = make_pipe(path);
+        make_pipe(path);
     };
-    let Some((_, run)) = between(&FMT, act) else { return };
-    let run = run.status(4).out("z.rf.hcl\n");
-    if is_pipe {
-        run.err(CHANGED);
-    }
+    let (_, run) = between(&FMT, act);
+    run.status(4).out("z.rf.hcl\n").err(CHANGED);
 }
 
 #[test]
@@ -151,7 +143,7 @@ fn file_becomes_a_symlink() {
         fs::remove_file(path).unwrap();
         std::os::unix::fs::symlink(elsewhere.path("b.rf.hcl"), path).unwrap();
     };
-    let Some((dir, run)) = between(&FMT, act) else { return };
+    let (dir, run) = between(&FMT, act);
     run.status(4).out("z.rf.hcl\n").err(CHANGED);
     assert!(dir.path("d/a.rf.hcl").is_symlink());
     assert_eq!(elsewhere.read("b.rf.hcl"), UNTIDY, "it was not asked for");
@@ -175,7 +167,7 @@ fn locked_file_is_reported() {
 fn fixes_do_not_overwrite_a_change() {
     let act = |path: &Path| fs::write(path, "# new\n").unwrap();
     let args = ["lint", "--fix", "-j1"];
-    let Some((dir, run)) = between_with(FIXABLE, &args, act) else { return };
+    let (dir, run) = between_with(FIXABLE, &args, act);
     assert_eq!(run.status, Some(4), "{run:?}");
     assert!(run.err.contains(CHANGED), "{run:?}");
     assert_eq!(dir.read("d/a.rf.hcl"), "# new\n");

@@ -1,8 +1,7 @@
 //! Full disks, read-only file systems and files that cannot be written.
 
 use super::{UNTIDY, count_tidy, left_behind, name, script, source, with_mounts, write_untidy};
-use crate::helpers::program::TestDir;
-use std::fs;
+use crate::helpers::program::{Run, TestDir};
 
 /// Mounts a small disk at `disk`, copies the sources to it, and fills it except for `$ROOM` bytes.
 const FULL_DISK: &str = "mkdir disk; mount -t tmpfs -o size=2m tmpfs disk; \
@@ -13,6 +12,7 @@ const FULL_DISK: &str = "mkdir disk; mount -t tmpfs -o size=2m tmpfs disk; \
 const KEEP: &str = "rm -rf ../d0 ../d1 ../d2; cp -a d0 d1 d2 ..";
 
 #[test]
+#[ignore = "needs unshare, and the right to mount"]
 fn full_disk_does_not_lose_data() {
     for (room, some) in [(0, false), (40_000, true)] {
         let dir = TestDir::new(&[]);
@@ -20,7 +20,7 @@ fn full_disk_does_not_lose_data() {
         let run = format!(
             "ROOM={room}; {FULL_DISK} status=0; \"$RF\" fmt || status=$?; {KEEP}; exit $status"
         );
-        let Some(run) = with_mounts(&dir, &run) else { return };
+        let run = with_mounts(&dir, &run);
         let tidy = count_tidy(&dir, 60);
         assert_eq!(left_behind(&dir.path("d0")), [""; 0]);
         assert_eq!(run.out.lines().count(), tidy, "it names the files that it wrote");
@@ -39,6 +39,7 @@ fn full_disk_does_not_lose_data() {
 }
 
 #[test]
+#[ignore = "needs unshare, and the right to mount"]
 fn full_disk_does_not_leave_partial_files() {
     let dir = TestDir::new(&[]);
     write_untidy(&dir, 60);
@@ -47,7 +48,7 @@ fn full_disk_does_not_leave_partial_files() {
          \"$RF\" lint --report json=new.json > /dev/null || echo $?; ls new.json || true; \
          \"$RF\" init || echo $?; ls rf-lint.toml || true; ls -A",
     );
-    let Some(run) = with_mounts(&dir, &run) else { return };
+    let run = with_mounts(&dir, &run);
     assert_eq!(run.out, "4\n4\n.git\nd0\nd1\nd2\nfiller\n", "{}", run.err);
     for what in ["the report `new.json`", "`rf-lint.toml`"] {
         let sentence = format!("error: cannot write {what}: no space left on device");
@@ -56,12 +57,13 @@ fn full_disk_does_not_leave_partial_files() {
 }
 
 #[test]
+#[ignore = "needs unshare, and the right to mount"]
 fn read_only_file_system_is_reported() {
     let dir = TestDir::new(&[]);
     write_untidy(&dir, 6);
     dir.write("a.rf.hcl", UNTIDY);
     let run = "mount --bind d0 d0; mount -o remount,bind,ro d0; \"$RF\" fmt";
-    let Some(run) = with_mounts(&dir, run) else { return };
+    let run = with_mounts(&dir, run);
     assert_eq!(run.status, Some(4));
     assert_eq!(count_tidy(&dir, 6), 4, "{}", run.err);
     for number in [0, 3] {
@@ -74,23 +76,19 @@ fn read_only_file_system_is_reported() {
 }
 
 /// Runs `rf fmt` while `chattr` has set the attribute `flag` on `what`.
-fn with_attribute(dir: &TestDir, flag: &str, what: &str) -> Option<crate::helpers::program::Run> {
+fn with_attribute(dir: &TestDir, flag: &str, what: &str) -> Run {
     let run = format!(
-        "chattr +{flag} {what} 2> /dev/null || exit 99; \"$RF\" fmt; status=$?; chattr -{flag} {what}; exit $status"
+        "chattr +{flag} {what} || exit 99; \"$RF\" fmt; status=$?; chattr -{flag} {what}; exit $status"
     );
-    let run = script(dir, &run);
-    if run.status == Some(99) {
-        println!("skipped: attributes cannot be set here");
-        return None;
-    }
-    Some(run)
+    script(dir, &run)
 }
 
 #[test]
+#[ignore = "needs root and chattr"]
 fn read_only_directory_does_not_stop_other_files() {
     let dir = TestDir::new(&[]);
     write_untidy(&dir, 6);
-    let Some(run) = with_attribute(&dir, "i", "d1") else { return };
+    let run = with_attribute(&dir, "i", "d1");
     assert_eq!(run.status, Some(4), "{run:?}");
     assert_eq!(count_tidy(&dir, 6), 4);
     let sentence =
@@ -99,11 +97,12 @@ fn read_only_directory_does_not_stop_other_files() {
 }
 
 #[test]
+#[ignore = "needs root and chattr"]
 fn immutable_and_append_only_files_are_not_written() {
     let dir = TestDir::new(&[]);
     write_untidy(&dir, 6);
     for flag in ["i", "a"] {
-        let Some(run) = with_attribute(&dir, flag, "d1/f1.rf.hcl") else { return };
+        let run = with_attribute(&dir, flag, "d1/f1.rf.hcl");
         assert_eq!(run.status, Some(4), "{run:?}");
         assert!(run.err.contains("`d1/f1.rf.hcl`: it is read-only"), "{}", run.err);
         assert_eq!(count_tidy(&dir, 6), 5);
@@ -112,6 +111,7 @@ fn immutable_and_append_only_files_are_not_written() {
 
 /// The superuser can write everywhere, so this test runs `rf` as another user.
 #[test]
+#[ignore = "needs root and setpriv"]
 fn directory_of_another_user_is_not_changed() {
     let dir = TestDir::new(&[]);
     write_untidy(&dir, 6);
@@ -119,15 +119,7 @@ fn directory_of_another_user_is_not_changed() {
     let run = "chmod -R a+rX . && chmod a+w d0 d0/* && d=$(mktemp -d) && cp \"$RF\" \"$d/rf\" && \
         chmod -R a+rX \"$d\" && setpriv --reuid 65534 --regid 65534 --clear-groups \"$d/rf\" fmt; \
         status=$?; rm -rf \"$d\"; exit $status";
-    if !fs::metadata("/proc/self").is_ok_and(|me| std::os::unix::fs::MetadataExt::uid(&me) == 0) {
-        println!("skipped: only the superuser can be somebody else");
-        return;
-    }
     let run = script(&dir, run);
-    if run.status == Some(127) || run.err.contains("setpriv") {
-        println!("skipped: `setpriv` is not here, or does not work");
-        return;
-    }
     assert_eq!(run.status, Some(4), "{run:?}");
     assert_eq!((run.out.as_str(), count_tidy(&dir, 6)), ("", 0), "{}", run.err);
     for (file, why) in [

@@ -5,6 +5,7 @@ use crate::helpers::program::{TestDir, make_pipe};
 use std::fs;
 use std::os::unix::fs::{MetadataExt, PermissionsExt, symlink};
 use std::os::unix::net::UnixListener;
+use std::path::Path;
 use std::process::Command;
 
 /// Creates a directory with an unformatted source and the files that `make` creates.
@@ -22,31 +23,31 @@ fn assert_said(dir: &TestDir, sentence: &str) {
     assert_eq!(left_behind(&dir.path("")), [""; 0]);
 }
 
-#[test]
-fn only_regular_files_are_opened() {
+/// Checks that the `a.rf.hcl` that `make` creates is reported and not opened.
+fn assert_not_regular(make: impl FnOnce(&Path)) {
     let sentence = "`a.rf.hcl` is not a regular file; exclude it or pass its content on \
         standard input (FILE_NOT_REGULAR)";
-    let makers: [fn(&TestDir); 5] = [
-        |dir| {
-            make_pipe(&dir.path("a.rf.hcl"));
-        },
-        |dir| drop(UnixListener::bind(dir.path("a.rf.hcl")).expect("it is new")),
-        |dir| symlink("/dev/zero", dir.path("a.rf.hcl")).expect("it is new"),
-        |dir| symlink("/dev/tty", dir.path("a.rf.hcl")).expect("it is new"),
-        |dir| {
-            let path = dir.path("a.rf.hcl");
-            let made = Command::new("mknod").arg(&path).args(["c", "1", "5"]).output();
-            if !made.is_ok_and(|run| run.status.success()) {
-                println!("skipped: no device can be made here");
-                symlink("/dev/zero", path).expect("it is new");
-            }
-        },
-    ];
-    for make in makers {
-        let dir = beside(make);
-        dir.rf(&["lint", "-A", "all"]).status(4).out("").err(&format!("error: {sentence}\n"));
-        assert_said(&dir, sentence);
-    }
+    let dir = beside(|dir| make(&dir.path("a.rf.hcl")));
+
+    dir.rf(&["lint", "-A", "all"]).status(4).out("").err(&format!("error: {sentence}\n"));
+    assert_said(&dir, sentence);
+}
+
+#[test]
+fn only_regular_files_are_opened() {
+    assert_not_regular(make_pipe);
+    assert_not_regular(|path| drop(UnixListener::bind(path).unwrap()));
+    assert_not_regular(|path| symlink("/dev/zero", path).unwrap());
+    assert_not_regular(|path| symlink("/dev/tty", path).unwrap());
+}
+
+#[test]
+#[ignore = "needs root and mknod"]
+fn a_device_is_not_opened() {
+    assert_not_regular(|path| {
+        let status = Command::new("mknod").arg(path).args(["c", "1", "5"]).status().unwrap();
+        assert!(status.success());
+    });
 }
 
 #[test]
@@ -152,16 +153,14 @@ fn symlink_target_outside_is_written_only_if_named() {
 }
 
 #[test]
+#[ignore = "needs root"]
 fn permissions_and_owner_are_kept() {
     let dir = beside(|_| {});
     let path = dir.path("z.rf.hcl");
-    let owned = std::os::unix::fs::chown(&path, Some(12_345), Some(54_321)).is_ok();
-    if !owned {
-        println!("skipped: this user may not give files away");
-    }
+    std::os::unix::fs::chown(&path, Some(12_345), Some(54_321)).unwrap();
     fs::set_permissions(&path, fs::Permissions::from_mode(0o4751)).unwrap();
     dir.rf(&["fmt"]).status(0).out("z.rf.hcl\n").err("");
     let metadata = fs::metadata(&path).unwrap();
     assert_eq!(metadata.mode() & 0o7777, 0o4751);
-    assert!(!owned || (metadata.uid(), metadata.gid()) == (12_345, 54_321));
+    assert_eq!((metadata.uid(), metadata.gid()), (12_345, 54_321));
 }

@@ -10,10 +10,7 @@ use std::os::unix::ffi::OsStrExt;
 fn names_that_are_not_utf_8_are_printed_unchanged() {
     let dir = TestDir::new(&[]);
     let name = OsStr::from_bytes(b"\xff\xfe.rf.hcl");
-    if fs::write(dir.path("").join(name), "a = \n").is_err() {
-        println!("skipped: this file system takes only UTF-8 names");
-        return;
-    }
+    fs::write(dir.path("").join(name), "a = \n").unwrap();
     for format in ["text", "concise", "json", "sarif", "github", "gitlab", "junit"] {
         let run = dir.rf(&["lint", "--format", format]).status(1);
         assert!(

@@ -71,9 +71,8 @@ fn left_behind(directory: &Path) -> Vec<String> {
     found
 }
 
-/// Runs a shell `script` in `dir` with a private mount namespace. `$RF` is the program. Returns
-/// `None` if the system does not allow this.
-fn with_mounts(dir: &TestDir, script: &str) -> Option<Run> {
+/// Runs a shell `script` in `dir` with a private mount namespace. `$RF` is the program.
+fn with_mounts(dir: &TestDir, script: &str) -> Run {
     let try_out = dir.path("try-to-mount");
     fs::create_dir_all(&try_out).expect("it is new");
     for how in [&["--mount"][..], &["--mount", "--map-root-user"]] {
@@ -87,11 +86,10 @@ fn with_mounts(dir: &TestDir, script: &str) -> Option<Run> {
             let mut command = unshare();
             command.arg(format!("set -e; {script}")).current_dir(dir.path(""));
             command.env("RF", env!("CARGO_BIN_EXE_rf"));
-            return Some(shell(&mut command));
+            return shell(&mut command);
         }
     }
-    println!("skipped: nothing may be mounted here");
-    None
+    panic!("`unshare` is not installed, or nothing may be mounted here");
 }
 
 /// Runs `command` to its end and returns its output.

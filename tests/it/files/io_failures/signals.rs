@@ -5,6 +5,7 @@ use crate::helpers::program::{TestDir, clean_command};
 use std::ops::Range;
 use std::os::unix::process::ExitStatusExt;
 use std::process::{Child, Command, ExitStatus, Stdio};
+use std::sync::Arc;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
@@ -60,32 +61,22 @@ fn end_runs(name: &str, signal: i32, trials: Range<usize>, check: impl Fn(&TestD
     half_way
 }
 
-/// Checks whether this process ignores a signal, for example because of `nohup`. Child processes
-/// then ignore it too.
-fn is_ignored(signal: u32) -> bool {
-    let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
-    let mask = status.lines().find_map(|line| line.strip_prefix("SigIgn:"));
-    let mask = mask.and_then(|mask| u64::from_str_radix(mask.trim(), 16).ok());
-    mask.is_some_and(|mask| mask >> (signal - 1) & 1 == 1)
-}
-
 #[test]
 fn signal_ends_the_run_between_two_files() {
-    let (mut half_way, mut tried) = (0, 0);
-    for (number, (name, signal)) in
-        [("INT", 2), ("TERM", 15), ("HUP", 1), ("QUIT", 3)].into_iter().enumerate()
-    {
-        if is_ignored(signal) {
-            println!("not tried: {name} is ignored here");
-            continue;
-        }
+    let signals = [("INT", 2), ("TERM", 15), ("HUP", 1), ("QUIT", 3)];
+
+    let mut half_way = 0;
+    for (number, (name, signal)) in signals.into_iter().enumerate() {
+        // A child inherits an ignored signal, for example from `nohup`, but not a handler. This one
+        // does what the signal does by default.
+        signal_hook::flag::register_conditional_default(signal, Arc::new(true.into())).unwrap();
+
         let trials = number * 4..(number + 1) * 4;
-        half_way += end_runs(name, signal.cast_signed(), trials, |dir| {
+        half_way += end_runs(name, signal, trials, |dir| {
             assert_eq!(left_behind(&dir.path("")), [""; 0], "{name}");
         });
-        tried += 1;
     }
-    assert!(half_way >= tried, "{half_way} runs were ended half-way by {tried} signals");
+    assert!(half_way >= signals.len(), "{half_way} runs were ended half-way");
 }
 
 #[test]

@@ -3,7 +3,6 @@
 
 use super::{TIDY, UNTIDY, script};
 use crate::helpers::program::TestDir;
-use std::path::Path;
 
 #[test]
 fn closed_streams_do_not_damage_files() {
@@ -19,10 +18,6 @@ fn closed_streams_do_not_damage_files() {
 
 #[test]
 fn output_errors_are_reported() {
-    if !Path::new("/dev/full").exists() {
-        println!("skipped: there is no /dev/full");
-        return;
-    }
     let dir = TestDir::new(&[("a.rf.hcl", UNTIDY), ("wrong.hcl", "a = \n")]);
     for command in [
         "fmt --check",

@@ -76,9 +76,9 @@ pub fn serve(connection: &Connection) -> bool {
                 } else {
                     session.answer_or_fail(request, dispatch::answer)
                 };
-                if server.connection.sender.send(response.into()).is_err() {
-                    return false;
-                }
+                // It is sent after the waiting messages were taken. So a client that reacts to each
+                // response with another request does not keep the diagnostics from being sent.
+                session.outbox.push(response.into());
             }
             Message::Response(_) => {}
         }

@@ -139,7 +139,7 @@ impl<'t> Positions<'t> {
     /// marks.
     pub(super) fn edits_to(&self, new: &str) -> Vec<TextEdit> {
         let edits = small_edits(self.text, new);
-        debug_assert_eq!(apply(self.text, &edits).as_deref(), Some(new));
+        assert_eq!(apply(self.text, &edits).as_deref(), Some(new));
         edits.iter().map(|edit| self.edit(edit)).collect()
     }
 }

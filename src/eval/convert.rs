@@ -13,7 +13,7 @@ pub type Unfit = String;
 
 /// Returns a string value with `text` in Unicode normal form C.
 pub(super) fn string(text: &str) -> Value {
-    Value::String(text.nfc().collect())
+    Value::String(if text.is_ascii() { text.into() } else { text.nfc().collect() })
 }
 
 impl Value {

@@ -132,8 +132,7 @@ impl Levels {
     /// Returns the level of the lint `name`. An unknown lint has the level deny, so that no
     /// diagnostic is lost.
     pub fn level(&self, name: &str) -> Level {
-        let name = lints::renamed::current(name);
-        match lints::CATALOGUE.iter().position(|lint| lint.name == name) {
+        match Declaration::position(name) {
             Some(at) => self.built_in[at],
             None => self.custom_level(name).unwrap_or(Level::Deny),
         }

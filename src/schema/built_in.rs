@@ -44,7 +44,7 @@ impl BuiltIn {
             let documents = &Documents::default();
             let options = Options { strict: false, local: &|_| None, documents };
             let mut loaded = load(Path::new(""), self.text, options);
-            debug_assert!(loaded.faults.is_empty(), "{:?}", loaded.faults);
+            assert!(loaded.faults.is_empty(), "{:?}", loaded.faults);
             // Diagnostics must not point to a file that users do not have.
             loaded.schema.files.clear();
             let root = loaded.root.expect("a built-in schema has a body");

@@ -63,8 +63,7 @@ fn names(schema: &Schema, root: BodyId) -> HashMap<BodyId, String> {
     let mut taken = HashSet::new();
     let mut names = HashMap::new();
     for id in order {
-        let Some((count, name)) = uses.get(&id).filter(|(count, _)| *count > 1) else { continue };
-        debug_assert!(*count > 1);
+        let Some((_, name)) = uses.get(&id).filter(|(count, _)| *count > 1) else { continue };
         let name: String =
             name.chars().map(|c| if c.is_alphanumeric() || c == '_' { c } else { '_' }).collect();
         let name =

@@ -1,6 +1,6 @@
 //! Tests of `rf init`, `explain`, `lints`, `completions` and `man`, and of the help and version.
 
-use crate::helpers::program::TestDir;
+use crate::helpers::program::{TestDir, finish};
 use serde_json::Value;
 
 const LINTS: [&str; 3] = ["syntax-error", "duplicate-attribute", "byte-order-mark"];
@@ -165,4 +165,17 @@ fn rules_of_tflint_are_explained() {
     let dir = TestDir::new(&[]);
     let page = dir.rf(&["explain", "unused-definition"]).status(0).out;
     dir.rf(&["explain", "terraform_unused_declarations"]).status(0).out(&page);
+}
+
+/// Most other tests rely on this.
+#[test]
+fn a_worker_answers_like_the_program() {
+    crate::helpers::worker::serve_if_worker();
+
+    let dir = TestDir::new(&[("main.tf", "output \"a\" {\nvalue = upper()\n}")]);
+    let commands: [(&[&str], i32); 4] =
+        [(&["lint"], 1), (&["fmt", "--diff"], 1), (&["lint", "gone.tf"], 4), (&["--version"], 0)];
+    for (args, status) in commands {
+        assert_eq!(dir.rf(args), finish(&mut dir.command(args), b"").status(status));
+    }
 }

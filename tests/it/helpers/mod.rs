@@ -7,3 +7,4 @@ pub(crate) mod program;
 pub(crate) mod rerun;
 pub(crate) mod snapshot;
 pub(crate) mod to_json;
+pub(crate) mod worker;

@@ -1,5 +1,6 @@
 //! Runs `rf` in a temporary directory.
 
+use super::worker;
 use regex::{Captures, Regex};
 use std::ffi::OsStr;
 use std::fs;
@@ -99,7 +100,7 @@ impl TestDir {
 
     /// Runs `rf` in this directory with empty standard input.
     pub(crate) fn rf(&self, args: &[&str]) -> Run {
-        finish(&mut self.command(args), b"")
+        self.pipe(args, "")
     }
 
     /// Returns what `rf` prints to a terminal of 100 columns. Needs `script` of util-linux.
@@ -115,7 +116,7 @@ impl TestDir {
 
     /// Runs `rf` in this directory with `input` on standard input.
     pub(crate) fn pipe(&self, args: &[&str], input: impl AsRef<[u8]>) -> Run {
-        finish(&mut self.command(args), input.as_ref())
+        run_in(self.dir.path(), args, input.as_ref())
     }
 }
 
@@ -173,6 +174,26 @@ pub(crate) fn command(dir: &Path, args: &[&str]) -> Command {
     command.args(args).current_dir(dir);
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     command
+}
+
+/// Runs `rf` in `dir` with `input` on standard input. The program is only started if the command reads that.
+pub(crate) fn run_in(dir: &Path, args: &[&str], input: &[u8]) -> Run {
+    if args.iter().any(|arg| matches!(*arg, "-" | "lsp") || arg.starts_with("--stdin")) {
+        return finish(&mut command(dir, args), input);
+    }
+
+    let run = run_with_summary(dir, args);
+    Run { err: without_summary(&run.err), ..run }
+}
+
+/// Runs `rf` in `dir`, and keeps all of standard error.
+pub(crate) fn run_with_summary(dir: &Path, args: &[&str]) -> Run {
+    let output = worker::run(dir, args);
+    Run {
+        status: Some(output.status),
+        out: with_slashes(&output.stdout, dir),
+        err: with_slashes(&output.stderr, dir),
+    }
 }
 
 /// Runs `command` with `input` on standard input and waits for it.

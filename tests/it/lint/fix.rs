@@ -1,6 +1,6 @@
 //! Tests of `rf lint --fix`, `--diff` and `--statistics`, and of the selection of lints.
 
-use crate::helpers::program::{command, finish};
+use crate::helpers::program::run_in;
 use std::fs;
 use std::path::Path;
 use tempfile::TempDir;
@@ -9,7 +9,7 @@ use tempfile::TempDir;
 type Ran = (i32, String, String);
 
 fn rf(dir: &Path, arguments: &[&str], stdin: &str) -> Ran {
-    let run = finish(&mut command(dir, arguments), stdin.as_bytes());
+    let run = run_in(dir, arguments, stdin.as_bytes());
     (run.status.expect("no signal"), run.out, run.err)
 }
 

@@ -4,7 +4,7 @@
 //! `CONTRIBUTING.md` explains the names of fixtures.
 
 use crate::fuzz::comments::lasting_comments;
-use crate::helpers::program::{command, with_slashes};
+use crate::helpers::program::{Run, run_with_summary};
 use crate::helpers::snapshot::assert_snapshot;
 use rf_lint::languages::{FileType, Semantics};
 use rf_lint::lint::{FixKind, Level, Lint};
@@ -13,7 +13,6 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Output, Stdio};
 
 /// Texts of a fixture by their relative paths. A fixture is a file or a directory.
 type Texts = BTreeMap<String, String>;
@@ -24,6 +23,7 @@ struct Found {
     place: String,
     lint: String,
     code: Option<String>,
+    has_fix: bool,
 }
 
 struct Fixture {
@@ -87,50 +87,50 @@ impl Fixture {
 
     /// Runs `rf lint` on the copy of the fixture in `dir`. The tested lint is enabled, and the
     /// others have their default levels. A directory can contain its own configuration.
-    fn run(&self, dir: &Path, flags: &[&str]) -> Output {
-        let mut command = command(dir, &["lint", "--color=never"]);
-        command.stdin(Stdio::null());
-        let config = Path::new(&self.name).join("rf-lint.toml");
+    fn run(&self, dir: &Path, flags: &[&str]) -> Run {
+        let mut args = vec!["lint", "--color=never", &self.name];
+        let config = format!("{}/rf-lint.toml", self.name);
         if dir.join(&config).exists() {
-            command.arg("--config").arg(config);
+            args.extend(["--config", &config]);
         } else {
-            command.arg("--no-config");
+            args.push("--no-config");
         }
         if self.lint.group.default_level() == Level::Allow {
-            command.args(["-W", self.lint.name]);
+            args.extend(["-W", self.lint.name]);
         }
-        let mut out = command.args(flags).arg(&self.name).output().expect("the program runs");
-        out.stdout = with_slashes(&out.stdout, dir).into();
-        out.stderr = with_slashes(&out.stderr, dir).into();
-        let said = String::from_utf8_lossy(&out.stderr);
-        assert!(matches!(out.status.code(), Some(0 | 1)), "{said}");
-        out
+        args.extend(flags);
+
+        let run = run_with_summary(dir, &args);
+        assert!(matches!(run.status, Some(0 | 1)), "{}", run.err);
+        run
     }
 
-    /// Returns the diagnostics with the tested lint enabled.
-    fn diagnostics(&self) -> Vec<Found> {
-        let format = ["--format", "json"];
-        let out = self.run(self.copy().path(), &format);
-        let out: Value = serde_json::from_slice(&out.stdout).expect("JSON");
+    /// Returns the text that `rf lint` prints, and its diagnostics.
+    fn check(&self) -> (String, Vec<Found>) {
+        let dir = self.copy();
+        let run = self.run(dir.path(), &["--report", "json=.report"]);
+
+        let report = fs::read(dir.path().join(".report")).unwrap();
+        let out: Value = serde_json::from_slice(&report).expect("JSON");
         let diagnostics = out["diagnostics"].as_array().expect("a list");
         let place = |diagnostic: &Value| {
             let start = &diagnostic["span"]["start"];
             let place = format!("{}:{}", start["line"], start["column"]);
-            let path = diagnostic["path"].as_str().unwrap();
+            let path = diagnostic["path"].as_str().unwrap().replace('\\', "/");
             let path = path.strip_prefix(&self.name).unwrap().trim_start_matches('/');
             let place = if path.is_empty() { place } else { format!("{path}:{place}") };
             let text = |name: &str| diagnostic[name].as_str().map(str::to_owned);
-            Found { place, lint: text("lint").unwrap(), code: text("code") }
+            let has_fix = !diagnostic["fix"].is_null();
+            Found { place, lint: text("lint").unwrap(), code: text("code"), has_fix }
         };
-        diagnostics.iter().map(place).collect()
+        (run.out + &run.err, diagnostics.iter().map(place).collect())
     }
 
     /// Returns the texts after `--fix` with these `flags`.
     fn fixed(&self, flags: &[&str]) -> Texts {
         let dir = self.copy();
-        let out = self.run(dir.path(), &[&["--fix"], flags].concat());
-        let said = String::from_utf8_lossy(&out.stderr);
-        assert!(!said.contains("undone"), "{}: {said}", self.shown());
+        let run = self.run(dir.path(), &[&["--fix"], flags].concat());
+        assert!(!run.err.contains("reverted"), "{}: {}", self.shown(), run.err);
         texts(&dir.path().join(&self.name))
     }
 }
@@ -155,72 +155,82 @@ fn texts(path: &Path) -> Texts {
 }
 
 #[test]
-fn bad_fixtures_have_the_expected_diagnostics_and_all_codes_of_their_lint() {
+fn bad_fixtures_have_their_diagnostics_and_fixes() {
     for lint in lints::ALL.iter().copied() {
+        let mut output = String::new();
         let mut codes = BTreeSet::new();
         for fixture in Fixture::all(lint, "bad") {
-            let stem = fixture.name.split('.').next().unwrap();
-            let expected = fixture.folder.join(format!("{stem}.expect"));
-            let expected = fs::read_to_string(&expected).unwrap_or_default();
-            let found = fixture.diagnostics();
-            let places: Vec<&str> = found.iter().map(|found| found.place.as_str()).collect();
-            let others: Vec<_> = found.iter().filter(|f| f.lint != lint.name).collect();
-            let shown = fixture.shown();
-            assert!(others.is_empty(), "{shown}: {others:?}");
-            assert_eq!(
-                places,
-                expected.lines().collect::<Vec<_>>(),
-                "{shown}: see `{stem}.expect`"
-            );
-            assert!(!places.is_empty(), "{shown}: nothing is found");
+            let (text, found) = fixture.check();
+            check_places(&fixture, &found);
+            check_fixes(&fixture, &found);
+
+            output += &text;
             codes.extend(found.into_iter().filter_map(|found| found.code));
         }
-        let named: BTreeSet<_> = lint.codes.iter().map(|&code| code.to_owned()).collect();
-        assert_eq!(codes, named, "{}", lint.name);
+
+        let declared: BTreeSet<_> = lint.codes.iter().map(|&code| code.to_owned()).collect();
+        assert_eq!(codes, declared, "{}", lint.name);
+        assert_snapshot(&format!("lints/{}", lint.name), &output);
     }
 }
 
 #[test]
 fn good_fixtures_have_no_diagnostics_with_all_lints() {
     for fixture in lints::ALL.iter().flat_map(|lint| Fixture::all(lint, "good")) {
-        let mut out = fixture.run(fixture.copy().path(), &["-W", "pedantic"]);
+        let mut flags = vec!["-W", "pedantic"];
         // The modules of other lints are in as few files as possible.
-        let layout = "nonstandard-layout";
-        if String::from_utf8_lossy(&out.stdout).contains(layout)
-            && !fixture.shown().starts_with(layout)
-        {
-            out = fixture.run(fixture.copy().path(), &["-W", "pedantic", "-A", layout]);
+        if fixture.lint.name != "nonstandard-layout" && !fixture.name.contains(".rf.") {
+            flags.extend(["-A", "nonstandard-layout"]);
         }
-        let said = String::from_utf8_lossy(&out.stdout);
-        assert!(
-            said.is_empty() && out.stderr.ends_with(b": no problems found\n"),
-            "{}:\n{said}",
-            fixture.shown()
-        );
+
+        let run = fixture.run(fixture.copy().path(), &flags);
+        let is_silent = run.out.is_empty() && run.err.ends_with(": no problems found\n");
+        assert!(is_silent, "{}:\n{}{}", fixture.shown(), run.out, run.err);
     }
 }
 
 #[test]
-fn fixes_produce_the_fixed_fixtures_with_the_declared_safety() {
+fn lints_declare_the_safety_of_their_fixed_fixtures() {
     for lint in lints::ALL.iter().copied() {
-        let (mut safe, mut unsafe_too) = (false, false);
-        for bad in Fixture::all(lint, "bad") {
-            let before = bad.texts();
-            let fixed = bad.sibling("fixed").map(|fixture| fixture.texts());
-            safe |= fixed.is_some();
-            let fixed = fixed.unwrap_or_else(|| before.clone());
-            check_fix(&bad, &[], &before, &fixed);
-            let all = bad.sibling("fixed_unsafe").map(|fixture| fixture.texts());
-            unsafe_too |= all.is_some();
-            check_fix(&bad, &["--unsafe-fixes"], &before, &all.unwrap_or(fixed));
-        }
-        let kind = match (safe, unsafe_too) {
+        let bad = Fixture::all(lint, "bad");
+        let has_safe = bad.iter().any(|bad| bad.sibling("fixed").is_some());
+        let has_unsafe = bad.iter().any(|bad| bad.sibling("fixed_unsafe").is_some());
+
+        let kind = match (has_safe, has_unsafe) {
             (false, false) => FixKind::None,
             (true, false) => FixKind::Safe,
             (false, true) => FixKind::Unsafe,
             (true, true) => FixKind::Either,
         };
         assert_eq!(lint.fix, kind, "{}", lint.name);
+    }
+}
+
+/// Checks that only the tested lint is reported, at the places in the file `*.expect`.
+fn check_places(bad: &Fixture, found: &[Found]) {
+    let shown = bad.shown();
+    let others: Vec<_> = found.iter().filter(|found| found.lint != bad.lint.name).collect();
+    assert!(others.is_empty(), "{shown}: {others:?}");
+    assert!(!found.is_empty(), "{shown}: nothing is found");
+
+    let stem = bad.name.split('.').next().unwrap();
+    let expected =
+        fs::read_to_string(bad.folder.join(format!("{stem}.expect"))).unwrap_or_default();
+    let places: Vec<&str> = found.iter().map(|found| found.place.as_str()).collect();
+    assert_eq!(places, expected.lines().collect::<Vec<_>>(), "{shown}: see `{stem}.expect`");
+}
+
+/// Checks the results of the safe fixes and of all fixes.
+fn check_fixes(bad: &Fixture, found: &[Found]) {
+    let before = bad.texts();
+    let safe = bad.sibling("fixed").map_or_else(|| before.clone(), |fixed| fixed.texts());
+    let all = bad.sibling("fixed_unsafe").map_or_else(|| safe.clone(), |fixed| fixed.texts());
+
+    if found.iter().any(|found| found.has_fix) {
+        check_fix(bad, &[], &before, &safe);
+        check_fix(bad, &["--unsafe-fixes"], &before, &all);
+    } else {
+        assert_eq!(all, before, "{}: no fix is offered", bad.shown());
     }
 }
 
@@ -248,18 +258,5 @@ fn every_fixed_fixture_has_a_bad_one() {
         let bads = ["fixed_unsafe", "fixed"].map(|kind| fixture.name.replacen(kind, "bad", 1));
         let there = bads.iter().any(|name| fixture.folder.join(name).exists());
         assert!(there, "{}", fixture.shown());
-    }
-}
-
-#[test]
-fn terminal_output_of_fixtures() {
-    for lint in lints::ALL.iter().copied() {
-        let mut shown = String::new();
-        for fixture in Fixture::all(lint, "bad") {
-            let out = fixture.run(fixture.copy().path(), &[]);
-            shown += &String::from_utf8(out.stdout).unwrap();
-            shown += &String::from_utf8(out.stderr).unwrap();
-        }
-        assert_snapshot(&format!("lints/{}", lint.name), &shown);
     }
 }

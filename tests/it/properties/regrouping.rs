@@ -4,9 +4,11 @@ use crate::helpers::cases::config;
 use crate::helpers::to_json::to_json;
 use proptest::prelude::*;
 use proptest::sample::select;
+use regex::Regex;
 use rf_lint::edit::Safety;
 use rf_lint::project::{Overrides, Project};
 use std::iter::Peekable;
+use std::sync::LazyLock;
 
 /// Returns a chain whose operands contain `@`, which stands for a comparison.
 fn chain() -> impl Strategy<Value = String> {
@@ -86,8 +88,9 @@ impl<'a, I: Iterator<Item = &'a str>> Evaluator<'a, I> {
 
 /// Returns the result of the first condition in `text`, if each comparison has the value at its index.
 fn result(text: &str, values: &[Option<bool>]) -> Option<bool> {
-    let word = regex::Regex::new(r"source\.a(\d+)|([()!]|&&|\|\|)").unwrap();
-    let words = word.captures_iter(text).map(|found| found.extract::<1>().1[0]);
+    static WORD: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r"source\.a(\d+)|([()!]|&&|\|\|)").unwrap());
+    let words = WORD.captures_iter(text).map(|found| found.extract::<1>().1[0]);
     Evaluator { words: words.peekable(), values }.chain("||")
 }
 

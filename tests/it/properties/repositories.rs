@@ -54,7 +54,10 @@ fn text(path: &str, items: &Items) -> String {
 }
 
 fn open(dir: &TestDir, path: &str) -> Project {
-    let mut project = Project::open(&[dir.path(path)], Overrides::default()).unwrap();
+    // Only the whole repository has enough files to be checked in parallel.
+    let overrides =
+        Overrides { threads: if path.is_empty() { 2 } else { 1 }, ..Overrides::default() };
+    let mut project = Project::open(&[dir.path(path)], overrides).unwrap();
     project.check();
     project
 }

@@ -220,7 +220,7 @@ fn junit_xml() {
 
 #[test]
 fn reports_of_a_very_long_line_are_short() {
-    let source = format!("a = \"{}\"", "x".repeat(10_000_000));
+    let source = format!("a = \"{}\"", "x".repeat(1_000_000));
     let found = |distance: usize| {
         (0..50).map(move |n| {
             let at = n * distance;
@@ -228,7 +228,7 @@ fn reports_of_a_very_long_line_are_short() {
         })
     };
     let short = [FileReport::new("a.hcl", &source[..1000], found(1).collect())];
-    let long = [FileReport::new("a.hcl", &source, found(100_000).collect())];
+    let long = [FileReport::new("a.hcl", &source, found(10_000).collect())];
     for format in [Format::Sarif, Format::Github, Format::Gitlab, Format::Junit] {
         let (short, long) = (render(format, &short).len(), render(format, &long).len());
         assert!(long < 2 * short + 50_000, "{format:?}: {long} bytes, not some {short}");

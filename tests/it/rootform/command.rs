@@ -1,7 +1,7 @@
 //! Integration tests of Rootform sources: the canonical form, the diagnostics in a single file, and
 //! the samples, which must have none.
 
-use crate::helpers::program::{Run, TestDir, command, finish};
+use crate::helpers::program::{Run, TestDir, run_in};
 use std::path::Path;
 
 const UNTIDY: &str = r#"rule subnet {
@@ -336,7 +336,7 @@ fn rootform_rules_do_not_apply_to_other_hcl_files() {
 
 /// Runs `rf` in the root directory of the project.
 fn at_the_top(args: &[&str]) -> Run {
-    finish(&mut command(Path::new(env!("CARGO_MANIFEST_DIR")), args), b"")
+    run_in(Path::new(env!("CARGO_MANIFEST_DIR")), args, b"")
 }
 
 #[test]

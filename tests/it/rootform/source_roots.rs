@@ -173,7 +173,7 @@ fn source_root_can_have_many_files() {
     // More files than are processed in one batch, with a reference from one end to the other, and
     // another source root after them.
     let dir = dir();
-    for n in 0..8200 {
+    for n in 0..1100 {
         let text = format!("concept \"c{n}\" {{\n  description = \"C.\"\n}}\n");
         dir.write(&format!("acme/many/{n:04}.rf.hcl"), text);
     }

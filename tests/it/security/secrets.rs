@@ -1,6 +1,6 @@
 //! No output shows a secret. A marker is planted in every kind of source, and searched in every output.
 
-use crate::helpers::program::TestDir;
+use crate::helpers::program::{TestDir, run_with_summary};
 use crate::server::client::Client;
 use serde_json::Value;
 
@@ -188,8 +188,7 @@ fn repository(files: &Files) -> TestDir {
 /// Runs `rf` in the repository, checks that it shows no secret, and returns all that it prints.
 #[track_caller]
 fn output(dir: &TestDir, args: &[&str]) -> String {
-    let run =
-        crate::helpers::program::finish(dir.command(args).current_dir(dir.path("repository")), b"");
+    let run = run_with_summary(&dir.path("repository"), args);
     let all = run.out + &run.err;
     assert!(!all.to_lowercase().contains(MARKER), "rf {args:?}\n{all}");
     all

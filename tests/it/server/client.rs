@@ -161,7 +161,6 @@ impl Client {
         for _ in 0..2 {
             let id = self.send("rf/unknown", json!({}));
             assert!(self.response(id).is_err());
-            thread::sleep(Duration::from_millis(20));
         }
     }
 
@@ -227,8 +226,12 @@ impl Client {
     pub(crate) fn offset(&self, text: &str, position: &Value) -> usize {
         let is_split = |at: usize| text[..at].ends_with('\r') && text[at..].starts_with('\n');
         let is_place = |at: &usize| text.is_char_boundary(*at) && !is_split(*at);
-        let mut offsets = (0..=text.len()).filter(is_place);
-        offsets.find(|at| self.position(text, *at) == *position).expect("a position in the text")
+        let offsets: Vec<usize> = (0..=text.len()).filter(is_place).collect();
+
+        let key = |position: &Value| (position["line"].as_u64(), position["character"].as_u64());
+        let found =
+            offsets.binary_search_by_key(&key(position), |at| key(&self.position(text, *at)));
+        offsets[found.expect("a position in the text")]
     }
 
     /// Returns the text in a range of an open document.

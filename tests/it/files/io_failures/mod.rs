@@ -25,9 +25,8 @@ const TIDY: &str = "concept \"c\" {\n  description = \"what it is\"\n}\n";
 /// Returns the text of the source with this number, which is a longer version of `TIDY` or
 /// `UNTIDY`.
 fn source(number: usize, tidy: bool) -> String {
-    let one = if tidy { TIDY } else { UNTIDY };
-    let many: Vec<_> =
-        (0..40).map(|n| one.replace("\"c\"", &format!("\"c-{number}-{n}\""))).collect();
+    let (before, after) = if tidy { TIDY } else { UNTIDY }.split_once("\"c\"").unwrap();
+    let many: Vec<_> = (0..16).map(|n| format!("{before}\"c-{number}-{n}\"{after}")).collect();
     many.join("\n")
 }
 

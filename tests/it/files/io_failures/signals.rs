@@ -31,7 +31,9 @@ fn wait_for(dir: &TestDir, child: &mut Child, number: usize) {
     while dir.read(&name(number)) == source(number, false)
         && matches!(child.try_wait(), Ok(None))
         && begun.elapsed() < Duration::from_secs(60)
-    {}
+    {
+        sleep(Duration::from_micros(200));
+    }
 }
 
 /// Sends the signal `name` to one run for each of `trials`, later for higher numbers, and in every
@@ -44,9 +46,9 @@ fn end_runs(name: &str, signal: i32, trials: Range<usize>, check: impl Fn(&TestD
         write_untidy(&dir, FILES);
         let mut child = start(&dir);
         if trial % 2 == 0 {
-            wait_for(&dir, &mut child, trial * 7 % FILES);
+            wait_for(&dir, &mut child, trial * 3);
         } else {
-            sleep(Duration::from_micros(1800 * trial as u64 * trial as u64));
+            sleep(Duration::from_micros(600 * trial as u64 * trial as u64));
         }
         send(&child, name);
         let status: ExitStatus = child.wait().expect("it ends");
@@ -113,7 +115,7 @@ fn interrupted_report_keeps_the_old_file() {
         let mut command = dir.command(&report);
         command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
         let mut child = command.spawn().unwrap();
-        sleep(Duration::from_micros(2000 * trial * trial));
+        sleep(Duration::from_micros(800 * trial * trial));
         send(&child, "TERM");
         let ended = child.wait().unwrap().signal().is_some();
         let text = dir.read("out/report.json");

@@ -23,8 +23,8 @@
 extern crate self as rf_lint;
 
 #[cfg(test)]
-#[path = "../tests/it/helpers/cases.rs"]
-mod cases;
+#[path = "../tests/it/helpers/properties.rs"]
+mod properties;
 
 #[cfg(doctest)]
 #[doc = include_str!("../docs/library.md")]

@@ -3,8 +3,8 @@
 //! The tests run in parallel, so they must not change the current directory or the environment of
 //! this process. Tests that need this start `rf` or this binary as a separate process.
 //!
-//! Slow tests are marked with `#[ignore]`. `.ci/run long-tests` runs them, and the property tests
-//! with more cases.
+//! Tests that are slow, or need another program or root, are marked with `#[ignore]`. `.ci/run --all`
+//! runs them, and the property tests with more cases.
 
 mod commands;
 mod config;

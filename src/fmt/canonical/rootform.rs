@@ -102,7 +102,7 @@ fn is_literal(value: &[Token]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cases::config;
+    use crate::properties::config;
     use crate::syntax::lexer::lex;
     use crate::syntax::outline::Outline;
     use proptest::prelude::*;

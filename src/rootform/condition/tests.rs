@@ -195,7 +195,7 @@ fn check(text: &str) {
 }
 
 proptest! {
-    #![proptest_config(crate::cases::config())]
+    #![proptest_config(crate::properties::config())]
 
     #[test]
     fn findings_hold_for_all_values(text in predicate()) {

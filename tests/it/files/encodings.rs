@@ -82,7 +82,7 @@ fn private_use_characters_are_kept() {
 }
 
 proptest! {
-    #![proptest_config(crate::helpers::cases::config())]
+    #![proptest_config(crate::helpers::properties::config())]
 
     #[test]
     fn any_bytes_in_comments_are_kept(

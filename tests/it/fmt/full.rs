@@ -1,5 +1,6 @@
 //! The full style, and the settings that select it.
 
+use crate::helpers::mdtest::variants_of;
 use crate::helpers::program::TestDir;
 
 const FULL: (&str, &str) = ("rf-lint.toml", "[fmt]\nstyle = \"full\"\nline-width = 40\n");
@@ -8,26 +9,14 @@ const LONG: &str = "names = [var.first, var.second, var.third]\n";
 const SPLIT: &str = "names = [\n  var.first,\n  var.second,\n  var.third,\n]\n";
 
 #[test]
-fn examples_have_their_results_with_both_kinds_of_line_breaks() {
-    let table = include_str!("full.txt").replace("\r\n", "\n");
-    for line_break in ["\n", "\r\n"] {
-        let dir = TestDir::new(&[FULL]);
-
-        let mut results = Vec::new();
-        for (number, example) in table.split("\n== ").skip(1).enumerate() {
-            let (title, texts) = example.split_once('\n').unwrap();
-            let (before, after) = texts.split_once("\n--\n").unwrap_or((texts, texts));
-            let as_file = |text: &str| format!("{}\n", text.trim_end()).replace('\n', line_break);
-
-            dir.write(&format!("{number}.tf"), as_file(before));
-            results.push((format!("{number}.tf"), title, as_file(after)));
+fn cases_have_the_same_results_with_the_line_breaks_of_windows() {
+    for mut variant in variants_of("fmt/full_style").into_iter().cloned() {
+        for file in variant.files.values_mut().chain(variant.afterwards.values_mut()) {
+            file.text = file.text.replace('\n', "\r\n");
         }
 
-        dir.rf(&["fmt"]).status(0);
-        for (file, title, expected) in results {
-            assert_eq!(dir.read(&file), expected, "{title}");
-        }
-        dir.rf(&["fmt", "--check"]).status(0);
+        let failures = variant.run();
+        assert!(failures.is_empty(), "{failures:#?}");
     }
 }
 

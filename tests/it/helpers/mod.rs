@@ -1,8 +1,9 @@
 //! Code that the tests of several subjects share.
 
-pub(crate) mod cases;
 pub(crate) mod lint_sources;
+pub(crate) mod mdtest;
 pub(crate) mod program;
+pub(crate) mod properties;
 #[cfg(unix)]
 pub(crate) mod rerun;
 pub(crate) mod snapshot;

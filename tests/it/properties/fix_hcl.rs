@@ -1,7 +1,7 @@
 //! Fixes for any HCL document. `fuzz/fixing.rs` lists the properties.
 
 use crate::fuzz::fixing::{check, diagnostics};
-use crate::helpers::cases::config;
+use crate::helpers::properties::config;
 use proptest::prelude::*;
 use rf_lint::languages::FileType;
 

@@ -3,7 +3,7 @@
 
 use super::rootform_documents::Maker;
 use crate::fuzz::fixing::{check, check_any, check_format, diagnostics};
-use crate::helpers::cases::config;
+use crate::helpers::properties::config;
 use crate::helpers::to_json::to_json;
 use proptest::prelude::*;
 use proptest::sample::select;

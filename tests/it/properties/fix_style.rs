@@ -9,7 +9,7 @@ use super::rootform_documents::Maker;
 use super::rootform_packs::Writer;
 use crate::fuzz::comments::lasting_comments;
 use crate::fuzz::fixing::{Fixed, fixed_with};
-use crate::helpers::cases::config;
+use crate::helpers::properties::config;
 use proptest::prelude::*;
 use rf_lint::diagnostic::Diagnostic;
 use rf_lint::edit::Safety;

@@ -3,7 +3,7 @@
 
 use super::rootform_documents::Maker;
 use crate::fuzz::comments::comments;
-use crate::helpers::cases::config;
+use crate::helpers::properties::config;
 use proptest::prelude::*;
 use rf_lint::fmt::canonical::{Options, format};
 use rf_lint::fmt::layout::{Scratch, layout};

@@ -2,7 +2,7 @@
 
 use super::hcl_documents::documents;
 use crate::fuzz::style::holds_at;
-use crate::helpers::cases::config;
+use crate::helpers::properties::config;
 use proptest::prelude::*;
 
 /// Generates expressions in one line, which the style has to split by itself.

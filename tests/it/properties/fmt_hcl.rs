@@ -4,7 +4,7 @@
 #![expect(deprecated, reason = "also tests the released functions for single texts")]
 
 use super::hcl_documents::documents;
-use crate::helpers::cases::config;
+use crate::helpers::properties::config;
 use proptest::prelude::*;
 use rf_lint::diagnostic::Diagnostic;
 use rf_lint::fmt::canonical::Options;

@@ -2,7 +2,7 @@
 //! every comment. The documents are random, with comments everywhere.
 
 use super::schema_documents::{document, loaded};
-use crate::helpers::cases::config;
+use crate::helpers::properties::config;
 use proptest::prelude::*;
 use rf_lint::fmt::canonical::Options;
 use rf_lint::fmt::{Formatted, Formatter};

@@ -2,7 +2,7 @@
 //! its node.
 
 use super::rootform_documents::Maker;
-use crate::helpers::cases::config;
+use crate::helpers::properties::config;
 use hcl_edit::expr::Expression;
 use hcl_edit::visit::{self, Visit};
 use proptest::prelude::*;

@@ -1,7 +1,7 @@
 //! Properties of valid and damaged JSON texts: those of the JSON fuzz target, and of the layout.
 
 use crate::fuzz::json::holds;
-use crate::helpers::cases::config;
+use crate::helpers::properties::config;
 use proptest::prelude::*;
 use rf_lint::fmt::json::format;
 use rf_lint::syntax::json::parse;

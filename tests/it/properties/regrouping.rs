@@ -1,6 +1,6 @@
 //! Regrouping a long chain of `||` or `&&` keeps its result for true, false and unknown operands.
 
-use crate::helpers::cases::config;
+use crate::helpers::properties::config;
 use crate::helpers::to_json::to_json;
 use proptest::prelude::*;
 use proptest::sample::select;

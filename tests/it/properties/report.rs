@@ -1,7 +1,7 @@
 //! Reports for any text, spans and edits: rendering does not panic or print control characters, and
 //! the size of the output does not depend on that of the text.
 
-use crate::helpers::cases::config;
+use crate::helpers::properties::config;
 use proptest::prelude::*;
 use rf_lint::diagnostic::Diagnostic;
 use rf_lint::edit::{Edit, Fix, Safety};

@@ -1,7 +1,7 @@
 //! A file gets the same diagnostics however `rf` is started, in generated repositories.
 
-use crate::helpers::cases::config;
 use crate::helpers::program::TestDir;
+use crate::helpers::properties::config;
 use proptest::collection::{btree_map, vec};
 use proptest::prelude::*;
 use proptest::sample::select;

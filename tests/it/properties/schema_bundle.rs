@@ -3,7 +3,7 @@
 
 use super::schema_documents::{document, instance, loaded};
 use super::schema_instances::{self, Random};
-use crate::helpers::cases::config;
+use crate::helpers::properties::config;
 use proptest::prelude::*;
 use rf_lint::schema::bundle::bundle;
 use rf_lint::schema::load::Loaded;

@@ -4,7 +4,7 @@
 
 use super::schema_documents::{document, loaded};
 use super::schema_instances::{self, Random, Written};
-use crate::helpers::cases::config;
+use crate::helpers::properties::config;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;

@@ -2,7 +2,7 @@
 //! parentheses and unrelated strings change none of them.
 
 use crate::helpers::lint_sources::{Sources, lint};
-use crate::terraform::structure::{cases_in, files_of};
+use crate::helpers::mdtest::variants_of;
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Expression, ObjectKey};
 use hcl_edit::structure::{Attribute, Block};
@@ -42,13 +42,24 @@ const STATIC_ATTRIBUTES: [&str; 13] = [
     "actions",
 ];
 
+/// The documents of the cases that depend on values.
+const SUBJECTS: [&str; 7] = [
+    "terraform/guards",
+    "terraform/instances",
+    "terraform/module_calls",
+    "terraform/read_files",
+    "terraform/references",
+    "terraform/value_files",
+    "terragrunt/inputs",
+];
+
 /// Returns repositories with mistakes, and with code that only looks wrong.
 fn examples() -> Vec<Sources> {
     let mut all = Vec::new();
-    for (_, case) in cases_in(include_str!("../terraform/scenarios.txt")) {
+    for variant in SUBJECTS.into_iter().flat_map(variants_of) {
         // Terraform 0.11 has no parentheses.
-        if !case.contains("0.11") {
-            all.push(files_of(&case).into_iter().map(|(name, text)| (name.into(), text)).collect());
+        if variant.files.values().all(|file| !file.text.contains("0.11")) {
+            all.push(variant.sources());
         }
     }
 
@@ -207,7 +218,7 @@ fn findings(sources: &Sources) -> Vec<String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: crate::helpers::cases::config().cases * 3, max_shrink_iters: 0, ..crate::helpers::cases::config() })]
+    #![proptest_config(ProptestConfig { cases: crate::helpers::properties::config().cases * 3, max_shrink_iters: 0, ..crate::helpers::properties::config() })]
 
     #[test]
     fn spelling_changes_no_diagnostic(sources in select(examples()), seed: [u8; 32]) {

@@ -1,7 +1,7 @@
 //! Properties of `[fmt] terraform-order`, for modules with items in any order.
 
 use crate::fuzz::comments::comments;
-use crate::helpers::cases::config;
+use crate::helpers::properties::config;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use rf_lint::languages::FileType;

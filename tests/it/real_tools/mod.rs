@@ -1,12 +1,12 @@
 //! Comparisons with the programs whose files `rf` reads. These tests are ignored by default, and
 //! fail if a program is not on `PATH`. `.ci/run long-tests` installs the programs and runs them.
 
+mod cases;
 mod full_style;
 mod installed;
 mod migrations;
 mod rename;
 mod safe_fixes;
-mod structure;
 mod tools;
 mod types;
 

@@ -1,8 +1,8 @@
-//! `rf lint` reports errors in the expressions and modules that Terraform rejects, and in no others.
+//! `rf lint` reports errors in the generated expressions that Terraform rejects, and in no others.
 
 use super::TERRAFORM;
 use crate::helpers::program::TestDir;
-use crate::terraform::types::{SHARED, cases, diagnostics, expanded, module};
+use crate::terraform::types::diagnostics;
 use proptest::prelude::*;
 use proptest::sample::Index;
 use proptest::strategy::ValueTree;
@@ -10,6 +10,8 @@ use proptest::test_runner::TestRunner;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
+
+const DECLARATIONS: (&str, &str) = ("declarations.tf", include_str!("declarations.tf"));
 
 /// Number of expressions in each module.
 const BATCH: usize = 100;
@@ -118,7 +120,11 @@ fn rejected(dir: &TestDir) -> BTreeMap<usize, String> {
 /// Returns the expressions that Terraform evaluates with the defaults of the variables.
 fn evaluated<'e>(expressions: &[&'e str]) -> Vec<&'e str> {
     let tests: Vec<String> = expressions.iter().map(|text| format!("can({text})")).collect();
-    let run = TERRAFORM.run(&module("1"), &["console"], &format!("[{}]\n", tests.join(", ")));
+    let run = TERRAFORM.run(
+        &TestDir::new(&[DECLARATIONS]),
+        &["console"],
+        &format!("[{}]\n", tests.join(", ")),
+    );
     let results: Vec<&str> = run.out.lines().filter(|line| line.ends_with(',')).collect();
     assert_eq!(results.len(), expressions.len(), "{}", run.err);
     expressions.iter().zip(results).filter(|(_, it)| it.contains("true")).map(|it| *it.0).collect()
@@ -137,7 +143,7 @@ fn errors_in_generated_expressions_are_those_of_terraform() {
     for batch in all.iter().map(String::as_str).collect::<Vec<_>>().chunks(BATCH) {
         let mut main = String::from("locals {\n");
         batch.iter().enumerate().for_each(|(at, text)| writeln!(main, "e{at} = {text}").unwrap());
-        let dir = TestDir::new(&[("main.tf", &(main + "}\n")), ("shared.tf", &expanded(SHARED))]);
+        let dir = TestDir::new(&[("main.tf", &(main + "}\n")), DECLARATIONS]);
         let (rejected, found) = (rejected(&dir), diagnostics(&dir));
         let errors = found.iter().filter(|found| found["level"] == "error");
         let errors: BTreeSet<usize> = errors.map(|found| index(&found["span"])).collect();
@@ -158,20 +164,4 @@ fn errors_in_generated_expressions_are_those_of_terraform() {
     assert!(false_errors.is_empty(), "false errors:\n{}", false_errors.join("\n"));
     assert!((count / 5..count * 4 / 5).contains(&invalid));
     assert!(missed * 20 <= invalid);
-}
-
-#[test]
-#[ignore = "needs terraform"]
-fn cases_with_errors_are_rejected_and_those_without_diagnostics_are_accepted() {
-    let judged = cases().filter(|(expected, _)| !expected.starts_with("warning"));
-    let wrong = judged.filter_map(|(expected, case)| {
-        let dir = module(case);
-        let needs_init = case.contains("./") || case.contains("backend");
-        let commands = ["init", "validate", "plan"].into_iter().skip(usize::from(!needs_init));
-        let mut runs = commands.map(|command| TERRAFORM.run(&dir, &[command, "-no-color"], ""));
-        let failure = runs.find(|run| run.status != Some(0)).map(|run| run.err);
-        (failure.is_none() != (expected == "nothing")).then(|| format!("{case}\n  {failure:?}\n"))
-    });
-    let wrong: String = wrong.collect();
-    assert!(wrong.is_empty(), "{wrong}");
 }

@@ -1,4 +1,5 @@
 //! Checks of the sources and dependencies of this project.
 
 mod dependencies;
+mod mdtest;
 mod source_structure;

@@ -155,7 +155,7 @@ fn condition() -> impl Strategy<Value = (String, u32)> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 64, ..crate::helpers::cases::config() })]
+    #![proptest_config(ProptestConfig { cases: 64, ..crate::helpers::properties::config() })]
 
     #[test]
     fn reported_rules_accept_a_common_value((a, x) in condition(), (b, y) in condition()) {

@@ -164,7 +164,7 @@ fn fresh(client: &Client, dir: &Path) -> Vec<(String, String, Value)> {
 
 /// Each case starts a server, so their number is limited.
 fn config() -> ProptestConfig {
-    let config = crate::helpers::cases::config();
+    let config = crate::helpers::properties::config();
     ProptestConfig { cases: config.cases.min(64), ..config }
 }
 

@@ -11,8 +11,6 @@ mod policies;
 mod providers;
 mod references;
 mod scenarios;
-mod spellings;
-pub(crate) mod structure;
 pub(crate) mod types;
 mod unused_removal;
 mod values;

@@ -1,5 +1,6 @@
 //! Checks against the schemas of providers, the choice of their versions, and exports.
 
+use crate::helpers::mdtest::variants_of;
 use crate::helpers::program::TestDir;
 use serde_json::{Value, json};
 
@@ -42,28 +43,6 @@ fn levels(dir: &TestDir, args: &[&str]) -> String {
     let all: Vec<_> =
         found(dir, args).iter().map(|(line, it)| format!("{line}{}", &it[..1])).collect();
     all.join(" ")
-}
-
-const SAMPLE: &str = include_str!("../../providers/main.tf.txt");
-
-/// Checks that exactly the diagnostics are reported that comments at the ends of lines name.
-fn assert_as_commented(text: &str) {
-    let expected = text
-        .lines()
-        .zip(1..)
-        .filter_map(|(line, at)| Some((at, line.split_once(" # ")?.1.to_owned())));
-    let dir = TestDir::new(&[("main.tf", text)]);
-    assert_eq!(found(&dir, &[]), expected.collect::<Vec<_>>(), "{}", lint(&dir, &[]));
-}
-
-#[test]
-fn each_mistake_is_reported_once() {
-    assert_as_commented(SAMPLE);
-}
-
-#[test]
-fn rules_that_are_not_in_the_schema_are_checked() {
-    assert_as_commented(include_str!("../../providers/rules.tf.txt"));
 }
 
 #[test]
@@ -193,7 +172,8 @@ fn a_schema_that_may_be_outdated_only_causes_errors_of_shape() {
         resource \"aws_vpc\" \"ids\" { for_each = data.aws_subnets.a.ids }\n\
         output \"secret\" { value = data.aws_ssm_parameter.a.value }\n";
     assert_eq!(levels(&pinned("6.46.0", more), &[]), "6e 7e");
-    let text = SAMPLE.replace("version = \"", "version = \">= ") + more;
+    let sample = variants_of("providers/schemas - Each mistake is reported once")[0];
+    let text = sample.files["main.tf"].text.replace("version = \"", "version = \">= ") + more;
     let out = lint(&TestDir::new(&[("main.tf", &text)]), &[]);
     let errors: Vec<&str> = out.lines().filter(|line| line.contains("error[")).collect();
     let shapes = ["found a list", "found an object", "found the attribute", "found the block"];

@@ -1,76 +1,7 @@
 //! Mistakes that only show with the inputs that a repository gives a module. `tests/plans` compares
 //! generated cases with the real `terraform plan`.
 
-use super::structure::{cases_in, write_files};
 use crate::helpers::program::TestDir;
-use serde_json::Value;
-
-/// The lints of other groups than `correctness` and `schema` that report a failure.
-const FAILURES: [&str; 2] = ["missing-file", "late-repetition"];
-
-/// Returns the lints that claim a mistake in a run on `directory`, with `!` after errors.
-fn verdict(report: &Value, directory: &str, others: &[&str]) -> String {
-    let found = report["diagnostics"].as_array().unwrap().iter().filter(|found| {
-        let claims_mistake = matches!(found["group"].as_str(), Some("correctness" | "schema"))
-            || others.contains(&found["lint"].as_str().unwrap());
-        claims_mistake && found["path"].as_str().unwrap().starts_with(directory)
-    });
-    let lints: Vec<String> = found
-        .map(|found| {
-            format!(
-                "{}{}",
-                found["lint"].as_str().unwrap(),
-                if found["level"] == "error" { "!" } else { "" }
-            )
-        })
-        .collect();
-    if lints.is_empty() { "valid".to_owned() } else { lints.join(" ") }
-}
-
-#[test]
-fn cases_have_their_verdicts() {
-    assert_verdicts(include_str!("scenarios.txt"), &FAILURES);
-}
-
-#[test]
-fn defaults_versions_and_addresses_have_their_verdicts() {
-    let lints = ["late-repetition", "null-default", "unsupported-feature", "ineffective-try"];
-    assert_verdicts(include_str!("plans.txt"), &lints);
-}
-
-#[test]
-fn outputs_templates_and_tests_have_their_verdicts() {
-    assert_verdicts(include_str!("boundaries.txt"), &FAILURES);
-}
-
-#[test]
-fn mistakes_that_pass_every_plan_have_their_verdicts() {
-    let lints = [
-        "competing-resources",
-        "duplicate-resource",
-        "invalid-iam-policy",
-        "lost-leading-zero",
-        "malformed-argument",
-        "misspelled-move",
-        "wrong-identifier",
-    ];
-    assert_verdicts(include_str!("after_plan.txt"), &lints);
-}
-
-fn assert_verdicts(table: &'static str, others: &[&str]) {
-    let dir = TestDir::new(&[]);
-    let cases = cases_in(table);
-    for (at, (_, case)) in cases.iter().enumerate() {
-        write_files(&dir, &format!("{at:04}/"), case);
-    }
-    let report = serde_json::from_str(&dir.rf(&["lint", "--format", "json"]).out).unwrap();
-    let wrong = cases.iter().enumerate().filter_map(|(at, (expected, case))| {
-        let found = verdict(&report, &format!("{at:04}"), others);
-        (found != *expected).then(|| format!("expected {expected}, found {found}: {case}"))
-    });
-    let wrong: Vec<String> = wrong.collect();
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
 
 const ROOT: &str = r#"variable "stage" {}
 variable "token" {

@@ -139,7 +139,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(crate::cases::config())]
+    #![proptest_config(crate::properties::config())]
 
     #[test]
     fn arbitrary_fragments_do_not_panic(pieces in prop::collection::vec(prop::sample::select(PIECES), 0..60)) {

@@ -122,7 +122,11 @@ impl TestDir {
 
 /// Creates a directory whose path is the one that a program in it sees. On macOS, the usual one has a symlink.
 pub(crate) fn temporary_directory() -> TempDir {
-    let parent = std::env::temp_dir();
+    // The tests are faster with their files in memory.
+    let memory = Path::new("/dev/shm");
+    let uses_memory = std::env::var_os("TMPDIR").is_none() && memory.is_dir();
+    let parent = if uses_memory { memory.to_owned() } else { std::env::temp_dir() };
+
     // On Windows, a canonical path has a prefix that the current directory lacks.
     let parent = if cfg!(unix) { parent.canonicalize().expect("it exists") } else { parent };
     tempfile::tempdir_in(parent).expect("there is room for a directory")

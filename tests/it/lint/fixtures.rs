@@ -4,7 +4,7 @@
 //! `CONTRIBUTING.md` explains the names of fixtures.
 
 use crate::fuzz::comments::lasting_comments;
-use crate::helpers::program::{Run, run_with_summary};
+use crate::helpers::program::{Run, run_with_summary, temporary_directory};
 use crate::helpers::snapshot::assert_snapshot;
 use rf_lint::languages::{FileType, Semantics};
 use rf_lint::lint::{FixKind, Level, Lint};
@@ -64,7 +64,7 @@ impl Fixture {
 
     /// Copies the fixture and the schemas next to it to a temporary directory.
     fn copy(&self) -> tempfile::TempDir {
-        let dir = tempfile::tempdir().unwrap();
+        let dir = temporary_directory();
         for (inside, text) in self.texts() {
             let mut path = dir.path().join(&self.name);
             if !inside.is_empty() {

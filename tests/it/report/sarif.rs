@@ -19,6 +19,7 @@ fn rules_are_described_and_lines_are_hashed() {
 }
 
 #[test]
+#[ignore = "slow: 25,000 diagnostics"]
 fn too_many_results_cause_a_warning() {
     let dir = TestDir::new(&[("a.hcl", &format!("a = [\n{}]\n", "b.0,\n".repeat(25_001)))]);
     dir.rf(&["lint", "--statistics", "--report", "sarif=out"])

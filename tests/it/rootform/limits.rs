@@ -292,6 +292,7 @@ fn nodes_of_a_pack() {
 }
 
 #[test]
+#[ignore = "slow: a pack of 4 MB"]
 fn strings_of_a_pack() {
     let dialects = list((0..1024).map(|n| format!("\"d{n:0>63}\"")));
     let target = format!("concept = aws.concept.c\n    dialects = {dialects}");

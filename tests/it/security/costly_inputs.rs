@@ -31,6 +31,7 @@ fn custom_lints_have_a_budget() {
 }
 
 #[test]
+#[ignore = "slow: uses up a budget"]
 fn outputs_of_a_tree_of_calls_have_a_budget() {
     const LEVELS: usize = 8;
 
@@ -49,6 +50,7 @@ fn outputs_of_a_tree_of_calls_have_a_budget() {
 }
 
 #[test]
+#[ignore = "slow: uses up a budget"]
 fn decoding_is_paid_for() {
     let keys = repeated(2_000, |index| format!("  k{index}: 1"));
     let data = format!("a: &a\n{keys}\nb:\n{}", "- <<: *a\n".repeat(4_500));

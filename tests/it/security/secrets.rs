@@ -198,9 +198,16 @@ fn output(dir: &TestDir, args: &[&str]) -> String {
 fn no_output_shows_a_secret() {
     for files in sources() {
         let dir = repository(&files);
+        let reports = FORMATS.map(|format| format!("--report={format}=../{format}"));
         for format in FORMATS {
-            output(&dir, &["check", "--format", format]);
+            // A run with an invalid configuration writes no reports.
+            dir.write(format, "");
         }
+        output(&dir, &[&["check"], &reports.each_ref().map(String::as_str)[..]].concat());
+        for report in FORMATS.map(|format| dir.read(format)) {
+            assert!(!report.to_lowercase().contains(MARKER), "{report}");
+        }
+
         output(&dir, &["fmt", "--check"]);
         output(&dir, &["check", "--fix", "--unsafe-fixes", "--diff"]);
         output(&dir, &["schema", "show", "a.schema.hcl"]);

@@ -26,7 +26,7 @@ fn assert_agrees(judge: Judge, verdict_for: impl Fn(&Variant) -> Verdict) {
             match verdict_for(variant) {
                 Ok(()) if is_rejected => writeln!(wrong, "{place}: accepted").unwrap(),
                 Err(output) if !is_rejected => {
-                    writeln!(wrong, "{place}: rejected\n{output}").unwrap()
+                    writeln!(wrong, "{place}: rejected\n{output}").unwrap();
                 }
                 _ => {}
             }

@@ -156,7 +156,7 @@ impl Variant {
             let line = *file.origins.first().unwrap_or(&self.line);
             match fs::read_to_string(dir.path(path)) {
                 Ok(_) if self.removed.contains(path) => {
-                    failures.push(Failure::new(line, format!("`{path}` still exists")))
+                    failures.push(Failure::new(line, format!("`{path}` still exists")));
                 }
                 Err(_) if self.removed.contains(path) => {}
                 Ok(text) if text == file.text => {}

@@ -3,6 +3,7 @@
 
 use crate::edit::{Edit, Fix};
 use crate::span::{Span, merged};
+use crate::suggest::{did_you_mean, is_plural_of};
 use crate::text::on_one_line;
 use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
@@ -98,7 +99,7 @@ pub struct Diagnostic {
 /// Assumptions that a diagnostic in one file makes about its source root, and that only a check of
 /// the whole root can refute. A diagnostic is dropped if one of its assumptions is refuted.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub struct Assumptions(u8);
+pub struct Assumptions(u16);
 
 impl Assumptions {
     /// No assumptions.
@@ -115,10 +116,13 @@ impl Assumptions {
     pub const UNKNOWN_DIALECT: Self = Self(16);
     /// The policies in the file are not checked against dialects.
     pub(crate) const UNLINKED: Self = Self(32);
-    /// The module is run with Terraform, and not with OpenTofu.
-    pub(crate) const TERRAFORM: Self = Self(64);
+    /// The tool is not newer than the tables of its language. If it is, the diagnostic is only
+    /// [doubtful](Diagnostic::doubt).
+    pub(crate) const KNOWN_RELEASE: Self = Self(64);
     /// It is not known which dialects define the symbol that a reference names without its owner.
     pub(crate) const UNKNOWN_OWNER: Self = Self(128);
+    /// The name that the fix replaces is a typo of the new one. If that is not likely, only the fix is dropped.
+    pub(crate) const TYPO: Self = Self(256);
 
     /// Returns the union of both sets.
     #[must_use]
@@ -309,6 +313,25 @@ impl Diagnostic {
         self
     }
 
+    /// Adds the inputs that cause it, without repeats. `causes` is not called if enough are shown already.
+    pub(crate) fn add_causes(&mut self, causes: impl FnOnce() -> Vec<Related>) {
+        const ENOUGH: usize = 8;
+        if self.related.len() >= ENOUGH {
+            return;
+        }
+
+        let path = |place: &Related| place.file.as_ref().map(|file| file.path.clone());
+        for cause in causes() {
+            if !self
+                .related
+                .iter()
+                .any(|known| known.span == cause.span && path(known) == path(&cause))
+            {
+                self.related.push(cause);
+            }
+        }
+    }
+
     /// Sets the help.
     #[must_use]
     pub fn help(mut self, help: impl Into<String>) -> Self {
@@ -336,6 +359,32 @@ impl Diagnostic {
             Some(fix) => self.fix(fix),
             None => self,
         }
+    }
+
+    /// Adds a fix that replaces the unknown name at `span` with a similar one.
+    #[must_use]
+    pub(crate) fn suggest(self, span: Span, name: &str) -> Self {
+        self.suggest_edit(name, Edit::replace(span, name))
+    }
+
+    /// Like [`Self::suggest`], for an edit that also writes quotes or a prefix.
+    #[must_use]
+    pub(crate) fn suggest_edit(self, name: &str, edit: Edit) -> Self {
+        self.fix(Fix::risky(did_you_mean(name), [edit])).given(Assumptions::TYPO)
+    }
+
+    /// Records that the value of the attribute `written` fits the suggested name. That settles the doubt
+    /// between a singular and a plural.
+    pub(crate) fn confirm_suggestion(&mut self, written: &str, suggestion: &str) {
+        if is_plural_of(suggestion, written) {
+            self.assumptions.0 &= !Assumptions::TYPO.0;
+        }
+    }
+
+    /// Makes it a warning without a fix.
+    pub(crate) fn doubt(&mut self) {
+        self.mild = true;
+        self.fix_in_words();
     }
 
     /// Makes the help the title of an unsafe fix, if there are edits that do what it says.

@@ -85,12 +85,6 @@ impl Fix {
     pub fn rename(span: Span, name: &str) -> Self {
         Self::risky(did_you_mean(name), [Edit::replace(span, name)])
     }
-
-    /// Returns the edit of a fix that replaces a name with a similar one, as that of [`Self::rename`] does.
-    pub(crate) fn as_rename(&self) -> Option<&Edit> {
-        let [edit] = &self.edits[..] else { return None };
-        (self.message == did_you_mean(&edit.text)).then_some(edit)
-    }
 }
 
 /// Applies `edits` to `text`. Returns `None` if two of them overlap or one is out of bounds.

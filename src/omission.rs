@@ -1,6 +1,7 @@
 //! What a run could not check, and why. Unknown code is accepted, so a run has to say where it is.
 
 use crate::text::counted;
+use std::path::Path;
 use std::sync::Arc;
 
 /// The reason for a call of a remote module that is missing.
@@ -99,6 +100,12 @@ impl Omissions {
                 names: Arc::new(Vec::from_iter(names)),
             }),
         }
+    }
+
+    /// Records that a file which the check needs has a syntax error or cannot be read.
+    pub(crate) fn add_unreadable(&mut self, path: &Path) {
+        let name = path.file_name().unwrap_or_default().display();
+        self.add(OmissionKind::Names, &format!("`{name}` cannot be read as HCL"), None);
     }
 
     pub(crate) fn extend(&mut self, others: &Self) {

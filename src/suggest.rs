@@ -103,8 +103,42 @@ fn are_different_words(a: &str, b: &str) -> bool {
 
     let has_other_letter = a.len() == b.len() && !a.chars().all(|letter| b.contains(letter));
     let has_other_start = a.chars().next() != b.chars().next();
-    (has_other_letter && a.len() <= SHORT_WORD)
+    may_be_opposites(a, b)
+        || (has_other_letter && a.len() <= SHORT_WORD)
         || (has_other_start && strsim::damerau_levenshtein(a, b) > 1)
+}
+
+/// Checks whether two words only differ in a part that reverses a meaning, as `urlencode` and `urldecode` do.
+fn may_be_opposites(a: &str, b: &str) -> bool {
+    const OPPOSITES: [(&str, &str); 10] = [
+        ("en", "de"),
+        ("in", "de"),
+        ("in", "ex"),
+        ("im", "ex"),
+        ("in", "e"),
+        ("min", "max"),
+        ("un", ""),
+        ("no", ""),
+        ("off", "on"),
+        ("east", "west"),
+    ];
+
+    let turns_into = |word: &str, other: &str| {
+        OPPOSITES.iter().any(|(part, opposite)| {
+            word.match_indices(part)
+                .any(|(at, _)| [&word[..at], opposite, &word[at + part.len()..]].concat() == other)
+        })
+    };
+    turns_into(a, b) || turns_into(b, a)
+}
+
+/// Checks whether one name is the plural of the other. They then rarely stand for the same value.
+pub(crate) fn is_plural_of(plural: &str, singular: &str) -> bool {
+    match plural.strip_prefix(singular) {
+        Some("s") => !singular.ends_with('s'),
+        Some("es") => singular.ends_with(['h', 's', 'x']),
+        _ => false,
+    }
 }
 
 /// Splits a name into its words, in lower case.
@@ -160,6 +194,10 @@ mod tests {
             ("subnet1", "subnet2", true),
             ("us_east", "us_west", true),
             ("ingress", "egress", true),
+            ("urldecode", "urlencode", true),
+            ("base64gunzip", "base64gzip", true),
+            ("lengthmin", "lengthmax", true),
+            ("jsonencod", "jsonencode", false),
         ] {
             assert_eq!(are_siblings(written, name), expected, "{written}");
         }

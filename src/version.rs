@@ -64,6 +64,33 @@ impl fmt::Display for Version {
     }
 }
 
+/// A version without its patch number, such as 1.5. Patches add no features.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Release {
+    major: u64,
+    minor: u64,
+}
+
+impl Release {
+    pub(crate) const fn new(major: u64, minor: u64) -> Self {
+        Self { major, minor }
+    }
+
+    pub(crate) const fn of(version: &Version) -> Self {
+        Self::new(version.major, version.minor)
+    }
+
+    pub(crate) const fn next(self) -> Self {
+        Self::new(self.major, self.minor + 1)
+    }
+}
+
+impl fmt::Display for Release {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}.{}", self.major, self.minor)
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Operator {
     Equal,
@@ -158,6 +185,34 @@ impl Constraint {
 
     pub(crate) fn allows(&self, version: &Version) -> bool {
         self.clauses.iter().all(|clause| clause.allows(version))
+    }
+
+    /// Returns its lower bound, if it has one.
+    pub(crate) fn oldest(&self) -> Option<&Version> {
+        let lower_bounds = self.clauses.iter().filter(|clause| {
+            !matches!(clause.operator, Operator::Less | Operator::LessOrEqual | Operator::NotEqual)
+        });
+        lower_bounds.map(|clause| &clause.version).max()
+    }
+
+    /// Checks whether it only allows `release` and later ones.
+    pub(crate) fn is_at_least(&self, release: Release) -> bool {
+        self.oldest().is_some_and(|oldest| Release::of(oldest) >= release)
+    }
+
+    /// Checks whether it only allows versions before `release`.
+    pub(crate) fn is_before(&self, release: Release) -> bool {
+        let first = Version { major: release.major, minor: release.minor, ..Version::default() };
+        self.clauses.iter().any(|clause| match clause.operator {
+            Operator::Equal | Operator::LessOrEqual => Release::of(&clause.version) < release,
+            Operator::Less => clause.version <= first,
+            // Tools disagree about `~> 1`.
+            Operator::Pessimistic if clause.precision == 1 => false,
+            Operator::Pessimistic => {
+                Release::of(&clause.version) < release && !clause.allows(&first)
+            }
+            Operator::NotEqual | Operator::Greater | Operator::GreaterOrEqual => false,
+        })
     }
 
     /// Checks whether it is certain that no version is allowed.

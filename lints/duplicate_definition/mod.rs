@@ -14,6 +14,7 @@ declare_lint! {
     languages: [Rootform, Terraform, Nomad, Packer, Terragrunt],
     codes: ["DUPLICATE_ID"],
     reported_for: Unit,
+    reads_only_names: true,
     passes: [ModulePass(check)],
 }
 

@@ -30,9 +30,20 @@ const AWS_NAMES: [(&str, &str); 14] = [
 ];
 
 /// Optional arguments in Azure and Google Cloud that can be a part of the path of an object, besides those that
-/// end in `_id` or `_name`.
-const PATH_ARGUMENTS: [&str; 9] =
-    ["folder", "host", "label", "location", "parent", "project", "region", "scope", "zone"];
+/// end like the name of a parent.
+const PATH_ARGUMENTS: [&str; 11] = [
+    "directory",
+    "folder",
+    "host",
+    "label",
+    "location",
+    "parent",
+    "path",
+    "project",
+    "region",
+    "scope",
+    "zone",
+];
 
 /// The arguments of a resource type that are equal if two resources manage the same object.
 pub(super) struct Identity {
@@ -71,6 +82,10 @@ impl Identity {
             }
         }
 
+        // Providers leave out a parent that has a default, such as the bus of an event rule.
+        let parents = schema.members().iter().filter(|argument| is_optional_parent(argument));
+        identity.scopes.extend(parents.map(|argument| Arc::clone(&argument.name)));
+
         // Google Cloud gives an entry of a list, such as one rule of a perimeter, the identity of its owner.
         let is_specific =
             |name: &Arc<str>| !schema.name.starts_with("google_") || names_itself(name, schema);
@@ -93,9 +108,8 @@ impl Identity {
 
         let may_be_in_path = |argument: &&Arc<Member>| {
             let is_plain = argument.layers.is_empty() && argument.body().is_none();
-            let is_named_so = argument.name.ends_with("_id")
-                || argument.name.ends_with("_name")
-                || PATH_ARGUMENTS.contains(&&*argument.name);
+            let is_named_so =
+                may_name_parent(&argument.name) || PATH_ARGUMENTS.contains(&&*argument.name);
             is_plain && argument.name != name.name && (argument.is(flag::REQUIRED) || is_named_so)
         };
         let scopes = schema.members().iter().filter(may_be_in_path);
@@ -111,4 +125,18 @@ impl Identity {
 fn names_itself(argument: &str, schema: &Member) -> bool {
     let noun = argument.trim_end_matches("_id").trim_end_matches("_name");
     matches!(argument, "name" | "priority") || schema.name.ends_with(noun)
+}
+
+fn may_name_parent(argument: &str) -> bool {
+    ["_id", "_name", "_url"].iter().any(|ending| argument.ends_with(ending))
+}
+
+/// Checks whether an argument may select one of several parents. A key or a display name does not.
+fn is_optional_parent(argument: &Member) -> bool {
+    let name = &*argument.name;
+    !argument.is(flag::REQUIRED)
+        && !argument.is(flag::READ_ONLY)
+        && may_name_parent(name)
+        && !name.contains("key")
+        && name != "display_name"
 }

@@ -11,6 +11,7 @@ declare_lint! {
     group: Pedantic,
     summary: "pinned Git module that is cloned with its history",
     languages: [Terraform],
+    reads_only_names: true,
     passes: [ModulePass(check)],
 }
 

@@ -1,7 +1,6 @@
 //! `ineffective-try`: an argument of `try` that fails for every input.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::Fix;
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::suggest::similar_name;
@@ -162,7 +161,7 @@ impl TryCalls<'_> {
         let message = format!("the type of `var.{variable}` has no attribute `{name}` here");
         let diagnostic = Diagnostic::new(NAME, span, message);
         match similar_name(name, known) {
-            Some(suggestion) => diagnostic.fix(Fix::rename(span, suggestion)),
+            Some(suggestion) => diagnostic.suggest(span, suggestion),
             None => diagnostic.help("add it to the type with `optional`, or remove this argument"),
         }
     }

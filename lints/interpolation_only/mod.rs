@@ -23,6 +23,7 @@ declare_lint! {
     summary: "quoted template with only an interpolation: `\"${x}\"`",
     languages: [All],
     fix: Either,
+    reads_only_names: true,
     passes: [SourcePass(rootform::check), DocumentPass(check)],
 }
 

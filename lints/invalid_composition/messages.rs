@@ -47,7 +47,7 @@ pub(crate) fn later_member(name: &Name<'_>, declared: Span, order: Order) -> Dia
 pub(crate) fn unknown_member(name: &Name<'_>, known: &[&str]) -> Diagnostic {
     let diagnostic = error(name.span, format!("unknown member `{}`", name.text));
     match similar_name(&name.text, known) {
-        Some(suggestion) => diagnostic.fix(Fix::rename(name.span, suggestion)),
+        Some(suggestion) => diagnostic.suggest(name.span, suggestion),
         None => diagnostic.help(START),
     }
 }

@@ -30,8 +30,7 @@ pub(crate) fn call(span: Span, is_query: bool) -> Diagnostic {
 
 /// Reports a boolean literal in the wrong case, such as `True`.
 pub(crate) fn boolean_case(name: &Name<'_>, suggestion: &str) -> Diagnostic {
-    error(name.span, format!("unknown name `{}`", name.text))
-        .fix(Fix::rename(name.span, suggestion))
+    error(name.span, format!("unknown name `{}`", name.text)).suggest(name.span, suggestion)
 }
 
 /// Reports a JSON string that is not a single `${…}`. `found` describes its contents, such as "text

@@ -273,8 +273,8 @@ impl Checker<'_> {
             }
         }
 
-        for key in forbidden {
-            if let Some(part) = find(key).filter(|part| has_value(part)) {
+        for key in forbidden.iter().flat_map(|key| [(*key).to_owned(), format!("Not{key}")]) {
+            if let Some(part) = statement.get(&key).filter(|part| has_value(part)) {
                 let message = format!("a statement of {noun} cannot have `{key}`");
                 self.report(part.place, message, "remove it".to_owned());
             }

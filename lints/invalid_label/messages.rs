@@ -4,7 +4,6 @@ pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::{Name, Span};
-use crate::suggest::did_you_mean;
 use crate::text::{self, counted, listed, shorten};
 
 const CODE: &str = "INVALID_LABEL";
@@ -71,9 +70,7 @@ pub(crate) fn invalid(label: &Name<'_>, block_type: &str, accepted: Accepted<'_>
     let message = format!("invalid label `{}` for `{block_type}`", shorten(&label.text));
     let diagnostic = Diagnostic::new(NAME, label.span, message);
     match accepted {
-        Accepted::Similar(suggestion, edit) => {
-            diagnostic.fix(Fix::risky(did_you_mean(suggestion), [edit]))
-        }
+        Accepted::Similar(suggestion, edit) => diagnostic.suggest_edit(suggestion, edit),
         Accepted::Values(values) => diagnostic.help(format!("use {}", listed(values, "or"))),
         Accepted::Pattern(pattern) => {
             diagnostic.help(format!("use a label that matches `{pattern}`"))
@@ -121,7 +118,7 @@ pub(crate) fn unknown_type(
     let message = format!("unknown {block_type} `{}`", shorten(&name.text));
     let diagnostic = Diagnostic::new(NAME, name.span, message);
     match suggestion {
-        Some(suggestion) => diagnostic.fix(Fix::rename(name.span, &format!("\"{suggestion}\""))),
+        Some(suggestion) => diagnostic.suggest(name.span, &format!("\"{suggestion}\"")),
         None => diagnostic.warning(),
     }
 }

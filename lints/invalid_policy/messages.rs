@@ -88,7 +88,7 @@ pub(crate) fn bare_query(span: Span, function: &str, source: &str) -> Diagnostic
 pub(crate) fn unknown_function(name: &Name<'_>, known: &[&str]) -> Diagnostic {
     let diagnostic = error(name.span, format!("unknown function `{}`", name.text));
     match similar_name(&name.text, known) {
-        Some(suggestion) => diagnostic.fix(Fix::rename(name.span, suggestion)),
+        Some(suggestion) => diagnostic.suggest(name.span, suggestion),
         None => diagnostic.help(format!("use {}", listed(known, "or"))),
     }
 }

@@ -14,7 +14,7 @@ use crate::rootform::root::Root;
 use crate::rootform::typing::SymbolKind;
 use crate::rootform::value::{MAX_PRESENTATION, identifier_fault};
 use crate::span::Span;
-use crate::suggest::{did_you_mean, similar_name};
+use crate::suggest::similar_name;
 use crate::syntax::json::{JsonString, Property, Value, parse};
 use crate::text::{grouped, invalid, listed, quoted};
 use foldhash::{HashMap, HashMapExt};
@@ -232,7 +232,7 @@ impl Checker<'_> {
         self.out.push(match suggestion {
             Some(suggestion) => {
                 let edit = Edit::replace(name.span, format!("\"{suggestion}\""));
-                diagnostic.fix(Fix::risky(did_you_mean(suggestion), [edit]))
+                diagnostic.suggest_edit(suggestion, edit)
             }
             None => diagnostic.help(help),
         });

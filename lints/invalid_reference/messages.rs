@@ -25,7 +25,7 @@ pub(crate) fn other_dialect(owner: &Name<'_>, own: &str, kind: &str) -> Diagnost
     let diagnostic =
         mismatch(owner.span, &format!("`{own}` or `rf`"), &format!("`{}`", owner.text));
     match similar_name(&owner.text, &[own, "rf"]) {
-        Some(suggestion) => diagnostic.fix(Fix::rename(owner.span, suggestion)),
+        Some(suggestion) => diagnostic.suggest(owner.span, suggestion),
         None => diagnostic.help(format!(
             "define the {kind} in `{own}`; a dialect cannot refer to other dialects"
         )),
@@ -49,7 +49,7 @@ pub(crate) fn misspelled(
     let found = format!("`{}`", name.text);
     let diagnostic = mismatch(name.span, &listed(expected, "or"), &found);
     if is_rest_valid {
-        diagnostic.fix(Fix::rename(name.span, suggestion))
+        diagnostic.suggest(name.span, suggestion)
     } else {
         diagnostic.help(did_you_mean(suggestion))
     }
@@ -60,7 +60,7 @@ pub(crate) fn symbol_name(name: &Name<'_>, reason: &str, valid: Option<&str>) ->
     let message = invalid("name", &name.text, reason);
     let diagnostic = Diagnostic::new(NAME, name.span, message).code(CODE);
     match valid {
-        Some(valid) => diagnostic.fix(Fix::rename(name.span, valid)),
+        Some(valid) => diagnostic.suggest(name.span, valid),
         None => diagnostic,
     }
 }

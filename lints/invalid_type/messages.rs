@@ -1,7 +1,7 @@
 //! Messages of `invalid-type`.
 
 pub(crate) use super::NAME;
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::suggest::similar_name;
@@ -45,9 +45,10 @@ fn unknown_type(span: Span, word: &str, is_call: bool) -> Diagnostic {
         (_, true) => similar_name(word, &CONSTRUCTORS),
     };
 
-    let diagnostic = Diagnostic::new(NAME, span, format!("unknown type `{word}`"));
+    let diagnostic = Diagnostic::new(NAME, span, format!("unknown type `{word}`"))
+        .given(Assumptions::KNOWN_RELEASE);
     match suggestion {
-        Some(suggestion) => diagnostic.fix(Fix::rename(span, suggestion)),
+        Some(suggestion) => diagnostic.suggest(span, suggestion),
         None => diagnostic.help(HELP),
     }
 }
@@ -65,12 +66,17 @@ pub(crate) fn quoted(span: Span, text: &str) -> Diagnostic {
 
 /// Reports an expression that is not a type.
 pub(crate) fn not_a_type(span: Span) -> Diagnostic {
-    Diagnostic::new(NAME, span, "expected a type").help(HELP)
+    Diagnostic::new(NAME, span, "expected a type").help(HELP).given(Assumptions::KNOWN_RELEASE)
 }
 
 /// Reports a key in an object type that is not a name.
 pub(crate) fn attribute_name(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "expected an attribute name without quotes")
+}
+
+/// Reports the second type for one attribute of an object type.
+pub(crate) fn repeated_attribute(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "the attributes of an object type must be unique")
 }
 
 /// Reports `optional(…)` with the wrong number of arguments.
@@ -87,4 +93,10 @@ pub(crate) fn computed_default(span: Span) -> Diagnostic {
 pub(crate) fn no_optional(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "this language has no optional attributes")
         .help("remove `optional`, and set the attribute to `null` where it has no value")
+}
+
+/// Reports `optional(…)` in a template that allows releases of Packer without it.
+pub(crate) fn optional_in_old_packer(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "optional attributes need Packer 1.16")
+        .help("set `required_version = \">= 1.16\"`, or remove `optional`")
 }

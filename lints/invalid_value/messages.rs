@@ -2,7 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::edit::Edit;
 use crate::span::Span;
 use crate::text::{self, listed, shorten};
 use std::fmt::Arguments;
@@ -39,7 +39,7 @@ pub(crate) fn unknown_word(
 
     let diagnostic = error(span, message);
     match accepted {
-        Accepted::Similar(suggestion, span) => diagnostic.fix(Fix::rename(span, suggestion)),
+        Accepted::Similar(suggestion, span) => diagnostic.suggest(span, suggestion),
         Accepted::Words(words) => diagnostic.help(format!("use {}", listed(words, "or"))),
         Accepted::NotInterpolated => diagnostic.help("write a plain string without `${…}`"),
     }

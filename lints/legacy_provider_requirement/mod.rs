@@ -14,6 +14,7 @@ declare_lint! {
     group: Style,
     summary: "required provider without `source`, or `version` in a `provider` block",
     languages: [Terraform],
+    reads_only_names: true,
     passes: [ModulePass(check)],
 }
 

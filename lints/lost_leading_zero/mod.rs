@@ -41,7 +41,7 @@ fn check(context: &ModuleContext<'_>) {
         {
             let Some(attribute) = document.attribute_at(number) else { continue };
             // A file mode such as `0644` means the same without its zero.
-            if attribute.name().ends_with("_permission") {
+            if is_file_mode(&text[number.range()], &attribute.name()) {
                 continue;
             }
 
@@ -66,6 +66,14 @@ fn check(context: &ModuleContext<'_>) {
 fn has_leading_zero(token: &Token, text: &str) -> bool {
     token.kind == TokenKind::Number
         && matches!(token.text(text).as_bytes(), [b'0', rest @ ..] if !rest.is_empty() && rest.iter().all(u8::is_ascii_digit))
+}
+
+fn is_file_mode(digits: &str, attribute: &str) -> bool {
+    let is_octal = digits.len() <= 5 && !digits.contains(['8', '9']);
+    is_octal
+        && attribute.split('_').any(|word| {
+            matches!(word, "chmod" | "mode" | "permission" | "permissions" | "perms" | "umask")
+        })
 }
 
 /// Returns the spans of the numbers in an attribute that are certainly converted to strings.

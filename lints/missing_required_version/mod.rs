@@ -13,6 +13,7 @@ declare_lint! {
     summary: "root module without `required_version`",
     languages: [Terraform],
     options: [OptionEntry::one_of("modules", &["root", "all"], "the modules to check")],
+    reads_only_names: true,
     passes: [ModulePass(check)],
 }
 

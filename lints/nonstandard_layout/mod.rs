@@ -11,6 +11,7 @@ declare_lint! {
     group: Pedantic,
     summary: "module that is not split into `main.tf`, `variables.tf` and `outputs.tf`",
     languages: [Terraform],
+    reads_only_names: true,
     passes: [ModulePass(check)],
 }
 

@@ -2,9 +2,9 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
-use crate::edit::{Edit, Fix};
+use crate::edit::Edit;
 use crate::span::Span;
-use crate::suggest::{did_you_mean, similar_name};
+use crate::suggest::similar_name;
 use crate::text::listed;
 
 /// Reports an attribute `path` that no `identity` of its `target` (such as "rule `bucket`")
@@ -15,7 +15,7 @@ pub(crate) fn undeclared(span: Span, path: &str, target: &str, known: &[&str]) -
     match similar_name(path, known) {
         Some(suggestion) => {
             let edit = Edit::replace(span, format!("target.{suggestion}"));
-            diagnostic.fix(Fix::risky(did_you_mean(suggestion), [edit]))
+            diagnostic.suggest_edit(suggestion, edit)
         }
         None if known.is_empty() => {
             diagnostic.help(format!("add `identity {{ attributes = [\"{path}\"] }}` to the rule"))

@@ -2,7 +2,6 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::Fix;
 use crate::span::Span;
 use crate::text::spelled;
 
@@ -11,7 +10,7 @@ pub(crate) fn ignored(span: Span, name: &str, suggestion: Option<&str>) -> Diagn
     let diagnostic =
         Diagnostic::new(NAME, span, format!("unknown variable `{}`", spelled(name))).warning();
     match suggestion {
-        Some(suggestion) => diagnostic.fix(Fix::rename(span, suggestion)),
+        Some(suggestion) => diagnostic.suggest(span, suggestion),
         None => diagnostic.help("define the variable or remove the value"),
     }
 }
@@ -20,5 +19,5 @@ pub(crate) fn ignored(span: Span, name: &str, suggestion: Option<&str>) -> Diagn
 /// reads a value with a `similar` name, which is not set.
 pub(crate) fn of_stack(span: Span, name: &str, similar: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("the source does not read the value `{}`", spelled(name)))
-        .fix(Fix::rename(span, similar))
+        .suggest(span, similar)
 }

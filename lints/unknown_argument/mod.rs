@@ -2,13 +2,13 @@
 
 pub(crate) mod messages;
 
-use crate::diagnostic::Diagnostic;
-use crate::edit::Fix;
+use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::lint::declare_lint;
 use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::Budget;
 use crate::terraform::model::{Absence, Module, Place, Purpose, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
+use crate::types::is_known_to_fit;
 
 declare_lint! {
     name: "unknown-argument",
@@ -21,6 +21,8 @@ declare_lint! {
 }
 
 fn check(context: &ModuleContext<'_>) {
+    context.fix_with(confirm_suggestions);
+
     let mut budget = Budget::default();
     check_calls(context, &mut budget);
     check_value_files(context, &mut budget);
@@ -86,7 +88,29 @@ fn check_argument(
 
     let known = module.symbols(SymbolKind::Variable).map(|known| known.symbol.name());
     Some(match budget.similar_name(name, known) {
-        Some(suggestion) => diagnostic.fix(Fix::rename(argument.span, suggestion)),
+        Some(suggestion) => diagnostic.suggest(argument.span, suggestion),
         None => diagnostic.help(format!("define `variable \"{name}\"` in the module")),
     })
+}
+
+/// Confirms each suggestion for an argument whose value fits the suggested variable.
+fn confirm_suggestions(context: &ModuleContext<'_>, found: &mut [&mut FileDiagnostic]) {
+    for FileDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
+        if let Some(fix) = &diagnostic.fix
+            && let suggestion = fix.edits[0].text.clone()
+            && let Some(call) = context.declaration_at(*file, diagnostic.span)
+            && let Some(target) = context
+                .interface()
+                .called(call)
+                .and_then(|called| called.variable_type(&suggestion))
+            && let Some(argument) = context
+                .sources()
+                .items(call)
+                .into_iter()
+                .find(|item| item.name_span() == diagnostic.span)
+            && is_known_to_fit(&context.value_of(argument), target)
+        {
+            diagnostic.confirm_suggestion(&argument.name(), &suggestion);
+        }
+    }
 }

@@ -2,7 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::edit::Edit;
 use crate::span::{Name, Span};
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{in_body, listed, quoted};
@@ -40,9 +40,7 @@ impl Hint<'_> {
         body: Option<&str>,
     ) -> Diagnostic {
         match self {
-            Self::Rename(suggestion, edit) => {
-                diagnostic.fix(Fix::risky(did_you_mean(suggestion), [edit]))
-            }
+            Self::Rename(suggestion, edit) => diagnostic.suggest_edit(suggestion, edit),
             Self::Used(suggestion) => {
                 diagnostic.help(format!("did you mean `{suggestion}`? it can only be used once"))
             }
@@ -87,7 +85,7 @@ pub(crate) fn of_object(span: Span, name: &str, known: &[&str]) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, format!("this object has no attribute `{name}`"));
     let is_identifier = |name: &&str| hcl_edit::Ident::try_new(*name).is_ok();
     match similar_name(name, known).filter(is_identifier) {
-        Some(suggestion) => diagnostic.fix(Fix::rename(span, suggestion)),
+        Some(suggestion) => diagnostic.suggest(span, suggestion),
         None if known.is_empty() => diagnostic,
         None => diagnostic.help(format!("use {}", listed(known, "or"))),
     }
@@ -135,7 +133,7 @@ pub(crate) fn dropped(span: Span, path: &str, suggestion: &str, is_name: bool) -
     let diagnostic =
         Diagnostic::new(NAME, span, format!("unknown attribute `{path}` is ignored")).warning();
     if is_name {
-        diagnostic.fix(Fix::rename(span, suggestion))
+        diagnostic.suggest(span, suggestion)
     } else {
         diagnostic.help(did_you_mean(suggestion))
     }

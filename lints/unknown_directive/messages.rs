@@ -2,7 +2,6 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::Fix;
 use crate::span::Span;
 use crate::suggest::did_you_mean;
 
@@ -28,7 +27,7 @@ pub(crate) fn missing(span: Span, mark: &str) -> Diagnostic {
 pub(crate) fn unknown(span: Span, mark: &str, word: &str, suggestion: Option<&str>) -> Diagnostic {
     let diagnostic = error(span, format!("unknown directive `{word}`"));
     match suggestion {
-        Some(suggestion) => diagnostic.fix(Fix::rename(span, suggestion)),
+        Some(suggestion) => diagnostic.suggest(span, suggestion),
         None => diagnostic.help(help(mark)),
     }
 }
@@ -60,7 +59,7 @@ pub(crate) fn unclosed(span: Span, word: &str) -> Diagnostic {
 pub(crate) fn unknown_lint(span: Span, name: &str, suggestion: Option<&str>) -> Diagnostic {
     let diagnostic = error(span, format!("unknown lint or group `{name}`"));
     match suggestion {
-        Some(suggestion) => diagnostic.fix(Fix::rename(span, suggestion)),
+        Some(suggestion) => diagnostic.suggest(span, suggestion),
         None => diagnostic.help("run `rf lints` to list all lints and groups"),
     }
 }

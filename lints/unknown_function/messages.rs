@@ -1,16 +1,16 @@
 //! Messages of `unknown-function`.
 
 pub(crate) use super::NAME;
-use crate::diagnostic::Diagnostic;
-use crate::edit::Fix;
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::span::Span;
 
 /// Reports a call of an unknown function. `suggestion` is another name, or an example of a call.
 pub(crate) fn unknown(span: Span, name: &str, suggestion: Option<&str>) -> Diagnostic {
-    let diagnostic = Diagnostic::new(NAME, span, format!("unknown function `{name}`"));
+    let diagnostic = Diagnostic::new(NAME, span, format!("unknown function `{name}`"))
+        .given(Assumptions::KNOWN_RELEASE);
     match suggestion {
         Some(example) if example.contains('(') => diagnostic.help(format!("write `{example}`")),
-        Some(suggestion) => diagnostic.fix(Fix::rename(span, suggestion)),
+        Some(suggestion) => diagnostic.suggest(span, suggestion),
         None => diagnostic,
     }
 }

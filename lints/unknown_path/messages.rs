@@ -61,7 +61,7 @@ pub(crate) fn suggest(
 ) -> Diagnostic {
     match (suggestion, span) {
         (Some(suggestion), Some(span)) => {
-            diagnostic.fix(Fix::risky(did_you_mean(suggestion), [Edit::replace(span, suggestion)]))
+            diagnostic.suggest_edit(suggestion, Edit::replace(span, suggestion))
         }
         (Some(suggestion), None) => diagnostic.help(did_you_mean(suggestion)),
         (None, _) => diagnostic,

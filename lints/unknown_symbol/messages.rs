@@ -28,7 +28,7 @@ impl Unknown<'_> {
         let diagnostic =
             Diagnostic::new(NAME, self.span, format!("unknown {kind} `{name}`")).code(self.code);
         match (similar_name(name, known), built_in) {
-            (Some(suggestion), _) => diagnostic.fix(Fix::rename(self.name.span, suggestion)),
+            (Some(suggestion), _) => diagnostic.suggest(self.name.span, suggestion),
             (None, Some(edit)) => {
                 diagnostic.fix(Fix::risky(format!("use the built-in `rf.{kind}.{name}`"), [edit]))
             }
@@ -44,7 +44,7 @@ impl Unknown<'_> {
         let message = format!("unknown built-in {kind} `{name}`");
         let diagnostic = Diagnostic::new(NAME, self.span, message).code(self.code);
         match similar_name(name, known) {
-            Some(suggestion) => diagnostic.fix(Fix::rename(self.name.span, suggestion)),
+            Some(suggestion) => diagnostic.suggest(self.name.span, suggestion),
             None => diagnostic.help(format!("use {}", listed(known, "or"))),
         }
     }
@@ -85,7 +85,7 @@ pub(crate) fn provider_alias(
     let diagnostic =
         Diagnostic::new(NAME, span, format!("unknown provider configuration `{name}`"));
     match suggestion {
-        Some((span, alias)) => diagnostic.fix(Fix::rename(span, alias)),
+        Some((span, alias)) => diagnostic.suggest(span, alias),
         None => diagnostic.help("add a `provider` block, or add it to `configuration_aliases`"),
     }
 }
@@ -107,7 +107,7 @@ pub(crate) fn unknown(
     let diagnostic =
         Diagnostic::new(NAME, span, format!("unknown {noun} `{}`", crate::text::spelled(name)));
     match suggestion {
-        Some(suggestion) if can_replace => diagnostic.fix(Fix::rename(span, suggestion)),
+        Some(suggestion) if can_replace => diagnostic.suggest(span, suggestion),
         Some(suggestion) => diagnostic.help(crate::suggest::did_you_mean(suggestion)),
         None => diagnostic,
     }

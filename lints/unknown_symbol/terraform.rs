@@ -2,7 +2,6 @@
 
 use super::NAME;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::edit::Fix;
 use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::{Budget, did_you_mean, similar_name};
 use crate::terraform::model::{
@@ -149,7 +148,7 @@ fn unknown_with_suggestion(
     if let Some(intended) = module.intended(symbol) {
         // The fix only replaces the last name of the address.
         if intended.kind == symbol.kind && intended.type_name() == symbol.type_name() {
-            return diagnostic.fix(Fix::rename(reference.name, intended.name()));
+            return diagnostic.suggest(reference.name, intended.name());
         }
         return diagnostic.help(did_you_mean(&intended.address));
     }
@@ -232,7 +231,7 @@ fn unknown_output(
 
     let known = called.symbols(Kind::Output).map(|known| known.symbol.name());
     Some(match budget.similar_name(name, known) {
-        Some(suggestion) => diagnostic.fix(Fix::rename(output.span, suggestion)),
+        Some(suggestion) => diagnostic.suggest(output.span, suggestion),
         None => diagnostic.help(format!("define `output \"{name}\"` in the module")),
     })
 }

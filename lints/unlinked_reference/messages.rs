@@ -2,9 +2,9 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
-use crate::edit::{Edit, Fix};
+use crate::edit::Edit;
 use crate::span::{Name, Span};
-use crate::suggest::{did_you_mean, similar_name};
+use crate::suggest::similar_name;
 use crate::text::listed;
 
 /// Reports an unknown dialect. `known` are the available dialects. The fix writes the `intended` one between two
@@ -20,7 +20,7 @@ pub(crate) fn unknown_dialect(
     match intended {
         Some(intended) => {
             let edit = Edit::replace(name.span, [quote, intended, quote].concat());
-            diagnostic.fix(Fix::risky(did_you_mean(intended), [edit]))
+            diagnostic.suggest_edit(intended, edit)
         }
         None if known.is_empty() => {
             diagnostic.help("add its directory to `[link]` in `rf-lint.toml`")
@@ -32,7 +32,7 @@ pub(crate) fn unknown_dialect(
 /// Reports a dialect that may exist elsewhere, but is probably the `similar` one. `written` replaces it.
 pub(crate) fn misspelled_dialect(name: &Name<'_>, similar: &str, written: &str) -> Diagnostic {
     Diagnostic::new(NAME, name.span, format!("unknown dialect `{}`", name.text))
-        .fix(Fix::risky(did_you_mean(similar), [Edit::replace(name.span, written)]))
+        .suggest_edit(similar, Edit::replace(name.span, written))
         .warning()
 }
 
@@ -48,7 +48,7 @@ pub(crate) fn unknown(
     let message = format!("unknown {kind} `{}` in dialect `{dialect}`", name.text);
     let diagnostic = Diagnostic::new(NAME, span, message).code(code);
     match similar_name(&name.text, known) {
-        Some(suggestion) => diagnostic.fix(Fix::rename(name.span, suggestion)),
+        Some(suggestion) => diagnostic.suggest(name.span, suggestion),
         None => diagnostic.help(format!("define it in `{dialect}` or use another {kind}")),
     }
 }

@@ -19,6 +19,7 @@ declare_lint! {
     summary: "provider without a version constraint in `required_providers`",
     languages: [Terraform],
     options: [OptionEntry::one_of("modules", &["root", "all"], "the modules that need a constraint")],
+    reads_only_names: true,
     passes: [ModulePass(check)],
 }
 

@@ -1,7 +1,7 @@
 //! Messages of `unqualified-reference`.
 
 pub(crate) use super::NAME;
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 
@@ -13,7 +13,7 @@ pub(crate) fn unqualified(span: Span, reference: &str, owner: Option<&str>) -> D
         .code("POLICY_REFERENCE_UNQUALIFIED")
         .help(format!("add the name of a dialect, such as `{example}.{reference}`"));
 
-    let Some(owner) = owner else { return diagnostic.given(Assumptions::UNKNOWN_OWNER) };
+    let Some(owner) = owner else { return diagnostic };
     let edit = Edit::insert(span.start as usize, format!("{owner}."));
     diagnostic.fix(Fix::risky(format!("write `{owner}.{reference}`"), [edit]))
 }

@@ -1,6 +1,6 @@
 //! The releases of Terraform that first accepted each feature.
 
-use super::releases::Release;
+use crate::version::Release;
 
 /// The latest release in this file.
 pub(super) const NEWEST: Release = Release::new(1, 15);
@@ -56,8 +56,8 @@ pub(super) const ITEMS: [(Release, &[&str]); 28] = [
     (Release::new(1, 10), &["output", "ephemeral"]),
     (Release::new(1, 10), &["variable", "ephemeral"]),
     (Release::new(1, 12), &["import", "identity"]),
-    (Release::new(1, 13), &["action"]),
-    (Release::new(1, 13), &["resource", "lifecycle", "action_trigger"]),
+    (Release::new(1, 14), &["action"]),
+    (Release::new(1, 14), &["resource", "lifecycle", "action_trigger"]),
     (Release::new(1, 15), &["output", "deprecated"]),
     (Release::new(1, 15), &["output", "type"]),
     (Release::new(1, 15), &["variable", "const"]),

@@ -2,19 +2,17 @@
 
 mod features;
 mod null_guards;
-mod releases;
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::span::Span;
-use crate::syntax::document::{Document, Node};
-use crate::terraform::analyzer::opentofu::is_run_with_opentofu;
+use crate::syntax::document::Document;
 use crate::terraform::model::{ModuleFile, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::provider_functions::provider_calls;
+use crate::version::Release;
 use hcl_edit::expr::FuncCall;
 use hcl_edit::visit::{Visit, visit_func_call};
-use releases::{Release, is_ruled_out};
 
 declare_lint! {
     name: "unsupported-feature",
@@ -28,8 +26,8 @@ fn check(context: &ModuleContext<'_>) {
     // A file that is missing could replace the constraint. OpenTofu gains features in other releases.
     let module = context.module;
     if !module.is_complete
-        || !is_ruled_out(features::NEWEST, context)
-        || is_run_with_opentofu(module, context.files())
+        || !context.toolchain().is_before(features::NEWEST)
+        || context.toolchain().is_opentofu()
     {
         return;
     }
@@ -40,7 +38,7 @@ fn check(context: &ModuleContext<'_>) {
         let Some(document) = context.sources().valid_document(file) else { continue };
 
         check_calls(context, file, document);
-        if is_ruled_out(features::SHORT_CIRCUIT, context) {
+        if context.toolchain().is_before(features::SHORT_CIRCUIT) {
             null_guards::check(context, file, document);
         }
     }
@@ -48,7 +46,7 @@ fn check(context: &ModuleContext<'_>) {
 
 /// Reports a feature that came with the release `since`, unless that release or a later one is allowed.
 fn require(since: Release, feature: &str, file: usize, span: Span, context: &ModuleContext<'_>) {
-    if is_ruled_out(since, context) {
+    if context.toolchain().is_before(since) {
         let diagnostic = Diagnostic::new(NAME, span, format!("{feature} needs Terraform {since}"))
             .help(format!("allow {since} in `required_version` and in `.terraform-version`"));
         context.report(file, diagnostic);
@@ -96,13 +94,11 @@ fn check_calls(context: &ModuleContext<'_>, file: usize, document: Document<'_>)
     }
 
     // An experiment provided `optional` before its release.
-    let settings = context.sources().blocks("terraform", ModuleFile::is_primary);
-    let has_experiments =
-        settings.into_iter().any(|block: Node<'_>| block.attribute("experiments").is_some());
+    let has_experiments = context.sources().has_experiments();
 
     let mut missing = features::FUNCTIONS.to_vec();
     missing.retain(|(since, name)| {
-        is_ruled_out(*since, context) && !(has_experiments && *name == "optional")
+        context.toolchain().is_before(*since) && !(has_experiments && *name == "optional")
     });
 
     document.visit_trees(

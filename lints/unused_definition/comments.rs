@@ -36,7 +36,7 @@ pub(super) fn with_own_comments(
     let mentions_name =
         name.to_lowercase().split(['_', '-']).all(|word| comments_above.contains(word));
     let is_heading = match next_item(tokens, commented.end) {
-        Some(NextItem::Adjacent) => true,
+        Some(NextItem::Adjacent) => !is_sentence_about(name, &comments_above),
         // The first comment of a file often describes the whole file.
         _ if is_at_top => !mentions_name,
         // Blocks of the same type, such as `variable`, form a group even with blank lines between them.
@@ -45,6 +45,13 @@ pub(super) fn with_own_comments(
         }
         None => false,
     };
+
+    let is_ruled = comments_above.lines().any(is_ruler);
+    if let Some(start) =
+        heading_of_only_item(text, tokens, commented.clone(), definition_start, is_ruled)
+    {
+        return start..commented.end;
+    }
 
     // Only the comments below the last one that has to stay are removed.
     let mut indices_above = commented.start..definition_start;
@@ -56,6 +63,53 @@ pub(super) fn with_own_comments(
     // The line break after a block comment stays with it.
     let line_break = usize::from(tokens[last_kept + 1].kind == TokenKind::Newline);
     last_kept + 1 + line_break..commented.end
+}
+
+/// Checks whether comments say something about `name`. A heading such as `# Network` can be that name too.
+fn is_sentence_about(name: &str, comments: &str) -> bool {
+    let mut words = comments
+        .split(|c: char| !c.is_alphanumeric() && c != '_' && c != '-')
+        .filter(|word| !word.is_empty());
+    let is_name = |word: &str| word.eq_ignore_ascii_case(name);
+    if name.contains(['_', '-']) {
+        return words.any(is_name);
+    }
+    comments.contains(&format!("`{name}`"))
+        || (words.next().is_some_and(is_name) && words.count() > 2)
+}
+
+/// Returns the first token of the heading of a section, if the item at `commented` is all that the section has.
+/// Such a heading is set off by a ruler. `is_ruled` says whether that is in the item's own comments.
+fn heading_of_only_item(
+    text: &str,
+    tokens: &[Token],
+    commented: Range<usize>,
+    definition_start: usize,
+    is_ruled: bool,
+) -> Option<usize> {
+    let has_ruler = |token: &Token| token.kind.is_comment() && is_ruler(token.text(text));
+
+    // The section has to end with the item: at another heading, or at the end of the body.
+    let next = tokens[commented.end..].iter().find(|token| token.kind != TokenKind::Newline);
+    if next.is_some_and(|next| !has_ruler(next) && next.kind != TokenKind::CloseBrace) {
+        return None;
+    }
+
+    // The heading can be a paragraph of its own above the item.
+    let mut start = commented.start;
+    if !is_ruled {
+        start = tokens[..start].iter().rposition(|token| token.kind != TokenKind::Newline)? + 1;
+        start -= tokens[..start].iter().rev().take_while(|token| token.kind.is_comment()).count();
+    }
+
+    let heading = &tokens[start..definition_start];
+    let starts_line = start == 0 || tokens[start - 1].kind.ends_line();
+    let is_about_more = |token: &Token| {
+        let comment = token.text(text).to_lowercase();
+        is_code(&comment) || ABOUT_FILE.iter().any(|word| comment.contains(word))
+    };
+    (starts_line && heading.iter().any(has_ruler) && !heading.iter().any(is_about_more))
+        .then_some(start)
 }
 
 /// Checks whether a token above a removed definition is a comment that has to stay.

@@ -22,6 +22,7 @@ declare_lint! {
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
     reported_for: Unit,
+    reads_only_names: true,
     passes: [RootPass(check_rootform), ModulePass(terraform::check)],
 }
 

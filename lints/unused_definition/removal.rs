@@ -20,8 +20,8 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut FileDiagn
     let module = context.module;
     let sources = context.sources();
     let files = context.files();
-    // A part that cannot be read may use any definition.
-    if !module.gaps.is_empty() {
+    // A part that cannot be read may use any definition, and so may `var[name]`.
+    if !module.gaps.is_empty() || context.typing().has_invalid_reference() {
         return;
     }
 

@@ -10,6 +10,7 @@ declare_lint! {
     group: Pedantic,
     summary: "required provider that the module does not use",
     languages: [Terraform],
+    reads_only_names: true,
     passes: [ModulePass(check)],
 }
 

@@ -2,7 +2,6 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::Fix;
 use crate::span::Span;
 use crate::suggest::did_you_mean;
 use crate::text::listed;
@@ -21,7 +20,7 @@ pub(crate) enum Accepted<'a> {
 pub(crate) fn invalid(span: Span, name: &str, value: &str, accepted: Accepted<'_>) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, format!("invalid value `{value}` for `{name}`"));
     match accepted {
-        Accepted::Similar(suggestion, Some(span)) => diagnostic.fix(Fix::rename(span, suggestion)),
+        Accepted::Similar(suggestion, Some(span)) => diagnostic.suggest(span, suggestion),
         Accepted::Similar(suggestion, None) => diagnostic.help(did_you_mean(suggestion)),
         Accepted::Many => diagnostic.help("see the documentation for the allowed values"),
         Accepted::Values(values) if values.is_empty() => {

@@ -94,6 +94,11 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
         Vec::new()
     }
 
+    /// Checks whether the file at `path` only works with releases that are newer than the tables of its language.
+    fn needs_newer_tool(&self, _path: &Path, _files: Files<'_>) -> bool {
+        false
+    }
+
     /// Returns the handler of the editor requests that are specific to the language.
     fn editor(&self) -> &'static dyn editor::Editor {
         &editor::Basic

@@ -45,6 +45,8 @@ pub(crate) struct EnabledPass {
 pub(crate) struct Passes {
     pub(crate) enabled: Vec<EnabledPass>,
     pub(crate) options: Options,
+    /// Whether `options` are only those of the first file of a unit, and other files have different ones.
+    pub(crate) has_mixed_options: bool,
     /// The custom lints that may be enabled for any file with the same configuration.
     pub(crate) custom: Vec<Arc<CustomLint>>,
     /// The names of all custom lints of the configuration.

@@ -1,4 +1,5 @@
 # Build definitions of Docker Bake.
+# Describes Buildx 0.34.
 
 body {
   # Each attribute at the top level defines a variable.

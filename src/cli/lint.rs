@@ -156,12 +156,13 @@ fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
     let formats = args.report.iter().map(|report| report.format).chain([args.format]);
     let root =
         checkout::root(formats, paths().chain(args.files.paths.iter().map(PathBuf::as_path)));
-    let mut report = match Reports::begin(&args.report, paths(), &root, output) {
+    let custom = project.as_ref().map(|project| project.custom_lints()).unwrap_or_default();
+    let mut report = match Reports::begin(&args.report, paths(), &root, &custom, output) {
         Ok(files) => Report::new(args, mode, files, root, output),
         Err(status) => return status,
     };
     if report.shows_diagnostics() {
-        report.write(output, &report.reporter.begin());
+        report.write(output, &report.reporter.begin_with(&custom));
     }
     let status = unreadable.map_or(Status::Success, |file| {
         report.unchecked(&file, output);

@@ -5,6 +5,7 @@
 
 use super::output::Output;
 use super::status::Status;
+use crate::analysis::custom::CustomLint;
 use crate::omission::Omission;
 use crate::report::order::by_importance;
 use crate::report::{Counts, FileReport, OutputFormat, Reporter, Root, Style};
@@ -14,6 +15,7 @@ use clap::ValueEnum;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, BufWriter, Seek, Write};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// A value of `--report`.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -71,6 +73,7 @@ impl Reports {
         wanted: &[Wanted],
         inputs: impl Iterator<Item = &'p Path>,
         root: &Root,
+        custom: &[Arc<CustomLint>],
         output: &mut Output,
     ) -> Result<Self, Status> {
         if let Some(path) = named_twice(wanted) {
@@ -89,7 +92,7 @@ impl Reports {
             reports.has_sarif |= *format == OutputFormat::Sarif;
             let reporter = Reporter::of(*format, Style::default()).rooted(root.clone());
             let target = Target::open(path).and_then(|mut target| {
-                target.write(&reporter.begin())?;
+                target.write(&reporter.begin_with(custom))?;
                 Ok(target)
             });
             let mut file = ReportFile {

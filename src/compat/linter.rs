@@ -59,7 +59,9 @@ impl LintedFile {
         let filter = lint::Filter {
             directives: &self.directives,
             is_wanted: &|name| lint::find(name).is_none_or(&wanted),
-            has_unit: whole_root,
+            is_conclusive: &|name| {
+                whole_root || lint::Declaration::named(name).is_some_and(|lint| !lint.needs_unit())
+            },
             refuted: self.refuted,
         };
         filter.apply(self.diagnostics)

@@ -1,5 +1,6 @@
 //! The files that Git ignores, and those whose values are therefore secret.
 
+use super::git_excludes::GitExcludes;
 use super::{Derived, Files, Listing, SMALL_FILE, Storage, parent};
 use crate::source::absolute;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
@@ -29,7 +30,11 @@ impl Derived for IgnoreRules {
             None if files.storage() == Storage::Disk && files.is_git_root(directory) => {
                 let (of_user, _) = GitignoreBuilder::new(directory).build_global();
                 rules.add(of_user);
-                rules.add_file(directory, ".git/info/exclude", files);
+
+                let GitExcludes { configured, info } = &*files.get(directory);
+                for text in configured.iter().chain(info) {
+                    rules.add_text(directory, text);
+                }
             }
             None => {}
         }
@@ -54,6 +59,10 @@ impl IgnoreRules {
         let Some(path) = files.file(directory, name) else { return };
         let Some(text) = files.text_up_to(&path, SMALL_FILE) else { return };
 
+        self.add_text(directory, &text);
+    }
+
+    fn add_text(&mut self, directory: &Path, text: &str) {
         let mut builder = GitignoreBuilder::new(directory);
         for line in text.trim_start_matches('\u{feff}').lines() {
             // As in Git, invalid lines have no effect.
@@ -81,6 +90,20 @@ impl Files<'_> {
         self.is_ignored_directory(&absolute(from, path)) && !self.is_ignored_directory(from)
     }
 
+    /// Checks whether `link` is a symlink to a path that Git ignores, and that each user therefore sets up.
+    pub(crate) fn links_to_ignored_path(self, link: &Path) -> bool {
+        let directory = self.real_path(parent(link));
+        link.read_link().is_ok_and(|target| {
+            absolute(&directory, &target).starts_with(self.repository(&directory))
+                && self.is_build_product(&directory, &target)
+        })
+    }
+
+    /// Checks whether the repository of `directory` sets `core.excludesFile`, which a search does not read.
+    pub(crate) fn has_configured_excludes(self, directory: &Path) -> bool {
+        self.get::<GitExcludes>(&self.repository(directory)).configured.is_some()
+    }
+
     /// Checks whether the configuration or an ignore file of the repository skips `directory`.
     pub(crate) fn is_skipped(self, directory: &Path) -> bool {
         self.is_ignored_directory(directory) || self.is_excluded(directory)
@@ -102,7 +125,7 @@ impl Files<'_> {
         !self.is_git_root(directory) && self.is_ignored(directory, true)
     }
 
-    fn is_ignored(self, path: &Path, is_directory: bool) -> bool {
+    pub(crate) fn is_ignored(self, path: &Path, is_directory: bool) -> bool {
         path.parent().is_some_and(|above| self.get::<IgnoreRules>(above).ignore(path, is_directory))
     }
 }

@@ -8,6 +8,7 @@
 mod all_entries;
 mod cache;
 mod disk;
+mod git_excludes;
 mod ignored;
 mod parsed;
 mod repository;

@@ -24,6 +24,7 @@ macro_rules! declare_lint {
         $(options: $options:expr,)?
         $(reported_for: $reported_for:ident,)?
         $(is_self_contained: $is_self_contained:literal,)?
+        $(reads_only_names: $reads_only_names:literal,)?
         $(passes: [$($pass:ident($check:path)),+ $(,)?],)?
     ) => {
         pub(crate) const NAME: &str = $name;
@@ -40,6 +41,7 @@ macro_rules! declare_lint {
             $(options: &$options,)?
             $(reported_for: Some($crate::lint::ReportedFor::$reported_for),)?
             $(is_self_contained: $is_self_contained,)?
+            $(reads_only_names: $reads_only_names,)?
             $(passes: &[$(&$pass($check)),+],)?
             ..$crate::lint::Declaration::DEFAULT
         };
@@ -73,6 +75,8 @@ pub(crate) struct Declaration {
     /// Whether the diagnostics of its passes do not depend on any file outside of the unit. The repository
     /// is then not searched for files that could refute them.
     pub(crate) is_self_contained: bool,
+    /// Whether it needs no values, schemas or called modules, and so finds everything without them.
+    pub(crate) reads_only_names: bool,
     pub(crate) passes: &'static [&'static dyn Pass],
 }
 
@@ -122,6 +126,7 @@ impl Declaration {
         options: &[],
         reported_for: None,
         is_self_contained: false,
+        reads_only_names: false,
         passes: &[],
     };
 

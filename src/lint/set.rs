@@ -64,6 +64,7 @@ impl LintSet {
         let mut passes = Passes {
             enabled: Vec::new(),
             options,
+            has_mixed_options: false,
             custom: Vec::new(),
             custom_names: Vec::new(),
             built_in: Vec::new(),

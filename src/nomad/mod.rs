@@ -6,8 +6,8 @@ use crate::db::ParsedFile;
 use crate::diagnostic::Severity;
 use crate::languages::{Family, FileType};
 use crate::messages::{
-    duplicate_block, duplicate_labels, missing_attribute, non_constant_value, out_of_bounds,
-    value_not_permitted,
+    duplicate_block, duplicate_labels, invalid_type, missing_attribute, non_constant_value,
+    out_of_bounds, value_not_permitted,
 };
 use crate::schema::built_in::BuiltIn;
 use crate::suggest::similar_name;
@@ -107,7 +107,7 @@ impl Rules for Nomad {
     fn check(&self, checker: &mut Checker<'_>) {
         checker.check_duplicates(false);
         checker.require_sentences();
-        checker.reject_optional();
+        checker.reject_optional(invalid_type::no_optional);
         for group in checker.unit.select("job.group") {
             groups::check(checker, group);
         }

@@ -1,4 +1,5 @@
 # Job specifications of Nomad.
+# Describes Nomad 1.11.
 
 body {
   block_header "variable" {

@@ -1,5 +1,6 @@
 # The components that are built into Packer, by the type and the first label of their blocks.
 # `packer.schema.hcl` has what all blocks of a type have in common.
+# Describes Packer 1.16.
 
 body {
   block_header "provisioner" {
@@ -192,6 +193,33 @@ body {
           attribute "strip_path" { type = bool }
           attribute "strip_time" { type = bool }
           attribute "custom_data" { type = map(string) }
+        }
+      }
+
+      block_header "provenance" {
+        body {
+          attribute "provenance" { type = bool }
+          attribute "build_type" { type = string }
+          attribute "output_dir" { type = string }
+          attribute "template" { type = string }
+          attribute "only_builds" { type = list(string) }
+          attribute "user_variables" { type = map(string) }
+          attribute "source_uri" { type = string }
+          attribute "sbom" { type = bool }
+          attribute "sbom_format" { type = string }
+          attribute "sbom_scan_path" { type = string }
+          attribute "sbom_scope" { type = string }
+          attribute "sbom_exclude" { type = list(string) }
+          attribute "signing_mode" { type = string }
+          attribute "signer" { type = string }
+          attribute "key" { type = string }
+          attribute "verifier" { type = string }
+          attribute "fulcio_url" { type = string }
+          attribute "rekor_url" { type = string }
+          attribute "upload_tlog" { type = bool }
+          attribute "trusted_root_path" { type = string }
+          attribute "keyless_identity" { type = string }
+          attribute "keyless_oidc_issuer" { type = string }
         }
       }
 

@@ -19,8 +19,9 @@ use crate::table_checker::{
     VARIABLE, failure, functions, is_default, object,
 };
 use crate::types::{Problem, Reference, Type};
+use crate::version::Release;
 use foldhash::HashSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 pub(crate) static PACKER: Tool = Tool {
@@ -33,6 +34,9 @@ pub(crate) static PACKER: Tool = Tool {
     reads_directory: true,
     rules: &Packer,
 };
+
+/// The release that the tables describe.
+const NEWEST: Release = Release::new(1, 16);
 
 const LOCAL: Kind = Kind {
     definers: &[Definer::label("local"), Definer::Attributes { block_type: "locals" }],
@@ -127,6 +131,10 @@ impl Rules for Packer {
         files.aliases(item.path()).len() > 1
     }
 
+    fn needs_newer_tool(&self, paths: &[PathBuf], files: Files<'_>) -> bool {
+        requirements::required_version(paths, files).is_at_least(NEWEST.next())
+    }
+
     fn check(&self, checker: &mut Checker<'_>) {
         let builds = checker.unit.select("build");
         let files_with_builds: HashSet<_> = builds.iter().map(|build| build.file).collect();
@@ -146,7 +154,6 @@ impl Rules for Packer {
                 builds::check_bucket(checker, attribute);
             }
         }
-        checker.reject_optional();
         requirements::check(checker);
         if files_with_builds.is_empty() {
             // These files are parts that a script puts together.

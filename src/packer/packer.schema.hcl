@@ -1,4 +1,5 @@
 # Templates of Packer. Plugins define the rest of the open bodies.
+# Describes Packer 1.16.
 
 body {
   block_header "variable" {

@@ -1,15 +1,45 @@
 //! The versions and plugins that a template requires.
 
-use crate::diagnostic::Diagnostic;
-use crate::messages::{invalid_value, invalid_version, missing_attribute, unknown_attribute};
+use crate::db::{Files, ParsedFile};
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::messages::{
+    invalid_type, invalid_value, invalid_version, missing_attribute, unknown_attribute,
+};
 use crate::table_checker::{Checker, Item, has_placeholder};
 use crate::types::Type;
-use crate::version::Constraint;
+use crate::version::{Constraint, Release};
+use std::path::PathBuf;
 
 /// The attributes of a required plugin.
 const KEYS: [&str; 2] = ["source", "version"];
 
+/// The first release with optional attributes in types.
+const OPTIONAL: Release = Release::new(1, 16);
+
+/// Returns the versions of Packer that all of these files allow.
+pub(super) fn required_version(paths: &[PathBuf], files: Files<'_>) -> Constraint {
+    let mut versions = Constraint::default();
+    for path in paths {
+        let file = files.get::<ParsedFile>(path);
+        let settings = file
+            .document()
+            .into_iter()
+            .flat_map(|document| document.top_level().blocks("packer", 0));
+        for written in settings.filter_map(|block| block.attribute("required_version")?.literal()) {
+            versions.clauses.extend(Constraint::parse(&written.text).unwrap_or_default().clauses);
+        }
+    }
+    versions
+}
+
 pub(super) fn check(checker: &mut Checker<'_>) {
+    let versions = required_version(&checker.unit.paths, checker.files);
+    if !versions.is_at_least(OPTIONAL) {
+        let severity = Severity::error_if(versions.is_before(OPTIONAL));
+        checker
+            .reject_optional(|span| invalid_type::optional_in_old_packer(span).at_most(severity));
+    }
+
     for version in checker.unit.select("packer.required_version") {
         checker.expect_versions(version);
     }

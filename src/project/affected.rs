@@ -9,6 +9,7 @@ use super::{Project, analyzers};
 use crate::analysis::Analyzer;
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
+use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Semantics};
 use foldhash::{HashMap, HashSet};
 use std::any::Any;
@@ -28,6 +29,17 @@ impl Project {
         for entry in self.entries_unless_ignored(&affected) {
             self.add(entry, Purpose::Affected);
         }
+    }
+
+    /// Checks whether a diagnostic refers to one of the given files, such as the input that it fails with.
+    pub(super) fn has_cause_in_change(&self, diagnostic: &Diagnostic) -> bool {
+        let files = self.workspace.files();
+        let related = diagnostic.related.iter().filter_map(|related| related.file.as_ref());
+
+        related.flat_map(|file| files.aliases(&self.key(&file.path))).any(|path| {
+            self.changed.iter().flatten().any(|changed| *changed == path)
+                || self.position(&path).is_some_and(|at| self.files[at].is_requested())
+        })
     }
 
     /// Returns the paths of the files that the files of the project can break. Files that were given but are

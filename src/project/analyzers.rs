@@ -68,15 +68,26 @@ impl Engine for Services {
         let mut all = paths.map(|path| Settings::of(path, &files.config(path), files));
         // The empty path is the key for the settings of files without a configuration.
         let first = all.next().unwrap_or_else(|| files.get(Path::new("")));
-        let reported = all.fold(first.reported, |union, settings| union.or(settings.reported));
-        if reported == first.reported {
+
+        let mut reported = first.reported;
+        let mut has_mixed_options = false;
+        for settings in all.filter(|settings| !Arc::ptr_eq(settings, &first)) {
+            reported = reported.or(settings.reported);
+            has_mixed_options |= settings.passes.options != first.passes.options;
+        }
+        if reported == first.reported && !has_mixed_options {
             return Arc::clone(&first.passes);
         }
 
-        // The files enable different lints, so all of those lints run, with the options of the first file.
+        // A lint runs if any of the files enables it.
         let passes = reported.passes(first.passes.options.clone());
         let Passes { custom, custom_names, .. } = &*first.passes;
-        Arc::new(Passes { custom: custom.clone(), custom_names: custom_names.clone(), ..passes })
+        Arc::new(Passes {
+            has_mixed_options,
+            custom: custom.clone(),
+            custom_names: custom_names.clone(),
+            ..passes
+        })
     }
 
     fn file_report(&self, path: &Path, files: Files<'_>) -> Arc<FileReport> {

@@ -8,7 +8,6 @@ use super::file::{File, FileDiagnostics, Purpose, State};
 use crate::analysis::FileReport;
 use crate::baseline::{Baseline, FILE_NAME, Key, Pairing, pair};
 use crate::db::{ParsedFile, parent};
-use crate::lint::settings::Settings;
 use crate::source::temp_file::write_whole;
 use crate::source::{Source, sentence};
 use crate::span::Span;
@@ -206,7 +205,6 @@ impl Project {
 
         let mut result = self.start_comparison();
         let comparisons = self.map(&self.files, |file| self.compare_file(file));
-        let broken_units = self.units_with_syntax_errors(&comparisons);
 
         for (file, FileComparison { found_keys, unmatched }) in self.files.iter().zip(comparisons) {
             let Some(baseline) = self.baselines.for_file(file) else { continue };
@@ -216,15 +214,9 @@ impl Project {
             }
             result.hidden += baseline.entries.len() - unmatched.len();
 
-            // A syntax error stops some checks in the whole unit.
-            let is_fully_checked = !is_skipped
-                && self.reports_everything_in(file)
-                && !broken_units.contains(file.unit().unwrap_or(&file.key));
-            let settings = Settings::of(&file.key, &file.entry.config, self.workspace.files());
-
             let mut entries: Vec<Key> = found_keys.into_iter().flatten().collect();
             for key in unmatched {
-                if is_fully_checked && settings.reports(&key.lint) {
+                if self.could_find(&key.lint, file) {
                     result.fixed += 1;
                 } else {
                     entries.push(key.clone());
@@ -237,25 +229,16 @@ impl Project {
         result
     }
 
-    /// Returns the paths of the units with a syntax error, given the comparison of each file. A file without
-    /// a unit counts as its own.
-    fn units_with_syntax_errors(&self, comparisons: &[FileComparison<'_>]) -> BTreeSet<&Path> {
-        let mut units = BTreeSet::new();
-        for (file, comparison) in self.files.iter().zip(comparisons) {
-            let has_syntax_error = comparison.found_keys.contains(&None);
-            if has_syntax_error {
-                units.insert(file.unit().unwrap_or(&file.key));
-            }
-        }
-        units
-    }
+    /// Checks whether the last check would have reported each diagnostic of `lint` in a file.
+    fn could_find(&self, lint: &str, file: &File) -> bool {
+        let Some(checked) = file.checked() else { return false };
 
-    /// Checks whether a run can report all diagnostics of a file. It cannot if the rest of the unit is not
-    /// read from the disk, if only the errors of the file are reported, or if the file cannot be read.
-    fn reports_everything_in(&self, file: &File) -> bool {
+        // Standard input is not the text that the entries are about.
         self.is_on_disk()
             && file.purpose != Purpose::Affected
             && self.workspace.files().text(&file.key).is_some()
+            && checked.linted.settings.reports(lint)
+            && self.is_conclusive(lint, file)
     }
 
     /// Starts a comparison with copies of the baselines. The entries of files that were removed from a

@@ -43,6 +43,7 @@ impl Project {
         let mut reports: Vec<Arc<UnitReport>> = Vec::new();
         for Outcome { file: at, state, problem } in outcomes {
             self.files[at].state = state;
+            self.note_if_broken(at);
             self.problems.extend(problem.map(|problem| *problem));
 
             if let Some(checked) = self.files[at].checked()
@@ -100,6 +101,7 @@ impl Project {
             let mut known = self.problems.iter().chain(&self.root_problems);
             if !known.any(|problem| self.is_about(problem, path))
                 && let Some(problem) = self.find_read_problem(path, &report.unit)
+                && !self.is_expected_in_checkout(&problem)
             {
                 self.root_problems.push(problem);
             }

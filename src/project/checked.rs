@@ -35,7 +35,7 @@ pub(crate) struct Linted {
     pub(crate) settings: Arc<Settings>,
     /// Whether its syntax errors are merge conflicts.
     has_conflict: bool,
-    analyzer: Option<&'static dyn Analyzer>,
+    pub(super) analyzer: Option<&'static dyn Analyzer>,
 }
 
 /// A [`Linted`] file, with the summary that its analyzer needs for the check of its unit.
@@ -150,6 +150,7 @@ impl Linted {
 }
 
 /// A file with all of its diagnostics.
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(crate) struct CheckedFile {
     pub(crate) linted: Arc<Linted>,
     pub(crate) unit: Option<Arc<UnitReport>>,
@@ -168,6 +169,8 @@ pub(crate) struct CheckedFile {
     pub(crate) skip_cause: Option<Cause>,
     /// Whether it has fixes and may be written for Terraform 0.11, which would reject the fixed code.
     pub(crate) may_be_for_old_terraform: bool,
+    /// Whether it has diagnostics from the tables of its language, and its tool is newer than these.
+    pub(super) needs_newer_tool: bool,
 }
 
 impl CheckedFile {
@@ -203,8 +206,11 @@ impl Derived for CheckedFile {
             unit.is_some() && !linted.directives.is_empty() && files.aliases(path).len() > 1;
         let skip_cause = find_skip_cause(path, &linted.report, &from_unit, files);
 
-        let has_fix =
-            linted.report.diagnostics.iter().chain(&from_unit).any(|found| found.fix.is_some());
+        let all = || linted.report.diagnostics.iter().chain(&from_unit);
+        let needs_newer_tool = all()
+            .any(|found| found.assumptions.meet(Assumptions::KNOWN_RELEASE))
+            && linted.analyzer.is_some_and(|analyzer| analyzer.needs_newer_tool(path, files));
+        let has_fix = all().any(|found| found.fix.is_some());
         let may_be_for_old_terraform = has_fix && may_be_for_0_11(path, &linted.report, files);
         Self {
             linted,
@@ -216,6 +222,7 @@ impl Derived for CheckedFile {
             sensitive,
             skip_cause,
             may_be_for_old_terraform,
+            needs_newer_tool,
         }
     }
 }

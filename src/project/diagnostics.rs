@@ -3,7 +3,7 @@
 
 use super::Project;
 use super::discover::by_path;
-use super::file::{File, FileDiagnostics};
+use super::file::{File, FileDiagnostics, Purpose};
 use super::secrets::{Redactor, Secrets, spans_to_hide};
 use crate::lint::Level;
 use crate::span::Span;
@@ -56,7 +56,13 @@ impl Project {
 
     /// Returns all diagnostics of a file, without its secrets.
     pub(super) fn redacted_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
-        let mut found = file.diagnostics(self.has_whole_units())?;
+        let mut found = file.diagnostics(self)?;
+        if file.purpose == Purpose::Affected {
+            found
+                .diagnostics
+                .retain(|(level, found)| *level == Level::Deny || self.has_cause_in_change(found));
+        }
+
         let files = self.workspace.files();
         let mut redactor = Redactor::new(&file.key, found.text, found.sensitive, files);
         for (_, diagnostic) in &mut found.diagnostics {

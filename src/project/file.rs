@@ -1,19 +1,23 @@
 //! A requested file, with the results of its checks.
 
+use super::Project;
+use super::bisection::FixId;
 use super::checked::{CheckedFile, Linted};
 use super::discover::FileEntry;
 use super::skipped::Skip;
 use crate::config::Style;
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::edit::Safety;
 use crate::lint::{Filter, Level, add_from_unit, is_error};
 use crate::messages::{
     invalid_index, invalid_repetition, skipped_file, unknown_attribute, wrong_type,
+    {unknown_argument, unknown_symbol},
 };
 use crate::path::SharedPath;
 use crate::schema::find::{Schemas, Subject};
 use crate::span::Span;
-use crate::suggest::are_siblings;
+use crate::suggest::{are_siblings, is_plural_of};
+use std::collections::BTreeSet;
 use std::panic::AssertUnwindSafe;
 use std::path::Path;
 use std::sync::Arc;
@@ -26,8 +30,8 @@ pub(super) struct File {
     pub(super) purpose: Purpose,
     pub(super) style: Style,
     pub(super) state: State,
-    /// Lints whose fixes caused errors in this file and are not applied again.
-    pub(super) rejected_fixes: Vec<&'static str>,
+    /// The fixes that caused errors in this file and are not applied again.
+    pub(super) rejected_fixes: BTreeSet<FixId>,
 }
 
 /// The reason why a file is part of a project.
@@ -39,7 +43,8 @@ pub(super) enum Purpose {
     /// It is a second path of a requested file, through a symlink. The file is checked again under this path,
     /// because it can belong to a different unit there.
     Link,
-    /// A requested file can break it. Only its errors are reported.
+    /// A requested file can break it. Only its errors are reported, and the warnings whose cause is in a
+    /// changed file.
     Affected,
 }
 
@@ -112,10 +117,7 @@ impl File {
 
     /// Returns the diagnostics, if there may be any. Secrets are not redacted yet, so the result must not
     /// be shown to the user.
-    ///
-    /// `with_unit` is whether the whole unit was checked. If not, unused suppressions of lints that
-    /// check units are not reported.
-    pub(super) fn diagnostics(&self, with_unit: bool) -> Option<FileDiagnostics<'_>> {
+    pub(super) fn diagnostics(&self, project: &Project) -> Option<FileDiagnostics<'_>> {
         if let State::Skipped(skip) = self.state {
             return self.skip_diagnostic(skip);
         }
@@ -127,19 +129,22 @@ impl File {
 
         let mut found = report.diagnostics.clone();
         add_from_unit(&mut found, &checked.from_unit, &report.sensitive);
+        if checked.needs_newer_tool {
+            let from_tables =
+                found.iter_mut().filter(|found| found.assumptions.meet(Assumptions::KNOWN_RELEASE));
+            from_tables.for_each(Diagnostic::doubt);
+        }
+
         let filter = Filter {
             directives,
             is_wanted: &|name| settings.reports(name),
-            has_unit: with_unit && !checked.is_shared,
+            is_conclusive: &|name| project.is_conclusive(name, self),
             refuted: checked.refuted,
         };
         let found = filter.apply(found);
 
         let mut diagnostics: Vec<_> =
             found.into_iter().map(|found| (settings.levels.of(&found), found)).collect();
-        if self.purpose == Purpose::Affected {
-            diagnostics.retain(|(level, _)| *level == Level::Deny);
-        }
 
         for (_, diagnostic) in &mut diagnostics {
             self.limit_fix(diagnostic, checked);
@@ -159,13 +164,11 @@ impl File {
             fix.safety = Safety::Unsafe;
         }
 
-        // Names such as `zone_a` and `zone_b` are similar, but not typos of each other. Replacing one with
-        // the other would turn a visible error into valid code that is wrong.
         let text = &checked.linted.report.text;
-        let renames_to_sibling =
-            fix.as_rename().is_some_and(|edit| are_siblings(&text[edit.span.range()], &edit.text));
         let is_writable = self.purpose == Purpose::Requested;
-        if renames_to_sibling || !is_writable || self.rejected_fixes.contains(&diagnostic.lint) {
+        let is_rejected = !self.rejected_fixes.is_empty()
+            && self.rejected_fixes.contains(&FixId::of(diagnostic, text));
+        if suggests_other_thing(diagnostic, text) || !is_writable || is_rejected {
             diagnostic.fix_in_words();
         }
     }
@@ -214,4 +217,25 @@ impl File {
             .flat_map(|checked| &checked.from_unit)
             .filter(|found| is_error(found))
     }
+}
+
+/// Checks whether the fix for a supposed typo writes a name that probably means something else, as `zone_b` for
+/// `zone_a`. That would turn a visible error into valid code that is wrong.
+fn suggests_other_thing(diagnostic: &Diagnostic, text: &str) -> bool {
+    let Some([edit]) = diagnostic.fix.as_ref().map(|fix| &fix.edits[..]) else { return false };
+    if !diagnostic.assumptions.meet(Assumptions::TYPO) {
+        return false;
+    }
+
+    let names_value = match diagnostic.lint {
+        unknown_argument::NAME | unknown_attribute::NAME => true,
+        // The symbols of Rootform, whose diagnostics have codes, have no values.
+        unknown_symbol::NAME => diagnostic.code.is_none(),
+        _ => false,
+    };
+    let may_be_one_value = names_value && !text[edit.span.end as usize..].starts_with('[');
+
+    let [written, suggestion] =
+        [&text[edit.span.range()], &edit.text].map(|name| name.trim_matches('"'));
+    are_siblings(written, suggestion) || (may_be_one_value && is_plural_of(suggestion, written))
 }

@@ -2,13 +2,15 @@
 //! clearing it.
 
 use super::discover::{self, Discovered, FileEntry, LeavesOut, discover_with};
+use super::discovery_error::ProblemKind;
 use super::file::{File, Purpose, State};
-use super::{Overrides, Project, SearchedDirectory};
+use super::{Overrides, Problem, Project, SearchedDirectory};
 use crate::config::Style;
 use crate::db::{EntryKind, Request, parent};
 use crate::languages::FileType;
 use crate::path::SharedPath;
 use crate::rootform::analyzer::is_confined;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 impl Project {
@@ -69,7 +71,9 @@ impl Project {
             roots.filter_map(|root| root.given.canonicalize().ok()).collect();
 
         for entry in entries {
-            if has_config_errors && self.has_invalid_config(&entry) {
+            if (has_config_errors && self.has_invalid_config(&entry))
+                || self.is_foreign_json(&entry)
+            {
                 continue;
             }
 
@@ -112,7 +116,27 @@ impl Project {
             let found = self.workspace.files().locate(parent(&path), &path);
             !is_confined(file_type) && matches!(found, Some((_, EntryKind::File)))
         };
-        discover_with(paths, &self.discover_options(leaves_out), &may_leave)
+        let (mut found, links) =
+            discover_with(paths, &self.discover_options(leaves_out), &may_leave);
+
+        let files = self.workspace.files();
+        found.problems.retain(|problem| !self.is_expected_in_checkout(problem));
+        if leaves_out == LeavesOut::IgnoredAndExcluded {
+            for SearchedDirectory { real, .. } in &self.searched {
+                if files.has_configured_excludes(real) && !files.is_skipped(real) {
+                    let is_ignored =
+                        |path: &Path| path.starts_with(real) && files.is_ignored(path, false);
+                    found.files.retain(|entry| entry.named || !is_ignored(&self.key(&entry.path)));
+                }
+            }
+        }
+        (found, links)
+    }
+
+    /// Checks for a broken symlink whose target is not meant to be committed.
+    pub(super) fn is_expected_in_checkout(&self, problem: &Problem) -> bool {
+        matches!(problem.kind, ProblemKind::Dangling)
+            && self.workspace.files().links_to_ignored_path(&self.key(&problem.path))
     }
 
     pub(super) fn discover_options(&self, leaves_out: LeavesOut) -> discover::Options<'_> {
@@ -165,7 +189,7 @@ impl Project {
             purpose,
             style,
             state: State::Unchecked,
-            rejected_fixes: Vec::new(),
+            rejected_fixes: BTreeSet::new(),
         });
     }
 

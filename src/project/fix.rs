@@ -1,10 +1,12 @@
 //! Fixing the files of a project. Fixes are applied in memory until none remains, and then written.
 
+use super::bisection::{Batch, Bisection, FixId};
 use super::file::File;
 use super::regressions::{ErrorCounts, Regressions};
 use super::{Problem, Project};
 use crate::analysis::CountsErrors;
 use crate::config::{BlankLines, Style};
+use crate::diagnostic::Diagnostic;
 use crate::edit::Safety;
 use crate::fmt::{Formatted, Formatter};
 use crate::languages::Form;
@@ -61,6 +63,13 @@ pub(super) struct FixSelection<'a> {
     pub(super) is_migration: bool,
 }
 
+impl FixSelection<'_> {
+    fn includes(self, diagnostic: &Diagnostic) -> bool {
+        diagnostic.fix.as_ref().is_some_and(|fix| fix.safety <= self.allowed)
+            && self.lint.is_none_or(|lint| lint == diagnostic.lint)
+    }
+}
+
 /// The numbers of applied fixes, by lint and safety.
 type FixCounts = BTreeMap<(&'static str, Safety), usize>;
 
@@ -71,6 +80,8 @@ struct PendingFix {
     before: Text,
     after: String,
     counts: FixCounts,
+    /// The fixes that were applied, unless they overlap others.
+    tried: Batch,
 }
 
 /// A file with fixes that were kept.
@@ -84,7 +95,7 @@ impl Project {
     /// Applies fixes in memory until none remains that is allowed.
     ///
     /// After each round, the files and their source roots are checked again. If a file or its root
-    /// has more errors than before, the round is undone in that file.
+    /// has more errors than before, the fixes that cause them are found and left out.
     pub fn fix(&mut self, allowed: Safety) -> Fixes {
         self.fix_selected(FixSelection { allowed, file: None, lint: None, is_migration: false })
     }
@@ -96,10 +107,17 @@ impl Project {
 
         let mut fixed: BTreeMap<usize, FixedFile> = BTreeMap::new();
         let mut undone: BTreeMap<PathBuf, BTreeSet<&'static str>> = BTreeMap::new();
-        for _ in 0..MAX_ROUNDS {
-            let round = self.compute_next_round(selection);
-            if round.is_empty() {
-                break;
+        let mut bisection = Bisection::default();
+        let mut rounds = 0;
+
+        loop {
+            let trial = bisection.next_round();
+            let round = self.compute_next_round(selection, trial.as_ref());
+            if trial.is_none() {
+                if round.is_empty() || rounds == MAX_ROUNDS {
+                    break;
+                }
+                rounds += 1;
             }
 
             let causes_errors = self.apply_round(&round);
@@ -107,21 +125,23 @@ impl Project {
                 self.mark_interdependent(&round);
             }
 
-            let mut has_undone = false;
+            let mut failed = Vec::new();
             for (fix, causes_errors) in round.into_iter().zip(causes_errors) {
                 if causes_errors && !selection.is_migration {
-                    let rejected = self.undo(&fix);
-                    let path = self.files[fix.file].entry.path.clone();
-                    undone.entry(path).or_default().extend(rejected);
-                    has_undone = true;
+                    failed.push(fix);
                 } else {
                     let unfixed = FixedFile { original: fix.before, fix_count: 0 };
                     let file = fixed.entry(fix.file).or_insert(unfixed);
                     file.fix_count += fix.counts.values().sum::<usize>();
                 }
             }
-            if has_undone {
-                self.check();
+
+            for (unit, batch) in self.undo(failed) {
+                for (id, at) in bisection.fail(&unit, batch) {
+                    let file = &mut self.files[at];
+                    undone.entry(file.entry.path.clone()).or_default().insert(id.lint);
+                    file.rejected_fixes.insert(id);
+                }
             }
         }
 
@@ -157,13 +177,22 @@ impl Project {
         self.interdependent.extend(units.map(Path::to_owned));
     }
 
-    /// Restores the text from before `fix`. Returns the lints whose fixes are no longer applied to the file.
-    fn undo(&mut self, fix: &PendingFix) -> BTreeSet<&'static str> {
-        self.set_file_text(fix.file, &fix.before.text);
+    /// Restores the texts from before the `failed` fixes. Returns these fixes by their units.
+    fn undo(&mut self, failed: Vec<PendingFix>) -> BTreeMap<PathBuf, Batch> {
+        for fix in &failed {
+            self.set_file_text(fix.file, &fix.before.text);
+        }
+        self.check();
 
-        let rejected = lints_to_reject(&fix.counts);
-        self.files[fix.file].rejected_fixes.extend(&rejected);
-        rejected
+        let mut by_unit: BTreeMap<PathBuf, Batch> = BTreeMap::new();
+        for fix in failed {
+            let file = &self.files[fix.file];
+            by_unit
+                .entry(file.unit().unwrap_or(&file.key).to_owned())
+                .or_default()
+                .extend(fix.tried);
+        }
+        by_unit
     }
 
     /// Returns the change from the original text of a file to its current one, if they differ.
@@ -190,29 +219,50 @@ impl Project {
         self.set_document(&path, Some(text));
     }
 
-    /// Returns the files in which fixes can be applied, with their new texts.
-    fn compute_next_round(&self, selection: FixSelection<'_>) -> Vec<PendingFix> {
-        let indexes: Vec<usize> = match selection.file {
-            Some(only) => vec![only],
-            None => (0..self.files.len()).collect(),
+    /// Returns the files in which fixes can be applied, with their new texts. With a `trial`, only its fixes are
+    /// applied.
+    fn compute_next_round(
+        &self,
+        selection: FixSelection<'_>,
+        trial: Option<&Batch>,
+    ) -> Vec<PendingFix> {
+        let indexes: Vec<usize> = match (trial, selection.file) {
+            (Some(trial), _) => {
+                Vec::from_iter(trial.iter().map(|(_, at)| *at).collect::<BTreeSet<_>>())
+            }
+            (None, Some(only)) => vec![only],
+            (None, None) => (0..self.files.len()).collect(),
         };
 
         // After a panic, the file stays as it is and its diagnostics are reported.
         let fixes = self.map(&indexes, |&at| {
-            Problem::catch(&self.files[at].key, || self.fix_file(at, selection)).ok()?
+            Problem::catch(&self.files[at].key, || self.fix_file(at, selection, trial)).ok()?
         });
         fixes.into_iter().flatten().collect()
     }
 
     /// Computes one round of fixes for the file with the index `at`. Returns `None` if nothing changes.
-    fn fix_file(&self, at: usize, selection: FixSelection<'_>) -> Option<PendingFix> {
+    fn fix_file(
+        &self,
+        at: usize,
+        selection: FixSelection<'_>,
+        trial: Option<&Batch>,
+    ) -> Option<PendingFix> {
         let file = &self.files[at];
-        let found = file.diagnostics(self.has_whole_units())?;
+        let found = file.diagnostics(self)?;
         let text = file.text()?;
 
-        let diagnostics = found.diagnostics.iter().map(|(_, diagnostic)| diagnostic);
-        let selected =
-            diagnostics.filter(|found| selection.lint.is_none_or(|lint| lint == found.lint));
+        let mut selected = Vec::new();
+        let mut tried = Batch::new();
+        for (_, diagnostic) in
+            found.diagnostics.iter().filter(|(_, found)| selection.includes(found))
+        {
+            let id = (FixId::of(diagnostic, text), at);
+            if trial.is_none_or(|trial| trial.contains(&id)) {
+                selected.push(diagnostic);
+                tried.insert(id);
+            }
+        }
         let fixed = apply_fixes(text, selected, selection.allowed)?;
 
         let before = Text { text: text.to_owned(), sensitive: self.secrets(file) };
@@ -222,7 +272,7 @@ impl Project {
         if after == text {
             return None;
         }
-        Some(PendingFix { file: at, before, after, counts: fixed.lints })
+        Some(PendingFix { file: at, before, after, counts: fixed.lints, tried })
     }
 }
 
@@ -249,16 +299,4 @@ pub(super) fn format_fixed(file: &File, original: Option<&str>, fixed: String) -
         }
     }
     fixed
-}
-
-/// Returns the lints whose fixes are not applied again after a round that caused errors: those of
-/// unsafe fixes or, if there are none, all.
-fn lints_to_reject(counts: &FixCounts) -> BTreeSet<&'static str> {
-    let lints_with = |wanted: Safety| -> BTreeSet<_> {
-        let fixes = counts.keys().filter(|(_, safety)| *safety == wanted);
-        fixes.map(|(lint, _)| *lint).collect()
-    };
-
-    let unsafe_lints = lints_with(Safety::Unsafe);
-    if unsafe_lints.is_empty() { lints_with(Safety::Safe) } else { unsafe_lints }
 }

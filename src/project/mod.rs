@@ -8,8 +8,10 @@
 mod affected;
 mod analyzers;
 mod baseline;
+mod bisection;
 mod check;
 mod checked;
+mod conclusive;
 mod diagnostics;
 pub mod discover;
 pub mod discovery_error;
@@ -87,6 +89,8 @@ pub struct Project {
     positions: HashMap<SharedPath, usize>,
     /// The indexes of the files that have to be checked.
     unchecked: Vec<usize>,
+    /// The keys of the files with a syntax error, and of those that are encrypted.
+    broken: BTreeSet<PathBuf>,
     /// Whether a check has run before.
     has_checked: bool,
     /// The indexes of the files that were checked since an editor last asked.

@@ -176,6 +176,7 @@ impl Project {
             workspace,
             files: Vec::new(),
             positions: Default::default(),
+            broken: BTreeSet::new(),
             has_checked: false,
             unchecked: Vec::new(),
             rechecked: Default::default(),

@@ -5,7 +5,7 @@ use super::file::{Purpose, State};
 use super::not_hcl::Cause;
 use super::{Project, analyzers};
 use crate::db::ParsedFile;
-use crate::languages::{self, FileType};
+use crate::languages::{self, FileType, Semantics};
 use crate::lint::Directives;
 use crate::schema::find::Subject;
 use crate::syntax::token::TokenKind;
@@ -37,6 +37,17 @@ impl Project {
         languages::is_script(&parsed.text)
             || (!languages::has_hcl_name(path) && languages::is_environment(&parsed.text))
             || (self.is_list_of_changes() && !may_be_hcl(&parsed))
+    }
+
+    /// Checks for a `*.rf.json` file of another program, unless the user has named it.
+    pub(super) fn is_foreign_json(&self, entry: &FileEntry) -> bool {
+        entry.file_type.is_json
+            && entry.file_type.semantics() == Semantics::Rootform
+            && (!entry.named || self.is_list_of_changes())
+            && !crate::rootform::analyzer::may_be_source(
+                &self.key(&entry.path),
+                self.workspace.files(),
+            )
     }
 
     /// Adds an unrelated file as skipped. In a list of changes, unrelated files are expected, so they are

@@ -40,6 +40,7 @@ pub use summary::Counts;
 
 use crate::analysis::custom::CustomLint;
 use crate::diagnostic::Diagnostic;
+use std::sync::Arc;
 
 use crate::lint::{Declaration, Group, Level};
 use crate::omission::Omission;
@@ -187,10 +188,15 @@ impl Reporter {
 
     /// Returns the start of the report.
     pub fn begin(&self) -> Cow<'static, str> {
+        self.begin_with(&[])
+    }
+
+    /// Like [`Reporter::begin`], for a run with custom lints.
+    pub(crate) fn begin_with(&self, custom: &[Arc<CustomLint>]) -> Cow<'static, str> {
         match self.format {
             OutputFormat::Text | OutputFormat::Concise | OutputFormat::Github => "".into(),
             OutputFormat::Json => json::BEGIN.into(),
-            OutputFormat::Sarif => sarif::begin().into(),
+            OutputFormat::Sarif => logs::json(sarif::begin(custom)).into(),
             OutputFormat::Gitlab => gitlab::BEGIN.into(),
             OutputFormat::Junit => junit::BEGIN.into(),
             OutputFormat::Checkstyle => checkstyle::BEGIN.into(),

@@ -1,5 +1,5 @@
 //! Paths for tools that expect them relative to the root of a repository, with `/` as the separator
-//! or as a URI. The file system is not accessed.
+//! or as a URI.
 
 use std::path::{Component, Path, PathBuf};
 
@@ -46,7 +46,7 @@ impl Root {
     /// Returns `shown` as a URI: relative to the root if it is inside of it, otherwise a `file` URI
     /// if its absolute path is known.
     pub(super) fn uri(&self, shown: &str) -> Uri {
-        if let Some(path) = self.relative(shown) {
+        if let Some(path) = self.link_target(shown).or_else(|| self.relative(shown)) {
             return Uri { text: encoded(&joined(&path)), relative: true };
         }
         let path = clean(&self.here.join(shown));
@@ -56,6 +56,13 @@ impl Root {
         }
         let slash = if text.starts_with('/') { "" } else { "/" };
         Uri { text: format!("file://{slash}{text}"), relative: false }
+    }
+
+    /// Returns the target of a symlink, relative to the root. GitHub cannot show a result in a link.
+    fn link_target(&self, shown: &str) -> Option<PathBuf> {
+        let link =
+            Some(self.here.join(shown)).filter(|path| path.is_absolute() && path.is_symlink())?;
+        self.relative(link.canonicalize().ok()?.to_str()?)
     }
 
     fn relative(&self, shown: &str) -> Option<PathBuf> {

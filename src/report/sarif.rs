@@ -4,7 +4,10 @@
 use super::fingerprint::Fingerprints;
 use super::line_hash::LineHashes;
 use super::related::RelatedLines;
-use super::{FileReport, Root, advice, masked};
+use super::{
+    FileReport, Root, advice, masked, {unchecked, unformatted},
+};
+use crate::analysis::custom::CustomLint;
 use crate::diagnostic::{Diagnostic, Related};
 use crate::edit::{Edit, Fix, Safety};
 use crate::lint::{Declaration, Level};
@@ -12,11 +15,32 @@ use crate::lints;
 use crate::source::text::{BOM, LineIndex, has_bom};
 use crate::span::Span;
 use serde::Serialize;
+use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// Returns the start of the report, with the rules.
-pub(super) fn begin() -> String {
-    let rules =
-        lints::CATALOGUE.iter().map(|lint| written(&rule(lint))).collect::<Vec<_>>().join(",\n");
+pub(super) fn begin(custom: &[Arc<CustomLint>]) -> String {
+    let mut rules: Vec<String> = lints::CATALOGUE.iter().map(|lint| written(&rule(lint))).collect();
+    rules.push(written(&other_rule(
+        unchecked::NAME,
+        "file that cannot be read",
+        unchecked::PAGE,
+        Level::Deny,
+    )));
+    rules.push(written(&other_rule(
+        unformatted::NAME,
+        "file that is not formatted",
+        unformatted::PAGE,
+        Level::Deny,
+    )));
+
+    // Several configurations can define a name.
+    let custom: BTreeMap<_, _> = custom.iter().map(|lint| (lint.name, lint)).collect();
+    for (name, lint) in custom {
+        rules.push(written(&other_rule(name, &lint.message, &lint.page(), lint.level)));
+    }
+
+    let rules = rules.join(",\n");
     let version = env!("CARGO_PKG_VERSION");
     let about = env!("CARGO_PKG_DESCRIPTION");
     format!(
@@ -76,11 +100,11 @@ struct File<'a> {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Rule {
+struct Rule<'a> {
     id: &'static str,
-    short_description: Text<&'static str>,
+    short_description: Text<&'a str>,
     full_description: Text<String>,
-    help: Help,
+    help: Help<'a>,
     default_configuration: Configuration,
     properties: RuleProperties,
 }
@@ -91,9 +115,9 @@ struct Text<T> {
 }
 
 #[derive(Serialize)]
-struct Help {
-    text: &'static str,
-    markdown: &'static str,
+struct Help<'a> {
+    text: &'a str,
+    markdown: &'a str,
 }
 
 #[derive(Serialize)]
@@ -224,7 +248,7 @@ fn description(lint: &Declaration) -> String {
     if text.ends_with('.') { text } else { lint.summary.to_owned() }
 }
 
-fn rule(lint: &Declaration) -> Rule {
+fn rule(lint: &Declaration) -> Rule<'static> {
     let level = lint.group.default_level();
     Rule {
         id: lint.name,
@@ -238,6 +262,21 @@ fn rule(lint: &Declaration) -> Rule {
         properties: RuleProperties {
             tags: std::iter::once(lint.group.name()).chain(lint.codes.iter().copied()).collect(),
         },
+    }
+}
+
+/// Returns the rule for a name that is not that of a built-in lint.
+fn other_rule<'a>(id: &'static str, summary: &'a str, page: &'a str, level: Level) -> Rule<'a> {
+    Rule {
+        id,
+        short_description: Text { text: summary },
+        full_description: Text { text: summary.to_owned() },
+        help: Help { text: page, markdown: page },
+        default_configuration: Configuration {
+            enabled: level != Level::Allow,
+            level: level.word(),
+        },
+        properties: RuleProperties { tags: Vec::new() },
     }
 }
 

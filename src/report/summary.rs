@@ -25,7 +25,9 @@ impl Counts {
         Self {
             errors: usize::from(level == Level::Deny),
             warnings: usize::from(level == Level::Warn),
-            fixable: usize::from(safety == Some(Safety::Safe)),
+            fixable: usize::from(
+                safety == Some(Safety::Safe) || super::unformatted::is_fixable(diagnostic),
+            ),
             unsafely_fixable: usize::from(safety == Some(Safety::Unsafe)),
         }
     }

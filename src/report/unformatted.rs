@@ -24,3 +24,8 @@ pub(crate) fn changed(text: &str, formatted: &str) -> Diagnostic {
 pub(crate) fn rejected(reason: &Rejection) -> Diagnostic {
     Diagnostic::new(NAME, Span::default(), format!("cannot format the file: {reason}"))
 }
+
+/// Checks whether a diagnostic is from [`changed`]. It has no edits, but `rf check --fix` resolves it.
+pub(super) fn is_fixable(diagnostic: &Diagnostic) -> bool {
+    diagnostic.lint == NAME && diagnostic.help.is_some()
+}

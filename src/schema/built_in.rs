@@ -7,7 +7,11 @@ use super::load::{Options, load};
 use super::match_body::{BodyContents, Fault, names};
 use super::validate::check_built_in;
 use super::{Body, BodyId, Schema};
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::messages::{
+    invalid_label, invalid_value, non_constant_value, unknown_attribute, unknown_block,
+    value_not_permitted, wrong_type,
+};
 use crate::source::Documents;
 use crate::suggest::similar_name;
 use crate::syntax::document::{Block, Document};
@@ -111,4 +115,18 @@ pub(super) fn may_be_new(fault: &Fault<'_, '_>, body: &Body, grammar: Option<&Sc
     };
     known.iter().all(|known| similar_name(name, &[known]).is_none())
         && !grammar.is_some_and(is_misplaced)
+}
+
+/// Marks a diagnostic that a newer release of the tool could make wrong, by adding a name or a value.
+pub(crate) fn from_table(found: Diagnostic) -> Diagnostic {
+    const OPEN_ENDED: [&str; 7] = [
+        invalid_label::NAME,
+        invalid_value::NAME,
+        non_constant_value::NAME,
+        unknown_attribute::NAME,
+        unknown_block::NAME,
+        value_not_permitted::NAME,
+        wrong_type::NAME,
+    ];
+    if OPEN_ENDED.contains(&found.lint) { found.given(Assumptions::KNOWN_RELEASE) } else { found }
 }

@@ -12,6 +12,7 @@ use crate::messages::{
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::syntax::document::{Block, BodyRef, ValueRef};
+use crate::syntax::token::TokenKind;
 
 /// Context of a fault in a body, from which its diagnostic is created.
 #[derive(Clone, Copy, Debug)]
@@ -39,7 +40,19 @@ impl Fault<'_, '_> {
         match self {
             Self::UnknownAttribute(attribute) => {
                 let name = &attribute.name;
-                unknown_attribute::unknown(name, body, hint(name, false, place))
+                let hint = hint(name, false, place);
+                let fitting = match hint {
+                    Hint::Rename(suggestion, _) if is_written_as_collection(attribute.value) => {
+                        Some(suggestion)
+                    }
+                    _ => None,
+                };
+
+                let mut diagnostic = unknown_attribute::unknown(name, body, hint);
+                if let Some(suggestion) = fitting {
+                    diagnostic.confirm_suggestion(&name.text, suggestion);
+                }
+                diagnostic
             }
             Self::UnknownBlock(block) => {
                 let name = &block.block_type;
@@ -102,6 +115,15 @@ fn hint<'s>(name: &Name, of_blocks: bool, place: FaultContext<'s>) -> Hint<'s> {
         at_top: of_blocks && place.schema.top_declares(&name.text),
         names,
     })
+}
+
+fn is_written_as_collection(value: ValueRef<'_>) -> bool {
+    match value {
+        ValueRef::Json(value) => !value.is_scalar(),
+        ValueRef::Native(tokens) => tokens.first().is_some_and(|first| {
+            matches!(first.kind, TokenKind::OpenBracket | TokenKind::OpenBrace)
+        }),
+    }
 }
 
 fn wrong_labels(block: &Block, declared: &BlockSchema, quoted: bool) -> Diagnostic {

@@ -42,7 +42,7 @@ impl Replacer {
     /// - its content has changed since `source` was read;
     /// - another process keeps it locked. Two runs of `rf` lock the file, so that neither
     ///   overwrites the changes of the other;
-    /// - its owner or group cannot be preserved;
+    /// - its owner, its group or its access control list cannot be preserved;
     /// - it has several hard links. Renaming would leave the old text under the other names.
     ///   Writing in place could lose the text, and would change copies that were made by linking,
     ///   such as backups.
@@ -51,8 +51,8 @@ impl Replacer {
     /// is killed, the hidden file may remain; the next run that writes to the directory removes it.
     ///
     /// `fsync` is not called: it would take minutes for thousands of files, common file systems
-    /// write the data before the rename, and a source can be formatted again. Extended attributes
-    /// and access control lists are not preserved.
+    /// write the data before the rename, and a source can be formatted again. Extended attributes are
+    /// preserved on Unix, and with them the access control lists of Linux.
     pub fn replace(&self, source: &Source, new_text: &str) -> Result<(), ReplaceError> {
         // No temporary file exists yet, so a signal can terminate the process while it waits for the lock.
         let (target, old) = self.prepare(source)?;
@@ -128,7 +128,7 @@ fn replace_file(
     file.write_all(&new_bytes)?;
     keep_owner(file.as_file(), &old.metadata)?;
     // After the owner, because changing the owner clears the set-user-ID bit.
-    file.as_file().set_permissions(old.metadata.permissions())?;
+    super::access::copy(target, file.as_file())?;
     match now(target, &old.metadata, &old_bytes, &new_bytes)? {
         Now::New => Ok(()),
         Now::Old => rename(file, target),

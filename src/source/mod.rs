@@ -2,6 +2,7 @@
 //! ([`atomic_write`]) with temporary files ([`temp_file`]) that are removed on signals
 //! ([`signals`]).
 
+mod access;
 pub mod atomic_write;
 mod boundary;
 mod documents;

@@ -55,6 +55,9 @@ pub(crate) fn write_whole(
 ) -> io::Result<()> {
     undivided(|| {
         let mut file = create(directory_of(path), Readers::Everybody)?;
+        if path.is_file() {
+            super::access::copy(path, file.as_file())?;
+        }
         content(file.as_file_mut())?;
         let named = if over { file.persist(path) } else { file.persist_noclobber(path) };
         named.map(drop).map_err(|failure| failure.error)

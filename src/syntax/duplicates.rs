@@ -64,15 +64,23 @@ pub struct ObjectKeys<'a> {
     text: &'a str,
     tokens: &'a [Token],
     /// Keys of all open objects.
-    keys: Vec<(Cow<'a, str>, Span)>,
+    keys: Vec<(Key<'a>, Span)>,
     objects: Vec<usize>,
     repeated: Vec<RepeatedKey>,
 }
 
-struct RepeatedKey {
-    name: String,
+#[derive(PartialEq, Eq, Hash)]
+struct Key<'a> {
+    name: Cow<'a, str>,
+    /// Whether `name` is the source of an expression, and not its value.
+    is_computed: bool,
+}
+
+pub(super) struct RepeatedKey {
+    pub(super) name: String,
+    pub(super) is_computed: bool,
     first: Span,
-    again: Span,
+    pub(super) again: Span,
 }
 
 impl<'a> ObjectKeys<'a> {
@@ -84,15 +92,17 @@ impl<'a> ObjectKeys<'a> {
     /// Returns the `duplicate-object-key` diagnostics.
     pub fn diagnostics(self) -> Vec<Diagnostic> {
         let report = |key: &RepeatedKey| {
-            let name: String = key.name.escape_debug().take(LONGEST_NAME).collect();
+            let name =
+                if key.is_computed { key.name.clone() } else { key.name.escape_debug().collect() };
+            let name: String = name.chars().take(LONGEST_NAME).collect();
             duplicate_object_key::duplicate(&name, key.first, key.again)
         };
         self.repeated.iter().map(report).collect()
     }
 }
 
-/// Returns the keys in an expression that their object already has, each with its span.
-pub(super) fn repeated_keys(expression: &str) -> Vec<(String, Span)> {
+/// Returns the keys in an expression that their object already has.
+pub(super) fn repeated_keys(expression: &str) -> Vec<RepeatedKey> {
     const BEFORE: &str = "a = (";
     let text = format!("{BEFORE}{expression}\n)\n");
     let tokens = lex(&text);
@@ -101,7 +111,10 @@ pub(super) fn repeated_keys(expression: &str) -> Vec<(String, Span)> {
     let in_expression = |span: Span| {
         Span::new(span.start as usize - BEFORE.len(), span.end as usize - BEFORE.len())
     };
-    keys.repeated.into_iter().map(|key| (key.name, in_expression(key.again))).collect()
+    keys.repeated
+        .into_iter()
+        .map(|key| RepeatedKey { again: in_expression(key.again), ..key })
+        .collect()
 }
 
 impl Events for ObjectKeys<'_> {
@@ -115,14 +128,24 @@ impl Events for ObjectKeys<'_> {
         let literal = &self.tokens[literal];
         let Some((first, last)) = key.first().zip(key.last()) else { return };
         if let Some(name) = name(self.text, literal, in_parentheses) {
-            self.keys.push((name, first.span.to(last.span)));
+            self.keys.push((Key { name, is_computed: false }, first.span.to(last.span)));
         }
+    }
+
+    fn computed_key(&mut self, key: Range<usize>) {
+        let span = self.tokens[key.start].span.to(self.tokens[key.end - 1].span);
+        self.keys.push((Key { name: self.text[span.range()].into(), is_computed: true }, span));
     }
 
     fn close_object(&mut self) {
         let start = self.objects.pop().unwrap_or(0);
-        for_each_twice(&self.keys[start..], |name, first, again| {
-            self.repeated.push(RepeatedKey { name: name.to_string(), first, again });
+        for_each_twice(&self.keys[start..], |key, first, again| {
+            self.repeated.push(RepeatedKey {
+                name: key.name.to_string(),
+                is_computed: key.is_computed,
+                first,
+                again,
+            });
         });
         self.keys.truncate(start);
     }
@@ -183,7 +206,7 @@ mod tests {
         );
         assert_eq!(places("o = { a = { a = 1 }, b = { a = 1 } }\n"), []);
         assert_eq!(
-            places("o = { (a) = 1, (a) = 2, \"${a}\" = 3, \"${a}\" = 4, a.b = 5, a = 6 }\n"),
+            places("o = { (a) = 1, (b) = 2, \"${f()}\" = 3, \"${f()}\" = 4, a.b = 5, a = 6 }\n"),
             []
         );
         assert_eq!(places("o = { for k, v in m : k => v }\n"), []);
@@ -209,9 +232,13 @@ mod tests {
             let at = (text.find(first).unwrap() as u32, text.rfind(second).unwrap() as u32);
             assert_eq!(places(&text), [("duplicate-object-key", second, at.0, at.1)]);
         }
-        for (first, second) in
-            [("(a)", "a"), ("(a)", "(a)"), ("(\"a\").b", "a"), ("(1)", "\"1.0\""), ("(-1)", "1")]
-        {
+        for (first, second) in [
+            ("(a)", "a"),
+            ("(a)", "\"(a)\""),
+            ("(\"a\").b", "a"),
+            ("(1)", "\"1.0\""),
+            ("(-1)", "1"),
+        ] {
             assert_eq!(places(&format!("o = {{ {first} = 1, {second} = 2 }}\n")), []);
         }
     }

@@ -18,6 +18,7 @@ pub mod other_format;
 pub mod outline;
 pub mod parse;
 pub(crate) mod pattern;
+pub(crate) mod recent;
 pub(crate) mod recent_trees;
 mod repeated_keys;
 pub(crate) mod selections;

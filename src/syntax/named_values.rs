@@ -38,6 +38,30 @@ pub(crate) fn named_values(text: &str, is_wanted: impl Fn(&str) -> bool) -> Vec<
     found
 }
 
+/// Returns the arguments of the calls of `function` in `text` that have a string or a number.
+pub(crate) fn literal_arguments(text: &str, function: &str) -> Vec<Span> {
+    let mut rests =
+        memchr::memmem::find_iter(text.as_bytes(), function).map(|at| &text[at + function.len()..]);
+    if !rests.any(|rest| rest.trim_start().starts_with(['(', '/', '#'])) {
+        return Vec::new();
+    }
+
+    let mut tokens = lex(text);
+    tokens.retain(|token| !is_trivia(token.kind));
+
+    let mut found = Vec::new();
+    let mut rest = &tokens[..];
+    while let [name, open, inside @ ..] = rest {
+        rest = &rest[1..];
+        if open.kind == TokenKind::OpenParen && name.text(text) == function {
+            let argument = value_at_start(inside);
+            rest = &inside[argument.len()..];
+            found.extend(has_literal(argument).then(|| span_of(argument)));
+        }
+    }
+    found
+}
+
 /// Checks whether the tokens of a value have a string or a number.
 pub(crate) fn has_literal(value: &[Token]) -> bool {
     use TokenKind::{HeredocText, Number, QuotedText};

@@ -3,7 +3,7 @@
 //! Each repetition is replaced with an unused name of the same length, which keeps all spans. In the
 //! tree, that name then becomes the original key in parentheses: `{ a = 1, ("a") = 2 }`.
 
-use super::duplicates::repeated_keys;
+use super::duplicates::{RepeatedKey, repeated_keys};
 use super::parse;
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::{Expression, Object, ObjectKey, Parenthesis};
@@ -21,14 +21,22 @@ pub(super) fn parse(source: &str) -> Option<Expression> {
     let words: HashSet<&str> = source.split(|c: char| !c.is_ascii_alphabetic()).collect();
     let mut originals = OriginalKeys::default();
     let mut renamed = source.to_owned();
-    for (count, (name, span)) in repeated.into_iter().enumerate() {
+    for (count, RepeatedKey { name, is_computed, again: span, .. }) in
+        repeated.into_iter().enumerate()
+    {
         let candidates = ('a'..='z').chain('A'..='Z');
         let stand_in = candidates
             .map(|letter| letter.to_string().repeat(span.len()))
             .find(|word| !words.contains(&**word) && !originals.0.contains_key(word))?;
         renamed.replace_range(span.range(), &stand_in);
+        // The spaces give the parts of a computed key their spans in the source.
+        let key = if is_computed {
+            parse::expression(&format!("({}{name})", " ".repeat(span.range().start - 1)))?
+        } else {
+            name.into()
+        };
         // Keys in different numbers of parentheses are different for hcl-edit.
-        let key = (0..=count).fold(Expression::from(name), |key, _| Parenthesis::new(key).into());
+        let key = (0..=count).fold(key, |key, _| Parenthesis::new(key).into());
         originals.0.insert(stand_in, key);
     }
     let mut expression = parse::expression(&renamed)?;

@@ -146,6 +146,10 @@ impl Analyzer for TableAnalyzer {
         tool.rules.describes(path, &files.get(path)).then(|| tool.schema.root())
     }
 
+    fn needs_newer_tool(&self, path: &Path, files: Files<'_>) -> bool {
+        tool_of(path, files).rules.needs_newer_tool(&members(path, files), files)
+    }
+
     fn editor(&self) -> &'static dyn Editor {
         &Self
     }

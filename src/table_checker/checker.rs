@@ -8,6 +8,7 @@ use crate::messages::{
 };
 use crate::omission::{OmissionKind, Omissions};
 use crate::schema::Labels;
+use crate::schema::built_in::from_table;
 use crate::schema::find::Subject;
 use crate::schema::match_body::names;
 use crate::span::Span;
@@ -157,7 +158,7 @@ impl<'a> Checker<'a> {
             if seen.insert((file, diagnostic.span, wording)) {
                 reported.push(FileDiagnostic {
                     file,
-                    diagnostic: Diagnostic { code: None, ..diagnostic },
+                    diagnostic: from_table(Diagnostic { code: None, ..diagnostic }),
                 });
             }
         }

@@ -33,7 +33,7 @@ use crate::languages::Family;
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{Body, BodyId};
 use crate::types::{Functions, Problem, Reference, Type};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 /// Description of a language.
@@ -127,6 +127,11 @@ pub(crate) trait Rules: Sync {
 
     /// Checks whether a file outside of the unit may use a name that `item` defines.
     fn is_used_elsewhere(&self, _item: Item<'_>, _name: &str, _: Files<'_>) -> bool {
+        false
+    }
+
+    /// Checks whether the unit with these files only works with releases that are newer than the tables.
+    fn needs_newer_tool(&self, _paths: &[PathBuf], _: Files<'_>) -> bool {
         false
     }
 

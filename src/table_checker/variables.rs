@@ -2,7 +2,7 @@
 
 use super::{Checker, Item};
 use crate::diagnostic::Diagnostic;
-use crate::messages::{failed_validation, invalid_type};
+use crate::messages::failed_validation;
 use crate::span::Span;
 use crate::syntax::document::ValueRef;
 use crate::syntax::token::TokenKind;
@@ -56,13 +56,13 @@ impl<'a> Checker<'a> {
     }
 
     /// Reports `optional` in the types of variables.
-    pub(crate) fn reject_optional(&mut self) {
+    pub(crate) fn reject_optional(&mut self, diagnostic: impl Fn(Span) -> Diagnostic) {
         for of in self.unit.select("variable.type") {
             let Some(ValueRef::Native(tokens)) = of.value() else { continue };
             for pair in tokens.windows(2) {
                 if of.node.text(pair[0].span) == "optional" && pair[1].kind == TokenKind::OpenParen
                 {
-                    self.report(of, invalid_type::no_optional(pair[0].span));
+                    self.report(of, diagnostic(pair[0].span));
                 }
             }
         }

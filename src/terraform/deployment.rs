@@ -86,6 +86,6 @@ pub(crate) trait Orchestrator: Sync {
 }
 
 /// Returns the orchestrator that the engine has passed to the workspace.
-pub(super) fn orchestrator(files: Files<'_>) -> &'static dyn Orchestrator {
+pub(crate) fn orchestrator(files: Files<'_>) -> &'static dyn Orchestrator {
     *files.option().expect("a project gives its workspace the orchestrator")
 }

@@ -20,6 +20,7 @@ pub(crate) mod provider_functions;
 pub(crate) mod providers;
 pub(crate) mod scripts;
 mod test_run;
+pub(crate) mod tool;
 pub(crate) mod typing;
 pub(crate) mod variable_setters;
 

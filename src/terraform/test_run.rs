@@ -5,6 +5,7 @@ use super::model::{Module, Role, Sources};
 use crate::db::{AllEntries, Files, parent};
 use crate::span::Span;
 use crate::syntax::document::{Items, Node};
+use foldhash::HashSet;
 use std::path::PathBuf;
 
 /// A `run` block, with the top level of its file.
@@ -12,6 +13,10 @@ use std::path::PathBuf;
 pub(super) struct TestRun<'a> {
     pub(super) block: Node<'a>,
     pub(super) top_level: Items<'a>,
+    /// The `variables` block of its file.
+    shared: Option<Node<'a>>,
+    /// Whether its file has a `variable` block.
+    has_declarations: bool,
 }
 
 impl<'a> TestRun<'a> {
@@ -23,11 +28,19 @@ impl<'a> TestRun<'a> {
         }
 
         let blocks = sources.blocks("run", |file| file.role == Role::Test && !file.is_json());
-        let run = |block: Node<'a>| Self {
-            block,
-            top_level: block.document().top_level_of_file(block.file),
-        };
-        blocks.into_iter().map(run).collect()
+        let mut runs = Vec::new();
+        for of_file in blocks.chunk_by(|a, b| a.file == b.file) {
+            let top_level = of_file[0].document().top_level_of_file(of_file[0].file);
+            let shared = top_level.blocks("variables", 0).next();
+            let has_declarations = top_level.find("variable").is_some();
+            runs.extend(of_file.iter().map(|&block| Self {
+                block,
+                top_level,
+                shared,
+                has_declarations,
+            }));
+        }
+        runs
     }
 
     /// Returns the directory of the module that it runs, if that is local. `owner` is the module of its file.
@@ -47,31 +60,33 @@ impl<'a> TestRun<'a> {
 
     /// Returns the attributes in its own `variables` block.
     pub(super) fn own_values(self) -> impl Iterator<Item = Node<'a>> {
-        values_in(self.block.items())
+        self.block.items().blocks("variables", 0).flat_map(attributes_in)
+    }
+
+    /// Returns the attributes that set variables for all runs of its file.
+    pub(super) fn shared_values(self) -> impl Iterator<Item = Node<'a>> {
+        self.shared.into_iter().flat_map(attributes_in)
     }
 
     /// Returns the attributes that set variables: its own, and those of the file that these do not replace.
     pub(super) fn values(self) -> Vec<Node<'a>> {
-        let mut values: Vec<Node<'a>> = self.own_values().collect();
-        let shared = values_in(self.top_level);
-        values.extend(shared.filter(|value| !self.own_values().any(|own| own.is(&value.name()))));
-        values
+        let replaced: HashSet<_> = self.own_values().map(Node::name).collect();
+        let shared = self.shared_values().filter(|value| !replaced.contains(&value.name()));
+        self.own_values().chain(shared).collect()
     }
 
-    /// Returns the addresses in `expect_failures`, such as `var.size`, without instance keys.
+    /// Returns the addresses in `expect_failures`.
     pub(super) fn expected_failures(self) -> Vec<(String, Span)> {
-        let text = self.block.document().text();
-        let list = self.block.attribute("expect_failures");
+        self.block.attribute("expect_failures").map(addresses_in).unwrap_or_default()
+    }
 
-        let mut expected = Vec::new();
-        for element in list.and_then(Node::elements).unwrap_or_default() {
-            if let Some(address) = Address::of(text, element)
-                && let Some(object) = address.first_object()
-            {
-                expected.push((address.symbol_of(object), element.span()));
-            }
-        }
-        expected
+    /// Returns the addresses to which `plan_options` limits the plan.
+    pub(super) fn targets(self) -> Vec<(String, Span)> {
+        let options = self.block.items().find("plan_options");
+        options
+            .and_then(|options| options.attribute("target"))
+            .map(addresses_in)
+            .unwrap_or_default()
     }
 
     /// Checks whether something besides its [values](Self::values) and the files of `owner` may set variables:
@@ -82,8 +97,7 @@ impl<'a> TestRun<'a> {
             let entries = files.get::<AllEntries>(directory);
             entries.0.keys().any(|name| Role::of_file(name.as_ref()) == Role::Values)
         };
-        self.top_level.find("variable").is_some()
-            || (directory != owner.directory && has_value_files())
+        self.has_declarations || (directory != owner.directory && has_value_files())
     }
 }
 
@@ -93,7 +107,19 @@ pub(super) fn is_of_own_module(run: Node<'_>) -> bool {
     !run.is_json() && run.items().find("module").is_none()
 }
 
-fn values_in(body: Items<'_>) -> impl Iterator<Item = Node<'_>> {
-    let items = body.blocks("variables", 0).flat_map(|block| block.items().iter());
-    items.filter(|item| !item.is_block())
+fn attributes_in(block: Node<'_>) -> impl Iterator<Item = Node<'_>> {
+    block.items().iter().filter(|item| !item.is_block())
+}
+
+/// Returns the addresses in a list, such as `var.size`, without instance keys.
+fn addresses_in(list: Node<'_>) -> Vec<(String, Span)> {
+    let mut addresses = Vec::new();
+    for element in list.elements().unwrap_or_default() {
+        if let Some(address) = Address::of(list.document().text(), element)
+            && let Some(object) = address.first_object()
+        {
+            addresses.push((address.symbol_of(object), element.span()));
+        }
+    }
+    addresses
 }

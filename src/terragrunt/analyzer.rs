@@ -77,6 +77,10 @@ impl Analyzer for Terragrunt {
         TableAnalyzer.grammar(path, files)
     }
 
+    fn needs_newer_tool(&self, path: &Path, files: Files<'_>) -> bool {
+        TableAnalyzer.needs_newer_tool(path, files)
+    }
+
     fn editor(&self) -> &'static dyn Editor {
         &Self
     }

@@ -9,7 +9,9 @@ use super::unify::{is_same, unify};
 use super::value::{Collection, Shape, Type};
 use crate::messages::wrong_type;
 use crate::syntax::parse::unwrapped;
-use hcl_edit::expr::{Conditional, Expression};
+use hcl_edit::Decorated;
+use hcl_edit::expr::{Conditional, Expression, TraversalOperator};
+use hcl_edit::template::Element;
 
 impl<'a> Inference<'a> {
     /// Infers the condition of a conditional, an `if` directive or a `for` expression.
@@ -100,7 +102,7 @@ impl<'a> Inference<'a> {
             && self.problems[start..].iter().any(|problem| problem.certainty == Certainty::Always);
 
         let reach = match Reach::under(condition, when) {
-            Reach::Sometimes if is_assertion(expr) => Reach::Guarded,
+            Reach::Sometimes if self.problems.len() > start && is_assertion(expr) => Reach::Guarded,
             reach => reach,
         };
         self.downgrade_problems(start, reach);
@@ -156,12 +158,39 @@ const fn is_untyped_null(value: &Type) -> bool {
     value.is_null() && value.is_unknown()
 }
 
-/// Returns whether a branch fails on purpose to show an error message, as `tobool("no such zone")` does.
-/// A space in the argument distinguishes such a message from a mistyped value or path.
+/// Returns whether a branch fails on purpose to show an error message, as `tobool("no such zone")` does. A space
+/// distinguishes such a message from a mistyped value or path, and there is nothing else to compute a result from.
 fn is_assertion(expr: &Expression) -> bool {
-    let Some(call) = unwrapped(expr).as_func_call() else { return false };
-    let Some(text) = call.args.get(0).map(unwrapped).and_then(Expression::as_str) else {
-        return false;
+    /// The functions that have no use for a sentence.
+    const FAILING: [&str; 12] = [
+        "element", "file", "index", "one", "lookup", "parseint", "regex", "tobool", "tolist",
+        "tomap", "tonumber", "toset",
+    ];
+
+    let is_message = |operand: &Expression| match unwrapped(operand) {
+        Expression::String(text) => text.trim().contains(' '),
+        Expression::StringTemplate(template) => {
+            template.iter().filter_map(Element::as_literal).any(|text| text.trim().contains(' '))
+        }
+        _ => false,
     };
-    matches!(call.name.name.as_str(), "file" | "tobool" | "tonumber") && text.contains(' ')
+    let is_filler = |operand: &Expression| match unwrapped(operand) {
+        Expression::Array(items) => items.is_empty(),
+        Expression::Object(items) => items.is_empty(),
+        other => other.is_str() || other.is_number(),
+    };
+
+    let operands: Vec<&Expression> = match unwrapped(expr) {
+        Expression::FuncCall(call) if FAILING.contains(&call.name.name.as_str()) => {
+            call.args.iter().collect()
+        }
+        Expression::Traversal(traversal) => match traversal.operators.first().map(Decorated::value)
+        {
+            Some(TraversalOperator::Index(key)) => vec![&traversal.expr, key],
+            _ => return false,
+        },
+        _ => return false,
+    };
+    operands.iter().any(|operand| is_message(operand))
+        && operands.iter().all(|operand| is_message(operand) || is_filler(operand))
 }

@@ -66,6 +66,10 @@ impl ConstraintReader<'_> {
                 None => self.fail(invalid_type::word(span, word.as_str(), false)),
             },
             Expression::FuncCall(call) if call.name.namespace.is_empty() => self.call(call, span),
+            // In OpenTofu, `symbols::net::port()` is a type from a library.
+            Expression::FuncCall(call) if call.name.namespace[0].as_str() == "symbols" => {
+                Type::UNKNOWN
+            }
             Expression::String(text) => self.fail(invalid_type::quoted(span, text.as_str())),
             _ => self.fail(invalid_type::not_a_type(span)),
         }
@@ -103,6 +107,11 @@ impl ConstraintReader<'_> {
             // The parser reads the names `null`, `true` and `false` as literals.
             ObjectKey::Expression(word @ (Expression::Null(_) | Expression::Bool(_))) => {
                 self.text.get(hcl_edit::Span::span(word)?)?
+            }
+            // Only the stand-in for a repeated key has no place in the source.
+            ObjectKey::Expression(repeated) if hcl_edit::Span::span(repeated).is_none() => {
+                self.fail(invalid_type::repeated_attribute(self.span(value)));
+                return None;
             }
             ObjectKey::Expression(other) => {
                 self.fail(invalid_type::attribute_name(self.span(other)));

@@ -300,3 +300,8 @@ fn may_parse_as(value: &Type, target: &Type) -> bool {
         _ => true,
     }
 }
+
+/// Checks whether enough is known about a value to say that it is meant for the type `target`.
+pub(crate) fn is_known_to_fit(value: &Type, target: &Type) -> bool {
+    !value.is_unknown() && !target.is_unknown() && convert(value, target).is_ok()
+}

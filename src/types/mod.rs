@@ -35,7 +35,7 @@ mod value;
 
 pub(crate) use budget::StepBudget;
 pub(crate) use constraint::declared_type;
-pub(crate) use convert::{Key, Mismatch, convert};
+pub(crate) use convert::{Key, Mismatch, convert, is_known_to_fit};
 pub(crate) use functions::{
     Functions, STANDARD_FUNCTIONS, STANDARD_TABLE, Signature, TemplateSpans, check_template_file,
     decode_yaml,

@@ -94,6 +94,8 @@ impl TemplateFile {
     pub(crate) fn new(content: Option<Arc<str>>) -> Self {
         let is_read = content.is_some();
         let text = content.unwrap_or_default();
+        // Unlike `file`, `templatefile` drops a byte order mark.
+        let text = text.strip_prefix('\u{feff}').map(Arc::from).unwrap_or(text);
         let wrapped = JsonTemplate::of(&text);
         let mut events = ObjectKeys::new(&wrapped.text, &wrapped.tokens);
         let errors = check_value(&wrapped.text, &wrapped.tokens, &mut events);

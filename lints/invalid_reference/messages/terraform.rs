@@ -14,7 +14,7 @@ pub(crate) fn bare_name(
 ) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, format!("unknown name `{name}`"));
     match suggestion {
-        Some(suggestion) => diagnostic.fix(Fix::rename(span, suggestion)),
+        Some(suggestion) => diagnostic.suggest(span, suggestion),
         None if is_interpolated => diagnostic.help("write `$${` for a literal `${`"),
         None => diagnostic.help(format!("write `\"{name}\"` for a string")),
     }

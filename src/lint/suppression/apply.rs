@@ -110,6 +110,13 @@ impl Directives {
             InnerSpans::with_starts(self.allows.iter().map(|allow| allow.span.start));
         let covers = self.covers_of(includes_unused_allow);
 
+        // A name whose lint has not run may be unused, and then needs the `allow(unused-allow)` around it.
+        for (allow, used) in self.allows.iter().zip(&*used) {
+            if allow.check_unused(is_other, used, |_| true).is_some() {
+                reported.insert(allow.span);
+            }
+        }
+
         // From last to first, because a suppression comes before the ones that it covers.
         for (index, (allow, used)) in self.allows.iter().zip(used).enumerate().rev() {
             if allow.covers_any(&reported) {

@@ -22,6 +22,7 @@ use crate::path::in_current_directory;
 use crate::schema::redact::without_source;
 use crate::source::is_outside;
 use crate::span::{Span, merged};
+use crate::syntax::named_values::literal_arguments;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -42,6 +43,7 @@ impl Derived for Secrets {
         let mut spans = report.sensitive.clone();
         if let Some(analyzer) = analyzers::of(path, files) {
             spans.extend(analyzer.secrets(path, files));
+            spans.extend(literal_arguments(text, "sensitive"));
         }
         if is_variables_file(path) && files.is_confidential(path) {
             spans.extend(all_value_spans(path, text));

@@ -9,7 +9,7 @@ mod symbols;
 
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};
-use crate::db::{Files, parent};
+use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
 use crate::languages::{FileType, Semantics};
 use crate::messages::{missing_manifest, nested_root};
@@ -21,7 +21,8 @@ use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::official_dialects::is_official;
 use crate::rootform::passes::{Peer, RootContext, check_presentation, check_root, check_source};
 use crate::rootform::root::{Linked, Root, RootKind};
-use crate::schema::{BodyId, Schema};
+use crate::schema::{BodyId, Schema, match_body};
+use crate::suggest::{is_plural_of, similar_name};
 use dialects::Dialects;
 use policies::PolicyReferences;
 use roots::{Manifest, RootOf, SourceRoot};
@@ -115,6 +116,14 @@ impl Analyzer for Rootform {
         let mut found;
         if source.has_manifest && !paths.is_empty() {
             report.unread.clone_from(&source.unread);
+            if root.incomplete {
+                report.omissions.add(
+                    OmissionKind::Names,
+                    "one of its files cannot be read as HCL",
+                    None,
+                );
+            }
+
             let manifest_path = &paths[root.manifest().map_or(0, |(file, _)| file)];
             let read = paths.iter().filter(|path| !source.unread.contains(path));
             let mut configured = [manifest_path].into_iter().chain(read).map(PathBuf::as_path);
@@ -248,6 +257,11 @@ fn link(
 
     let dialects: Vec<Arc<SourceRoot>> =
         known.needed_by(&pack.root, is_complete).map(|root| files.get(root)).collect();
+    for dialect in dialects.iter().filter(|dialect| dialect.root.incomplete) {
+        let name = dialect.root.names.owner.as_deref().map(str::to_owned);
+        report.omissions.add(OmissionKind::Dialect, "one of its files cannot be read as HCL", name);
+    }
+
     let locate = |dialect: &Root| {
         let source =
             dialects.iter().find(|source| std::ptr::eq(Arc::as_ptr(&source.root), dialect))?;
@@ -278,4 +292,23 @@ pub(crate) fn dialects(files: Files<'_>) -> Vec<(PathBuf, Arc<Root>)> {
         (root.kind == RootKind::Dialect).then(|| (shown, Arc::clone(root)))
     };
     roots.iter().filter_map(dialect).collect()
+}
+
+/// Checks whether a `*.rf.json` file has a block of Rootform, or is in a source root. Other programs use the
+/// extension too, for example for random forests.
+pub(crate) fn may_be_source(path: &Path, files: Files<'_>) -> bool {
+    let Some(text) = files.text(path) else { return true };
+    let blocks = match_body::names(STRUCTURE.schema.body(STRUCTURE.file), true);
+    // A plural, such as `rules`, is more likely to be data than a typo.
+    let is_block =
+        |name: &str| similar_name(name, &blocks).is_some_and(|block| !is_plural_of(name, block));
+
+    // The first key usually decides, without parsing.
+    text.split('"').nth(1).is_some_and(|first| blocks.contains(&first))
+        || ParsedFile::read_once(Arc::clone(&text), FileType::of(path), |file| {
+            file.valid_document().is_none_or(|document| {
+                document.top_level().iter().any(|item| is_block(&item.name()))
+            })
+        })
+        || files.get::<RootOf>(parent(path)).0.is_some()
 }

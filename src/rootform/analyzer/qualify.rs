@@ -38,7 +38,8 @@ pub(super) fn report_again(
     Assumptions::UNKNOWN_OWNER
 }
 
-/// Returns the diagnostic for the same reference with a fix, if only one dialect can be its owner.
+/// Returns the diagnostic for the same reference with a fix if only one dialect can be its owner, and without
+/// one if several can.
 fn with_owner(unqualified: &Diagnostic, path: &Path, files: Files<'_>) -> Option<Diagnostic> {
     let text = files.text(path)?;
     let source = text.get(unqualified.span.range())?;
@@ -56,12 +57,16 @@ fn with_owner(unqualified: &Diagnostic, path: &Path, files: Files<'_>) -> Option
         }
     }
 
+    let reference = format!("{}.{name}", kind.word());
+    if !owners.is_empty() && kind.built_in().contains(&name) {
+        return Some(unqualified_reference::unqualified(unqualified.span, &reference, None));
+    }
+
     let owner = owners.first().filter(|_| owners.len() == 1)?;
     // The author may mean a dialect that is not in the repository, such as a built-in one.
     if index(path, files).may_exclude(owner) {
         return None;
     }
 
-    let reference = format!("{}.{name}", kind.word());
     Some(unqualified_reference::unqualified(unqualified.span, &reference, Some(owner)))
 }

@@ -202,7 +202,10 @@ pub(super) fn symbol<'t>(
     };
     if owner.is_none() && position.in_policy() {
         let owner = symbol_kind.built_in().contains(&&*name.text).then_some(builtins::OWNER);
-        report.push(unqualified_reference::unqualified(expr.span, &found.written(), owner));
+        report.push(
+            unqualified_reference::unqualified(expr.span, &found.written(), owner)
+                .given(Assumptions::UNKNOWN_OWNER),
+        );
         return None;
     }
     if let Some(diagnostic) = unknown_built_in(&found, position) {

@@ -51,6 +51,7 @@ impl<E: Events> Checker<'_, E> {
         self.turn_into(Frame::ObjectKey);
         let state = self.operand()?;
         self.spelled_out_key(key);
+        self.computed_key(key);
         Ok(state)
     }
 
@@ -84,6 +85,31 @@ impl<E: Events> Checker<'_, E> {
         let after = past(end, |kind| kind == T::BlockComment);
         if matches!(token(after), Some(T::Equal | T::Colon)) {
             self.events.object_key(key..end, literal..literal + length);
+        }
+    }
+
+    /// Reports the key that starts at token `key` to the events if it has a reference, and no call or operator.
+    fn computed_key(&mut self, key: usize) {
+        let mut has_reference = false;
+        for (end, token) in self.tokens.iter().enumerate().skip(key) {
+            match token.kind {
+                T::Identifier if end > key => {
+                    has_reference |= !matches!(token.text(self.text), "true" | "false");
+                }
+                T::OpenParen if end == key => {}
+                T::Equal | T::Colon if has_reference => return self.events.computed_key(key..end),
+                T::OpenQuote
+                | T::QuotedText
+                | T::CloseQuote
+                | T::OpenInterpolation
+                | T::CloseSequence
+                | T::Dot
+                | T::Number
+                | T::OpenBracket
+                | T::CloseBracket
+                | T::CloseParen => {}
+                _ => return,
+            }
         }
     }
 

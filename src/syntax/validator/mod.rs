@@ -54,6 +54,9 @@ pub trait Events {
     /// without template sequences. `_literal` are the tokens of the literal, with its quotes.
     /// `_key` also includes the parentheses around it, if any.
     fn object_key(&mut self, _key: Range<usize>, _literal: Range<usize>) {}
+    /// Called for each other key of the innermost object that only consists of references and text, such as
+    /// `(var.team)`.
+    fn computed_key(&mut self, _key: Range<usize>) {}
 }
 
 /// Ignores all events.
@@ -88,6 +91,10 @@ impl<A: Events, B: Events> Events for (A, B) {
     fn object_key(&mut self, key: Range<usize>, literal: Range<usize>) {
         self.0.object_key(key.clone(), literal.clone());
         self.1.object_key(key, literal);
+    }
+    fn computed_key(&mut self, key: Range<usize>) {
+        self.0.computed_key(key.clone());
+        self.1.computed_key(key);
     }
 }
 

@@ -4,12 +4,13 @@ mod checked;
 mod deployed;
 mod module_check;
 mod omissions;
-pub(crate) mod opentofu;
 mod queries;
+mod roots;
 mod secrets;
 mod shared;
 
 pub(super) use deployed::with_added_files;
+pub(super) use roots::Roots;
 pub(crate) use secrets::SecretNames;
 
 use super::deployment::orchestrator;
@@ -23,13 +24,13 @@ use super::providers::{self, LOCK_FILE, Locks};
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};
 use crate::db::Files;
-use crate::diagnostic::Assumptions;
 use crate::languages::{FileType, Semantics};
 use crate::omission::OmissionKind;
 use crate::path::file_name;
 use crate::providers::Use;
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
+use crate::terraform::tool::Toolchain;
 use checked::CheckedModule;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -96,6 +97,10 @@ impl Analyzer for Terraform {
         providers::usage(deployed.as_ref().unwrap_or(&module), files)
     }
 
+    fn needs_newer_tool(&self, path: &Path, files: Files<'_>) -> bool {
+        Toolchain::of(&files.get::<Module>(module_directory(path)), files).is_newer_than_tables()
+    }
+
     fn grammar(&self, path: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {
         Some(grammar::of_file(path)?.root())
     }
@@ -119,7 +124,6 @@ impl Analyzer for Terraform {
             report.add(&unit.join(LOCK_FILE), error.clone());
         }
 
-        let is_for_opentofu = opentofu::is_for_opentofu(module, files);
         for (file, member) in module.files.iter().zip(members).filter(|(file, _)| file.is_own()) {
             let is_unreadable = file.role.is_configuration()
                 && file.is_broken()
@@ -133,11 +137,6 @@ impl Analyzer for Terraform {
             let diagnostics = &mut member.diagnostics;
             if diagnostics.iter().any(|found| checked.may_depend_on_others(found)) {
                 shared::reconcile(&checked, file, diagnostics, &mut report.omissions, files);
-            }
-
-            // This drops the diagnostics about features that only Terraform rejects.
-            if is_for_opentofu {
-                member.refuted = Assumptions::TERRAFORM;
             }
             report.set_member(&file.path, member);
         }

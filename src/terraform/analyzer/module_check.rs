@@ -10,12 +10,13 @@ use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};
 use crate::omission::Omissions;
 use crate::span::Span;
 use crate::terraform::checks;
-use crate::terraform::model::{Gap, Module, SymbolKind, callers};
+use crate::terraform::model::{Gap, Module, ModuleFile, SymbolKind, callers};
 use crate::terraform::pass::{Analysis, Fixer, ModuleContext, ModulePass, ModuleQueries};
 use crate::terraform::typing::ScenarioResults;
 use crate::types::StepBudget;
 use foldhash::HashSet;
 use std::collections::BTreeSet;
+use std::iter;
 
 pub(super) struct ModuleCheck<'a> {
     analysis: &'a Analysis<'a>,
@@ -48,8 +49,16 @@ impl<'a> ModuleCheck<'a> {
                 check.run_built_in_checks(module);
                 check.add_type_errors();
             }
+            omissions::add_all(module, &check.queries, check.omissions, analysis.files);
         }
         check.run_custom_lints();
+
+        if let Some(typing) = analysis.typing_if_inferred() {
+            check.omissions.extend(&typing.omissions);
+            check
+                .omissions
+                .extend(&ScenarioResults::of(&analysis.module.directory, analysis.files).omissions);
+        }
 
         check.found.retain(|found| analysis.module.files[found.file].is_own());
         check.found.sort_by_key(|found| found.diagnostic.span);
@@ -94,19 +103,49 @@ impl<'a> ModuleCheck<'a> {
     }
 
     fn run_module_passes(&mut self, module: &Module) {
-        for (enabled, ModulePass(check)) in self.passes.of_type() {
-            let context =
-                ModuleContext::new(module, &self.queries, self.passes.options_of(enabled));
-            check(&context);
+        let files = self.analysis.files;
+        let by_file = self.passes.has_mixed_options.then(|| {
+            let of_file =
+                |file: &ModuleFile| files.engine().passes(&mut iter::once(&*file.path), files);
+            module.files.iter().map(of_file).collect::<Vec<_>>()
+        });
 
-            self.fixers.extend(context.fixer().map(|fixer| (enabled, fixer)));
-            self.found.extend(context.into_diagnostics());
+        for (enabled, pass) in self.passes.of_type() {
+            let Some(by_file) = by_file.as_ref().filter(|_| !enabled.option_entries.is_empty())
+            else {
+                let found = self.run_module_pass(enabled, pass, module, self.passes);
+                self.found.extend(found);
+                continue;
+            };
+
+            // The pass runs once for each set of options, and only counts in the files that have that set.
+            for (index, passes) in by_file.iter().enumerate() {
+                let has_these_options = |file: usize| by_file[file].options == passes.options;
+                if !(0..index).any(has_these_options) {
+                    let found = self.run_module_pass(enabled, pass, module, passes);
+                    self.found
+                        .extend(found.into_iter().filter(|found| has_these_options(found.file)));
+                }
+            }
         }
+    }
+
+    /// Runs a pass with the options in `settings`.
+    fn run_module_pass(
+        &mut self,
+        enabled: &'a EnabledPass,
+        ModulePass(check): &ModulePass,
+        module: &Module,
+        settings: &Passes,
+    ) -> Vec<FileDiagnostic> {
+        let context = ModuleContext::new(module, &self.queries, settings.options_of(enabled));
+        check(&context);
+        self.fixers.extend(context.fixer().map(|fixer| (enabled, fixer)));
+        context.into_diagnostics()
     }
 
     fn run_built_in_checks(&mut self, module: &Module) {
         let Analysis { sources, files, .. } = *self.analysis;
-        omissions::add_all(module, &self.queries, self.omissions, files);
         self.found.extend(checks::check(module, sources, &self.queries, files));
     }
 
@@ -115,8 +154,6 @@ impl<'a> ModuleCheck<'a> {
         let Analysis { module, files, .. } = *self.analysis;
         let typing = self.analysis.typing();
         let scenarios = ScenarioResults::of(&module.directory, files);
-        self.omissions.extend(&typing.omissions);
-        self.omissions.extend(&scenarios.omissions);
 
         let errors = typing.diagnostics(&scenarios, module, files);
         if errors.is_empty() {

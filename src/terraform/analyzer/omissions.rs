@@ -22,7 +22,7 @@ pub(super) fn add_all(
     add_calls(module, queries, omissions);
 }
 
-/// Adds the undefined references whose definition may be in a part of the module that cannot be read.
+/// Adds the parts of the module that cannot be read, with the undefined names that they may define.
 fn add_names(module: &Module, references: &References, omissions: &mut Omissions) {
     if module.is_complete && module.gaps.is_empty() {
         return;
@@ -39,7 +39,7 @@ fn add_names(module: &Module, references: &References, omissions: &mut Omissions
             addresses.push(address.to_owned());
         }
     }
-    if !addresses.is_empty() {
+    if !addresses.is_empty() || (!module.is_complete && !module.gaps.is_empty()) {
         omissions.add(OmissionKind::Names, &gap_reasons(module), addresses);
     }
 }
@@ -60,6 +60,10 @@ fn add_values(
     };
 
     for (file, references) in module.files.iter().zip(&references.files) {
+        // A broken configuration file is a gap of the module.
+        if file.is_broken() && !file.role.is_configuration() {
+            omissions.add_unreadable(&file.path);
+        }
         if !file.is_own() || file.is_broken() {
             continue;
         }

@@ -1,20 +1,19 @@
 //! The answers to what passes ask about a module. Each is computed when it is first needed.
 
-use super::deployed::with_added_files;
+use super::Roots;
 use crate::analysis::TypedUnit;
 use crate::db::Files;
 use crate::diagnostic::{RelatedFile, Severity};
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::unwrapped;
-use crate::terraform::model::{Declaration, Module, References, Sources, callers, reachable};
+use crate::terraform::model::{Declaration, Module, References, Sources};
 use crate::terraform::pass::{Analysis, ModuleQueries};
 use crate::types::{Marks, Type};
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::{BinaryOp, Expression};
 use hcl_edit::visit::{Visit, visit_binary_op};
 use std::cell::{OnceCell, RefCell};
-use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 pub(super) struct Queries<'a> {
@@ -23,8 +22,7 @@ pub(super) struct Queries<'a> {
     files: Files<'a>,
     analysis: &'a Analysis<'a>,
     references: OnceCell<References>,
-    /// The results of [`root_in`], by directory.
-    roots: RefCell<HashMap<PathBuf, Option<Arc<Module>>>>,
+    roots: Roots<'a>,
     /// The called modules, by the id of the declaration of their call.
     called: RefCell<HashMap<usize, Option<Arc<Module>>>>,
     tested_for_null: OnceCell<HashSet<Fingerprint>>,
@@ -38,18 +36,10 @@ impl<'a> Queries<'a> {
             files: analysis.files,
             analysis,
             references: OnceCell::new(),
-            roots: RefCell::default(),
+            roots: Roots::of(analysis.module, analysis.files),
             called: RefCell::default(),
             tested_for_null: OnceCell::new(),
         }
-    }
-
-    fn root(&self, directory: PathBuf) -> Option<Arc<Module>> {
-        let mut roots = self.roots.borrow_mut();
-        roots
-            .entry(directory)
-            .or_insert_with_key(|directory| root_in(directory, self.files))
-            .clone()
     }
 
     /// Checks whether the module compares an expression with `null`, and so expects that value.
@@ -87,17 +77,6 @@ impl Visit for NullTests {
     }
 }
 
-/// Returns the module in `directory` with the files that Terragrunt adds to it, if it is a root.
-///
-/// A module is a root if Terragrunt runs it, if it has a backend, or if no module calls it.
-fn root_in(directory: &Path, files: Files<'_>) -> Option<Arc<Module>> {
-    let module = files.get::<Module>(directory);
-    if let Some(whole) = with_added_files(&module, files).filter(|whole| whole.is_deployed) {
-        return Some(Arc::new(whole));
-    }
-    (module.has_backend() || callers(directory, files).is_empty()).then_some(module)
-}
-
 impl ModuleQueries for Queries<'_> {
     fn references(&self) -> &References {
         self.references.get_or_init(|| References::of(self.module, self.files))
@@ -109,10 +88,7 @@ impl ModuleQueries for Queries<'_> {
     }
 
     fn all_roots(&self, test: &dyn Fn(&Module) -> bool) -> bool {
-        let users = reachable(&self.module.directory, |called| callers(called, self.files));
-        let mut roots = users.filter_map(|directory| self.root(directory)).peekable();
-
-        roots.peek().is_some() && roots.all(|root| test(&root))
+        self.roots.all(test)
     }
 
     fn text(&self, file: usize) -> Arc<str> {
@@ -204,25 +180,5 @@ mod tests {
         let cause = &found.diagnostic.related[0];
         assert_eq!(cause.message, "`range` is set here");
         assert!(cause.file.as_ref().unwrap().path.ends_with("live.tfvars"));
-    }
-
-    /// A shared module is checked again at each key in one of its callers, and can have thousands of them.
-    #[test]
-    fn roots_after_the_first_that_fails_are_not_read() {
-        let repository = std::path::absolute("/memory").unwrap();
-        let call = "module \"shared\" {\n  source = \"../shared\"\n}\n";
-        let texts = [("a", call), ("b", call), ("c", call), ("shared", "")];
-        let texts = texts.map(|(name, text)| (repository.join(name).join("main.tf"), text.into()));
-        let project = Project::in_memory(texts, Overrides::default()).unwrap();
-
-        let files = project.workspace().files();
-        let module = files.get::<Module>(&repository.join("shared"));
-        let sources = Sources::new(&module, files);
-        let analysis = Analysis::new(&module, &sources, files);
-        let queries = Queries::new(&analysis);
-        let is_read = |name| queries.roots.borrow().contains_key(&repository.join(name));
-
-        assert!(!queries.all_roots(&|root| root.directory.ends_with("a")));
-        assert_eq!(["a", "b", "c"].map(is_read), [true, true, false]);
     }
 }

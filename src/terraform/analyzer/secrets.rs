@@ -20,8 +20,8 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// The ends of the names of arguments that providers mark as sensitive. After a syntax error, they are used
-/// instead of the schemas.
+/// The ends of the names of arguments that providers mark as sensitive. In tests and after a syntax error,
+/// they are used instead of the schemas.
 const SENSITIVE_ENDS: [&str; 5] = ["password", "private_key", "secret", "secret_key", "token"];
 
 /// The arguments that make the value of a variable secret.
@@ -31,7 +31,8 @@ const SECRET_FLAGS: [&str; 2] = ["sensitive", "ephemeral"];
 pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     let is_broken = files.get::<FileDefinitions>(path).is_broken();
     match Role::of_file(path) {
-        Role::Values | Role::Test => in_inputs(path, is_broken, files),
+        Role::Values => in_inputs(path, is_broken, files),
+        Role::Test => [in_inputs(path, is_broken, files), in_test(path, files)].concat(),
         _ if is_broken => in_broken_configuration(&files.text(path).unwrap_or_default()),
         _ => in_configuration(path, files),
     }
@@ -54,13 +55,32 @@ fn in_inputs(path: &Path, is_broken: bool, files: Files<'_>) -> Vec<Span> {
     values.filter(|value| value.has_literal || !is_test).map(|value| value.span).collect()
 }
 
+/// Returns the values of the secret variables that a test declares itself, and those for its providers and mocks.
+fn in_test(path: &Path, files: Files<'_>) -> Vec<Span> {
+    let file = files.get::<ParsedFile>(path);
+    let Some(document) = file.valid_document() else { return in_broken_configuration(&file.text) };
+
+    let variables = document.top_level().blocks("variable", 1);
+    let secret: Vec<Node<'_>> = variables.filter(|variable| has_secret_flag(*variable)).collect();
+    let names: BTreeSet<_> =
+        secret.iter().filter_map(|variable| Some(variable.label()?.text)).collect();
+
+    let defaults = secret.iter().filter_map(|variable| variable.attribute("default"));
+    let values =
+        named_values(&file.text, |name| names.contains(name) || is_named_like_secret(name));
+    let literals = values.iter().filter(|value| value.has_literal).map(|value| value.span);
+    defaults.map(Node::value_span).chain(literals).collect()
+}
+
+fn is_named_like_secret(name: &str) -> bool {
+    SENSITIVE_ENDS.iter().any(|end| name.ends_with(end))
+}
+
 /// Guesses the secret values in a configuration file with syntax errors from their names.
 fn in_broken_configuration(text: &str) -> Vec<Span> {
     let has_sensitive_variable = find_word(text, "sensitive").is_some();
-    let is_secret = |name: &str| {
-        SENSITIVE_ENDS.iter().any(|end| name.ends_with(end))
-            || (name == "default" && has_sensitive_variable)
-    };
+    let is_secret =
+        |name: &str| is_named_like_secret(name) || (name == "default" && has_sensitive_variable);
 
     let values = named_values(text, is_secret).into_iter();
     values.filter(|value| value.has_literal).map(|value| value.span).collect()

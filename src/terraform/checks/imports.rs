@@ -6,8 +6,12 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_address, unknown_block};
 use crate::terraform::address::Step;
 use crate::terraform::model::{Module, Repetition, SymbolKind, callers};
+use crate::version::Release;
 use foldhash::HashMap;
 use std::sync::Arc;
+
+/// The first release of Terraform that allows `import` in a called module.
+const IMPORT_IN_MODULES: Release = Release::new(1, 16);
 
 impl Checker<'_> {
     /// Reports imports in a called module, to an undefined resource, or twice to the same address.
@@ -15,7 +19,9 @@ impl Checker<'_> {
         let mut seen = HashMap::default();
         for block in self.primary_blocks("import") {
             let file = block.file;
-            if !callers(&self.module.directory, self.files).is_empty() {
+            if !callers(&self.module.directory, self.files).is_empty()
+                && !self.toolchain().is_at_least(IMPORT_IN_MODULES)
+            {
                 self.report(file, unknown_block::import_in_called_module(block.header()));
             }
 

@@ -3,6 +3,7 @@
 //! Examples are a second `backend` block, a `source` that does not exist, and conflicting versions.
 
 mod calls;
+mod computed_settings;
 mod imports;
 mod local_sources;
 mod providers;
@@ -17,6 +18,7 @@ use crate::db::Files;
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Severity};
 use crate::messages::{duplicate_block, unknown_symbol};
 use crate::span::Span;
+use crate::terraform::tool::Toolchain;
 use foldhash::HashMap;
 
 /// Runs all of these checks on a module.
@@ -29,6 +31,7 @@ pub(super) fn check(
     let mut checker = Checker { module, sources, queries, files, found: Vec::new() };
 
     checker.check_settings();
+    checker.check_computed_settings();
     checker.check_values();
     checker.check_sources();
     checker.check_test_sources();
@@ -66,6 +69,10 @@ struct Position {
 impl Checker<'_> {
     fn report(&mut self, file: usize, diagnostic: Diagnostic) {
         self.found.push(FileDiagnostic { file, diagnostic });
+    }
+
+    fn toolchain(&self) -> &Toolchain<'_> {
+        &self.queries.analysis().toolchain
     }
 
     /// Converts a position to a related location of a diagnostic in the file `from`.
@@ -126,9 +133,6 @@ impl Checker<'_> {
     /// Reports definitions in override files that have nothing to override.
     fn check_overrides(&mut self) {
         let module = self.module;
-        // If the directory only has override files, they are probably copied into a module that has the
-        // definitions, so this is only a warning.
-        let severity = Severity::error_if(module.files.iter().any(ModuleFile::is_primary));
 
         for (file, definition) in module.definitions() {
             let symbol = &definition.symbol;
@@ -141,7 +145,7 @@ impl Checker<'_> {
                     symbol.kind.noun(),
                     symbol.full_name(),
                 );
-                self.report(file, diagnostic.at_most(severity));
+                self.report(file, diagnostic);
             }
         }
     }

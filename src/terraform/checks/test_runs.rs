@@ -15,7 +15,7 @@ use crate::terraform::scripts::Scripts;
 use crate::terraform::test_run::{TestRun, is_of_own_module};
 use crate::terraform::typing::{Interface, Typing};
 use crate::types::{StepBudget, Type};
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 use std::rc::Rc;
 
 impl Checker<'_> {
@@ -25,6 +25,7 @@ impl Checker<'_> {
         let mut searches = Budget::default();
         // A value at the top level of a file is checked for each run.
         let mut reported = HashSet::default();
+        let mut checked_values: HashMap<_, HashSet<_>> = HashMap::default();
 
         for run in TestRun::all(sources) {
             let mut diagnostics = undefined_providers(run);
@@ -43,7 +44,9 @@ impl Checker<'_> {
                     budget: &budget,
                     files,
                 };
-                diagnostics.extend(check.invalid_values());
+                diagnostics.extend(check.invalid_values(
+                    checked_values.entry((directory, run.block.file)).or_default(),
+                ));
                 diagnostics.extend(check.impossible_failures());
 
                 // A misspelled name is reported in place of the variable that it leaves without a value.
@@ -78,12 +81,25 @@ struct RunCheck<'a> {
 
 impl RunCheck<'_> {
     /// Returns the diagnostics for values of the wrong type, and for failed validations that are not expected.
-    fn invalid_values(&self) -> Vec<Diagnostic> {
+    /// `checked` has the values that earlier runs of the file have passed to this module, with how they did.
+    fn invalid_values(&self, checked: &mut HashSet<(Span, bool)>) -> Vec<Diagnostic> {
         let expected = self.run.expected_failures();
+        let targeted = self.needed_by(self.run.targets().iter().map(|(address, _)| &**address));
 
         let mut diagnostics = Vec::new();
         for attribute in self.run.values() {
             let name = attribute.name();
+            let is_expected =
+                expected.iter().any(|(address, _)| address.strip_prefix("var.") == Some(&name));
+            let is_validated = if is_expected {
+                !self.run.is_plan()
+            } else {
+                self.reaches_validation(&name, &expected, &targeted)
+            };
+            if !checked.insert((attribute.name_span(), is_validated)) {
+                continue;
+            }
+
             let Some(input) = self.interface.variable(&name) else { continue };
             // Only the secrets of the module that a file belongs to are hidden in its excerpts.
             if self.interface.is_secret_variable(&name) && !is_of_own_module(self.run.block) {
@@ -91,12 +107,10 @@ impl RunCheck<'_> {
             }
 
             let (value, span) = (self.typing.value_of(attribute), attribute.value_span());
-            let is_expected =
-                expected.iter().any(|(address, _)| address.strip_prefix("var.") == Some(&name));
-            let result = if is_expected && self.run.is_plan() {
-                input.convert(&value, span)
-            } else {
+            let result = if is_validated {
                 input.accept(&value, span, self.budget)
+            } else {
+                input.convert(&value, span)
             };
 
             let Err(diagnostic) = result else { continue };
@@ -108,6 +122,37 @@ impl RunCheck<'_> {
             });
         }
         diagnostics
+    }
+
+    /// Checks whether Terraform gets to the validations of a variable. It skips what depends on an `expected`
+    /// failure, and what is not `targeted` if anything is.
+    fn reaches_validation(
+        &self,
+        name: &str,
+        expected: &[(String, Span)],
+        targeted: &HashSet<&str>,
+    ) -> bool {
+        if expected.is_empty() && targeted.is_empty() {
+            return true;
+        }
+
+        let address = format!("var.{name}");
+        let needed = self.needed_by([&*address].into_iter());
+        (targeted.is_empty() || targeted.contains(&*address))
+            && !expected.iter().any(|(failing, _)| needed.contains(&**failing))
+    }
+
+    /// Returns these addresses, and those of everything that they depend on.
+    fn needed_by<'n>(&self, addresses: impl Iterator<Item = &'n str>) -> HashSet<&str> {
+        let mut needed = HashSet::default();
+        let mut pending: Vec<_> =
+            addresses.filter_map(|address| self.module.symbol(address)).collect();
+        while let Some(declaration) = pending.pop() {
+            if needed.insert(&*declaration.symbol.address) {
+                pending.extend(self.interface.referenced_by(declaration));
+            }
+        }
+        needed
     }
 
     /// Returns the diagnostics for the objects in `expect_failures` that certainly do not fail.
@@ -169,7 +214,7 @@ impl RunCheck<'_> {
             return None;
         }
 
-        let values = self.run.values();
+        let values: HashSet<_> = self.run.values().into_iter().map(Node::name).collect();
         let is_in_file = |name: &str| {
             let mut in_files = self.owner.files.iter().flat_map(|file| &file.values);
             in_files.any(|value| &*value.name.name == name)
@@ -181,7 +226,7 @@ impl RunCheck<'_> {
             let is_required = declaration.variable().is_some_and(|variable| !variable.has_default);
             // A secret is usually passed in the environment.
             if is_required
-                && !values.iter().any(|value| value.is(name))
+                && !values.contains(name)
                 && !is_in_file(name)
                 && !self.interface.is_secret_variable(name)
             {

@@ -1,4 +1,5 @@
 # Backends of all versions 1.x. Nothing is required, since `init -backend-config` can set it.
+# Describes Terraform 1.17 and OpenTofu 1.13.
 
 body {
   block_header "local" {

@@ -3,12 +3,14 @@
 use super::{Rules, by_label};
 use crate::diagnostic::Severity;
 use crate::messages::{
-    conflicting_attributes, invalid_label, missing_attribute, unknown_attribute, unknown_block,
+    conflicting_attributes, duplicate_attribute, invalid_label, missing_attribute,
+    unknown_attribute, unknown_block,
 };
 use crate::schema::built_in::Visited;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::suggest::similar_name;
 use crate::syntax::document::{Block, BodyRef, Item, Items, Node};
+use crate::syntax::duplicates::for_each_twice;
 use crate::types::infer_constant;
 
 const REMOVED_PROVISIONERS: [&str; 4] = ["chef", "habitat", "puppet", "salt-masterless"];
@@ -43,6 +45,22 @@ impl<'t> Rules<'_, 't> {
                 self.out.push(unknown_block::not_an_attribute(item.name()));
             }
         }
+    }
+
+    /// Reports the repeated arguments of a JSON block that its schema leaves open.
+    pub(super) fn check_repeated_arguments(&mut self, block: &Block<'t>, body: &Visited<'_, 't>) {
+        if !self.document.is_json() {
+            return;
+        }
+
+        let items = self.document.items_of(0, block.body).iter();
+        let open = items.filter(|item| {
+            !item.is_block() && body.contents.declared.attribute(&item.name()).is_none()
+        });
+        let names: Vec<_> = open.map(|item| (item.name(), item.key().span)).collect();
+        for_each_twice(&names, |name, first, again| {
+            self.out.push(duplicate_attribute::duplicate(name, first, again));
+        });
     }
 
     /// Reports the `attributes` and `blocks` that Terraform reserves, so that no provider can define them.

@@ -1,20 +1,14 @@
 //! Checks values that Terraform reads before it evaluates the module, such as `source` and `alias`.
 
 use super::Rules;
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::eval::{Constant, evaluate};
 use crate::messages::non_constant_value as message;
+use crate::span::Span;
 use crate::syntax::document::{Attribute, BodyRef, Document, Item, ValueRef};
 use crate::syntax::parse::expression;
 use crate::syntax::selections::selections;
 use crate::syntax::token::{Token, TokenKind};
-
-/// Whether a value that `init` needs can use variables and local values.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Variables {
-    Allowed,
-    OnlyInOpenTofu,
-}
 
 /// Returns a diagnostic for the first name or function that the value of the attribute `name` depends
 /// on, or `None` if the value is constant.
@@ -45,6 +39,18 @@ pub(crate) fn non_constant(
     Some(message::not_constant(cause_span, name, cause.is_function))
 }
 
+/// Returns the first name in a value that `init` cannot evaluate, such as that of a resource.
+pub(crate) fn late_reference<'t>(document: Document<'t>, value: ValueRef<'t>) -> Option<Span> {
+    non_constant(document, "", value)?;
+
+    let tree = document.tree(value)?;
+    let references = selections(&tree).into_iter().filter(|reference| !reference.steps.is_empty());
+    let mut roots = references.filter_map(|reference| reference.root);
+    let late = roots
+        .find(|root| !matches!(&*root.text, "var" | "local" | "path" | "terraform" | "tofu"))?;
+    Some(late.span)
+}
+
 /// Checks whether the tokens contain an identifier that is neither a literal nor the key of an object.
 /// If not, the value is constant, and need not be parsed.
 fn may_contain_name(text: &str, tokens: &[Token]) -> bool {
@@ -68,35 +74,19 @@ impl<'t> Rules<'_, 't> {
         }
     }
 
-    /// Checks a value that `init` needs. It cannot refer to anything that is only known later, such as
-    /// a resource.
-    pub(super) fn check_init_value(&mut self, attribute: &Attribute<'t>, variables: Variables) {
-        if self.document.is_json() {
-            return;
-        }
-        let name = &attribute.name.text;
-        let Some(found) = non_constant(self.document, name, attribute.value) else { return };
-
-        // The first reference that `init` cannot evaluate, such as a resource.
-        let tree = self.document.tree(attribute.value);
-        let references = tree.iter().flat_map(selections).filter(|it| !it.steps.is_empty());
-        let late_root = references
-            .filter_map(|reference| reference.root)
-            .find(|root| !matches!(&*root.text, "var" | "local" | "path" | "terraform" | "tofu"));
-
-        if let Some(root) = late_root {
-            self.out.push(message::not_known_yet(root.span, name));
-        } else if variables == Variables::OnlyInOpenTofu && !self.is_tofu {
-            let diagnostic = message::only_in_opentofu(found.span, name);
-            self.out.push(diagnostic.given(Assumptions::TERRAFORM));
-        }
+    /// Checks a value that `init` needs. Whether it can use variables depends on the tool, so the check of the
+    /// module decides that.
+    pub(super) fn check_init_value(&mut self, name: &str, value: ValueRef<'t>) {
+        self.out.extend(
+            late_reference(self.document, value).map(|span| message::not_known_yet(span, name)),
+        );
     }
 
     /// Checks the settings of a `backend` or `cloud` block.
     pub(super) fn check_init_body(&mut self, body: BodyRef<'t>) {
         for item in self.document.plain_items(body) {
             if let Item::Attribute(attribute) = item {
-                self.check_init_value(&attribute, Variables::OnlyInOpenTofu);
+                self.check_init_value(&attribute.name.text, attribute.value);
             }
         }
     }

@@ -10,20 +10,19 @@ mod names;
 mod requirements;
 
 use super::Role;
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::messages::{duplicate_labels, missing_attribute, syntax_error, unknown_block};
 use crate::schema::Item;
-use crate::schema::built_in::{BuiltIn, Visited};
+use crate::schema::built_in::{BuiltIn, Visited, from_table};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Document};
 use addresses::Quotes;
-use constants::Variables;
 use foldhash::HashSet;
 use requirements::VersionSyntax;
 use std::path::Path;
 use std::sync::LazyLock;
 
-pub(super) use constants::non_constant;
+pub(super) use constants::{late_reference, non_constant};
 pub(crate) use names::RESERVED;
 pub(super) use names::is_provider_name;
 
@@ -82,15 +81,13 @@ pub(crate) fn keywords(block_type: &str, attribute: &str) -> Option<&'static [&'
 /// Checks the structure of the file at `path`, as far as it does not depend on other files.
 pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
     let role = Role::of_file(path);
-    let is_tofu = file_kind(path) == "tofu";
 
     let mut out = Vec::new();
     if let Some(grammar) = of_file(path) {
-        out = grammar
-            .check(document, &|body, out| Rules { document, role, is_tofu, out }.check_body(body));
+        out = grammar.check(document, &|body, out| Rules { document, role, out }.check_body(body));
+        out = out.into_iter().map(from_table).collect();
     } else if role == Role::Values {
-        Rules { document, role, is_tofu, out: &mut out }
-            .check_only_attributes(document.root(), &[]);
+        Rules { document, role, out: &mut out }.check_only_attributes(document.root(), &[]);
     }
 
     if document.is_json() && document.text().starts_with(BYTE_ORDER_MARK) {
@@ -115,8 +112,6 @@ pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
 struct Rules<'a, 't> {
     document: Document<'t>,
     role: Role,
-    /// Whether only OpenTofu reads the file.
-    is_tofu: bool,
     out: &'a mut Vec<Diagnostic>,
 }
 
@@ -127,6 +122,9 @@ impl<'t> Rules<'_, 't> {
 
         self.check_labels(block);
         self.allow_attribute_named_dynamic(body);
+        if let ["resource" | "data" | "ephemeral" | "module" | "provider"] = body.path {
+            self.check_repeated_arguments(block, body);
+        }
         for (_, attribute) in &body.contents.attributes {
             self.check_attribute(block_type, attribute);
         }
@@ -176,18 +174,12 @@ impl<'t> Rules<'_, 't> {
             // All other attributes of variables and outputs must be constant, except for `depends_on`.
             ("variable" | "output", "type" | "value") => {}
             (_, "depends_on") => self.check_depends_on(attribute),
-            // OpenTofu 1.12 evaluates `prevent_destroy`, but Terraform requires a constant.
-            (_, "prevent_destroy") if self.is_tofu => {}
-            (_, "prevent_destroy") => {
-                let found = non_constant(self.document, &attribute.name.text, attribute.value);
-                self.out.extend(found.map(|found| found.given(Assumptions::TERRAFORM)));
-            }
             ("variable" | "output", _) | (_, "create_before_destroy" | "destroy") => {
                 self.check_constant(attribute);
             }
             (_, "alias") => self.check_alias(attribute),
             ("module", "source" | "version") => {
-                self.check_init_value(attribute, Variables::Allowed);
+                self.check_init_value(&attribute.name.text, attribute.value);
             }
             ("provider", "version") => {
                 self.check_constant(attribute);

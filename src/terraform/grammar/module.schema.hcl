@@ -1,4 +1,5 @@
 # Configuration files of Terraform and OpenTofu. Providers and called modules define the rest of open bodies.
+# Describes Terraform 1.17 and OpenTofu 1.13.
 
 body {
   block_header "terraform" {
@@ -48,6 +49,15 @@ body {
           attribute "opentofu" { type = string }
         }
       }
+    }
+  }
+
+  block_header "symbols" {
+    description = "Library of types, values and functions (experiment of OpenTofu)."
+    label_names = ["name"]
+    body {
+      attribute "source" { required = true }
+      attribute "version" {}
     }
   }
 

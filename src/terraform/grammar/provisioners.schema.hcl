@@ -1,4 +1,6 @@
 # Built-in provisioners. `module.schema.hcl` checks what they have in common.
+# The block `_` holds arguments that are never read as meta-arguments.
+# Describes Terraform 1.17 and OpenTofu 1.13.
 
 body {
   block_header "local-exec" {
@@ -11,6 +13,7 @@ body {
       attribute "when" {}
       attribute "on_failure" {}
       block_header "connection" {}
+      block_header "_" {}
     }
   }
 
@@ -22,6 +25,7 @@ body {
       attribute "when" {}
       attribute "on_failure" {}
       block_header "connection" {}
+      block_header "_" {}
     }
   }
 
@@ -33,6 +37,7 @@ body {
       attribute "when" {}
       attribute "on_failure" {}
       block_header "connection" {}
+      block_header "_" {}
     }
   }
 }

@@ -163,11 +163,7 @@ impl<'t> Rules<'_, 't> {
             return;
         }
 
-        // `source` and `version` must be constant strings.
-        if let Some(found) = non_constant(self.document, name, value) {
-            self.out.push(found);
-            return;
-        }
+        self.check_init_value(name, value);
         if !matches!(value_of(self.document.text(), value), None | Some(Value::String(_))) {
             self.out.push(wrong_type::mismatch(value.span(), name, "expected a string", None));
             return;

@@ -1,4 +1,5 @@
 # Test files of Terraform and OpenTofu.
+# Describes Terraform 1.17 and OpenTofu 1.13.
 
 body {
   block_header "test" {
@@ -90,8 +91,13 @@ body {
         label_names = ["type"]
         ref         = block_header.mock
       }
+      block_header "mock_ephemeral" {
+        label_names = ["type"]
+        ref         = block_header.mock
+      }
       block_header "override_resource" { ref = block_header.override }
       block_header "override_data" { ref = block_header.override }
+      block_header "override_ephemeral" { ref = block_header.override }
     }
   }
 

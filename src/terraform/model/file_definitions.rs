@@ -263,7 +263,7 @@ fn provider_source(entry: &Type) -> ProviderSource {
 }
 
 /// Returns the number of labels of a top-level block. JSON needs it to tell labels from the block's body.
-pub(super) fn label_count(block_type: &str) -> usize {
+pub(crate) fn label_count(block_type: &str) -> usize {
     match block_type {
         "action" | "data" | "ephemeral" | "list" | "resource" => 2,
         "check" | "mock_provider" | "module" | "output" | "provider" | "run" | "variable" => 1,

@@ -31,7 +31,7 @@ pub(crate) use definition::{
     Argument, Call, Definition, Details, PassedProviders, ProviderBlock, Repetition, Resource,
     VersionText,
 };
-pub(crate) use file_definitions::{FileDefinitions, RequiredProvider};
+pub(crate) use file_definitions::{FileDefinitions, RequiredProvider, label_count};
 pub(crate) use files::{Audience, FileOrigin, ModuleFile, module_directory, module_paths};
 pub(crate) use gaps::Gap;
 pub(crate) use installed::DataDirectory;

@@ -150,8 +150,10 @@ impl Module {
             declarations: Vec::with_capacity(count),
             requirements: Arc::new(Requirements::new(&files)),
             gaps: Vec::new(),
-            // Without any configuration file, the definitions must be somewhere else.
-            is_complete: files.iter().any(|file| file.role.is_configuration()),
+            // If there are only overrides, values or tests, the definitions must be somewhere else.
+            is_complete: files
+                .iter()
+                .any(|file| file.role.is_configuration() && file.role != Role::Override),
             is_excerpt: false,
             is_deployed: false,
             has_broken_override: files

@@ -5,7 +5,7 @@ use super::{Audience, Definition, Module, ModuleFile, Role, VersionText};
 use crate::db::{Derived, Files};
 use crate::providers::{CORE, address};
 use crate::span::Span;
-use crate::version::{Constraint, Operator, Version};
+use crate::version::{Constraint, Version};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -169,12 +169,7 @@ impl Requirements {
     pub(crate) fn oldest(&self, address: &str) -> Option<Version> {
         let mut all = Constraint::default();
         self.constrain(address, &mut all);
-
-        let is_lower_bound = |operator| {
-            !matches!(operator, Operator::Less | Operator::LessOrEqual | Operator::NotEqual)
-        };
-        let lower_bounds = all.clauses.into_iter().filter(|clause| is_lower_bound(clause.operator));
-        lower_bounds.map(|clause| clause.version).max()
+        all.oldest().cloned()
     }
 
     /// Adds the clauses of the constraints for a provider to `all`, without duplicates.

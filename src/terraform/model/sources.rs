@@ -4,17 +4,23 @@ use super::file_definitions::label_count;
 use super::{Declaration, Module, ModuleFile};
 use crate::db::{Files, ParsedFile};
 use crate::syntax::document::{Document, Items, Node, NodeId};
+use std::cell::OnceCell;
 use std::sync::Arc;
 
 /// A module with its parsed files.
 pub(crate) struct Sources<'m> {
     pub(crate) module: &'m Module,
     parsed: Vec<Arc<ParsedFile>>,
+    has_experiments: OnceCell<bool>,
 }
 
 impl<'m> Sources<'m> {
     pub(crate) fn new(module: &'m Module, files: Files<'_>) -> Self {
-        Self { module, parsed: module.files.iter().map(|file| file.parsed(files)).collect() }
+        Self {
+            module,
+            has_experiments: OnceCell::new(),
+            parsed: module.files.iter().map(|file| file.parsed(files)).collect(),
+        }
     }
 
     pub(crate) fn parsed(&self, file: usize) -> &Arc<ParsedFile> {
@@ -59,6 +65,15 @@ impl<'m> Sources<'m> {
             }
         }
         blocks
+    }
+
+    /// Checks whether the module turns on experiments of Terraform.
+    pub(crate) fn has_experiments(&self) -> bool {
+        *self.has_experiments.get_or_init(|| {
+            let settings =
+                self.blocks("terraform", |file| file.is_primary() && !file.settings.is_empty());
+            settings.iter().any(|block| block.attribute("experiments").is_some())
+        })
     }
 
     pub(crate) fn node(&self, file: usize, id: Option<NodeId>) -> Option<Node<'_>> {

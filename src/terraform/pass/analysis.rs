@@ -5,6 +5,7 @@ use crate::diagnostic::Related;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, Module, Sources};
 use crate::terraform::policies::Policies;
+use crate::terraform::tool::Toolchain;
 use crate::terraform::typing::{CauseSearch, Plans, Purpose, Typing};
 use crate::types::{StepBudget, Type};
 use std::cell::OnceCell;
@@ -16,6 +17,7 @@ pub(crate) struct Analysis<'a> {
     pub(in crate::terraform) module: &'a Arc<Module>,
     pub(in crate::terraform) sources: &'a Sources<'a>,
     pub(in crate::terraform) files: Files<'a>,
+    pub(in crate::terraform) toolchain: Toolchain<'a>,
     typing: OnceCell<Arc<Typing>>,
     /// The values of the module in each scenario.
     plans: OnceCell<Arc<Plans>>,
@@ -45,6 +47,7 @@ impl<'a> Analysis<'a> {
             module,
             sources,
             files,
+            toolchain: Toolchain::of(module, files),
             typing: OnceCell::new(),
             plans: OnceCell::new(),
             plans_for_proof: OnceCell::new(),

@@ -20,6 +20,7 @@ use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, RelatedFile, Sever
 use crate::providers::Member;
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::terraform::tool::Toolchain;
 use crate::types::Type;
 use foldhash::HashMap;
 use indexmap::map::{Entry, IndexMap};
@@ -72,8 +73,8 @@ pub(crate) struct ModuleContext<'a> {
     pub(crate) options: LintOptions<'a>,
     queries: &'a dyn ModuleQueries,
     diagnostics: RefCell<Vec<FileDiagnostic>>,
-    /// For each file and span, the first instance with a diagnostic there.
-    first_instances: RefCell<HashMap<(usize, Span), InstanceId>>,
+    /// For each file and span, the first instance with a diagnostic there, and the index of that.
+    first_instances: RefCell<HashMap<(usize, Span), (InstanceId, usize)>>,
     fixer: Cell<Option<Fixer>>,
 }
 
@@ -187,6 +188,10 @@ impl<'a> ModuleContext<'a> {
 
     pub(crate) fn report(&self, file: usize, diagnostic: Diagnostic) {
         self.diagnostics.borrow_mut().push(FileDiagnostic { file, diagnostic });
+    }
+
+    pub(crate) fn toolchain(&self) -> &Toolchain<'_> {
+        &self.queries.analysis().toolchain
     }
 
     /// Registers `fixer`, which is called once all diagnostics of the lint are known, including any that the

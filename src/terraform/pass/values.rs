@@ -4,7 +4,7 @@
 //! *for all inputs* is what is known without any scenario.
 
 use super::ModuleContext;
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Diagnostic, Related};
 use crate::schema::redact::without_source;
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -216,31 +216,41 @@ impl<'a> ModuleContext<'a> {
         mut diagnostic: Diagnostic,
         places: &[(usize, Span)],
     ) {
-        let first_instance =
-            *self.first_instances.borrow_mut().entry((file, diagnostic.span)).or_insert(instance);
+        let next = (instance, self.diagnostics.borrow().len());
+        let (first_instance, first) =
+            *self.first_instances.borrow_mut().entry((file, diagnostic.span)).or_insert(next);
 
         // A mistake for all inputs is always reported, and has no inputs to show.
         let Some(scenario) = instance.scenario else { return self.report(file, diagnostic) };
-        // Other scenarios and instances would only repeat the diagnostic at this span.
+
+        // Other scenarios and instances would repeat the diagnostic at this span, so they only add their inputs.
+        let causes = || self.causes(scenario, places, file);
         if first_instance != instance {
+            if first_instance.scenario.is_some() {
+                self.diagnostics.borrow_mut()[first].diagnostic.add_causes(causes);
+            }
             return;
         }
+        diagnostic.add_causes(causes);
 
+        // Other inputs may need the code as it is, so the fix becomes a help text.
+        diagnostic.fix_in_words();
+        self.report(file, diagnostic.warning());
+    }
+
+    /// Returns the inputs behind the values at `places`, for a diagnostic in `file`.
+    fn causes(&self, scenario: usize, places: &[(usize, Span)], file: usize) -> Vec<Related> {
+        let mut causes = Vec::new();
         for &(cause_file, span) in places {
             for mut cause in self.queries.analysis().causes(scenario, cause_file, span) {
                 // A cause without a file is in `cause_file`, but would be shown in the diagnostic's file.
                 if cause.file.is_none() && cause_file != file {
                     cause.file = Some(self.related(cause_file));
                 }
-                if diagnostic.related.iter().all(|known| known.message != cause.message) {
-                    diagnostic.related.push(cause);
-                }
+                causes.push(cause);
             }
         }
-
-        // Other inputs may need the code as it is, so the fix becomes a help text.
-        diagnostic.fix_in_words();
-        self.report(file, diagnostic.warning());
+        causes
     }
 
     /// Returns the declaration whose block or attribute contains a span.

@@ -158,9 +158,9 @@ impl<'m> Bindings<'m> {
         self.suggestions.get(&NamePosition::new(argument.file, argument.name_span())).cloned()
     }
 
-    /// Replaces the fix that makes a suggestion by a line of help.
-    pub(crate) fn withdraw_fix(&mut self, suggestion: &Suggestion) {
-        self.found[suggestion.found_index].diagnostic.fix_in_words();
+    /// Returns the diagnostic that makes a suggestion.
+    pub(crate) fn diagnostic_with(&mut self, suggestion: &Suggestion) -> &mut Diagnostic {
+        &mut self.found[suggestion.found_index].diagnostic
     }
 
     /// Returns how certain a type error with `value` is. The type may come from the schema of another

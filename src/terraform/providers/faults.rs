@@ -6,7 +6,6 @@
 use super::bindings::Suggestion;
 use super::bodies::{BodyChecker, MatchedBody, Merging, as_generated};
 use crate::diagnostic::Diagnostic;
-use crate::edit::Fix;
 use crate::messages::{too_few_blocks, too_many_blocks};
 use crate::omission::OmissionKind;
 use crate::providers::{Kind, Member, flag, is_misspelled};
@@ -110,8 +109,8 @@ impl<'m> BodyChecker<'_, 'm> {
                 !is_merged && !is_partial && !is_generated(&block.block_type)
             }
             Fault::TooManyBlocks { .. } => !is_merged,
-            // In native syntax, the syntax check reports duplicate attributes.
-            Fault::DuplicateAttribute { .. } => false,
+            // The syntax check reports them in native syntax, and the grammar in the outermost block.
+            Fault::DuplicateAttribute { .. } => self.document.is_json() && !self.is_outermost(),
             _ => true,
         });
     }
@@ -123,9 +122,9 @@ impl<'m> BodyChecker<'_, 'm> {
 
         let taken_names = matched.contents.full();
         for fault in &matched.contents.faults {
-            let diagnostic = self.diagnose_fault(fault, matched, &taken_names);
+            let mut diagnostic = self.diagnose_fault(fault, matched, &taken_names);
             if let Fault::UnknownAttribute(attribute) = fault {
-                self.record_suggestion(attribute, diagnostic.as_ref(), matched.member);
+                self.record_suggestion(attribute, diagnostic.as_mut(), matched.member);
                 self.record_misspelled_secret(attribute, matched.member);
             }
 
@@ -143,13 +142,19 @@ impl<'m> BodyChecker<'_, 'm> {
     fn record_suggestion(
         &mut self,
         attribute: &Attribute<'m>,
-        diagnostic: Option<&Diagnostic>,
+        diagnostic: Option<&mut Diagnostic>,
         parent: &Member,
     ) {
-        if let Some(fix) = diagnostic.and_then(|diagnostic| diagnostic.fix.as_ref())
+        if let Some(diagnostic) = diagnostic
+            && let Some(fix) = &diagnostic.fix
             && let [edit] = &fix.edits[..]
             && let Some(member) = parent.get(edit.text.trim_matches('"'))
         {
+            if member.is(flag::READ_ONLY) {
+                diagnostic.fix = None;
+                return;
+            }
+
             let suggestion =
                 Suggestion { member: Arc::clone(member), found_index: self.bindings.found.len() };
             self.bindings.suggestions.insert(self.name_position(&attribute.name), suggestion);
@@ -279,7 +284,8 @@ impl<'m> BodyChecker<'_, 'm> {
             diagnostic = self.with_suggestion(diagnostic, name, members);
         }
 
-        let mut known: Vec<&str> = members.iter().map(|member| &*member.name).collect();
+        let arguments = members.iter().filter(|member| !member.is(flag::READ_ONLY));
+        let mut known: Vec<&str> = arguments.map(|member| &*member.name).collect();
         known.extend(self.meta_arguments());
         let path = [&self.path[..], &[written]].concat();
         self.schema_fit.adjust_unknown_name(diagnostic, &path, &known)
@@ -295,7 +301,7 @@ impl<'m> BodyChecker<'_, 'm> {
         let written = &*name.text;
         if let Some(meta_argument) = similar_name(written, self.meta_arguments()) {
             let span = self.document.without_quotes(name.span);
-            return diagnostic.fix(Fix::rename(span, meta_argument));
+            return diagnostic.suggest(span, meta_argument);
         }
 
         let longer_names: Vec<&str> = members

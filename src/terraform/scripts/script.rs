@@ -12,9 +12,11 @@ fn ascii_regex(source: &str) -> Regex {
     Regex::new(&format!("(?-u){source}")).expect("the pattern is valid")
 }
 
-/// Parts of words that show that a script has to do with Terraform.
-static TERRAFORM_MARKER: LazyLock<Regex> =
-    LazyLock::new(|| ascii_regex(r"erraform|ERRAFORM|erragrunt|tofu|TF_VAR_|-var|\.tf"));
+/// Parts of words that show that a script has to do with Terraform. The last is for the forms of OCI
+/// Resource Manager.
+static TERRAFORM_MARKER: LazyLock<Regex> = LazyLock::new(|| {
+    ascii_regex(r"erraform|ERRAFORM|erragrunt|tofu|TF_VAR_|-var|\.tf|schemaVersion:")
+});
 
 /// Parts of words without which a script copies no Terraform file.
 static COPY_MARKER: LazyLock<Regex> = LazyLock::new(|| ascii_regex(r"\.tf|\.tofu|cp |ln |rsync "));

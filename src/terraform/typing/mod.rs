@@ -46,6 +46,7 @@ use super::model::{Declaration, Module, ModuleFile, Sources, callers};
 use super::providers::Matches;
 use crate::db::{Derived, Files};
 use crate::diagnostic::{FileDiagnostic, Severity};
+use crate::messages::invalid_reference;
 use crate::omission::Omissions;
 use crate::providers::Member;
 use crate::span::{Areas, Span};
@@ -57,9 +58,14 @@ use std::cell::LazyCell;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
-/// The [`FUNCTIONS`] with a `contains` that rejects `null`, as in OpenTofu and before Terraform 1.16.
+/// The [`FUNCTIONS`] with a `contains` that rejects `null`, as before Terraform 1.16 and OpenTofu 1.13.
 pub(crate) static OLDER_FUNCTIONS: LazyLock<Functions> =
     LazyLock::new(|| Functions::new(&[STANDARD_TABLE, "contains(list: any, value: any) -> bool"]));
+
+/// The [`FUNCTIONS`] with the one that an experiment added until Terraform 1.3.
+static EXPERIMENTAL_FUNCTIONS: LazyLock<Functions> = LazyLock::new(|| {
+    Functions::new(&[STANDARD_TABLE, "defaults(value: any?, defaults: any) -> any"])
+});
 
 /// The types of a module, and the mistakes in its values.
 pub(crate) struct Typing {
@@ -131,6 +137,11 @@ impl Typing {
         self.findings.iter().any(|finding| finding.overlaps(file, span))
     }
 
+    /// Checks whether the module has a reference whose target is not clear.
+    pub(crate) fn has_invalid_reference(&self) -> bool {
+        self.findings.iter().any(|finding| finding.diagnostic.lint == invalid_reference::NAME)
+    }
+
     /// Returns the default of a variable, if it has a valid one.
     pub(crate) fn default_of(&self, variable: &Declaration) -> Option<&Type> {
         Some(&self.given.defaults.get(&variable.id)?.value)
@@ -167,7 +178,9 @@ impl Typing {
     ) -> Vec<FileDiagnostic> {
         let is_root = module.has_backend() || module.is_deployed;
         // These search the repository, so they are only computed for a finding that needs them.
-        let is_called = LazyCell::new(|| !callers(&module.directory, files).is_empty());
+        let is_called = LazyCell::new(|| {
+            (!is_root && is_library(module, files)) || !callers(&module.directory, files).is_empty()
+        });
         let is_legacy = LazyCell::new(|| legacy::is_legacy(module, &self.findings, files));
 
         let mut diagnostics = Vec::new();
@@ -188,4 +201,15 @@ impl Typing {
         }
         diagnostics
     }
+}
+
+/// Checks whether a module is laid out for others to call: it is below `modules`, and configures no provider.
+fn is_library(module: &Module, files: Files<'_>) -> bool {
+    let configures_provider = module
+        .declarations
+        .iter()
+        .filter_map(|declaration| declaration.provider())
+        .any(|block| !block.is_passed);
+    !configures_provider
+        && files.ancestors(&module.directory).skip(1).any(|above| above.ends_with("modules"))
 }

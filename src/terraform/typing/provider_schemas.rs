@@ -10,7 +10,7 @@ use crate::syntax::document::Node;
 use crate::terraform::address::Address;
 use crate::terraform::model::{SymbolKind, callers};
 use crate::terraform::providers::{Bound, SchemaFit};
-use crate::types::{Certainty, Collection, Marks, Problem, Type, convert};
+use crate::types::{Certainty, Collection, Marks, Problem, Type, convert, is_known_to_fit};
 
 /// The flags of arguments that need more checks than that of their type.
 const NEEDS_MORE_CHECKS: u32 = flag::READ_ONLY | flag::DEPRECATED | flag::VALUE_RULES;
@@ -204,13 +204,17 @@ impl<'m> Checker<'m> {
         Some(())
     }
 
-    /// Withdraws the fix of an unknown argument if its value does not fit the suggested name.
-    pub(super) fn withdraw_mistyped_fix(&mut self, argument: Node<'m>) {
+    /// Withdraws or confirms the fix of an unknown argument, by whether its value fits the suggested name.
+    pub(super) fn review_suggestion(&mut self, argument: Node<'m>) {
         let Some(suggestion) = self.bindings.suggestion(argument) else { return };
-
         let value = self.infer_without_reporting(argument);
-        if convert(&value, &suggestion.member.constraint()).is_err() {
-            self.bindings.withdraw_fix(&suggestion);
+        let target = suggestion.member.constraint();
+
+        let diagnostic = self.bindings.diagnostic_with(&suggestion);
+        if convert(&value, &target).is_err() {
+            diagnostic.fix_in_words();
+        } else if is_known_to_fit(&value, &target) {
+            diagnostic.confirm_suggestion(&argument.name(), &suggestion.member.name);
         }
     }
 }

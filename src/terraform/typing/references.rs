@@ -1,10 +1,10 @@
 //! Resolves the references in the expressions of a module, such as `var.name` and `each.key`.
 
-use super::FUNCTIONS;
 use super::checker::Checker;
 use super::context::Section;
 use super::directories::{MODULE, ROOT};
-use crate::diagnostic::{Diagnostic, Severity};
+use super::{EXPERIMENTAL_FUNCTIONS, FUNCTIONS};
+use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::unknown_attribute;
 use crate::omission::OmissionKind;
@@ -45,6 +45,7 @@ impl Scope for Checker<'_> {
             "ephemeral" => (SymbolKind::Ephemeral, 2),
             "resource" => (SymbolKind::Resource, 2),
             "caller" | "self" if self.context.is_in_action => return (Type::UNKNOWN, 0),
+            "symbols" if reference.name(1).is_some() => return (Type::UNKNOWN, 0),
             "self" => return (self.resolve_self(reference, problems), 0),
             "each" | "count" | "path" | "terraform" | "tofu" => {
                 return (self.resolve_built_in(reference), 1);
@@ -64,7 +65,7 @@ impl Scope for Checker<'_> {
     }
 
     fn functions(&self) -> Option<&'static Functions> {
-        Some(&FUNCTIONS)
+        Some(if self.sources.has_experiments() { &EXPERIMENTAL_FUNCTIONS } else { &FUNCTIONS })
     }
 
     fn check_unknown_call(
@@ -287,7 +288,8 @@ fn unknown_built_in(root: &str, name: &str, span: Span) -> Diagnostic {
         "path" => &["module", "root", "cwd"],
         _ => &["workspace", "applying"],
     };
-    let diagnostic = unknown_attribute::of_object(span, name, known);
+    let diagnostic =
+        unknown_attribute::of_object(span, name, known).given(Assumptions::KNOWN_RELEASE);
 
     // Newer versions add attributes to `terraform` and `tofu`, so an unknown name is only a warning. It stays
     // an error if it is a typo, which has a fix, or is `env`, which was removed.

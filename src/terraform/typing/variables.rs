@@ -1,13 +1,14 @@
 //! Reads and checks `variable` blocks: their types, defaults and validations.
 
-use super::OLDER_FUNCTIONS;
 use super::checker::{Checker, find, flag};
 use super::context::Section;
 use super::input::{Input, Rejection, Validation};
+use super::{FUNCTIONS, OLDER_FUNCTIONS};
 use crate::messages::{failed_validation, invalid_type, wrong_type};
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
 use crate::types::{Collection, Marks, Type, declared_type, infer_constant};
+use crate::version::Release;
 use std::sync::Arc;
 
 /// The valid default of a variable, converted to its type.
@@ -122,8 +123,11 @@ impl<'m> Checker<'m> {
         // the condition cannot be evaluated at all.
         let is_empty = given.is_null() || given.as_str() == Some("") || given.length() == Some(0);
         let value = self.convert_or_report(default, &given, &input.constraint)?;
+        let accepts_null = !input.validations.is_empty()
+            && self.module.requirements.required_version().is_at_least(Release::new(1, 16));
+        let functions = if accepts_null { &FUNCTIONS } else { &OLDER_FUNCTIONS };
         if let Some(Rejection { message, is_failure }) =
-            input.find_rejection(&value, &OLDER_FUNCTIONS, &self.budget)
+            input.find_rejection(&value, functions, &self.budget)
             && (is_failure || !is_empty)
         {
             let diagnostic = failed_validation::failed(default.value_span(), &input.name, &message);

@@ -2,7 +2,7 @@
 
 use super::DEPENDENCY;
 use super::dependencies::dependency_outputs;
-use super::leniency::requires_1_0;
+use super::leniency::required_version;
 use crate::diagnostic::Severity;
 use crate::messages::{unknown_attribute, unknown_symbol};
 use crate::table_checker::{
@@ -11,6 +11,7 @@ use crate::table_checker::{
 use crate::terragrunt::readers::{own_unit, runs_in_place};
 use crate::terragrunt::settings::may_merge_deeply;
 use crate::types::{Marks, Problem, Reference, Type};
+use crate::version::Release;
 
 /// The number of steps in `dependency.vpc.outputs.id`.
 const OUTPUT_STEPS: usize = 3;
@@ -37,7 +38,9 @@ pub(super) fn check<'a>(
         ("outputs", None) => return None,
         ("inputs", _) => {
             let help = "Terragrunt 1.0 cannot read the inputs of a dependency; use an output";
-            let severity = Severity::error_if(requires_1_0(attribute.path(), checker.files));
+            let severity = Severity::error_if(
+                required_version(attribute.path(), checker.files).is_at_least(Release::new(1, 0)),
+            );
             unknown_symbol::unavailable(part.span, "inputs", help).at_most(severity)
         }
         // An `expansion` repeats the block, so this step can be the key of an instance.
@@ -60,10 +63,15 @@ struct Mocks {
 impl Mocks {
     fn of<'a>(checker: &mut Checker<'a>, block: Item<'a>) -> Self {
         let outputs = block.attribute("mock_outputs").map(|mocks| checker.type_of(mocks));
-        let has_setting =
-            |item: Item<'_>| item.name() == "skip_outputs" || item.name().ends_with("with_state");
+        // A setting with its default changes nothing.
+        let has_setting = block.children().any(|item| {
+            (item.name() == "skip_outputs" || item.name().ends_with("with_state")) && {
+                let value = checker.type_of(item);
+                value.as_bool() != Some(false) && value.as_str() != Some("no_merge")
+            }
+        });
         let commands = block.attribute("mock_outputs_allowed_terraform_commands");
-        let may_apply_with_state = block.children().any(has_setting)
+        let may_apply_with_state = has_setting
             && commands
                 .is_none_or(|commands| allows(&checker.type_of(commands), "apply") != Some(false));
 

@@ -1,11 +1,11 @@
 //! Drops or downgrades schema errors that Terragrunt itself accepts.
 //!
-//! Some deprecated forms are only accepted before version 1.0. They are errors if the configuration requires
-//! that version. Their fixes are attached here too.
+//! Some deprecated forms were removed. They are errors if the configuration requires a version without
+//! them. Their fixes are attached here too.
 
 use super::fixes;
 use crate::db::{Files, ParsedFile};
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::Diagnostic;
 use crate::messages::{
     deprecated_attribute, invalid_label, missing_attribute, unknown_attribute, unknown_block,
     value_not_permitted,
@@ -14,7 +14,7 @@ use crate::table_checker::Item;
 use crate::terragrunt::Readers;
 use crate::terragrunt::readers::own_unit;
 use crate::terragrunt::settings::may_merge_deeply;
-use crate::version::Constraint;
+use crate::version::{Constraint, Release};
 use std::path::Path;
 
 /// Returns a diagnostic in `item` with the severity and the fix that apply in Terragrunt, or `None` to drop
@@ -35,19 +35,20 @@ pub(super) fn adjust_diagnostic(
         {
             Some(found.warning())
         }
-        // An `include` without a label is accepted before version 1.0.
+        // An `include` without a label is only deprecated.
         invalid_label::NAME
             if is_top_level && item.name() == "include" && item.labels().is_empty() =>
         {
-            let severity = Severity::error_if(requires_1_0(item.path(), files));
-            Some(found.at_most(severity).fix_if_any(fixes::include_label(item)))
+            Some(found.warning().fix_if_any(fixes::include_label(item)))
         }
         deprecated_attribute::NAME if item.name() == fixes::MERGE_SWITCH => {
             Some(found.fix_if_any(fixes::merge_strategy(item, files)))
         }
-        // Version 1.0 has removed deprecated attributes such as `skip` and `retryable_errors`.
+        // Version 0.93 has removed deprecated attributes such as `skip` and `retryable_errors`.
         deprecated_attribute::NAME
-            if is_top_level && is_about_name && requires_1_0(item.path(), files) =>
+            if is_top_level
+                && is_about_name
+                && required_version(item.path(), files).is_at_least(Release::new(0, 93)) =>
         {
             let removed = unknown_attribute::not_allowed(item.key(), "the required version");
             Some(removed.help(found.message))
@@ -79,21 +80,18 @@ fn may_get_path_from_merge(block: Item<'_>, missing: &Diagnostic, files: Files<'
     units.iter().filter_map(|unit| unit.configs.first()).any(|own| may_merge_deeply(own, files))
 }
 
-/// Checks whether the configuration at `path` excludes the versions of Terragrunt before 1.0.
-pub(super) fn requires_1_0(path: &Path, files: Files<'_>) -> bool {
+/// Returns the `terragrunt_version_constraint` that applies to the configuration at `path`.
+pub(super) fn required_version(path: &Path, files: Files<'_>) -> Constraint {
     let configs = match own_unit(path, files) {
         Some(unit) => unit.configs.clone(),
         None => vec![path.to_owned()],
     };
 
     // The unit's own constraint comes first, and overrides those that it includes.
-    let old_versions = configs.iter().find_map(|config| allowed_versions_before_1_0(config, files));
-    old_versions.is_some_and(|constraint| constraint.is_contradictory())
-}
-
-/// Returns the `terragrunt_version_constraint` of a file, narrowed to the versions before 1.0.
-fn allowed_versions_before_1_0(path: &Path, files: Files<'_>) -> Option<Constraint> {
-    let file = files.get::<ParsedFile>(path);
-    let attribute = file.document()?.top_level().attribute("terragrunt_version_constraint")?;
-    Constraint::parse(&format!("{}, < 0.999", attribute.literal()?.text)).ok()
+    let first = configs.iter().find_map(|config| {
+        let file = files.get::<ParsedFile>(config);
+        let attribute = file.document()?.top_level().attribute("terragrunt_version_constraint")?;
+        Constraint::parse(&attribute.literal()?.text).ok()
+    });
+    first.unwrap_or_default()
 }

@@ -35,6 +35,7 @@ use crate::table_checker::{
     Call, Checker, Definer, Item, Judge, Kind, LOCAL, Rules, Tool, failure, functions, object,
 };
 use crate::types::{Problem, Reference, Type};
+use crate::version::Release;
 use exported_locals::ExportedLocals;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
@@ -47,6 +48,9 @@ pub(crate) static TERRAGRUNT: Tool = tool(
 
 pub(crate) static STACK: Tool =
     tool("terragrunt-stack", include_str!("stack.schema.hcl"), &[&LOCAL]);
+
+/// The release that the tables describe.
+const NEWEST: Release = Release::new(1, 2);
 
 const DEPENDENCY: Kind =
     Kind { is_public: false, ..Kind::block("dependency", &[Definer::label("dependency")]) };
@@ -194,6 +198,10 @@ impl Rules for TerragruntRules {
         tree_of(item.node).is_none_or(|tree| calls_any(tree.expression(), &FUNCTIONS_WITH_EFFECTS))
             || name.contains("atlantis")
             || files.get::<ExportedLocals>(item.path()).contains(name)
+    }
+
+    fn needs_newer_tool(&self, paths: &[PathBuf], files: Files<'_>) -> bool {
+        leniency::required_version(&paths[CHECKED_FILE], files).is_at_least(NEWEST.next())
     }
 
     fn check(&self, checker: &mut Checker<'_>) {

@@ -1,4 +1,5 @@
 # Stacks of Terragrunt.
+# Describes Terragrunt 1.2.
 
 body {
   block_header "locals" {

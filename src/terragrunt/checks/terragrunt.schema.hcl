@@ -1,4 +1,5 @@
 # Units of Terragrunt, and the files that they include or read.
+# Describes Terragrunt 1.2.
 
 body {
   attribute "inputs" { description = "Values for the variables of the module." }
@@ -125,6 +126,10 @@ body {
       attribute "exclude_from_copy" {
         description = "Files not to copy."
         type        = list(string)
+      }
+      attribute "no_dot_terragrunt_cache" {
+        description = "Runs the module in the directory of the unit (experiment)."
+        type        = bool
       }
       attribute "copy_terraform_lock_file" {
         description = "Whether the lock file is copied back."
@@ -334,7 +339,7 @@ body {
         description = "What happens to an existing file."
         type        = string
         required    = true
-        enum        = ["overwrite", "overwrite_terragrunt", "skip", "error"]
+        enum        = ["overwrite", "overwrite_terragrunt", "overwrite_terragrunt_or_skip", "skip", "error"]
       }
       attribute "if_disabled" {
         description = "What happens to the file if the block is disabled."

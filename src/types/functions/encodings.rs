@@ -3,6 +3,7 @@
 use super::rule::{Failure, Outcome, invalid};
 use super::yaml;
 use crate::syntax::json;
+use crate::syntax::recent::Recent;
 use crate::types::source::infer_json;
 use crate::types::value::Type;
 
@@ -66,8 +67,11 @@ fn decode_json(text: &Type) -> Outcome {
 }
 
 fn decode_yaml(text: &Type) -> Outcome {
+    // Many modules and scenarios decode the same file.
+    static DECODED: Recent<Type> = Recent::new();
+
     let Some(text) = text.as_str() else { return Ok(None) };
-    if let Some(value) = yaml::decode(text) {
+    if let Some(value) = DECODED.get(text, yaml::decode) {
         return Ok(Some(value));
     }
 

@@ -6,6 +6,7 @@ mod custom;
 mod fix;
 mod fixtures;
 mod follow_on_errors;
+mod hidden_parts;
 mod not_checked;
 mod project;
 mod registry;

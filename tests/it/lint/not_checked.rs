@@ -80,7 +80,7 @@ fn files_that_cannot_define_a_name_leave_it_an_error() {
             ["m/main.tf error unknown local value `team`"],
             "{others:?}"
         );
-        assert_eq!(not_checked(&files), [""; 0]);
+        assert!(not_checked(&files).iter().all(|omission| !omission.contains("local.team")));
     }
     let template = ("m/a.tf.j2", "locals {\n  team = \"{{ team }}\"\n}\n");
     assert_eq!(diagnostics(&[("m/main.tf", &main), template], &[]), [""; 0]);

@@ -131,7 +131,11 @@ fn sarif_schema_rejects_invalid_documents() {
 fn sarif_contains_all_lints_and_diagnostics() {
     let mut log = parsed(&render(Format::Sarif, &files()));
     let rules = log["runs"][0]["tool"]["driver"]["rules"].take();
-    let ids: Vec<_> = lints::ALL.iter().map(|lint| lint.name).collect();
+    let ids: Vec<_> = lints::ALL
+        .iter()
+        .map(|lint| lint.name)
+        .chain(["unchecked-file", "unformatted-file"])
+        .collect();
     let rules = rules.as_array().expect("rules are an array");
     assert_eq!(rules.iter().map(|rule| rule["id"].as_str().unwrap()).collect::<Vec<_>>(), ids);
     for (rule, lint) in rules.iter().zip(lints::ALL) {

@@ -85,7 +85,7 @@ fn duplicate_definition_refers_to_both_files() {
 #[test]
 fn policies_are_checked_against_the_dialects_of_the_repository() {
     let dir = dir();
-    dir.write("base/policies.rf.hcl", policy("acme.rule.nat"));
+    dir.write("base/policies.rf.hcl", policy("acme.rule.nett"));
     let wrong = ["base/policies.rf.hcl:3:14: error[unlinked-reference]"];
     assert_eq!(found(&dir, &[]), wrong);
     assert_eq!(found(&dir, &["base"]), wrong);
@@ -287,9 +287,9 @@ fn a_policy_is_wrong_only_if_it_is_for_every_dialect_of_that_name() {
     let dir = dir();
     dir.write("copy/dialect.rf.hcl", DIALECT);
     assert_eq!(found(&dir, &[]), [""; 0]);
-    dir.write("base/policies.rf.hcl", policy("acme.rule.nat"));
+    dir.write("base/policies.rf.hcl", policy("acme.rule.nett"));
     let run = dir.rf(&["lint", "-A", "suspicious"]).status(1);
-    for text in ["unknown rule `nat` in dialect `acme`", "acme/dialect.rf.hcl:1", "copy/dialect"] {
+    for text in ["unknown rule `nett` in dialect `acme`", "acme/dialect.rf.hcl:1", "copy/dialect"] {
         assert!(run.out.contains(text), "{}", run.out);
     }
 }
@@ -297,7 +297,7 @@ fn a_policy_is_wrong_only_if_it_is_for_every_dialect_of_that_name() {
 #[test]
 fn the_presentation_of_a_dialect_is_checked_with_it() {
     let dir = dir();
-    let text = "{\"format_version\": \"1\", \"rules\": {\"nat\": \"network/subnet\"}}";
+    let text = "{\"format_version\": \"1\", \"rules\": {\"nett\": \"network/subnet\"}}";
     for name in ["acme/presentation.json", "acme/net/presentation.json", "base/presentation.json"] {
         dir.write(name, text);
     }
@@ -307,7 +307,7 @@ fn the_presentation_of_a_dialect_is_checked_with_it() {
     assert_eq!(found(&dir, &["acme/dialect.rf.hcl"]), [""; 0]);
     dir.rf(&["fmt", "--check"]).status(0);
     dir.rf(&["lint", "-A", "suspicious", "--fix", "--unsafe-fixes"]).status(0);
-    assert_eq!(dir.read("acme/presentation.json"), text.replace("nat", "net"));
+    assert_eq!(dir.read("acme/presentation.json"), text.replace("nett", "net"));
 }
 
 /// A dialect with one concept and a rule that assigns `concept`.

@@ -16,8 +16,8 @@ fn definitions_are_removed_with_their_comments_and_blank_lines() {
         ("locals {\n  # far\n\n  a = <<E\ntext\nE\n}\n", "locals {\n  # far\n}\n"),
         ("\u{feff}data \"aws_region\" \"b\" {}\r\n\r\n# far\r\n", "# far\r\n"),
         ("# Copyright\n# of all\nvariable \"a\" {}", "# Copyright\n# of all\n"),
-        ("###\n# Title\n###\n# a\nvariable \"a\" {}\n", "###\n# Title\n###\n"),
-        ("# ----- Title -----\nvariable \"a\" {}\n", "# ----- Title -----\n"),
+        ("###\n# Title\n###\n# a\nvariable \"a\" {}\n", ""),
+        ("# ----- Title -----\nvariable \"a\" {}\n", ""),
     ] {
         let others = if before.contains("kept") { OUTPUT } else { "" };
         assert_eq!(fixed(LINT, &[("main.tf", before), ("outputs.tf", others)]), after);

@@ -73,6 +73,7 @@ fn new_features_are_accepted() {
 #[test]
 fn opentofu_evaluates_prevent_destroy() {
     let main = "variable \"a\" {}\nresource \"terraform_data\" \"a\" {\n  lifecycle {\n    prevent_destroy = var.a\n  }\n}\n";
+    let main = &format!("terraform {{\n  required_version = \"< 1.12\"\n}}\n{main}");
     assert_eq!(errors(&[("m/a.tf", main)]).len(), 1);
     for evidence in [
         ("m/b.tofu", ""),

@@ -10,8 +10,11 @@ use crate::syntax::literal::trimmed;
 use crate::syntax::template::is_template;
 use crate::syntax::token::TokenKind;
 use crate::terraform::model::file_definitions::label_count;
-use crate::terraform::model::{Role, Usage};
+use crate::terraform::model::{
+    Role, Usage, {Reference, SymbolKind},
+};
 use hcl_edit::visit::Visit;
+use std::mem;
 
 /// The state of the walk over one file.
 pub(super) struct Collector<'t> {
@@ -54,7 +57,7 @@ impl<'t> Collector<'t> {
 
     fn visit_top_level_block(&mut self, block_type: &str, block: Node<'t>) {
         match block_type {
-            // The skipped arguments, here and in `terraform`, cannot contain references.
+            // The skipped arguments, here and in `terraform`, are not evaluated with the module.
             "variable" => {
                 self.visit_items_except(block, &["type", "default", "description", "deprecated"]);
             }
@@ -90,8 +93,34 @@ impl<'t> Collector<'t> {
     }
 
     fn visit_items_except(&mut self, block: Node<'t>, skipped: &[&str]) {
-        for item in block.items().iter().filter(|item| !skipped.iter().any(|name| item.is(name))) {
-            self.visit_item(item, Level::Plain);
+        for item in block.items().iter() {
+            if skipped.iter().any(|name| item.is(name)) {
+                self.visit_unevaluated(item);
+            } else {
+                self.visit_item(item, Level::Plain);
+            }
+        }
+    }
+
+    /// Visits an item in which references are not allowed, or only in some releases. They still show that a
+    /// definition is meant to be used.
+    fn visit_unevaluated(&mut self, item: Node<'t>) {
+        // In JSON, the others are literal text.
+        if item.is_json() && !item.is("required_providers") {
+            return;
+        }
+
+        let outer = mem::take(&mut self.found);
+        self.visit_ordinary_item(item);
+        let inner = mem::replace(&mut self.found, outer);
+
+        for reference in inner.references {
+            if matches!(
+                reference.symbol.kind,
+                SymbolKind::Variable | SymbolKind::Local | SymbolKind::Data
+            ) {
+                self.found.references.push(Reference { usage: Usage::Address, ..reference });
+            }
         }
     }
 
@@ -155,8 +184,8 @@ impl<'t> Collector<'t> {
         let meaning = match (&*item.name(), level) {
             ("depends_on", Level::Plain | Level::Resource) => Meaning::Addresses(Usage::Value),
             ("provider" | "providers", Level::Resource) => Meaning::Providers,
-            // It lists attributes of the resource itself, which are not references.
-            ("ignore_changes", Level::Lifecycle) => return,
+            // It lists attributes of the resource itself.
+            ("ignore_changes", Level::Lifecycle) => return self.visit_unevaluated(item),
             ("target" | "targets" | "replace", _) if self.role == Role::Test => {
                 Meaning::Addresses(Usage::Address)
             }
@@ -254,9 +283,14 @@ impl<'t> Collector<'t> {
         let ValueRef::Native(tokens) = value else { return };
         let tokens = trimmed(tokens);
 
-        // Every reference has a dot token, except for a quoted provider configuration such as `"aws.west"`.
-        if meaning != Meaning::Providers && !tokens.iter().any(|token| token.kind == TokenKind::Dot)
-        {
+        // Every reference has a step, except for a quoted provider configuration such as `"aws.west"`.
+        let has_step = tokens.windows(2).any(|pair| {
+            matches!(
+                (pair[0].kind, pair[1].kind),
+                (_, TokenKind::Dot) | (TokenKind::Identifier, TokenKind::OpenBracket)
+            )
+        });
+        if meaning != Meaning::Providers && !has_step {
             return;
         }
 

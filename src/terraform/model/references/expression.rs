@@ -31,6 +31,7 @@ fn is_built_in(root: &str) -> bool {
             | "run"
             | "self"
             | "state_store"
+            | "symbols"
             | "template"
             | "terraform"
             | "tofu"
@@ -165,7 +166,17 @@ impl ExpressionVisitor<'_> {
         root: Word<'s>,
         mut steps: impl Iterator<Item = Step<'s>>,
     ) {
-        let mut next_name = || steps.next().and_then(Step::attribute);
+        // `var["size"]` is reported as an error, but shows that the variable is meant to be used.
+        let mut usage = self.usage;
+        let mut next_name = || match steps.next()? {
+            Step::Key(name)
+                if matches!(kind, SymbolKind::Variable | SymbolKind::Local | SymbolKind::Data) =>
+            {
+                usage = Usage::Address;
+                Some(name)
+            }
+            step => step.attribute(),
+        };
         let type_name = match kind {
             SymbolKind::Data | SymbolKind::Ephemeral => next_name(),
             SymbolKind::Resource if root.text == "resource" => next_name(),
@@ -187,7 +198,7 @@ impl ExpressionVisitor<'_> {
             span: root.span.to(name.span),
             name: name.span,
             output,
-            usage: self.usage,
+            usage,
         });
     }
 

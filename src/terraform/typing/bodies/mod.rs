@@ -76,7 +76,7 @@ impl<'m> Checker<'m> {
             return;
         }
 
-        self.withdraw_mistyped_fix(item);
+        self.review_suggestion(item);
         if !item.is_block() {
             return self.check_unknown_argument(item);
         }

@@ -12,9 +12,10 @@ use crate::terraform::model::Declaration;
 use crate::terraform::typing::checker::find;
 use crate::terraform::typing::directories::into_called;
 use crate::terraform::typing::inputs::Given;
-use crate::types::{Shape, Type};
-use hcl_edit::expr::Expression;
+use crate::types::{Marks, Shape, Type};
+use hcl_edit::expr::{BinaryOperator, Expression};
 use std::path::PathBuf;
+use std::sync::Arc;
 
 /// A scenario for the module in a directory.
 #[derive(Clone)]
@@ -92,8 +93,9 @@ impl<'m> Planner<'m> {
         let path = module.files[call.file].path.clone();
         let layer = Layer {
             call: Some(CallSite {
-                address: call.symbol.address.as_ref().into(),
-                header: call.header,
+                caller: Arc::clone(&self.typing.interface),
+                id: call.id,
+                layers: outer.layers.as_slice().into(),
             }),
             is_checked: true,
             ..Layer::new(path, arguments.iter().map(passed).collect(), self.checker.files)
@@ -128,23 +130,85 @@ impl<'m> Planner<'m> {
     }
 }
 
-/// Sets the arguments that repeat the condition of `count` to `true`. With `count = var.on ? 1 : 0` and
+/// Refines the arguments by the condition under which a call has instances. With `count = var.on ? 1 : 0` and
 /// `enabled = var.on`, the module only runs if `enabled` is true.
 fn assume_enabled(items: &[Node<'_>], arguments: &mut [Given]) {
-    let Some(count) = find(items, "count").and_then(Node::tree) else { return };
-    let Expression::Conditional(choice) = unwrapped(count.expression()) else { return };
-    if unwrapped(&choice.false_expr).as_number().and_then(hcl_edit::Number::as_u64) != Some(0) {
+    let Some(repetition) =
+        find(items, "count").or_else(|| find(items, "for_each")).and_then(Node::tree)
+    else {
+        return;
+    };
+    let Expression::Conditional(choice) = unwrapped(repetition.expression()) else { return };
+    let holds = is_nothing(&choice.false_expr);
+    if !holds && !is_nothing(&choice.true_expr) {
         return;
     }
 
-    let condition = Fingerprint::of(&choice.cond_expr);
-    let is_unknown_bool = |given: &&mut Given| matches!(given.value.shape(), Shape::Bool(None));
-    for given in arguments.iter_mut().filter(is_unknown_bool) {
+    for given in arguments {
         if let Some(argument) = items.iter().find(|item| item.value_span() == given.value_span)
             && let Some(tree) = argument.tree()
-            && Fingerprint::of(tree.expression()) == condition
+            && let Some(value) = implied_value(
+                &choice.cond_expr,
+                holds,
+                &Fingerprint::of(tree.expression()),
+                &given.value,
+            )
         {
-            given.value = Type::bool(true).marked(given.value.marks());
+            given.value = value;
         }
     }
+}
+
+/// Checks for `0`, `{}`, `[]` or `toset([])`.
+fn is_nothing(branch: &Expression) -> bool {
+    match unwrapped(branch) {
+        Expression::Number(number) => number.as_u64() == Some(0),
+        Expression::Object(object) => object.is_empty(),
+        Expression::Array(items) => items.is_empty(),
+        Expression::FuncCall(call) => {
+            call.name.name.as_str() == "toset" && call.args.iter().all(is_nothing)
+        }
+        _ => false,
+    }
+}
+
+/// Returns the `value` of an `argument` with what follows for it if `condition` has the result `holds`.
+fn implied_value(
+    condition: &Expression,
+    holds: bool,
+    argument: &Fingerprint,
+    value: &Type,
+) -> Option<Type> {
+    if Fingerprint::of(condition) == *argument {
+        return matches!(value.shape(), Shape::Bool(None))
+            .then(|| Type::bool(holds).marked(value.marks()));
+    }
+
+    let operation = match unwrapped(condition) {
+        Expression::UnaryOp(negation) => {
+            return implied_value(&negation.expr, !holds, argument, value);
+        }
+        Expression::BinaryOp(operation) => operation,
+        _ => return None,
+    };
+    let sides = [&operation.lhs_expr, &operation.rhs_expr];
+    match (*operation.operator, holds) {
+        (BinaryOperator::And, true) | (BinaryOperator::Or, false) => {
+            sides.into_iter().find_map(|side| implied_value(side, holds, argument, value))
+        }
+        // No value can say "not empty", so the mark says that a test has been passed.
+        (BinaryOperator::NotEq | BinaryOperator::Greater, true) | (BinaryOperator::Eq, false) => {
+            let is_tested =
+                sides.into_iter().any(|side| Fingerprint::of(without_length(side)) == *argument);
+            is_tested.then(|| value.clone().marked(Marks::GUARD))
+        }
+        _ => None,
+    }
+}
+
+/// Returns `x` for `length(x)`.
+fn without_length(operand: &Expression) -> &Expression {
+    let length =
+        unwrapped(operand).as_func_call().filter(|call| call.name.name.as_str() == "length");
+    length.and_then(|call| call.args.get(0)).unwrap_or(operand)
 }

@@ -74,9 +74,10 @@ impl<'a> Causes<'a> {
         variables.sort_by_key(|variable| self.scenario.given(variable.id).is_none());
         variables.truncate(MAX_CAUSES);
 
-        let origins = variables.into_iter().map(|variable| self.origin(variable, reported_in));
+        let origins = variables.iter().map(|variable| self.origin(variable, reported_in));
+        let outer_inputs = variables.iter().flat_map(|variable| self.outer_inputs(variable));
         let call = of_kind(SymbolKind::Module).next().map(|call| self.call(call, reported_in));
-        origins.chain(call).collect()
+        origins.chain(outer_inputs).chain(call).collect()
     }
 
     /// Returns the place of a call whose outputs or instances are a cause.
@@ -97,7 +98,7 @@ impl<'a> Causes<'a> {
             if let Some((given, layer)) = self.scenario.given(variable.id) {
                 (&layer.path, given.name_span, format!("`{name}` is set here"))
             } else if let Some(Layer { path, call: Some(call), .. }) = self.scenario.layers.last() {
-                (path, call.header, format!("this call leaves `{name}` at its default"))
+                (path, call.block().header, format!("this call leaves `{name}` at its default"))
             } else {
                 let path = &self.sources.module.files[variable.file].path;
                 (path, variable.name, format!("`{name}` has its default"))
@@ -109,6 +110,25 @@ impl<'a> Causes<'a> {
             message = format!("{message}, with {}", quoted_path(environment, self.files));
         }
         Related { file: (path != reported_in).then(|| self.related_file(path)), span, message }
+    }
+
+    /// Returns the inputs of the callers that are passed on to a variable, from the nearest to that of the root.
+    fn outer_inputs(&self, variable: &Declaration) -> Vec<Related> {
+        let mut places = Vec::new();
+        let mut current = self.scenario.given(variable.id);
+
+        while let Some((argument, Layer { call: Some(call), .. })) = current
+            && let Some((variable, given, layer)) = call.input_behind(argument)
+        {
+            let message = format!("`{}` is set here", variable.symbol.name());
+            places.push(Related {
+                file: Some(self.related_file(&layer.path)),
+                span: given.name_span,
+                message,
+            });
+            current = Some((given, layer));
+        }
+        places
     }
 
     /// Returns the refined declarations that the expression at a span refers to. If there are none, returns

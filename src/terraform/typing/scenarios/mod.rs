@@ -59,6 +59,8 @@ pub(crate) struct ScenarioResults {
     /// The diagnostics of custom lints in any scenario.
     pub(crate) custom_diagnostics: Vec<FileDiagnostic>,
     pub(crate) omissions: Omissions,
+    /// Whether a file of the module or with its inputs cannot be read, so that `calls` may lack values.
+    lacks_inputs: bool,
     /// The files of values and the Terragrunt units that were evaluated.
     environments: Vec<PathBuf>,
     /// The different scenarios that it gives to local modules.

@@ -62,10 +62,14 @@ impl Planner<'_> {
         runs: &[Scenario],
     ) -> Option<Type> {
         let declared = self.checker.call_instance(call);
-        let planned = self.plan_instance_values(call, runs);
+        let mut planned = self.plan_instance_values(call, runs);
         let are_as_declared = planned.iter().all(|instance| *instance == declared);
         if are_as_declared && call.repetition.is_none() {
             return None;
+        }
+
+        if !are_as_declared && self.calls_skipped_module(call) {
+            planned = planned.iter().map(Type::hidden).collect();
         }
 
         let values = planned.iter().chain(repeat(&declared)).cloned();
@@ -81,6 +85,13 @@ impl Planner<'_> {
         })
     }
 
+    /// Checks whether the called module is ignored or excluded. Its own check shows its code, since users have
+    /// to ask for that check, but its callers must not.
+    fn calls_skipped_module(&self, call: &Declaration) -> bool {
+        let called = self.typing.interface.called(call);
+        called.is_some_and(|called| self.checker.files.is_skipped(called.directory()))
+    }
+
     /// Returns the object with the outputs for each of the `runs` of a call. There are none if no output is used.
     fn plan_instance_values(&mut self, call: &Declaration, runs: &[Scenario]) -> Vec<Type> {
         let interface = &self.typing.interface;
@@ -89,9 +100,14 @@ impl Planner<'_> {
             self.used_outputs.get_or_init(|| UsedOutputs::of(interface, &self.order));
         let Some(used) = used_outputs.0.get(&call.id) else { return Vec::new() };
 
+        // The value of each instance has all outputs.
+        self.output_budget.spend(runs.len() * called.instance().length().unwrap_or(0));
+        if self.output_budget.is_exhausted() {
+            return Vec::new();
+        }
+
         // The types of an installed module are freed at once. They are only inferred again to follow a secret.
-        let is_evaluated = !self.output_budget.is_exhausted()
-            && (is_local(call) || runs.iter().any(Scenario::has_sensitive_input));
+        let is_evaluated = is_local(call) || runs.iter().any(Scenario::has_sensitive_input);
         let order = is_evaluated.then(|| needed_declarations(called, used));
         let Some(order) = order.filter(|order| depends_on_scenario(called, order)) else {
             return runs

@@ -16,6 +16,7 @@ use crate::analysis::cycles::{Order, dependencies_first};
 use crate::db::Files;
 use crate::messages::{exposed_value, late_repetition};
 use crate::omission::OmissionKind;
+use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Sources, SymbolKind};
 use crate::terraform::scripts::Scripts;
@@ -23,10 +24,10 @@ use crate::terraform::typing::Typing;
 use crate::terraform::typing::checker::{Checker, Finding};
 use crate::terraform::typing::context::{Context, Section};
 use crate::terraform::typing::cycles::Edge;
-use crate::types::{StepBudget, Type};
+use crate::types::{Marks, StepBudget, Type};
 use foldhash::HashMap;
 use std::cell::OnceCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -50,7 +51,7 @@ pub(super) struct Planner<'m> {
     scenario_count: usize,
 
     // The results.
-    findings: Vec<Finding>,
+    findings: BTreeMap<(usize, Span), Finding>,
     /// The places of `findings`, and of the mistakes that show without a scenario.
     reported: ReportedPlaces,
     pub(super) calls: Vec<Call>,
@@ -106,7 +107,7 @@ impl<'m> Planner<'m> {
             output_budget: Rc::new(StepBudget::for_size(0)),
             states: vec![State::default(); sources.module.declarations.len()],
             scenario_count: 0,
-            findings: Vec::new(),
+            findings: BTreeMap::new(),
             reported: ReportedPlaces::of(&typing.findings),
             calls: Vec::new(),
             evaluations: HashMap::default(),
@@ -184,7 +185,7 @@ impl<'m> Planner<'m> {
             results.omissions.add(OmissionKind::Values, reason, None);
         }
 
-        results.findings = self.findings;
+        results.findings = self.findings.into_values().collect();
         results.calls = self.calls;
         results.custom_diagnostics = self.custom.map(|run| run.found).unwrap_or_default();
         self.evaluations
@@ -281,7 +282,18 @@ impl<'m> Planner<'m> {
         for mut finding in mem::take(&mut self.checker.findings) {
             // In a test, earlier runs and mocks give values to attributes that are otherwise late.
             let may_be_known = scenario.is_test && finding.diagnostic.lint == late_repetition::NAME;
-            if may_be_known || !self.reported.insert(&finding) {
+            if may_be_known {
+                continue;
+            }
+
+            let is_refined = |id: usize| self.states[id].is_refined;
+            let (file, span) = (finding.file, finding.diagnostic.span);
+            let causes =
+                || Causes::new(&self.checker, scenario, &is_refined).of(declaration, file, span);
+            if !self.reported.insert(&finding) {
+                if let Some(first) = self.findings.get_mut(&(file, span)) {
+                    first.diagnostic.add_causes(causes);
+                }
                 continue;
             }
 
@@ -293,11 +305,8 @@ impl<'m> Planner<'m> {
                 finding.diagnostic = finding.diagnostic.warning();
             }
 
-            let is_refined = |id: usize| self.states[id].is_refined;
-            let causes = Causes::new(&self.checker, scenario, &is_refined);
-            let related = causes.of(declaration, finding.file, finding.diagnostic.span);
-            finding.diagnostic.related.extend(related);
-            self.findings.push(finding);
+            finding.diagnostic.add_causes(causes);
+            self.findings.insert((file, span), finding);
         }
     }
 
@@ -368,7 +377,8 @@ impl<'m> Planner<'m> {
         let instances = self.checker.plan_instances(items, is_known_without_scenario);
 
         let count = instances.as_ref().and_then(Instances::count);
-        self.states[block.id].has_instances = count.map(|count| count > 0);
+        self.states[block.id].has_instances =
+            count.map(|count| count > 0).or(self.is_guarded_by_caller(block).then_some(true));
         if count > Some(MAX_EVALUATIONS) {
             self.with_skipped_instances.insert(&block.symbol.address);
         }
@@ -378,6 +388,19 @@ impl<'m> Planner<'m> {
             Purpose::Proof if count.unwrap_or(0) == 0 => Some(Instances::Unknown(block.repetition)),
             _ => instances,
         }
+    }
+
+    /// Checks whether the repetition of a block uses an input that the call has tested in its own repetition.
+    fn is_guarded_by_caller(&self, block: &Declaration) -> bool {
+        let is_guarded = |value: &Option<Type>| {
+            value.as_ref().is_some_and(|value| value.marks().has(Marks::GUARD))
+        };
+        let used =
+            self.checker.graph.references(block.id).iter().filter(|edge| edge.is_in_repetition());
+        used.map(Edge::target).any(|id| {
+            is_guarded(&self.checker.declaration_values[id])
+                && !is_guarded(&self.typing.declaration_values[id])
+        })
     }
 
     fn plan_resource(

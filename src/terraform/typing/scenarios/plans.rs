@@ -161,8 +161,13 @@ impl Plans {
             planner.custom = check.map(|check| CustomRun::new(check, &typing, &sources));
         }
 
-        let mut results =
-            ScenarioResults { omissions: found.omissions, ..ScenarioResults::default() };
+        let lacks_inputs = found.omissions.iter().next().is_some()
+            || module.files.iter().any(|file| file.is_broken());
+        let mut results = ScenarioResults {
+            lacks_inputs,
+            omissions: found.omissions,
+            ..ScenarioResults::default()
+        };
         let mut scenarios = Vec::new();
         for inputs in found.scenarios {
             planner.run(&inputs);

@@ -1,7 +1,8 @@
 //! One set of inputs for a module.
 
 use crate::db::{Files, parent};
-use crate::span::Span;
+use crate::terraform::model::Declaration;
+use crate::terraform::typing::Interface;
 use crate::terraform::typing::inputs::Given;
 use crate::types::{Marks, Type};
 use std::path::{Path, PathBuf};
@@ -36,8 +37,32 @@ pub(super) struct Layer {
 /// The `module` block that gives a scenario its inputs.
 #[derive(Clone)]
 pub(super) struct CallSite {
-    pub(super) address: Box<str>,
-    pub(super) header: Span,
+    pub(super) caller: Arc<Interface>,
+    /// The id of the block in the caller.
+    pub(super) id: usize,
+    /// The inputs of the caller.
+    pub(super) layers: Arc<[Layer]>,
+}
+
+impl CallSite {
+    pub(super) fn block(&self) -> &Declaration {
+        &self.caller.module.declarations[self.id]
+    }
+
+    /// Returns the first input of the caller that an argument is computed from, with its variable and its layer.
+    pub(super) fn input_behind(&self, argument: &Given) -> Option<(&Declaration, &Given, &Layer)> {
+        let block = self.block();
+        self.caller.variables_at(block, block.file, argument.value_span).into_iter().find_map(
+            |variable| {
+                let (given, layer) = find_given(&self.layers, variable.id)?;
+                (!given.value.is_unknown()).then_some((variable, given, layer))
+            },
+        )
+    }
+}
+
+fn find_given(layers: &[Layer], variable: usize) -> Option<(&Given, &Layer)> {
+    layers.iter().rev().find_map(|layer| Some((layer.value_for(variable)?, layer)))
 }
 
 impl Layer {
@@ -84,7 +109,7 @@ pub(super) enum Unset {
 impl Scenario {
     /// Returns the value that a variable is given, with its layer.
     pub(super) fn given(&self, variable: usize) -> Option<(&Given, &Layer)> {
-        self.layers.iter().rev().find_map(|layer| Some((layer.value_for(variable)?, layer)))
+        find_given(&self.layers, variable)
     }
 
     pub(super) fn has_sensitive_input(&self) -> bool {
@@ -111,9 +136,9 @@ impl Scenario {
         let file = quoted_path(&last.path, files);
         match (&last.call, environment) {
             (Some(call), Some(environment)) => {
-                format!("`{}` in {file} with {environment}", call.address)
+                format!("`{}` in {file} with {environment}", call.block().symbol.address)
             }
-            (Some(call), None) => format!("`{}` in {file}", call.address),
+            (Some(call), None) => format!("`{}` in {file}", call.block().symbol.address),
             (None, environment) => environment.unwrap_or(file),
         }
     }

@@ -81,6 +81,14 @@ impl FoundScenarios {
                     Arc::clone(&for_proof.scenarios)
                 }
             };
+            if caller_scenarios.lacks_inputs {
+                self.omissions.add(
+                    OmissionKind::Values,
+                    "a caller or its inputs cannot be read completely",
+                    None,
+                );
+            }
+
             for call in caller_scenarios
                 .calls
                 .iter()
@@ -129,6 +137,7 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
     }
 
     let value_files = ValueFiles::of(typing, files);
+    found.omissions.extend(&value_files.omissions);
     let mut units = orchestrator(files).deployments_of(directory, files);
     units.retain(|unit| unit.modules.contains(directory));
 

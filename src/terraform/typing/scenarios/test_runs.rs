@@ -1,5 +1,6 @@
 //! The scenarios that the `run` blocks of tests give to their own module.
 
+use super::MAX_EVALUATIONS;
 use super::scenario::{Layer, Scenario, Unset};
 use crate::db::Files;
 use crate::terraform::model::{Role, Sources, SymbolKind};
@@ -7,6 +8,7 @@ use crate::terraform::test_run::{TestRun, is_of_own_module};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::inputs::Given;
 use crate::types::{StepBudget, Type};
+use foldhash::HashSet;
 use std::rc::Rc;
 
 /// Returns a scenario for each run that plans the whole module and expects it to succeed. `automatic` are the
@@ -25,14 +27,27 @@ pub(super) fn test_scenarios(
     let budget = Rc::new(StepBudget::for_size(sources.size()));
 
     let mut scenarios = Vec::new();
-    for run in TestRun::all(&sources).into_iter().filter(|run| plans_whole_module(*run)) {
+    let mut seen = HashSet::default();
+    let distinct = TestRun::all(&sources).into_iter().filter(|run| {
+        let own_values: Vec<&str> =
+            run.own_values().map(|value| value.text(value.extent())).collect();
+        plans_whole_module(*run)
+            && seen.insert((run.block.file, own_values))
+            && run.top_level.find("override_module").is_none()
+    });
+
+    // One scenario beyond the limit shows that there are too many.
+    for run in distinct.take(MAX_EVALUATIONS + 1) {
         let path = &module.files[run.block.file].path;
         let (mut layers, unset) = if run.has_other_inputs(module, files) {
             (Vec::new(), Unset::Unknown)
         } else {
             (automatic.to_vec(), Unset::RealDefault)
         };
-        layers.push(Layer::of_checked(path.clone(), given_values(run, typing, &budget)));
+        layers.push(Layer {
+            is_checked: true,
+            ..Layer::new(path.clone(), given_values(run, typing, &budget), files)
+        });
 
         let environment = Some(path.clone());
         scenarios.push(Scenario {
@@ -50,9 +65,7 @@ pub(super) fn test_scenarios(
 /// `plan_options` can select a part, and `override_module` skips a called module.
 fn plans_whole_module(run: TestRun<'_>) -> bool {
     let limits = ["expect_failures", "plan_options", "override_module"];
-    is_of_own_module(run.block)
-        && limits.iter().all(|name| run.block.items().find(name).is_none())
-        && run.top_level.find("override_module").is_none()
+    is_of_own_module(run.block) && limits.iter().all(|name| run.block.items().find(name).is_none())
 }
 
 /// Returns the values of a run. An invalid one is unknown, since it is reported where it is written.

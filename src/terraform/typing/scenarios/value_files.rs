@@ -3,6 +3,7 @@
 use super::scenario::{Layer, Scenario, Unset};
 use crate::db::{EntryKind, Files, Listing, ParsedFile};
 use crate::languages::FileType;
+use crate::omission::Omissions;
 use crate::syntax::document::{Document, Node};
 use crate::terraform::model::{
     Purpose, Role, SymbolKind, hidden_value_files, is_loaded_automatically,
@@ -33,6 +34,7 @@ pub(super) struct ValueFiles {
     samples: Vec<Layer>,
     /// Whether the `samples` have taken the place of `selected`.
     has_only_samples: bool,
+    pub(super) omissions: Omissions,
 }
 
 impl ValueFiles {
@@ -79,7 +81,10 @@ impl ValueFiles {
         for path in hidden_value_files(&interface.module.directory, files) {
             let given = match files.get::<ParsedFile>(&path).valid_document() {
                 Some(document) => read_values(document, interface),
-                None => unknown_values(interface),
+                None => {
+                    self.omissions.add_unreadable(&path);
+                    unknown_values(interface)
+                }
             };
             self.automatic.push(Layer::new(path, given, files));
         }
@@ -92,7 +97,10 @@ impl ValueFiles {
 
         for path in paths {
             let file = files.get::<ParsedFile>(&path);
-            let Some(document) = file.valid_document() else { continue };
+            let Some(document) = file.valid_document() else {
+                self.omissions.add_unreadable(&path);
+                continue;
+            };
             let names: Vec<_> = document.top_level().iter().map(Node::name).collect();
             let names: Vec<&str> = names.iter().map(|name| &**name).collect();
 

@@ -164,3 +164,39 @@ fn permissions_and_owner_are_kept() {
     assert_eq!(metadata.mode() & 0o7777, 0o4751);
     assert_eq!((metadata.uid(), metadata.gid()), (12_345, 54_321));
 }
+
+/// Returns an access control list of Linux that lets `user` write, and gives the group no access.
+#[cfg(target_os = "linux")]
+fn access_list(user: u32) -> Vec<u8> {
+    // Each entry has a tag (owner, user, group, mask, others), permissions and an id.
+    let entries: [(u16, u16, u32); 5] =
+        [(1, 6, !0), (2, 6, user), (4, 0, !0), (16, 6, !0), (32, 0, !0)];
+    let mut list = 2_u32.to_le_bytes().to_vec();
+    for (tag, permissions, id) in entries {
+        list.extend(
+            [&tag.to_le_bytes()[..], &permissions.to_le_bytes(), &id.to_le_bytes()].concat(),
+        );
+    }
+    list
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+#[ignore = "needs a file system with access control lists and extended attributes"]
+fn access_lists_and_extended_attributes_are_kept() {
+    const ACCESS: &str = "system.posix_acl_access";
+    let dir = tempfile::tempdir().unwrap();
+    let [listed, plain] = ["listed.hcl", "plain.hcl"].map(|name| dir.path().join(name));
+    fs::write(&listed, "a=1\n").unwrap();
+    fs::write(&plain, "a=1\n").unwrap();
+    xattr::set(&listed, ACCESS, &access_list(1234)).unwrap();
+    xattr::set(&listed, "user.origin", b"template").unwrap();
+    xattr::set(dir.path(), "system.posix_acl_default", &access_list(4321)).unwrap();
+
+    crate::helpers::program::run_in(dir.path(), &["fmt"], b"")
+        .status(0)
+        .out("listed.hcl\nplain.hcl\n");
+    assert_eq!(xattr::get(&listed, ACCESS).unwrap(), Some(access_list(1234)));
+    assert_eq!(xattr::get(&listed, "user.origin").unwrap().unwrap(), b"template");
+    assert_eq!(xattr::get(&plain, ACCESS).unwrap(), None);
+}

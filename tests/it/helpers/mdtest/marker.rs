@@ -9,7 +9,7 @@ pub(crate) struct Marker {
     pub(super) comment: Line,
     pub(super) place: Place,
     pub(super) level: String,
-    pub(super) lint: String,
+    pub(crate) lint: String,
     /// A part of the message.
     pub(super) message: String,
     /// Whether there is a fix, if that matters.

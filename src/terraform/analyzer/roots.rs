@@ -1,0 +1,73 @@
+//! The root modules that run a module.
+
+use super::with_added_files;
+use crate::db::Files;
+use crate::terraform::model::{Module, callers, reachable};
+use foldhash::HashMap;
+use std::cell::RefCell;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The roots of one module. A shared module can have thousands, so they are only found as far as needed.
+pub(crate) struct Roots<'a> {
+    directory: &'a Path,
+    files: Files<'a>,
+    /// The results of [`root_in`], by directory.
+    found: RefCell<HashMap<PathBuf, Option<Arc<Module>>>>,
+}
+
+impl<'a> Roots<'a> {
+    pub(crate) fn of(module: &'a Module, files: Files<'a>) -> Self {
+        Self { directory: &module.directory, files, found: RefCell::default() }
+    }
+
+    /// Checks whether there is a root, and each passes the test.
+    pub(crate) fn all(&self, test: &dyn Fn(&Module) -> bool) -> bool {
+        let users = reachable(self.directory, |called| callers(called, self.files));
+        let mut roots = users.filter_map(|directory| self.root(directory)).peekable();
+        roots.peek().is_some() && roots.all(|root| test(&root))
+    }
+
+    fn root(&self, directory: PathBuf) -> Option<Arc<Module>> {
+        let mut found = self.found.borrow_mut();
+        found
+            .entry(directory)
+            .or_insert_with_key(|directory| root_in(directory, self.files))
+            .clone()
+    }
+}
+
+/// Returns the module in `directory` with the files that Terragrunt adds to it, if it is a root.
+///
+/// A module is a root if Terragrunt runs it, if it has a backend, or if no module calls it.
+fn root_in(directory: &Path, files: Files<'_>) -> Option<Arc<Module>> {
+    let module = files.get::<Module>(directory);
+    if let Some(whole) = with_added_files(&module, files).filter(|whole| whole.is_deployed) {
+        return Some(Arc::new(whole));
+    }
+    (module.has_backend() || callers(directory, files).is_empty()).then_some(module)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::project::{Overrides, Project};
+
+    /// A shared module is checked again at each key in one of its callers, and can have thousands of them.
+    #[test]
+    fn roots_after_the_first_that_fails_are_not_read() {
+        let repository = std::path::absolute("/memory").unwrap();
+        let call = "module \"shared\" {\n  source = \"../shared\"\n}\n";
+        let texts = [("a", call), ("b", call), ("c", call), ("shared", "")];
+        let texts = texts.map(|(name, text)| (repository.join(name).join("main.tf"), text.into()));
+        let project = Project::in_memory(texts, Overrides::default()).unwrap();
+
+        let files = project.workspace().files();
+        let module = files.get::<Module>(&repository.join("shared"));
+        let roots = Roots::of(&module, files);
+        let is_read = |name| roots.found.borrow().contains_key(&repository.join(name));
+
+        assert!(!roots.all(&|root| root.directory.ends_with("a")));
+        assert_eq!(["a", "b", "c"].map(is_read), [true, true, false]);
+    }
+}

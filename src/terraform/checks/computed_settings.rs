@@ -1,0 +1,109 @@
+//! Settings that have to be constant in some releases, and can use variables in others.
+
+use super::Checker;
+use crate::diagnostic::{Assumptions, Diagnostic, Severity};
+use crate::messages::non_constant_value;
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::terraform::grammar::{late_reference, non_constant};
+use crate::terraform::model::{ModuleFile, SymbolKind};
+use crate::version::Release;
+
+/// The first release of OpenTofu that evaluates `prevent_destroy`.
+const COMPUTED_PROTECTION: Release = Release::new(1, 12);
+/// The first release of Terraform with variables in `required_providers`.
+const COMPUTED_REQUIREMENTS: Release = Release::new(1, 17);
+
+impl Checker<'_> {
+    pub(super) fn check_computed_settings(&mut self) {
+        let has_settings =
+            |file: &ModuleFile| file.role.is_configuration() && !file.settings.is_empty();
+        for settings in self.sources.blocks("terraform", has_settings) {
+            for block in settings.items().iter() {
+                match &*block.name() {
+                    "backend" | "cloud" => self.check_backend(block),
+                    "required_providers" => self.check_requirements(block),
+                    _ => {}
+                }
+            }
+        }
+
+        let files = self.files;
+        let may_protect = |file: &ModuleFile| {
+            file.role.is_configuration() && files.may_contain(&file.path, "prevent_destroy")
+        };
+        for resource in self.sources.blocks("resource", may_protect) {
+            let lifecycle = resource.items().find("lifecycle");
+            if let Some(protection) = lifecycle.and_then(|block| block.attribute("prevent_destroy"))
+                && let Some(found) = computed(protection)
+                && !self.toolchain().is_opentofu()
+            {
+                let severity = Severity::error_if(self.toolchain().is_before(COMPUTED_PROTECTION));
+                self.report(
+                    resource.file,
+                    found.label("only OpenTofu 1.12 and later evaluate this").at_most(severity),
+                );
+            }
+        }
+    }
+
+    fn check_backend(&mut self, block: Node<'_>) {
+        let of_workspaces =
+            block.items().blocks("workspaces", 0).flat_map(|nested| nested.items().iter());
+        for setting in block.items().iter().chain(of_workspaces) {
+            if let Some(found) = computed(setting)
+                && setting
+                    .value()
+                    .is_some_and(|value| late_reference(setting.document(), value).is_none())
+                && !self.toolchain().is_opentofu()
+            {
+                self.report(
+                    block.file,
+                    non_constant_value::only_in_opentofu(found.span, &setting.name()),
+                );
+            }
+        }
+    }
+
+    fn check_requirements(&mut self, block: Node<'_>) {
+        let document = block.document();
+        for (key, value) in block.items().iter().filter_map(Node::entries).flatten() {
+            if matches!(&*key.text, "source" | "version")
+                && let Some(found) = non_constant(document, &key.text, value)
+                && late_reference(document, value).is_none()
+                && let Some(severity) = self.severity_in_requirement(block.file, value.span())
+            {
+                let found = found.label("only Terraform 1.17 and later evaluate this, and variables need `const = true`");
+                self.report(block.file, found.at_most(severity).given(Assumptions::KNOWN_RELEASE));
+            }
+        }
+    }
+
+    /// Returns the severity of the computed value at `span` in `required_providers`, unless it is valid.
+    fn severity_in_requirement(&self, file: usize, span: Span) -> Option<Severity> {
+        let references = self.queries.references().files[file].references.iter();
+        let is_known_early =
+            references.filter(|reference| span.covers(reference.span)).all(|reference| {
+                let Some(declaration) = self.module.symbol(&reference.symbol.address) else {
+                    return !self.module.is_complete;
+                };
+                declaration.symbol.kind != SymbolKind::Variable
+                    || self
+                        .sources
+                        .items(declaration)
+                        .iter()
+                        .any(|item| item.is("const") && item.word() != "false")
+            });
+
+        let toolchain = self.toolchain();
+        if !is_known_early || toolchain.is_before(COMPUTED_REQUIREMENTS) {
+            return Some(Severity::Error);
+        }
+        (!toolchain.is_at_least(COMPUTED_REQUIREMENTS)).then_some(Severity::Warning)
+    }
+}
+
+/// Returns a diagnostic if the item is an attribute that is not constant.
+fn computed(item: Node<'_>) -> Option<Diagnostic> {
+    non_constant(item.document(), &item.name(), item.value()?)
+}

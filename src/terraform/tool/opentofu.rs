@@ -1,0 +1,74 @@
+//! Evidence that a module with `*.tf` files is run with OpenTofu.
+
+use crate::db::{Files, ParsedFile, SMALL_FILE};
+use crate::terraform::deployment::orchestrator;
+use crate::terraform::model::label_count;
+use crate::terraform::model::{Module, Role, callers, module_paths, reachable};
+use crate::terraform::providers::LOCK_FILE;
+use std::path::Path;
+
+/// Files that show the use of OpenTofu, each with the text that it then contains.
+const EVIDENCE: [(&str, &str); 7] = [
+    (LOCK_FILE, "registry.opentofu.org/"),
+    (".opentofu-version", ""),
+    (".tofu-version", ""),
+    (".tofuswitchrc", ""),
+    (".tool-versions", "opentofu"),
+    (".mise.toml", "opentofu"),
+    ("mise.toml", "opentofu"),
+];
+
+/// The items that only OpenTofu has, each after the types of the blocks around it.
+const OWN_SYNTAX: [&[&str]; 8] = [
+    &["data", "lifecycle", "enabled"],
+    &["ephemeral", "lifecycle", "enabled"],
+    &["language", "compatible_with"],
+    &["module", "lifecycle", "enabled"],
+    &["provider", "for_each"],
+    &["resource", "lifecycle", "enabled"],
+    &["symbols", "source"],
+    &["terraform", "encryption"],
+];
+
+/// Checks whether there is evidence that a module is run with OpenTofu. Searches the repository.
+pub(super) fn runs(module: &Module, files: Files<'_>) -> bool {
+    // The evidence can be in or above the module, a module that calls it, or a Terragrunt unit that runs it.
+    let modules = reachable(&module.directory, |directory| callers(directory, files));
+    let units = orchestrator(files).deployments_of(&module.directory, files);
+    let mut users = modules.chain(units.iter().map(|unit| unit.directory.clone()));
+
+    users.any(|user| files.ancestors(&user).any(|above| has_evidence(above, files)))
+}
+
+/// Checks whether a file in `directory` shows the use of OpenTofu.
+fn has_evidence(directory: &Path, files: Files<'_>) -> bool {
+    for (name, marker) in EVIDENCE {
+        if let Some(path) = files.file(directory, name)
+            && let Some(text) = files.text_up_to(&path, SMALL_FILE)
+            && text.contains(marker)
+        {
+            return true;
+        }
+    }
+
+    module_paths(directory, files)
+        .iter()
+        .any(|path| Role::of_file(path) == Role::OpenTofu || has_own_syntax(path, files))
+}
+
+/// Checks whether a file has one of the items that only OpenTofu has.
+fn has_own_syntax(path: &Path, files: Files<'_>) -> bool {
+    OWN_SYNTAX.iter().any(|names| {
+        let [block_type, inner_names @ ..] = names else { return false };
+        if !names.iter().rev().all(|name| files.may_contain(path, name)) {
+            return false;
+        }
+
+        let file = files.get::<ParsedFile>(path);
+        let Some(document) = file.document() else { return false };
+        let mut blocks = document.top_level().blocks(block_type, label_count(block_type));
+        blocks.any(|block| {
+            inner_names.iter().try_fold(block, |outer, name| outer.items().find(name)).is_some()
+        })
+    })
+}

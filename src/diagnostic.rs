@@ -2,6 +2,7 @@
 //! diagnostics, [`crate::lint`] assigns their levels, and [`crate::report`] prints them.
 
 use crate::edit::{Edit, Fix};
+use crate::id::{FileId, Id};
 use crate::span::{Span, merged};
 use crate::suggest::{did_you_mean, is_plural_of};
 use crate::text::on_one_line;
@@ -123,6 +124,12 @@ impl Assumptions {
     pub(crate) const UNKNOWN_OWNER: Self = Self(128);
     /// The name that the fix replaces is a typo of the new one. If that is not likely, only the fix is dropped.
     pub(crate) const TYPO: Self = Self(256);
+    /// Another diagnostic reports the same mistake at a better place. This one is not shown, but the
+    /// suppressions and the baseline entries for its place still count as used.
+    pub(crate) const SUPERSEDED: Self = Self(512);
+    /// The [superseded](Self::SUPERSEDED) diagnostic at its first related place is not suppressed, and is not
+    /// in the baseline.
+    pub(crate) const SUPERSEDES: Self = Self(1024);
 
     /// Returns the union of both sets.
     #[must_use]
@@ -200,6 +207,19 @@ pub struct FileDiagnostic {
     pub file: usize,
     /// The diagnostic.
     pub diagnostic: Diagnostic,
+}
+
+/// Diagnostic in one file of a unit.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct UnitDiagnostic {
+    pub(crate) file: FileId,
+    pub(crate) diagnostic: Diagnostic,
+}
+
+impl From<UnitDiagnostic> for FileDiagnostic {
+    fn from(UnitDiagnostic { file, diagnostic }: UnitDiagnostic) -> Self {
+        Self { file: file.index(), diagnostic }
+    }
 }
 
 /// Function that returns the path and text of the file with this index, for diagnostics that refer
@@ -313,25 +333,6 @@ impl Diagnostic {
         self
     }
 
-    /// Adds the inputs that cause it, without repeats. `causes` is not called if enough are shown already.
-    pub(crate) fn add_causes(&mut self, causes: impl FnOnce() -> Vec<Related>) {
-        const ENOUGH: usize = 8;
-        if self.related.len() >= ENOUGH {
-            return;
-        }
-
-        let path = |place: &Related| place.file.as_ref().map(|file| file.path.clone());
-        for cause in causes() {
-            if !self
-                .related
-                .iter()
-                .any(|known| known.span == cause.span && path(known) == path(&cause))
-            {
-                self.related.push(cause);
-            }
-        }
-    }
-
     /// Sets the help.
     #[must_use]
     pub fn help(mut self, help: impl Into<String>) -> Self {
@@ -379,6 +380,10 @@ impl Diagnostic {
         if is_plural_of(suggestion, written) {
             self.assumptions.0 &= !Assumptions::TYPO.0;
         }
+    }
+
+    pub(crate) const fn is_superseded(&self) -> bool {
+        self.assumptions.meet(Assumptions::SUPERSEDED)
     }
 
     /// Makes it a warning without a fix.

@@ -42,6 +42,7 @@ pub mod diagnostic;
 pub mod edit;
 pub mod eval;
 pub mod fmt;
+mod id;
 pub mod languages;
 pub mod lint;
 #[path = "../lints/mod.rs"]

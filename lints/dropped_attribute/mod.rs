@@ -2,6 +2,7 @@
 //! the variable that receives the object lacks it.
 
 use crate::diagnostic::Diagnostic;
+use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::suggest::similar_name;
@@ -128,7 +129,7 @@ fn check_value(
 struct Assignment<'a> {
     context: &'a ModuleContext<'a>,
     variable: &'a str,
-    file: usize,
+    file: FileId,
     tree: &'a ValueTree<'a>,
 }
 

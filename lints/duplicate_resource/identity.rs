@@ -55,7 +55,7 @@ pub(super) struct Identity {
 
 impl Identity {
     pub(super) fn of(resource: &Declaration, typing: &Typing) -> Option<Self> {
-        let schema = typing.schemas[resource.id].as_deref()?;
+        let schema = typing.schema(resource)?;
         let declared = typing.identity(resource);
 
         let mut identity = declared

@@ -3,6 +3,7 @@
 use crate::analysis::{UnitContext, UnitPass};
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
+use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
@@ -34,7 +35,7 @@ fn check(context: &UnitContext<'_>) {
 
 fn check_comparison(
     context: &UnitContext<'_>,
-    file: usize,
+    file: FileId,
     tree: &ValueTree<'_>,
     comparison: &Comparison<'_>,
 ) -> Option<Diagnostic> {

@@ -1,6 +1,7 @@
 //! `ineffective-try`: an argument of `try` that fails for every input.
 
 use crate::diagnostic::Diagnostic;
+use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::suggest::similar_name;
@@ -99,7 +100,7 @@ fn are_related(a: &str, b: &str) -> bool {
 /// Visitor that checks the calls of `try` in one value.
 struct TryCalls<'a> {
     context: &'a ModuleContext<'a>,
-    file: usize,
+    file: FileId,
     tree: &'a ValueTree<'a>,
 }
 

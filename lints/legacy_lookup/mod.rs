@@ -3,6 +3,7 @@
 use crate::analysis::{UnitContext, UnitPass};
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix, Safety};
+use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::syntax::document::ValueTree;
 use crate::syntax::lexer::lex;
@@ -37,7 +38,7 @@ fn check(context: &UnitContext<'_>) {
 /// Visitor that reports the calls.
 struct Lookups<'a, 'u> {
     context: &'a UnitContext<'u>,
-    file: usize,
+    file: FileId,
     tree: &'a ValueTree<'a>,
     /// Whether the visitor is inside of `try` or `can`, which turn errors into values.
     is_in_try: bool,

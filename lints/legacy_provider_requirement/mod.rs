@@ -2,6 +2,7 @@
 
 use super::unpinned_provider::uses::used_providers;
 use crate::diagnostic::Diagnostic;
+use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::terraform::model::{ModuleFile, Role};
@@ -54,7 +55,7 @@ fn missing_source(span: Span, provider: &str) -> Diagnostic {
 }
 
 /// Reports the `provider` blocks with a `version` in the file that has this `index`.
-fn check_provider_blocks(context: &ModuleContext<'_>, index: usize, file: &ModuleFile) {
+fn check_provider_blocks(context: &ModuleContext<'_>, index: FileId, file: &ModuleFile) {
     for definition in &file.definitions {
         if definition.provider().is_some_and(|provider| provider.version.is_some()) {
             let message = "`version` in a `provider` block is deprecated";

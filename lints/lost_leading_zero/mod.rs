@@ -2,6 +2,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
+use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueTree};
@@ -26,7 +27,7 @@ declare_lint! {
 const ACCOUNT_ID_LENGTH: usize = 12;
 
 fn check(context: &ModuleContext<'_>) {
-    for file in 0..context.module.files.len() {
+    for file in context.module.file_ids() {
         // JSON does not allow leading zeros.
         let Some(document @ Document::Native { text, tokens, .. }) =
             context.sources().valid_document(file)
@@ -79,7 +80,7 @@ fn is_file_mode(digits: &str, attribute: &str) -> bool {
 /// Returns the spans of the numbers in an attribute that are certainly converted to strings.
 fn converted_numbers(
     attribute: Node<'_>,
-    file: usize,
+    file: FileId,
     context: &ModuleContext<'_>,
 ) -> HashSet<Span> {
     let mut found = HashSet::default();
@@ -91,7 +92,7 @@ fn converted_numbers(
 }
 
 /// Returns the type to which the value of an attribute in `file` is converted.
-fn target_type(attribute: Node<'_>, file: usize, context: &ModuleContext<'_>) -> Option<Type> {
+fn target_type(attribute: Node<'_>, file: FileId, context: &ModuleContext<'_>) -> Option<Type> {
     let interface = context.interface();
     let name = attribute.name();
     if context.module.files[file].role == Role::Values {

@@ -3,6 +3,7 @@
 use crate::analysis::{UnitContext, UnitPass};
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
+use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
@@ -37,7 +38,7 @@ fn may_compare(source: &str) -> bool {
 /// A visitor that checks the comparisons in the value of one attribute.
 struct Comparisons<'a> {
     context: &'a UnitContext<'a>,
-    file: usize,
+    file: FileId,
     tree: &'a ValueTree<'a>,
 }
 

@@ -5,6 +5,7 @@
 //!
 //! Local values are replaced by their expressions. Operands that are known to hold are left out.
 
+use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::comments::without_comments;
 use crate::syntax::document::{Node, ValueTree};
@@ -55,7 +56,7 @@ struct Term {
 /// The tree of the value of an attribute, with the index of its file.
 #[derive(Clone, Copy)]
 pub(super) struct Source<'t> {
-    pub(super) file: usize,
+    pub(super) file: FileId,
     pub(super) tree: &'t ValueTree<'t>,
 }
 
@@ -180,7 +181,7 @@ impl<'a> Reader<'_, 'a> {
 
     /// If an expression is just `local.NAME`, returns the file and the tree of that local value. This counts
     /// against [`MAX_EXPANSIONS`].
-    fn expand(&mut self, expression: &Expression) -> Option<(usize, ValueTree<'a>)> {
+    fn expand(&mut self, expression: &Expression) -> Option<(FileId, ValueTree<'a>)> {
         let ["local", name] = reference_names(expression)?[..] else { return None };
         if expression.as_traversal()?.operators.len() != 1 {
             return None;

@@ -1,6 +1,7 @@
 //! The uses of instances by a constant index, with the conditions under which they are evaluated.
 
 use super::guard::{Guard, Source};
+use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
@@ -21,7 +22,7 @@ pub(super) struct Use<'a> {
     /// A resource or a module call with `count`.
     pub(super) used: &'a Declaration,
     pub(super) index: u64,
-    pub(super) file: usize,
+    pub(super) file: FileId,
     /// The span of the address with the index.
     pub(super) span: Span,
     /// The conditions under which the reference is evaluated.

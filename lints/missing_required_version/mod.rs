@@ -2,6 +2,7 @@
 
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
+use crate::id::{FileId, Id};
 use crate::lint::{TflintComments, declare_lint};
 use crate::span::Span;
 use crate::terraform::model::Module;
@@ -52,9 +53,9 @@ fn has_constraint(module: &Module) -> bool {
 }
 
 /// Returns where `tflint` reports the module: at a `terraform` block, or else at the start of the main file.
-fn places_of_tflint(module: &Module) -> Vec<(usize, Span)> {
+fn places_of_tflint(module: &Module) -> Vec<(FileId, Span)> {
     let mut places = Vec::new();
-    for (index, file) in module.files.iter().enumerate() {
+    for (index, file) in FileId::enumerate(&module.files) {
         places.extend(file.settings.iter().map(|span| (index, *span)));
     }
     if !places.is_empty() {
@@ -72,7 +73,7 @@ fn places_of_tflint(module: &Module) -> Vec<(usize, Span)> {
 
 /// Returns the file and the header of the first block that only a root module should have: a backend, or
 /// the configuration of a provider.
-fn first_root_block(module: &Module) -> Option<(usize, Span)> {
+fn first_root_block(module: &Module) -> Option<(FileId, Span)> {
     for (index, file) in module.configuration() {
         if let Some(backend) = file.backend {
             return Some((index, backend));

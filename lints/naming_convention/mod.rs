@@ -2,6 +2,7 @@
 
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
+use crate::id::{FileId, Id};
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::terraform::model::SymbolKind;
@@ -35,7 +36,7 @@ declare_lint! {
 fn check(context: &ModuleContext<'_>) {
     let convention = Convention::from_options(context);
 
-    for (index, file) in context.module.files.iter().enumerate() {
+    for (index, file) in FileId::enumerate(&context.module.files) {
         for definition in &file.definitions {
             let symbol = &definition.symbol;
             let noun = symbol.kind.noun();

@@ -1,6 +1,7 @@
 //! `nonstandard-layout`: module that is not split into `main.tf`, `variables.tf` and `outputs.tf`.
 
 use crate::diagnostic::Diagnostic;
+use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::terraform::model::SymbolKind;
@@ -71,6 +72,6 @@ fn check_misplaced_definitions(context: &ModuleContext<'_>) {
     }
 }
 
-fn is_json(context: &ModuleContext<'_>, file: usize) -> bool {
+fn is_json(context: &ModuleContext<'_>, file: FileId) -> bool {
     context.related(file).path.extension().is_some_and(|extension| extension == "json")
 }

@@ -5,7 +5,8 @@
 
 mod places;
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::id::DeclarationId;
 use crate::lint::declare_lint;
 use crate::messages::failed_validation;
 use crate::terraform::model::{Declaration, SymbolKind};
@@ -35,7 +36,7 @@ fn check(context: &ModuleContext<'_>) {
             .partition(|failure| failure.diagnostic.lint == failed_validation::NAME);
 
     // A condition that is false for the default tells the user to set the variable.
-    let rejected: Vec<usize> = rejections
+    let rejected: Vec<DeclarationId> = rejections
         .iter()
         .flat_map(|found| null_variables(found, context))
         .map(|variable| variable.id)
@@ -53,7 +54,7 @@ fn check(context: &ModuleContext<'_>) {
 
 /// Returns the variables that are `null` by default, and that a failing expression is computed from.
 fn null_variables<'a>(
-    failure: &FileDiagnostic,
+    failure: &UnitDiagnostic,
     context: &ModuleContext<'a>,
 ) -> Vec<&'a Declaration> {
     let (file, span) = (failure.file, failure.diagnostic.span);
@@ -65,7 +66,7 @@ fn null_variables<'a>(
 }
 
 /// Reports a failure, if it is at one of the [`places`] and no scenario has shown it already.
-fn report(failure: &FileDiagnostic, variable: &Declaration, context: &ModuleContext<'_>) {
+fn report(failure: &UnitDiagnostic, variable: &Declaration, context: &ModuleContext<'_>) {
     let (file, span) = (failure.file, failure.diagnostic.span);
     let Some(document) = context.sources().valid_document(file) else { return };
     let Some(place) = places::describe(document, &failure.diagnostic) else { return };

@@ -2,6 +2,7 @@
 
 use super::messages;
 use crate::analysis::cycles::find_cycles;
+use crate::id::DeclarationId;
 use crate::terraform::identifiers::reference_names;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::ModuleContext;
@@ -17,7 +18,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         |block: &&Declaration| block.provider().is_some_and(|provider| provider.has_settings);
     let providers =
         module.symbols(SymbolKind::Provider).filter(configures).map(|provider| provider.id);
-    let edges_from = |id: usize| {
+    let edges_from = |id: DeclarationId| {
         let needed = dependencies(&module.declarations[id], context);
         needed.into_iter().map(|declaration| (declaration.id, ()))
     };

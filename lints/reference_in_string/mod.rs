@@ -35,8 +35,7 @@ const INSTANCE_KEYS: [&str; 3] = ["count.index", "each.key", "each.value"];
 
 fn check(context: &ModuleContext<'_>) {
     let module = context.module;
-    let mut documents =
-        (0..module.files.len()).filter_map(|file| context.sources().valid_document(file));
+    let mut documents = module.file_ids().filter_map(|file| context.sources().valid_document(file));
     let has_candidate = |document| match document {
         Document::Native { text, tokens, .. } => spells_symbol(module, text, tokens),
         Document::Json { .. } => false,

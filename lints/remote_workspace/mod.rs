@@ -2,6 +2,7 @@
 
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
+use crate::id::FileId;
 use crate::languages::FileType;
 use crate::lint::declare_lint;
 use crate::span::Span;
@@ -47,7 +48,7 @@ fn check(context: &ModuleContext<'_>) {
     }
 }
 
-fn has_remote_backend(context: &ModuleContext<'_>, index: usize, file: &ModuleFile) -> bool {
+fn has_remote_backend(context: &ModuleContext<'_>, index: FileId, file: &ModuleFile) -> bool {
     let Some(header) = file.backend else { return false };
     let header = without_comments(&context.text(index)[header.range()]);
     find_word(&header, "remote").is_some()
@@ -62,7 +63,7 @@ fn allows_1_0(module: &Module) -> bool {
     !allowed.clauses.is_empty() && releases.any(|release| allowed.allows(&release))
 }
 
-fn report(context: &ModuleContext<'_>, file: usize, span: Span) {
+fn report(context: &ModuleContext<'_>, file: FileId, span: Span) {
     let message = "`terraform.workspace` is always `default` in remote runs of Terraform 1.0";
     let help = "require Terraform 1.1 or later, or use a variable";
     context.report(file, Diagnostic::new(NAME, span, message).help(help));

@@ -2,7 +2,8 @@
 
 pub(crate) mod messages;
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::id::{FileId, Id};
 use crate::lint::declare_lint;
 use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::Budget;
@@ -44,14 +45,19 @@ fn check_calls(context: &ModuleContext<'_>, budget: &mut Budget) {
     }
 }
 
-/// Checks the values in `*.tfvars` files against the variables of the module itself.
+/// Checks the values in `*.tfvars` files against the variables of their module.
 fn check_value_files(context: &ModuleContext<'_>, budget: &mut Budget) {
     let module = context.module;
-    for (index, file) in module.files.iter().enumerate() {
+    for (index, file) in FileId::enumerate(&module.files) {
         if file.values.is_empty() || module.purpose_of(file) == Purpose::BackendSettings {
             continue;
         }
 
+        let other = context
+            .analysis()
+            .values_of_other_module(file)
+            .map(|(directory, _)| context.files().get::<Module>(directory));
+        let module = other.as_deref().unwrap_or(module);
         for value in &file.values {
             let message = || format!("unknown variable `{}`", value.name.name);
             if let Some(diagnostic) = check_argument(module, &value.name, message, budget) {
@@ -94,8 +100,8 @@ fn check_argument(
 }
 
 /// Confirms each suggestion for an argument whose value fits the suggested variable.
-fn confirm_suggestions(context: &ModuleContext<'_>, found: &mut [&mut FileDiagnostic]) {
-    for FileDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
+fn confirm_suggestions(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
+    for UnitDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
         if let Some(fix) = &diagnostic.fix
             && let suggestion = fix.edits[0].text.clone()
             && let Some(call) = context.declaration_at(*file, diagnostic.span)

@@ -2,6 +2,7 @@
 
 use super::NAME;
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::id::{FileId, Id};
 use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::{Budget, did_you_mean, similar_name};
 use crate::terraform::model::{
@@ -19,7 +20,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
 }
 
 /// Reports a diagnostic, as a warning if Terraform may never evaluate its place.
-fn report(context: &ModuleContext<'_>, file: usize, diagnostic: Diagnostic) {
+fn report(context: &ModuleContext<'_>, file: FileId, diagnostic: Diagnostic) {
     let severity = context.severity_at(file, diagnostic.span);
     context.report(file, diagnostic.at_most(severity));
 }
@@ -107,7 +108,7 @@ fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut Budget) {
 /// Reports the targets of overrides and plans in tests that do not exist. Terraform only warns of them.
 fn check_test_targets(context: &ModuleContext<'_>, budget: &mut Budget) {
     let module = context.module;
-    for (file, in_file) in context.references().files.iter().enumerate() {
+    for (file, in_file) in FileId::enumerate(&context.references().files) {
         let has_run_block = || {
             let document = context.sources().valid_document(file);
             document.is_some_and(|document| document.top_level().find("run").is_some())

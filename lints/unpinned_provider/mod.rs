@@ -4,6 +4,7 @@ pub(super) mod uses;
 
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
+use crate::id::FileId;
 use crate::lint::{TflintComments, declare_lint};
 use crate::span::Span;
 use crate::terraform::model::{Definition, Module};
@@ -56,7 +57,7 @@ fn unpinned(name: &str, span: Span) -> Diagnostic {
 }
 
 /// Returns the definitions outside of tests and files of values, each with the index of its file.
-fn configuration_definitions(module: &Module) -> impl Iterator<Item = (usize, &Definition)> {
+fn configuration_definitions(module: &Module) -> impl Iterator<Item = (FileId, &Definition)> {
     module.definitions().filter(|(file, _)| module.files[*file].role.is_configuration())
 }
 
@@ -99,7 +100,7 @@ fn is_pinned_by_roots(context: &ModuleContext<'_>, name: &str) -> bool {
 /// `tflint` can report a different use of a provider than this lint does.
 fn ignored_for_tflint(context: &ModuleContext<'_>) -> HashSet<Box<str>> {
     let has_comments = |file| file_contains(&context.text(file), "tflint-ignore");
-    if !(0..context.module.files.len()).any(has_comments) {
+    if !context.module.file_ids().any(has_comments) {
         return HashSet::default();
     }
 

@@ -1,6 +1,7 @@
 //! The places at which a module uses its providers. Other lints about providers need them too.
 
 use crate::db::ParsedFile;
+use crate::id::FileId;
 use crate::languages::FileType;
 use crate::span::Span;
 use crate::terraform::model::{Reference, SymbolKind};
@@ -12,7 +13,7 @@ use foldhash::HashSet;
 /// A place that uses or configures a provider.
 pub(super) struct ProviderUse {
     pub(super) provider: Box<str>,
-    pub(super) file: usize,
+    pub(super) file: FileId,
     pub(super) span: Span,
 }
 
@@ -43,7 +44,7 @@ pub(super) fn provider_uses(context: &ModuleContext<'_>) -> Vec<ProviderUse> {
     }
 
     // Calls such as `provider::aws::arn_parse(…)`.
-    for file in 0..context.module.files.len() {
+    for file in context.module.file_ids() {
         let text = context.text(file);
         if !file_contains(&text, "::") || !file_contains(&text, "provider") {
             continue;

@@ -4,6 +4,7 @@ mod features;
 mod null_guards;
 
 use crate::diagnostic::Diagnostic;
+use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::Document;
@@ -45,7 +46,7 @@ fn check(context: &ModuleContext<'_>) {
 }
 
 /// Reports a feature that came with the release `since`, unless that release or a later one is allowed.
-fn require(since: Release, feature: &str, file: usize, span: Span, context: &ModuleContext<'_>) {
+fn require(since: Release, feature: &str, file: FileId, span: Span, context: &ModuleContext<'_>) {
     if context.toolchain().is_before(since) {
         let diagnostic = Diagnostic::new(NAME, span, format!("{feature} needs Terraform {since}"))
             .help(format!("allow {since} in `required_version` and in `.terraform-version`"));
@@ -87,7 +88,7 @@ fn check_declarations(context: &ModuleContext<'_>) {
 }
 
 /// Reports the calls of functions that are too new.
-fn check_calls(context: &ModuleContext<'_>, file: usize, document: Document<'_>) {
+fn check_calls(context: &ModuleContext<'_>, file: FileId, document: Document<'_>) {
     for call in provider_calls(document) {
         let feature = "a function of a provider";
         require(features::PROVIDER_FUNCTIONS, feature, file, call.namespace, context);

@@ -3,6 +3,7 @@
 use super::NAME;
 use super::features::SHORT_CIRCUIT;
 use crate::diagnostic::Diagnostic;
+use crate::id::{DeclarationId, FileId};
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::terraform::identifiers::reference_names;
@@ -16,7 +17,7 @@ use hcl_edit::expr::{BinaryOperator, Expression};
 use hcl_edit::visit::{Visit, visit_expr};
 use std::rc::Rc;
 
-pub(super) fn check(context: &ModuleContext<'_>, file: usize, document: Document<'_>) {
+pub(super) fn check(context: &ModuleContext<'_>, file: FileId, document: Document<'_>) {
     let budget = Rc::new(StepBudget::for_size(document.text().len()));
     let mut found = Found::default();
     document.visit_trees(
@@ -48,7 +49,7 @@ struct Found {
 #[derive(PartialEq, Eq, Hash)]
 struct Tested {
     /// The id of the declaration around the test.
-    user: Option<usize>,
+    user: Option<DeclarationId>,
     last_name: String,
 }
 
@@ -79,7 +80,7 @@ impl Scope for NullScope<'_> {
 /// Visitor that checks the chains of `&&` and of `||` in one value.
 struct Guards<'a> {
     context: &'a ModuleContext<'a>,
-    file: usize,
+    file: FileId,
     tree: &'a ValueTree<'a>,
     budget: &'a Rc<StepBudget>,
     found: &'a mut Found,

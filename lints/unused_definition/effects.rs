@@ -4,6 +4,7 @@
 //! in `valid ? null : file("ERROR")`, and to wait for other resources. So a definition is assumed to have an
 //! effect unless it is known to be harmless.
 
+use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
@@ -49,7 +50,7 @@ pub(super) fn data_source_has_effect(
     context: &ModuleContext<'_>,
 ) -> bool {
     let type_name = data.symbol.type_name().unwrap_or_default();
-    let has_known_schema = context.typing().schemas[data.id].is_some();
+    let has_known_schema = context.schema(data).is_some();
     let only_reads = has_known_schema
         && READING_TYPES.iter().any(|start| type_name.starts_with(start))
         && !ACTING_TYPES.contains(&type_name);
@@ -85,7 +86,7 @@ pub(super) fn may_fail(attribute: Node<'_>, context: &ModuleContext<'_>) -> bool
 /// The search for an expression that may fail in the value of one attribute.
 struct FailureSearch<'a> {
     tree: &'a ValueTree<'a>,
-    file: usize,
+    file: FileId,
     context: &'a ModuleContext<'a>,
 }
 

@@ -2,7 +2,7 @@
 
 use super::comments::with_own_comments;
 use super::effects::{data_source_has_effect, may_fail};
-use crate::diagnostic::FileDiagnostic;
+use crate::diagnostic::UnitDiagnostic;
 use crate::edit::{Edit, Fix};
 use crate::schema::removal::removal_with_comments;
 use crate::syntax::document::{Document, Node};
@@ -16,7 +16,7 @@ use foldhash::HashMap;
 use std::cell::LazyCell;
 
 /// Adds a fix to each diagnostic whose definition has no effect, and is not used from outside of the module.
-pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut FileDiagnostic]) {
+pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
     let module = context.module;
     let sources = context.sources();
     let files = context.files();
@@ -34,7 +34,7 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut FileDiagn
         .map(|declaration| ((declaration.file, declaration.header), declaration))
         .collect();
 
-    for FileDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
+    for UnitDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
         let Some(declaration) = by_header.get(&(*file, diagnostic.span)) else { continue };
         let Some(node) = sources.nodes(declaration).next() else { continue };
         let symbol = &declaration.symbol;

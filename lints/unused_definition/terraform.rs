@@ -2,6 +2,7 @@
 
 use super::{NAME, removal};
 use crate::diagnostic::Diagnostic;
+use crate::id::{FileId, Id};
 use crate::suggest::Budget;
 use crate::terraform::model::{
     Absence, Definition, Details, Module, References, Role, Symbol, SymbolKind,
@@ -84,7 +85,7 @@ fn unread_words(context: &ModuleContext<'_>) -> Option<HashSet<String>> {
     let is_separator = |c: char| c != '-' && !unicode_ident::is_xid_continue(c);
 
     let mut words = HashSet::default();
-    for (file, references) in context.references().files.iter().enumerate() {
+    for (file, references) in FileId::enumerate(&context.references().files) {
         for span in &references.unread {
             let text = context.text(file);
             let value = text.get(span.range())?;

@@ -2,6 +2,7 @@
 
 use super::unpinned_provider::uses::used_providers;
 use crate::diagnostic::Diagnostic;
+use crate::id::{FileId, Id};
 use crate::lint::declare_lint;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 
@@ -23,7 +24,7 @@ fn check(context: &ModuleContext<'_>) {
     }
 
     let used = used_providers(context);
-    for (index, file) in module.files.iter().enumerate() {
+    for (index, file) in FileId::enumerate(&module.files) {
         let required = file.required_providers.iter().map(|provider| &provider.name);
         for unused in required.filter(|provider| !used.contains(&provider.name)) {
             let message = format!("unused provider `{}`", unused.name);

@@ -2,6 +2,7 @@
 //!
 //! No search is recursive, since chains can be very long.
 
+use crate::id::DeclarationId;
 use foldhash::{HashMap, HashSet};
 use std::collections::VecDeque;
 use std::collections::hash_map::Entry;
@@ -164,16 +165,16 @@ pub(crate) fn components<V: Clone + Eq + Hash>(
 /// A topological order: each vertex comes after the targets of its edges, except for edges that
 /// close a cycle.
 pub(crate) struct Order {
-    pub(crate) vertices: Vec<usize>,
+    pub(crate) vertices: Vec<DeclarationId>,
     pub(crate) has_cycle: bool,
 }
 
 /// Sorts the vertices that can be reached from `starts` topologically, with a depth-first search. All vertices
 /// are less than `count`.
-pub(crate) fn dependencies_first<I: Iterator<Item = usize>>(
+pub(crate) fn dependencies_first<I: Iterator<Item = DeclarationId>>(
     count: usize,
-    starts: impl IntoIterator<Item = usize>,
-    targets_of: impl Fn(usize) -> I,
+    starts: impl IntoIterator<Item = DeclarationId>,
+    targets_of: impl Fn(DeclarationId) -> I,
 ) -> Order {
     let mut order = Order { vertices: Vec::with_capacity(count), has_cycle: false };
     let mut is_started = vec![false; count];

@@ -1,7 +1,8 @@
 //! Passes that can ask for the expressions of a unit and their types, in any language with inference.
 
 use super::{Pass, Passes};
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::id::FileId;
 use crate::languages::Family;
 use crate::languages::literal_json::literal_values;
 use crate::span::Span;
@@ -23,12 +24,12 @@ impl Pass for UnitPass {
 /// The inferred types of a unit, which each language provides. By default, everything is unknown.
 pub(crate) trait TypedUnit {
     /// Returns the type of the expression at a span, if it was inferred.
-    fn type_at(&self, _file: usize, _span: Span) -> Option<Type> {
+    fn type_at(&self, _file: FileId, _span: Span) -> Option<Type> {
         None
     }
 
     /// Checks whether the expression at a span is not `null` for any known input of the unit.
-    fn is_never_null(&self, _file: usize, _span: Span, _expression: &Expression) -> bool {
+    fn is_never_null(&self, _file: FileId, _span: Span, _expression: &Expression) -> bool {
         false
     }
 }
@@ -37,7 +38,7 @@ pub(crate) trait TypedUnit {
 #[derive(Clone, Copy)]
 pub(crate) struct UnitFile<'a> {
     /// Its index in the unit.
-    pub(crate) index: usize,
+    pub(crate) index: FileId,
     pub(crate) path: &'a Path,
     pub(crate) document: Document<'a>,
 }
@@ -46,22 +47,22 @@ pub(crate) struct UnitFile<'a> {
 pub(crate) struct UnitContext<'a> {
     files: &'a [UnitFile<'a>],
     unit: &'a dyn TypedUnit,
-    found: RefCell<Vec<FileDiagnostic>>,
+    found: RefCell<Vec<UnitDiagnostic>>,
 }
 
 impl UnitContext<'_> {
     /// Returns the type of the expression at a span. It can be unknown, or include the exact value.
-    pub(crate) fn type_at(&self, file: usize, span: Span) -> Type {
+    pub(crate) fn type_at(&self, file: FileId, span: Span) -> Type {
         self.unit.type_at(file, span).unwrap_or(Type::UNKNOWN)
     }
 
     /// Checks whether the expression at a span is not `null` for any known input of the unit.
-    pub(crate) fn is_never_null(&self, file: usize, span: Span, expression: &Expression) -> bool {
+    pub(crate) fn is_never_null(&self, file: FileId, span: Span, expression: &Expression) -> bool {
         self.type_at(file, span).is_never_null() || self.unit.is_never_null(file, span, expression)
     }
 
     /// Returns the attribute that contains a span.
-    pub(crate) fn attribute_at(&self, file: usize, span: Span) -> Option<Node<'_>> {
+    pub(crate) fn attribute_at(&self, file: FileId, span: Span) -> Option<Node<'_>> {
         let file = self.files.iter().find(|found| found.index == file)?;
         file.document.attribute_at(span)
     }
@@ -70,7 +71,7 @@ impl UnitContext<'_> {
     pub(crate) fn visit_values(
         &self,
         is_wanted: impl Fn(&str) -> bool,
-        mut visit: impl FnMut(usize, &ValueTree<'_>),
+        mut visit: impl FnMut(FileId, &ValueTree<'_>),
     ) {
         for file in self.files {
             // Some strings in JSON are plain text, even if they look like templates.
@@ -83,13 +84,13 @@ impl UnitContext<'_> {
         }
     }
 
-    pub(crate) fn report(&self, file: usize, diagnostic: Diagnostic) {
-        self.found.borrow_mut().push(FileDiagnostic { file, diagnostic });
+    pub(crate) fn report(&self, file: FileId, diagnostic: Diagnostic) {
+        self.found.borrow_mut().push(UnitDiagnostic { file, diagnostic });
     }
 }
 
 impl UnitPass {
-    pub(crate) fn run(&self, files: &[UnitFile<'_>], unit: &dyn TypedUnit) -> Vec<FileDiagnostic> {
+    pub(crate) fn run(&self, files: &[UnitFile<'_>], unit: &dyn TypedUnit) -> Vec<UnitDiagnostic> {
         let context = UnitContext { files, unit, found: RefCell::default() };
         (self.0)(&context);
         context.found.into_inner()
@@ -103,7 +104,7 @@ impl Passes {
         language: Family,
         files: &[UnitFile<'_>],
         unit: &dyn TypedUnit,
-    ) -> Vec<FileDiagnostic> {
+    ) -> Vec<UnitDiagnostic> {
         let passes =
             self.of_type::<UnitPass>().filter(|(lint, _)| lint.languages.contains(&language));
         passes.flat_map(|(_, pass)| pass.run(files, unit)).collect()

@@ -2,6 +2,7 @@
 
 use crate::analysis::{TypedUnit, UnitFile, UnitPass};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::id::FileId;
 use crate::languages::{FileType, Language, Semantics};
 use crate::lint::LintSet;
 use crate::lints::empty_collection_comparison;
@@ -142,7 +143,7 @@ pub(crate) fn run_without_types(
     if language.semantics != Semantics::Terraform {
         return Vec::new();
     }
-    let file = UnitFile { index: 0, path: Path::new(""), document };
+    let file = UnitFile { index: FileId::FIRST, path: Path::new(""), document };
     let found = pass.run(&[file], &Untyped);
     found.into_iter().map(|found| found.diagnostic).collect()
 }

@@ -5,6 +5,7 @@ use super::lint::Lint;
 use crate::analysis::{Analyzer, Options, UnitFile};
 use crate::db::ParsedFile;
 use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::id::FileId;
 use crate::languages::{Family, FileType, Semantics};
 use crate::lint::{self, Directives, LintSet};
 use crate::rootform::root::FileIndex;
@@ -124,7 +125,7 @@ fn check(
         let path = subject.map_or(Path::new(""), |subject| subject.path);
         let found = passes.run_on_unit(
             Family::Terraform,
-            &[UnitFile { index: 0, path, document }],
+            &[UnitFile { index: FileId::FIRST, path, document }],
             &Untyped,
         );
         report.diagnostics.extend(found.into_iter().map(|found| found.diagnostic));

@@ -3,6 +3,7 @@
 use super::file_index::{Call, Definition, Details, FileIndex};
 use crate::analysis::LintOptions;
 use crate::diagnostic::{FileDiagnostic, RelatedFile, Severity, Texts};
+use crate::id::{FileId, Id};
 use crate::lints::empty_collection_comparison;
 use crate::span::Span;
 use crate::symbol::Occurrence;
@@ -77,8 +78,8 @@ impl<'a> Module<'a> {
                     .map(move |found| ((index, found.span, &found.symbol), found))
             })
             .collect();
-        let view = |declaration: &Declaration, file: usize, span: Span| {
-            by_position.get(&(file, span, &declaration.symbol)).copied()
+        let view = |declaration: &Declaration, file: FileId, span: Span| {
+            by_position.get(&(file.index(), span, &declaration.symbol)).copied()
         };
         let defined = |declaration: &Declaration| {
             let first = view(declaration, declaration.file, declaration.span)?;
@@ -89,7 +90,7 @@ impl<'a> Module<'a> {
                 .collect();
             let variable = declaration.variable().unwrap_or_default();
             let defined =
-                Defined { file: declaration.file, first, overrides, variable, path: None };
+                Defined { file: declaration.file.index(), first, overrides, variable, path: None };
             let is_source =
                 |path: &&str| declaration.source().is_some_and(|source| *source.text == **path);
             let path = defined.calls().filter_map(Call::path).find(is_source);
@@ -100,7 +101,7 @@ impl<'a> Module<'a> {
         let symbols = firsts.filter_map(defined).collect();
         let duplicates = model
             .duplicates()
-            .filter_map(|again| Some((again.file, view(again, again.file, again.span)?)))
+            .filter_map(|again| Some((again.file.index(), view(again, again.file, again.span)?)))
             .collect();
         let is_complete =
             model.is_complete && to_references(&files).sign_of_fragment(&model).is_none();
@@ -159,7 +160,7 @@ impl<'a> Module<'a> {
         let model = self.to_model();
         let context = ModuleContext::new(&model, &queries, options);
         (pass.0)(&context);
-        context.into_diagnostics()
+        context.into_diagnostics().into_iter().map(Into::into).collect()
     }
 
     /// Reports the [`FileIndex::comparisons`] of collections. A view has no syntax for the lint's pass.
@@ -223,15 +224,15 @@ impl ModuleQueries for ViewQueries<'_, '_> {
         false
     }
 
-    fn text(&self, file: usize) -> Arc<str> {
+    fn text(&self, file: FileId) -> Arc<str> {
         self.related(file).text.as_str().into()
     }
 
-    fn related(&self, file: usize) -> Arc<RelatedFile> {
-        (self.texts)(file)
+    fn related(&self, file: FileId) -> Arc<RelatedFile> {
+        (self.texts)(file.index())
     }
 
-    fn severity_at(&self, _: usize, _: Span) -> Severity {
+    fn severity_at(&self, _: FileId, _: Span) -> Severity {
         Severity::Error
     }
 

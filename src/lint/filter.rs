@@ -46,7 +46,7 @@ impl Filter<'_> {
 
         diagnostics.retain(is_wanted);
         let (mut kept, unused) = self.directives.suppress(diagnostics, has_run);
-        kept.retain(|found| !found.assumptions.meet(self.refuted));
+        kept.retain(|found| !found.assumptions.meet(self.refuted) && !found.is_superseded());
         kept.extend(unused.into_iter().filter(is_wanted));
         kept
     }

@@ -7,6 +7,7 @@ mod values;
 
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Severity;
+use crate::id::{FileId, Id};
 use crate::languages::Family;
 use crate::messages::{
     duplicate_definition, invalid_label, non_constant_value, unknown_function, unknown_symbol,
@@ -158,10 +159,10 @@ impl Rules for Packer {
         if files_with_builds.is_empty() {
             // These files are parts that a script puts together.
             for kind in PACKER.kinds {
-                checker.names.add_computed(kind, 0, Span::default());
+                checker.names.add_computed(kind, FileId::FIRST, Span::default());
             }
         } else if checker.unit.is_complete {
-            for file in 0..checker.unit.paths.len() {
+            for file in FileId::all(checker.unit.paths.len()) {
                 values::check(checker, file);
             }
         }

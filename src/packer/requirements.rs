@@ -33,7 +33,7 @@ pub(super) fn required_version(paths: &[PathBuf], files: Files<'_>) -> Constrain
 }
 
 pub(super) fn check(checker: &mut Checker<'_>) {
-    let versions = required_version(&checker.unit.paths, checker.files);
+    let versions = required_version(checker.unit.paths, checker.files);
     if !versions.is_at_least(OPTIONAL) {
         let severity = Severity::error_if(versions.is_before(OPTIONAL));
         checker

@@ -2,6 +2,7 @@
 
 use crate::db::ParsedFile;
 use crate::diagnostic::Severity;
+use crate::id::FileId;
 use crate::messages::unknown_argument;
 use crate::syntax::document::Node;
 use crate::table_checker::{Checker, Mention, VARIABLE, mismatches};
@@ -22,7 +23,7 @@ pub(super) fn has_values(path: &Path, file: &ParsedFile) -> bool {
 }
 
 /// Checks a file if it has values for variables.
-pub(super) fn check(checker: &mut Checker<'_>, file: usize) {
+pub(super) fn check(checker: &mut Checker<'_>, file: FileId) {
     let path = &checker.unit.paths[file];
     let parsed = &checker.unit.parsed[file];
     let Some(document) = parsed.document().filter(|_| has_values(path, parsed)) else { return };

@@ -4,10 +4,14 @@
 //! identifies a diagnostic by its lint, its enclosing blocks, and hashes of its source and message.
 
 use super::Project;
+use super::checked::CheckedFile;
 use super::file::{File, FileDiagnostics, Purpose, State};
+use super::superseded::Superseded;
 use crate::analysis::FileReport;
 use crate::baseline::{Baseline, FILE_NAME, Key, Pairing, pair};
 use crate::db::{ParsedFile, parent};
+use crate::diagnostic::Diagnostic;
+use crate::lint::Level;
 use crate::source::temp_file::write_whole;
 use crate::source::{Source, sentence};
 use crate::span::Span;
@@ -35,10 +39,10 @@ struct FileBaseline<'a> {
 
 impl Baselines {
     /// Returns the entries of a file in the nearest baseline above it.
-    fn for_file(&self, file: &File) -> Option<FileBaseline<'_>> {
+    fn for_file(&self, path: &Path) -> Option<FileBaseline<'_>> {
         // A directory is sorted before its subdirectories, so the reverse order finds the nearest root first.
         for (root, baseline) in self.by_root.iter().rev() {
-            let Ok(relative) = file.key.strip_prefix(root) else { continue };
+            let Ok(relative) = path.strip_prefix(root) else { continue };
             let name = relative.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
             let entries = baseline.files.get(&name).map(Vec::as_slice).unwrap_or_default();
             return Some(FileBaseline { root, name, entries });
@@ -48,14 +52,20 @@ impl Baselines {
 
     /// Removes the diagnostics of a file that have an entry.
     pub(super) fn hide(&self, file: &File, found: &mut FileDiagnostics<'_>) {
-        let Some(FileBaseline { entries, .. }) = self.for_file(file) else { return };
+        let Some(FileBaseline { entries, .. }) = self.for_file(&file.key) else { return };
         if entries.is_empty() {
             return;
         }
 
-        let found_keys = compute_keys(file, found, found.sensitive);
+        let found_keys = compute_keys(file.checked(), found, found.sensitive);
         let mut is_known = match_entries(entries, &found_keys, file, found).is_known.into_iter();
         found.diagnostics.retain(|_| is_known.next() != Some(true));
+    }
+
+    /// Checks whether one of the superseded reports of a mistake has an entry.
+    pub(super) fn has(&self, Superseded { path, checked, reports }: Superseded) -> bool {
+        let Some(FileBaseline { entries, .. }) = self.for_file(&path) else { return false };
+        pair(entries, &superseded_keys(reports, &checked)).is_known.contains(&true)
     }
 }
 
@@ -73,7 +83,7 @@ fn match_entries<'k>(
 
     // A key only hashes the source up to the first secret. An entry that was recorded before the value
     // became secret has the hash of the whole source, so the unpaired diagnostics are tried again with that.
-    let mut keys_with_secrets = compute_keys(file, found, &[]);
+    let mut keys_with_secrets = compute_keys(file.checked(), found, &[]);
     for (key, is_known) in keys_with_secrets.iter_mut().zip(&first_try.is_known) {
         if *is_known {
             *key = None;
@@ -88,14 +98,18 @@ fn match_entries<'k>(
 }
 
 /// Returns the key of each diagnostic, without the `secrets`. A syntax error has none.
-fn compute_keys(file: &File, found: &FileDiagnostics<'_>, secrets: &[Span]) -> Vec<Option<Key>> {
+fn compute_keys(
+    checked: Option<&CheckedFile>,
+    found: &FileDiagnostics<'_>,
+    secrets: &[Span],
+) -> Vec<Option<Key>> {
     let keys_with = |document: Option<Document<'_>>| {
         Key::all(&found.diagnostics, found.text, document, secrets)
     };
 
     // The names of the enclosing blocks come from the syntax. For a language whose syntax is not kept after
     // the check, the stored entries have no such names, so the new keys must not have them either.
-    if let Some(checked) = file.checked()
+    if let Some(checked) = checked
         && checked.linted.needs_syntax()
     {
         let FileReport { text, file_type, .. } = &*checked.linted.report;
@@ -104,6 +118,21 @@ fn compute_keys(file: &File, found: &FileDiagnostics<'_>, secrets: &[Span]) -> V
         });
     }
     keys_with(None)
+}
+
+/// Returns the keys of superseded reports in a file.
+fn superseded_keys(
+    reports: impl IntoIterator<Item = Diagnostic>,
+    checked: &CheckedFile,
+) -> Vec<Option<Key>> {
+    let diagnostics: Vec<_> = reports.into_iter().map(|report| (Level::Warn, report)).collect();
+    if diagnostics.is_empty() {
+        return Vec::new();
+    }
+
+    let (text, sensitive) = (&checked.linted.report.text, &checked.sensitive);
+    let found = FileDiagnostics { path: Path::new(""), text, diagnostics, sensitive };
+    compute_keys(Some(checked), &found, sensitive)
 }
 
 /// The result of comparing the last check of one file with its entries.
@@ -207,7 +236,7 @@ impl Project {
         let comparisons = self.map(&self.files, |file| self.compare_file(file));
 
         for (file, FileComparison { found_keys, unmatched }) in self.files.iter().zip(comparisons) {
-            let Some(baseline) = self.baselines.for_file(file) else { continue };
+            let Some(baseline) = self.baselines.for_file(&file.key) else { continue };
             let is_skipped = matches!(file.state, State::Skipped(_));
             if file.checked().is_none() && !is_skipped {
                 continue;
@@ -263,13 +292,22 @@ impl Project {
 
     fn compare_file(&self, file: &File) -> FileComparison<'_> {
         let entries =
-            self.baselines.for_file(file).map(|baseline| baseline.entries).unwrap_or_default();
+            self.baselines.for_file(&file.key).map(|baseline| baseline.entries).unwrap_or_default();
         let Some(diagnostics) = self.redacted_diagnostics(file) else {
             return FileComparison { found_keys: Vec::new(), unmatched: Vec::from_iter(entries) };
         };
 
-        let found_keys = compute_keys(file, &diagnostics, diagnostics.sensitive);
+        let mut found_keys = compute_keys(file.checked(), &diagnostics, diagnostics.sensitive);
         let Pairing { unmatched, .. } = match_entries(entries, &found_keys, file, &diagnostics);
+
+        // An entry for a superseded report still hides something, but no new one is written.
+        let superseded =
+            file.checked().map(|checked| superseded_keys(checked.superseded(), checked));
+        let superseded = superseded.unwrap_or_default();
+        let Pairing { unmatched, is_known } = pair(unmatched, &superseded);
+        found_keys.extend(
+            superseded.into_iter().zip(is_known).map(|(key, is_known)| key.filter(|_| is_known)),
+        );
         FileComparison { found_keys, unmatched }
     }
 

@@ -178,6 +178,10 @@ impl CheckedFile {
     pub(crate) fn lacks_unit(&self) -> bool {
         self.linted.analyzer.is_some() && self.unit.is_none()
     }
+
+    pub(super) fn superseded(&self) -> impl Iterator<Item = Diagnostic> {
+        self.from_unit.iter().filter(|found| found.is_superseded()).cloned()
+    }
 }
 
 impl Derived for CheckedFile {

@@ -48,6 +48,9 @@ impl Project {
     pub(super) fn reported_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
         let mut found = self.redacted_diagnostics(file)?;
         self.baselines.hide(file, &mut found);
+        found.diagnostics.retain(|(_, found)| {
+            !self.superseded_by(found, file).is_some_and(|other| self.baselines.has(other))
+        });
         found
             .diagnostics
             .extend(file.unformatted().map(|diagnostic| (Level::Deny, diagnostic.clone())));

@@ -141,7 +141,10 @@ impl File {
             is_conclusive: &|name| project.is_conclusive(name, self),
             refuted: checked.refuted,
         };
-        let found = filter.apply(found);
+        let mut found = filter.apply(found);
+        found.retain(|found| {
+            !project.superseded_by(found, self).is_some_and(|other| other.is_suppressed())
+        });
 
         let mut diagnostics: Vec<_> =
             found.into_iter().map(|found| (settings.levels.of(&found), found)).collect();

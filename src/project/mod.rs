@@ -35,6 +35,7 @@ pub mod schemas;
 mod secrets;
 mod settings;
 mod skipped;
+mod superseded;
 mod symbols;
 mod unrelated;
 mod walk;

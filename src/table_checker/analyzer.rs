@@ -8,7 +8,8 @@ use crate::analysis::custom::{BlockSchema, CustomCheck, Recorded};
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, TypedUnit, UnitFile, UnitReport};
 use crate::db::{Derived, Files, Listing, ParsedFile, Storage, parent};
-use crate::diagnostic::FileDiagnostic;
+use crate::diagnostic::UnitDiagnostic;
+use crate::id::{FileId, Id};
 use crate::languages::FileType;
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
@@ -100,9 +101,14 @@ impl Derived for Analysis {
 }
 
 /// Returns the analysis of the unit of the file at `path`, and the index of the file in it.
-pub(super) fn analysis(path: &Path, files: Files<'_>) -> (Arc<Analysis>, usize) {
+pub(super) fn analysis(path: &Path, files: Files<'_>) -> (Arc<Analysis>, FileId) {
     let analysis = files.get::<Analysis>(&members(path, files)[0]);
-    let file = analysis.paths.iter().position(|member| member == path).unwrap_or_default();
+    let file = analysis
+        .paths
+        .iter()
+        .position(|member| member == path)
+        .map(FileId::new)
+        .unwrap_or_default();
     (analysis, file)
 }
 
@@ -113,7 +119,7 @@ struct Unit<'a> {
 }
 
 impl TypedUnit for Unit<'_> {
-    fn type_at(&self, file: usize, span: Span) -> Option<Type> {
+    fn type_at(&self, file: FileId, span: Span) -> Option<Type> {
         self.files.get::<Analysis>(self.path).types.get(file, span)
     }
 }
@@ -170,10 +176,12 @@ impl Analyzer for TableAnalyzer {
             found.clone_from(&analysis.diagnostics);
         }
         let parsed: Vec<Arc<ParsedFile>> = paths.iter().map(|path| files.get(path)).collect();
-        let valid = paths.iter().zip(&parsed).enumerate().filter_map(|(index, (path, file))| {
-            let document = file.valid_document().filter(|_| tool.rules.describes(path, file))?;
-            Some(UnitFile { index, path, document })
-        });
+        let valid =
+            FileId::enumerate(paths.iter().zip(&parsed)).filter_map(|(index, (path, file))| {
+                let document =
+                    file.valid_document().filter(|_| tool.rules.describes(path, file))?;
+                Some(UnitFile { index, path, document })
+            });
         let valid: Vec<_> = valid.collect();
         found.extend(passes.run_on_unit(tool.family, &valid, &Unit { path: unit, files }));
         let budget =
@@ -182,7 +190,7 @@ impl Analyzer for TableAnalyzer {
             let analysis = files.get::<Analysis>(unit);
             let mut values =
                 Recorded(|value: Node<'_>| analysis.types.get(value.file, value.value_span()));
-            for (index, file) in parsed.iter().enumerate() {
+            for (index, file) in FileId::enumerate(parsed.iter()) {
                 let Some(document) = file.valid_document() else { continue };
                 let schema = BlockSchema::of(self.grammar(&paths[index], files));
                 found.extend(custom.check_file(
@@ -193,7 +201,7 @@ impl Analyzer for TableAnalyzer {
             }
             custom.add_omission(&mut report.omissions);
         }
-        for FileDiagnostic { file, diagnostic } in found {
+        for UnitDiagnostic { file, diagnostic } in found {
             report.add(&paths[file], diagnostic);
         }
         report

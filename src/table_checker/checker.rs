@@ -2,7 +2,8 @@
 
 use super::{Item, Mention, Names, Tool, UnitItems};
 use crate::db::{Files, ParsedFile};
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::id::{FileId, Id};
 use crate::messages::{
     invalid_value, missing_attribute, unknown_block, value_not_permitted, wrong_type,
 };
@@ -27,7 +28,7 @@ pub(super) struct Analysis {
     pub(super) paths: Vec<PathBuf>,
     pub(super) names: Names,
     pub(super) types: TypeTable,
-    pub(super) diagnostics: Vec<FileDiagnostic>,
+    pub(super) diagnostics: Vec<UnitDiagnostic>,
     pub(super) omissions: Omissions,
 }
 
@@ -41,7 +42,7 @@ pub(crate) struct Checker<'a> {
     /// The attributes that compute the names of definitions, once they are needed.
     pub(crate) name_templates: Option<Vec<Item<'a>>>,
     /// The mistakes so far, which the [`Judge`](super::Judge) of the language has not seen yet.
-    pub(super) found: Vec<FileDiagnostic>,
+    pub(super) found: Vec<UnitDiagnostic>,
     /// For each file, whether a schema of the user replaces the built-in one.
     has_user_schema: Vec<bool>,
     /// The type of each item, once its inference has started.
@@ -137,7 +138,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Returns what is reported of the mistakes that were found.
-    fn diagnostics(&mut self) -> Vec<FileDiagnostic> {
+    fn diagnostics(&mut self) -> Vec<UnitDiagnostic> {
         if self.found.is_empty() {
             return Vec::new();
         }
@@ -146,7 +147,7 @@ impl<'a> Checker<'a> {
             self.unit.parsed.iter().map(|file| file.valid_document().is_some()).collect();
         let mut seen = HashSet::default();
         let mut reported = Vec::new();
-        for FileDiagnostic { file, diagnostic } in self.found.drain(..) {
+        for UnitDiagnostic { file, diagnostic } in self.found.drain(..) {
             if !is_valid[file] || is_about_placeholder(&diagnostic, &self.unit.parsed[file].text) {
                 continue;
             }
@@ -156,7 +157,7 @@ impl<'a> Checker<'a> {
             // and by inference, in different words.
             let wording = (diagnostic.lint != wrong_type::NAME).then(|| diagnostic.message.clone());
             if seen.insert((file, diagnostic.span, wording)) {
-                reported.push(FileDiagnostic {
+                reported.push(UnitDiagnostic {
                     file,
                     diagnostic: from_table(Diagnostic { code: None, ..diagnostic }),
                 });
@@ -166,7 +167,9 @@ impl<'a> Checker<'a> {
     }
 
     fn check_structure(&mut self) {
-        for (file, (path, parsed)) in self.unit.paths.iter().zip(self.unit.parsed).enumerate() {
+        for (file, (path, parsed)) in
+            FileId::enumerate(self.unit.paths.iter().zip(self.unit.parsed))
+        {
             if let Some(document) = parsed.valid_document()
                 && !parsed.text.trim().is_empty()
                 && !self.has_user_schema[file]
@@ -210,8 +213,8 @@ impl<'a> Checker<'a> {
         self.report_in(item.file, [diagnostic]);
     }
 
-    pub(crate) fn report_in(&mut self, file: usize, found: impl IntoIterator<Item = Diagnostic>) {
-        self.found.extend(found.into_iter().map(|diagnostic| FileDiagnostic { file, diagnostic }));
+    pub(crate) fn report_in(&mut self, file: FileId, found: impl IntoIterator<Item = Diagnostic>) {
+        self.found.extend(found.into_iter().map(|diagnostic| UnitDiagnostic { file, diagnostic }));
     }
 
     /// Reports a mistake that is left to the user's schema, if the file has one.

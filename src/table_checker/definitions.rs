@@ -3,7 +3,8 @@
 use super::names::Definition;
 use super::{Checker, Item, Kind, Repeats};
 use crate::analysis::cycles::find_cycles;
-use crate::diagnostic::{FileDiagnostic, Location, RelatedFile};
+use crate::diagnostic::{Location, RelatedFile, UnitDiagnostic};
+use crate::id::FileId;
 use crate::messages::{duplicate_definition, reference_cycle, unused_definition};
 use foldhash::HashSet;
 
@@ -14,7 +15,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Returns the definition that a name has in `file`, if that is certain.
-    pub(crate) fn definition(&self, kind: &Kind, name: &str, file: usize) -> Option<usize> {
+    pub(crate) fn definition(&self, kind: &Kind, name: &str, file: FileId) -> Option<usize> {
         match (self.names.find(kind, name), kind.repeats) {
             ([only], _) => Some(*only),
             // Files whose names clash can still be used on their own.
@@ -47,7 +48,7 @@ impl<'a> Checker<'a> {
                 &mention.name,
                 first,
             );
-            self.found.push(FileDiagnostic { file: mention.file, diagnostic });
+            self.found.push(UnitDiagnostic { file: mention.file, diagnostic });
         }
     }
 
@@ -63,7 +64,7 @@ impl<'a> Checker<'a> {
                 && !self.tool.rules.is_used_elsewhere(self.defining(id), &mention.name, self.files)
             {
                 let diagnostic = unused_definition::unused(mention.span, noun, &mention.name);
-                self.found.push(FileDiagnostic { file: mention.file, diagnostic });
+                self.found.push(UnitDiagnostic { file: mention.file, diagnostic });
             }
         }
     }

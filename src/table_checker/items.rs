@@ -4,6 +4,7 @@
 
 use super::Tool;
 use crate::db::ParsedFile;
+use crate::id::{FileId, Id};
 use crate::schema::rules::AttributeRules;
 use crate::schema::{BodyId, Labels};
 use crate::span::{Name, Span};
@@ -32,7 +33,7 @@ pub(crate) struct UnitItems<'t> {
 pub(crate) struct Entry<'t> {
     pub(crate) node: Node<'t>,
     /// The index of its file.
-    pub(crate) file: usize,
+    pub(crate) file: FileId,
     /// In JSON, only what the schema declares as a block is one.
     pub(crate) is_block: bool,
     /// The declaration of an attribute.
@@ -79,7 +80,7 @@ impl<'t> UnitItems<'t> {
             top_level: Vec::new(),
         };
         let (_, root) = tool.schema.root();
-        for (index, (path, file)) in paths.iter().zip(parsed).enumerate() {
+        for (index, (path, file)) in FileId::enumerate(paths.iter().zip(parsed)) {
             if !tool.rules.describes(path, file) {
                 continue;
             }
@@ -189,7 +190,7 @@ impl<'t> UnitItems<'t> {
     }
 
     /// Returns the innermost item in which a span of a file starts.
-    pub(super) fn around(&'t self, file: usize, span: Span) -> Option<Item<'t>> {
+    pub(super) fn around(&'t self, file: FileId, span: Span) -> Option<Item<'t>> {
         let mut found = None;
         let mut siblings = &self.top_level;
         loop {

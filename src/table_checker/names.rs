@@ -1,6 +1,7 @@
 //! The definitions and uses of names in a unit.
 
 use super::{Definer, Item, Kind, Tool, UnitItems};
+use crate::id::FileId;
 use crate::span::{Name, Span};
 use crate::types::Type;
 use foldhash::{HashMap, HashSet};
@@ -24,7 +25,7 @@ pub(crate) struct Names {
 pub(crate) struct Mention {
     pub(crate) kind: &'static Kind,
     pub(crate) name: String,
-    pub(crate) file: usize,
+    pub(crate) file: FileId,
     /// The last part of the name, or the expression that computes it.
     pub(crate) span: Span,
 }
@@ -43,7 +44,7 @@ pub(crate) struct Definition {
 /// A place that may use any name of a kind.
 pub(crate) struct ComputedName {
     pub(super) noun: &'static str,
-    pub(super) file: usize,
+    pub(super) file: FileId,
     pub(super) span: Span,
 }
 
@@ -125,7 +126,7 @@ impl Names {
     }
 
     /// Records a place that may use any name of a kind.
-    pub(crate) fn add_computed(&mut self, kind: &Kind, file: usize, span: Span) {
+    pub(crate) fn add_computed(&mut self, kind: &Kind, file: FileId, span: Span) {
         self.computed.push(ComputedName { noun: kind.noun, file, span });
     }
 

@@ -5,6 +5,7 @@ use super::analyzer::{members, tool_of};
 use super::checker::Analysis;
 use crate::analysis::symbols::Rename;
 use crate::db::{Files, ParsedFile, parent};
+use crate::id::{FileId, Id};
 use crate::span::Span;
 use crate::symbol::Symbol;
 use crate::syntax::token::TokenKind;
@@ -21,7 +22,7 @@ pub(crate) fn check_unit(rename: &Rename<'_>, home: &Path, files: Files<'_>) -> 
     let old = rename.symbol;
     let new = Symbol { name: rename.name.to_owned(), ..old.clone() };
     let refuse =
-        |reason: &str, file: usize, span| Err(rename.refusal(reason, &paths[file], span, files));
+        |reason: &str, file: FileId, span| Err(rename.refusal(reason, &paths[file], span, files));
     let mut is_bare = false;
     for definition in &names.definitions {
         let mention = &definition.mention;
@@ -49,7 +50,7 @@ pub(crate) fn check_unit(rename: &Rename<'_>, home: &Path, files: Files<'_>) -> 
             return refuse("the name is computed", mention.file, mention.span);
         }
     }
-    for (index, path) in paths.iter().enumerate() {
+    for (index, path) in FileId::enumerate(paths.iter()) {
         let file = files.get::<ParsedFile>(path);
         // A parameter, a key of a matrix or the variable of a loop would hide a bare name.
         if is_bare && let Some(span) = find_word(&file, rename.name) {

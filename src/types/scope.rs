@@ -217,6 +217,16 @@ pub(crate) struct Problem {
 }
 
 impl Problem {
+    /// Returns the failure of an evaluation, which `try` catches.
+    pub(crate) const fn failure(certainty: Certainty, diagnostic: Diagnostic) -> Self {
+        Self { diagnostic, certainty, is_reported_in_try: false }
+    }
+
+    /// Returns a mistake that the tool finds without an evaluation.
+    pub(crate) const fn mistake(diagnostic: Diagnostic) -> Self {
+        Self { diagnostic, certainty: Certainty::Always, is_reported_in_try: true }
+    }
+
     /// Returns the diagnostic, which is a warning unless the tool certainly fails. `is_evaluated`
     /// says whether the tool evaluates the value for all inputs.
     pub(crate) fn into_diagnostic(self, is_evaluated: bool) -> Diagnostic {

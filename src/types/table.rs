@@ -2,6 +2,7 @@
 
 use super::Type;
 use super::unify::common;
+use crate::id::{FileId, Id};
 use crate::span::Span;
 use foldhash::{HashMap, HashMapExt};
 use smallvec::SmallVec;
@@ -9,7 +10,7 @@ use std::sync::OnceLock;
 
 /// The types of expressions, and of each traversal up to one of its steps.
 ///
-/// Nothing may be recorded or forgotten for a file after the first call of [`Self::get`] for that file: the
+/// Nothing may be recorded for a file after the first call of [`Self::get`] for that file: the
 /// call builds an index, which is never updated.
 #[derive(Default)]
 pub(crate) struct TypeTable {
@@ -34,9 +35,9 @@ fn index_by_span(recorded: &[(Span, Type)]) -> HashMap<Span, SmallVec<[u32; 2]>>
 
 impl TypeTable {
     /// Records the type of the expression at `span` in the file with the index `file`.
-    pub(crate) fn record(&mut self, file: usize, span: Span, of: &Type) {
-        if self.files.len() <= file {
-            self.files.resize_with(file + 1, FileTypes::default);
+    pub(crate) fn record(&mut self, file: FileId, span: Span, of: &Type) {
+        if self.files.len() <= file.index() {
+            self.files.resize_with(file.index() + 1, FileTypes::default);
         }
 
         // A traversal is observed twice in a row: after its last step, and as an expression.
@@ -46,22 +47,10 @@ impl TypeTable {
         }
     }
 
-    /// Returns the number of types recorded for a file so far, for use with [`Self::forget_since`].
-    pub(crate) fn position(&self, file: usize) -> usize {
-        self.files.get(file).map_or(0, |types| types.recorded.len())
-    }
-
-    /// Drops the types of a value that is going to be inferred again.
-    pub(crate) fn forget_since(&mut self, file: usize, position: usize) {
-        if let Some(types) = self.files.get_mut(file) {
-            types.recorded.truncate(position);
-        }
-    }
-
     /// Returns the type of the expression at `span`. In a loop, this is the common type of all
     /// iterations.
-    pub(crate) fn get(&self, file: usize, span: Span) -> Option<Type> {
-        let FileTypes { recorded, index } = self.files.get(file)?;
+    pub(crate) fn get(&self, file: FileId, span: Span) -> Option<Type> {
+        let FileTypes { recorded, index } = self.files.get(file.index())?;
         let positions = index.get_or_init(|| index_by_span(recorded)).get(&span)?;
 
         let types = || positions.iter().map(|position| &recorded[*position as usize].1);
@@ -70,9 +59,14 @@ impl TypeTable {
     }
 
     /// Returns the smallest expression around an offset, with the last type recorded for it.
-    pub(crate) fn innermost(&self, file: usize, offset: usize) -> Option<(Span, &Type)> {
-        let around =
-            self.files.get(file)?.recorded.iter().rev().filter(|(span, _)| span.contains(offset));
+    pub(crate) fn innermost(&self, file: FileId, offset: usize) -> Option<(Span, &Type)> {
+        let around = self
+            .files
+            .get(file.index())?
+            .recorded
+            .iter()
+            .rev()
+            .filter(|(span, _)| span.contains(offset));
         around.min_by_key(|(span, _)| span.len()).map(|(span, of)| (*span, of))
     }
 }

@@ -10,10 +10,11 @@ mod links;
 mod obstacles;
 mod order;
 
-use crate::diagnostic::FileDiagnostic;
+use crate::diagnostic::UnitDiagnostic;
 use crate::edit::{Edit, Fix};
 use crate::fmt::canonical::Options;
 use crate::fmt::{Formatted, Formatter};
+use crate::id::Id;
 use crate::languages::FileType;
 use crate::lint::comment_allows;
 use crate::lints::deprecated_attribute;
@@ -44,7 +45,7 @@ pub(crate) fn offer_fixes(context: &ModuleContext<'_>) {
     context.fix_with(add_fixes);
 }
 
-fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut FileDiagnostic]) {
+fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
     let resources: BTreeMap<_, _> = context
         .module
         .symbols(SymbolKind::Resource)
@@ -54,7 +55,7 @@ fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut FileDiagnostic
     // All blocks of one setting share a fix, so it is computed once.
     let mut fixes = HashMap::default();
 
-    for FileDiagnostic { file, diagnostic } in diagnostics.iter_mut().map(|found| &mut **found) {
+    for UnitDiagnostic { file, diagnostic } in diagnostics.iter_mut().map(|found| &mut **found) {
         // Only the last resource that starts before the diagnostic can contain it.
         let mut earlier = resources.range((*file, 0)..(*file, diagnostic.span.start));
         let Some((_, resource)) = earlier.next_back() else { continue };
@@ -208,8 +209,10 @@ impl<'a> Setting<'a> {
                 && other.symbol.name() == self.resource.symbol.name()
                 && other.symbol.address.starts_with(self.migration.resource_type)
         };
-        let last =
-            context.module.declarations[id..].iter().take_while(is_same_or_companion).last()?;
+        let last = context.module.declarations[id.index()..]
+            .iter()
+            .take_while(is_same_or_companion)
+            .last()?;
         let offset = end_with_comments(self.text, self.tokens, last.span);
 
         let formatted =

@@ -7,6 +7,7 @@ use super::Setting;
 use super::links::Links;
 use super::order::Dependents;
 use crate::db::{Files, ParsedFile};
+use crate::id::FileId;
 use crate::languages::FileType;
 use crate::providers::migrations::{Companion, Destination, NeededBy};
 use crate::syntax::document::{Document, Node};
@@ -29,7 +30,7 @@ const ADDRESS_LISTS: [&str; 2] = ["depends_on", "replace_triggered_by"];
 pub(super) struct Obstacles<'a> {
     context: &'a ModuleContext<'a>,
     /// The references to resources by their addresses, each with the index of its file.
-    references: HashMap<&'a str, Vec<(usize, &'a Reference)>>,
+    references: HashMap<&'a str, Vec<(FileId, &'a Reference)>>,
     /// For each resource type, the values of the links in all resources of that type.
     links: HashMap<&'static str, Links>,
     /// For each name of an attribute, the result of [`is_selected_nearby`].
@@ -239,7 +240,7 @@ fn selected_attribute<'t>(
 }
 
 /// Returns whether a reference only names a resource and reads none of its attributes, as in `depends_on`.
-fn is_only_address(file: usize, reference: &Reference, context: &ModuleContext<'_>) -> bool {
+fn is_only_address(file: FileId, reference: &Reference, context: &ModuleContext<'_>) -> bool {
     if let Some(document) = context.sources().valid_document(file)
         && let Some((attribute, _)) = document.top_level().attribute_around(reference.span)
         && ADDRESS_LISTS.iter().any(|name| attribute.is(name))

@@ -10,7 +10,7 @@ pub(crate) use block::{BlockSchema, KnownBlock};
 pub(crate) use condition::Condition;
 pub(crate) use pattern::BlockPattern;
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic, Level};
+use crate::diagnostic::{Diagnostic, Level, UnitDiagnostic};
 use crate::omission::{OmissionKind, Omissions};
 use crate::schema::{BodyId, Schema};
 use crate::span::Name;
@@ -171,7 +171,7 @@ impl<'l> CustomCheck<'l> {
         &self,
         block: &KnownBlock<'a>,
         values: &mut dyn Values<'a>,
-        report: &mut dyn FnMut(FileDiagnostic),
+        report: &mut dyn FnMut(UnitDiagnostic),
     ) {
         check_block(block, &self.candidates, values, &self.budget, report);
     }
@@ -182,7 +182,7 @@ impl<'l> CustomCheck<'l> {
         top_level: Items<'a>,
         schema: BlockSchema<'a>,
         values: &mut dyn Values<'a>,
-    ) -> Vec<FileDiagnostic> {
+    ) -> Vec<UnitDiagnostic> {
         let mut diagnostics = Vec::new();
         for block in self.blocks(top_level, schema) {
             self.check(&block, values, &mut |found| diagnostics.push(found));
@@ -197,7 +197,7 @@ fn check_block<'a>(
     candidates: &[Candidate<'_>],
     values: &mut dyn Values<'a>,
     budget: &Rc<StepBudget>,
-    report: &mut dyn FnMut(FileDiagnostic),
+    report: &mut dyn FnMut(UnitDiagnostic),
 ) {
     if budget.is_exhausted() {
         return;
@@ -232,11 +232,11 @@ fn violation_diagnostic(
     lint: &CustomLint,
     block: Node<'_>,
     violation: Violation,
-) -> FileDiagnostic {
+) -> UnitDiagnostic {
     let mut diagnostic = Diagnostic::new(lint.name, block.header(), &lint.message);
     diagnostic.help.clone_from(&lint.help);
     if let Violation::Fails(reason) = violation {
         diagnostic.label = format!("the condition fails: {reason}");
     }
-    FileDiagnostic { file: block.file, diagnostic }
+    UnitDiagnostic { file: block.file, diagnostic }
 }

@@ -7,12 +7,14 @@ use super::Directives;
 use super::parse::Scope;
 use super::spans::OuterSpans;
 use crate::db::ParsedFile;
-use crate::diagnostic::{Diagnostic, Texts};
+use crate::diagnostic::{Diagnostic, RelatedFile};
+use crate::id::FileId;
 use crate::languages::FileType;
 use crate::lints::tflint::rules;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use std::collections::HashMap;
+use std::sync::Arc;
 
 /// Prefix of the comments.
 pub(super) const MARK: &str = "tflint-ignore";
@@ -64,7 +66,7 @@ impl Covers {
 
     /// Parses a file of a module, and returns its covers. Returns `None` if it has no comments for
     /// `tflint` or cannot be parsed.
-    fn read(texts: Texts<'_>, file: usize) -> Option<Self> {
+    fn read(texts: &dyn Fn(FileId) -> Arc<RelatedFile>, file: FileId) -> Option<Self> {
         let source = texts(file);
         if !source.text.contains(MARK) {
             return None;
@@ -98,17 +100,17 @@ impl Covers {
 /// The comments in the files of a module, for lints that report a problem at a different place than
 /// `tflint` does. Files are read on demand.
 pub(crate) struct TflintComments<'a> {
-    texts: Texts<'a>,
-    files: HashMap<usize, Covers>,
+    texts: &'a dyn Fn(FileId) -> Arc<RelatedFile>,
+    files: HashMap<FileId, Covers>,
 }
 
 impl<'a> TflintComments<'a> {
-    pub(crate) fn new(texts: Texts<'a>) -> Self {
+    pub(crate) fn new(texts: &'a dyn Fn(FileId) -> Arc<RelatedFile>) -> Self {
         Self { texts, files: HashMap::new() }
     }
 
     /// Checks whether a diagnostic of `lint` at this place would be suppressed.
-    pub(crate) fn suppress(&mut self, lint: &str, file: usize, span: Span) -> bool {
+    pub(crate) fn suppress(&mut self, lint: &str, file: FileId, span: Span) -> bool {
         let read = || Covers::read(self.texts, file).unwrap_or_default();
         self.files.entry(file).or_insert_with(read).contain(lint, span)
     }

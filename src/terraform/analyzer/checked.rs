@@ -9,7 +9,7 @@ use super::deployed;
 use super::module_check::ModuleCheck;
 use crate::analysis::{MemberReport, Passes};
 use crate::db::{Derived, Files};
-use crate::diagnostic::{Diagnostic, FileDiagnostic};
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::languages::Family;
 use crate::omission::Omissions;
 use crate::span::Span;
@@ -98,7 +98,7 @@ impl CheckedModule {
         let analysis = Analysis::new(module, &sources, files);
         let found = ModuleCheck::run(&analysis, passes, &mut checked.omissions);
 
-        for FileDiagnostic { file, diagnostic } in found {
+        for UnitDiagnostic { file, diagnostic } in found {
             checked.members[file].diagnostics.push(diagnostic);
         }
         if let Some(typing) = analysis.typing_if_inferred() {

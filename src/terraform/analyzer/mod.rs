@@ -30,6 +30,7 @@ use crate::path::file_name;
 use crate::providers::Use;
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
+use crate::terraform::model::Role;
 use crate::terraform::tool::Toolchain;
 use checked::CheckedModule;
 use std::path::{Path, PathBuf};
@@ -80,6 +81,11 @@ impl Analyzer for Terraform {
 
     fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
         let mut needed = local_calls(unit, files).to_vec();
+        let paths = module_paths(unit, files);
+        if paths.iter().all(|path| Role::of_file(path) == Role::Values) {
+            needed.extend(paths.first().and_then(|path| owning_module(path, files)));
+        }
+
         for deployment in orchestrator(files).deployments_of(unit, files) {
             needed.extend(deployment.configs.iter().chain(&deployment.templates).cloned());
             needed.push(deployment.directory.clone());

@@ -4,7 +4,8 @@ use super::omissions;
 use super::queries::Queries;
 use crate::analysis::custom::CustomCheck;
 use crate::analysis::{EnabledPass, Passes, UnitFile};
-use crate::diagnostic::FileDiagnostic;
+use crate::diagnostic::UnitDiagnostic;
+use crate::id::{FileId, Id};
 use crate::languages::{Family, FileType};
 use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};
 use crate::omission::Omissions;
@@ -12,9 +13,9 @@ use crate::span::Span;
 use crate::terraform::checks;
 use crate::terraform::model::{Gap, Module, ModuleFile, SymbolKind, callers};
 use crate::terraform::pass::{Analysis, Fixer, ModuleContext, ModulePass, ModuleQueries};
-use crate::terraform::typing::ScenarioResults;
+use crate::terraform::typing::{Reporter, ScenarioResults};
 use crate::types::StepBudget;
-use foldhash::HashSet;
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::iter;
 
@@ -22,7 +23,7 @@ pub(super) struct ModuleCheck<'a> {
     analysis: &'a Analysis<'a>,
     queries: Queries<'a>,
     passes: &'a Passes,
-    found: Vec<FileDiagnostic>,
+    found: Reporter,
     /// The passes that add fixes after all diagnostics are known.
     fixers: Vec<(&'a EnabledPass, Fixer)>,
     omissions: &'a mut Omissions,
@@ -34,10 +35,16 @@ impl<'a> ModuleCheck<'a> {
         analysis: &'a Analysis<'a>,
         passes: &'a Passes,
         omissions: &'a mut Omissions,
-    ) -> Vec<FileDiagnostic> {
+    ) -> Vec<UnitDiagnostic> {
         let queries = Queries::new(analysis);
-        let mut check =
-            Self { analysis, queries, passes, found: Vec::new(), fixers: Vec::new(), omissions };
+        let mut check = Self {
+            analysis,
+            queries,
+            passes,
+            found: Reporter::default(),
+            fixers: Vec::new(),
+            omissions,
+        };
         check.run_unit_passes();
 
         let needs_built_in = passes.need_analysis_of(Family::Terraform, analysis.files);
@@ -49,7 +56,7 @@ impl<'a> ModuleCheck<'a> {
                 check.run_built_in_checks(module);
                 check.add_type_errors();
             }
-            omissions::add_all(module, &check.queries, check.omissions, analysis.files);
+            omissions::add_all(module, &check.queries, check.omissions);
         }
         check.run_custom_lints();
 
@@ -60,17 +67,22 @@ impl<'a> ModuleCheck<'a> {
                 .extend(&ScenarioResults::of(&analysis.module.directory, analysis.files).omissions);
         }
 
-        check.found.retain(|found| analysis.module.files[found.file].is_own());
-        check.found.sort_by_key(|found| found.diagnostic.span);
-        check.add_fixes();
-        check.found
+        let mut found = check.found.into_diagnostics();
+        found.retain(|found| analysis.module.files[found.file].is_own());
+        found.sort_by_key(|found| found.diagnostic.span);
+        for (enabled, fixer) in check.fixers {
+            let context =
+                ModuleContext::new(analysis.module, &check.queries, passes.options_of(enabled));
+            context.add_fixes(enabled.lint, fixer, &mut found);
+        }
+        found
     }
 
     fn run_unit_passes(&mut self) {
         let Analysis { module, sources, .. } = *self.analysis;
 
         let mut valid_files = Vec::new();
-        for (index, file) in module.files.iter().enumerate().filter(|(_, file)| file.is_own()) {
+        for (index, file) in FileId::enumerate(&module.files).filter(|(_, file)| file.is_own()) {
             if let Some(document) = sources.valid_document(index) {
                 valid_files.push(UnitFile { index, path: &file.path, document });
             }
@@ -94,7 +106,7 @@ impl<'a> ModuleCheck<'a> {
 
         if module.is_complete {
             let diagnostic = unknown_symbol::fragment(reference.span);
-            self.found.push(FileDiagnostic { file, diagnostic });
+            self.found.report(file, diagnostic);
         }
 
         let mut fragment = Module::clone(module);
@@ -120,8 +132,8 @@ impl<'a> ModuleCheck<'a> {
 
             // The pass runs once for each set of options, and only counts in the files that have that set.
             for (index, passes) in by_file.iter().enumerate() {
-                let has_these_options = |file: usize| by_file[file].options == passes.options;
-                if !(0..index).any(has_these_options) {
+                let has_these_options = |file: FileId| by_file[file].options == passes.options;
+                if !FileId::all(index).any(has_these_options) {
                     let found = self.run_module_pass(enabled, pass, module, passes);
                     self.found
                         .extend(found.into_iter().filter(|found| has_these_options(found.file)));
@@ -137,7 +149,7 @@ impl<'a> ModuleCheck<'a> {
         ModulePass(check): &ModulePass,
         module: &Module,
         settings: &Passes,
-    ) -> Vec<FileDiagnostic> {
+    ) -> Vec<UnitDiagnostic> {
         let context = ModuleContext::new(module, &self.queries, settings.options_of(enabled));
         check(&context);
         self.fixers.extend(context.fixer().map(|fixer| (enabled, fixer)));
@@ -155,49 +167,13 @@ impl<'a> ModuleCheck<'a> {
         let typing = self.analysis.typing();
         let scenarios = ScenarioResults::of(&module.directory, files);
 
-        let errors = typing.diagnostics(&scenarios, module, files);
-        if errors.is_empty() {
-            return;
-        }
-
         // `unknown-symbol` reports the outputs that a local module does not have.
-        let output_starts = self.uses_of_unknown_outputs();
-        let is_about_output = |FileDiagnostic { file, diagnostic }: &FileDiagnostic| {
+        let output_starts = LazyCell::new(|| uses_of_unknown_outputs(module, &self.queries));
+        self.found.report_type_errors(typing, &scenarios, module, files, |file, diagnostic| {
             let Span { start, end } = diagnostic.span;
-            [unknown_attribute::NAME, invalid_index::NAME].contains(&diagnostic.lint)
-                && output_starts.range((*file, start)..(*file, end)).next().is_some()
-        };
-
-        let reported: HashSet<_> = self.found.iter().map(Identity::of).collect();
-        let mut seen = HashSet::default();
-        for error in errors {
-            let identity = Identity::of(&error);
-            if is_about_output(&error) || reported.contains(&identity) {
-                continue;
-            }
-            // Inference visits the body of a loop for each element, and so can repeat an error.
-            if seen.insert((identity, error.diagnostic.message.clone())) {
-                self.found.push(error);
-            }
-        }
-    }
-
-    /// Returns the file and the start of each `output` in `module.name.output` that a local module lacks.
-    fn uses_of_unknown_outputs(&self) -> BTreeSet<(usize, u32)> {
-        let module = self.analysis.module;
-
-        let mut starts = BTreeSet::new();
-        for required in self.queries.references().required_outputs(module) {
-            if let Some(call) = module.named(SymbolKind::Module, &[required.call])
-                && let Some(source) = call.source()
-                && source.local_path().is_some()
-                && let Some(called) = self.queries.called(call)
-                && called.named(SymbolKind::Output, &[&required.output.name]).is_none()
-            {
-                starts.insert((required.file, required.output.span.start));
-            }
-        }
-        starts
+            ![unknown_attribute::NAME, invalid_index::NAME].contains(&diagnostic.lint)
+                || output_starts.range((file, start)..(file, end)).next().is_none()
+        });
     }
 
     /// Adds the diagnostics of custom lints. A lint reports each place once: a diagnostic that holds for all
@@ -212,30 +188,23 @@ impl<'a> ModuleCheck<'a> {
         let scenarios = ScenarioResults::of(&module.directory, files);
         let all = for_all_inputs.into_iter().chain(scenarios.custom_diagnostics.iter().cloned());
 
-        let mut seen = HashSet::default();
-        self.found.extend(all.filter(|found| seen.insert(Identity::of(found))));
+        all.for_each(|found| self.found.report_once(found));
         check.add_omission(self.omissions);
     }
+}
 
-    fn add_fixes(&mut self) {
-        for &(enabled, fixer) in &self.fixers {
-            let options = self.passes.options_of(enabled);
-            let context = ModuleContext::new(self.analysis.module, &self.queries, options);
-            context.add_fixes(enabled.lint, fixer, &mut self.found);
+/// Returns the file and the start of each `output` in `module.name.output` that a local module lacks.
+fn uses_of_unknown_outputs(module: &Module, queries: &Queries<'_>) -> BTreeSet<(FileId, u32)> {
+    let mut starts = BTreeSet::new();
+    for required in queries.references().required_outputs(module) {
+        if let Some(call) = module.named(SymbolKind::Module, &[required.call])
+            && let Some(source) = call.source()
+            && source.local_path().is_some()
+            && let Some(called) = queries.called(call)
+            && called.named(SymbolKind::Output, &[&required.output.name]).is_none()
+        {
+            starts.insert((required.file, required.output.span.start));
         }
     }
-}
-
-/// The key by which repeated diagnostics are recognized, even if their messages differ.
-#[derive(PartialEq, Eq, Hash)]
-struct Identity {
-    file: usize,
-    span: Span,
-    lint: &'static str,
-}
-
-impl Identity {
-    fn of(FileDiagnostic { file, diagnostic }: &FileDiagnostic) -> Self {
-        Self { file: *file, span: diagnostic.span, lint: diagnostic.lint }
-    }
+    starts
 }

@@ -1,24 +1,14 @@
 //! The names, values and calls of a module that could not be checked.
 
-use crate::db::Files;
 use crate::omission::{OmissionKind, Omissions};
-use crate::terraform::editor::owning_module;
-use crate::terraform::model::{Absence, Module, References, SymbolKind};
+use crate::terraform::model::{Absence, Module, References, Role, SymbolKind};
 use crate::terraform::pass::ModuleQueries;
-use crate::terraform::typing::ScenarioResults;
-use std::cell::OnceCell;
 use std::collections::BTreeSet;
-use std::path::Path;
 
 /// Adds everything in a module that goes unchecked to `omissions`.
-pub(super) fn add_all(
-    module: &Module,
-    queries: &dyn ModuleQueries,
-    omissions: &mut Omissions,
-    files: Files<'_>,
-) {
+pub(super) fn add_all(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omissions) {
     add_names(module, queries.references(), omissions);
-    add_values(module, queries.references(), omissions, files);
+    add_values(module, queries, omissions);
     add_calls(module, queries, omissions);
 }
 
@@ -45,21 +35,9 @@ fn add_names(module: &Module, references: &References, omissions: &mut Omissions
 }
 
 /// Adds the files with values that the parser rejects, or that set the variables of an unknown module.
-fn add_values(
-    module: &Module,
-    references: &References,
-    omissions: &mut Omissions,
-    files: Files<'_>,
-) {
+fn add_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omissions) {
     let is_module = module.configuration().next().is_some();
-    // The files of a directory have the same owner.
-    let owner = OnceCell::new();
-    let is_in_scenario = |path: &Path| {
-        let owner = owner.get_or_init(|| owning_module(path, files)).as_ref();
-        owner.is_some_and(|owner| ScenarioResults::of(owner, files).uses_values_of(path))
-    };
-
-    for (file, references) in module.files.iter().zip(&references.files) {
+    for (file, references) in module.files.iter().zip(&queries.references().files) {
         // A broken configuration file is a gap of the module.
         if file.is_broken() && !file.role.is_configuration() {
             omissions.add_unreadable(&file.path);
@@ -70,8 +48,15 @@ fn add_values(
 
         let reason = if !references.unread.is_empty() {
             "the parser rejects a value, such as one that is nested very deeply"
-        } else if !is_module && !file.values.is_empty() && !is_in_scenario(&file.path) {
+        } else if !is_module
+            && !file.values.is_empty()
+            && queries.analysis().values_of_other_module(file).is_none()
+        {
             "there is no module in this directory whose variables they could be compared with"
+        } else if file.role == Role::Test && !is_module {
+            "a test is only compared with its module if it is next to that, or in its `tests`"
+        } else if file.role == Role::Test && file.is_json() {
+            "the values of a test in JSON are not compared with its module"
         } else {
             continue;
         };

@@ -4,6 +4,7 @@ use super::Roots;
 use crate::analysis::TypedUnit;
 use crate::db::Files;
 use crate::diagnostic::{RelatedFile, Severity};
+use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::unwrapped;
@@ -24,7 +25,7 @@ pub(super) struct Queries<'a> {
     references: OnceCell<References>,
     roots: Roots<'a>,
     /// The called modules, by the id of the declaration of their call.
-    called: RefCell<HashMap<usize, Option<Arc<Module>>>>,
+    called: RefCell<HashMap<DeclarationId, Option<Arc<Module>>>>,
     tested_for_null: OnceCell<HashSet<Fingerprint>>,
 }
 
@@ -46,7 +47,7 @@ impl<'a> Queries<'a> {
     fn is_tested_for_null(&self, expression: &Expression) -> bool {
         let tested = self.tested_for_null.get_or_init(|| {
             let mut tests = NullTests::default();
-            for file in 0..self.module.files.len() {
+            for file in self.module.file_ids() {
                 let Some(document) = self.sources.valid_document(file) else { continue };
                 document.visit_trees(
                     |source| source.contains("null"),
@@ -91,11 +92,11 @@ impl ModuleQueries for Queries<'_> {
         self.roots.all(test)
     }
 
-    fn text(&self, file: usize) -> Arc<str> {
+    fn text(&self, file: FileId) -> Arc<str> {
         Arc::clone(&self.sources.parsed(file).text)
     }
 
-    fn related(&self, file: usize) -> Arc<RelatedFile> {
+    fn related(&self, file: FileId) -> Arc<RelatedFile> {
         let source = &self.module.files[file];
         if source.is_own() {
             return self.files.get(&source.path);
@@ -103,7 +104,7 @@ impl ModuleQueries for Queries<'_> {
         Arc::new(RelatedFile::new(self.files.shown(&source.path), self.sources.text(file)))
     }
 
-    fn severity_at(&self, file: usize, span: Span) -> Severity {
+    fn severity_at(&self, file: FileId, span: Span) -> Severity {
         self.analysis.typing().severity_at(file, span)
     }
 
@@ -113,13 +114,13 @@ impl ModuleQueries for Queries<'_> {
 }
 
 impl TypedUnit for Queries<'_> {
-    fn type_at(&self, file: usize, span: Span) -> Option<Type> {
+    fn type_at(&self, file: FileId, span: Span) -> Option<Type> {
         // An override file that is not there yet can change any type.
         let marks = Marks::DEFERRED.when(!self.module.is_complete);
         Some(self.analysis.typing().types.get(file, span)?.marked(marks))
     }
 
-    fn is_never_null(&self, file: usize, span: Span, expression: &Expression) -> bool {
+    fn is_never_null(&self, file: FileId, span: Span, expression: &Expression) -> bool {
         let Some(values) = self.analysis.possible_values_at(file, span) else { return false };
         values.iter().all(Type::is_never_null) && !self.is_tested_for_null(expression)
     }

@@ -2,6 +2,7 @@
 
 use super::Checker;
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
+use crate::id::FileId;
 use crate::messages::non_constant_value;
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -80,7 +81,7 @@ impl Checker<'_> {
     }
 
     /// Returns the severity of the computed value at `span` in `required_providers`, unless it is valid.
-    fn severity_in_requirement(&self, file: usize, span: Span) -> Option<Severity> {
+    fn severity_in_requirement(&self, file: FileId, span: Span) -> Option<Severity> {
         let references = self.queries.references().files[file].references.iter();
         let is_known_early =
             references.filter(|reference| span.covers(reference.span)).all(|reference| {

@@ -15,7 +15,8 @@ use super::grammar::non_constant;
 use super::model::{Module, ModuleFile, Role, Sources, SymbolKind};
 use super::pass::ModuleQueries;
 use crate::db::Files;
-use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Severity};
+use crate::diagnostic::{Diagnostic, Location, Severity, UnitDiagnostic};
+use crate::id::{FileId, Id};
 use crate::messages::{duplicate_block, unknown_symbol};
 use crate::span::Span;
 use crate::terraform::tool::Toolchain;
@@ -27,7 +28,7 @@ pub(super) fn check(
     sources: &Sources<'_>,
     queries: &dyn ModuleQueries,
     files: Files<'_>,
-) -> Vec<FileDiagnostic> {
+) -> Vec<UnitDiagnostic> {
     let mut checker = Checker { module, sources, queries, files, found: Vec::new() };
 
     checker.check_settings();
@@ -56,19 +57,19 @@ struct Checker<'a> {
     sources: &'a Sources<'a>,
     queries: &'a dyn ModuleQueries,
     files: Files<'a>,
-    found: Vec<FileDiagnostic>,
+    found: Vec<UnitDiagnostic>,
 }
 
 /// A span in a file of the module.
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct Position {
-    file: usize,
+    file: FileId,
     span: Span,
 }
 
 impl Checker<'_> {
-    fn report(&mut self, file: usize, diagnostic: Diagnostic) {
-        self.found.push(FileDiagnostic { file, diagnostic });
+    fn report(&mut self, file: FileId, diagnostic: Diagnostic) {
+        self.found.push(UnitDiagnostic { file, diagnostic });
     }
 
     fn toolchain(&self) -> &Toolchain<'_> {
@@ -76,7 +77,7 @@ impl Checker<'_> {
     }
 
     /// Converts a position to a related location of a diagnostic in the file `from`.
-    fn location(&self, from: usize, Position { file, span }: Position) -> Location {
+    fn location(&self, from: FileId, Position { file, span }: Position) -> Location {
         let other_file = if file == from { None } else { Some(self.queries.related(file)) };
         Location { file: other_file, span }
     }
@@ -110,11 +111,17 @@ impl Checker<'_> {
         }
     }
 
-    /// Reports values in `*.tfvars` that are not constant.
+    /// Reports values in `*.tfvars` that are not constant, or that do not fit a module in another directory.
     fn check_values(&mut self) {
-        for (index, file) in self.module.files.iter().enumerate() {
+        for (index, file) in FileId::enumerate(&self.module.files) {
             if file.role != Role::Values || file.is_broken() {
                 continue;
+            }
+
+            if let Some((_, mistakes)) = self.queries.analysis().values_of_other_module(file) {
+                for mistake in mistakes {
+                    self.report(index, mistake);
+                }
             }
 
             for attribute in self.sources.top_level(index) {

@@ -13,7 +13,7 @@ use crate::terraform::address::Address;
 use crate::terraform::model::{Module, SymbolKind, has_finite_calls};
 use crate::terraform::scripts::Scripts;
 use crate::terraform::test_run::{TestRun, is_of_own_module};
-use crate::terraform::typing::{Interface, Typing};
+use crate::terraform::typing::{Interface, Typing, Written};
 use crate::types::{StepBudget, Type};
 use foldhash::{HashMap, HashSet};
 use std::rc::Rc;
@@ -106,15 +106,15 @@ impl RunCheck<'_> {
                 continue;
             }
 
-            let (value, span) = (self.typing.value_of(attribute), attribute.value_span());
-            let result = if is_validated {
-                input.accept(&value, span, self.budget)
+            let (value, written) = (self.typing.value_of(attribute), Written::of(attribute));
+            let mut checked = if is_validated {
+                input.check(&written, &value, self.budget)
             } else {
-                input.convert(&value, span)
+                input.check_type(&written, &value)
             };
 
-            let Err(diagnostic) = result else { continue };
-            let diagnostic = diagnostic.warning();
+            let warnings = checked.take_warnings(self.module, self.files);
+            let Some(diagnostic) = warnings.into_iter().next() else { continue };
             diagnostics.push(if is_expected && diagnostic.lint == failed_validation::NAME {
                 diagnostic.help("add `command = plan`, since an apply cannot expect this failure")
             } else {
@@ -177,7 +177,9 @@ impl RunCheck<'_> {
         let input = self.interface.variable(name)?;
         let attribute = self.run.values().into_iter().find(|attribute| attribute.is(name));
         let value = match attribute {
-            Some(attribute) => input.convert(&self.typing.value_of(attribute), Span::at(0)).ok()?,
+            Some(attribute) => {
+                input.check_type(&Written::of(attribute), &self.typing.value_of(attribute)).value?
+            }
             None => Type::UNKNOWN,
         };
         // With `nullable = false`, the default would be validated in place of `null`.

@@ -10,6 +10,7 @@
 use super::{Checker, Position};
 use crate::db::{Derived, Files};
 use crate::diagnostic::{Location, Severity};
+use crate::id::{FileId, Id};
 use crate::messages::invalid_version;
 use crate::path::is_same_path;
 use crate::providers::CORE;
@@ -126,7 +127,11 @@ impl Checker<'_> {
         let direct = direct_demands(module).filter_map(|demand| {
             let file =
                 module.files.iter().position(|file| is_same_path(&file.path, &demand.path))?;
-            Some(Side { demand, position: Position { file, span: demand.span }, is_direct: true })
+            Some(Side {
+                demand,
+                position: Position { file: FileId::new(file), span: demand.span },
+                is_direct: true,
+            })
         });
         let from_calls = called.iter().flat_map(|CalledModule { call, demands, .. }| {
             let position = Position { file: call.file, span: call.header };
@@ -229,7 +234,7 @@ impl Checker<'_> {
     }
 
     /// Returns the place of a constraint, for a diagnostic in the file `from`.
-    fn location_of(&self, demand: &Demand, from: usize) -> Location {
+    fn location_of(&self, demand: &Demand, from: FileId) -> Location {
         let is_same_file = self.module.files[from].path == demand.path;
         let file = if is_same_file { None } else { Some(self.files.get(&demand.path)) };
         Location { file, span: demand.span }

@@ -20,6 +20,7 @@ use super::model::{Module, Role, SymbolKind, module_directory, module_paths};
 use super::typing::{self, Position};
 use crate::analysis::editor::{Cursor, Editor, Header, PluginFunction};
 use crate::db::Files;
+use crate::id::{FileId, Id};
 use crate::schema::Item;
 use crate::span::Span;
 use crate::types::{Field, Functions, Type};
@@ -183,7 +184,7 @@ fn module_with_added_files(path: &Path, files: Files<'_>) -> Arc<Module> {
 
 fn cursor_position(cursor: &Cursor<'_>, module: &Module) -> Option<Position> {
     let file = module.files.iter().position(|file| file.path == cursor.path)?;
-    Some(Position { file, offset: cursor.offset })
+    Some(Position { file: FileId::new(file), offset: cursor.offset })
 }
 
 /// Returns the addresses of the symbols of some kinds, except for the one around the cursor.

@@ -2,6 +2,7 @@
 
 use super::{Rules, by_label};
 use crate::diagnostic::Severity;
+use crate::id::FileId;
 use crate::messages::{
     conflicting_attributes, duplicate_attribute, invalid_label, missing_attribute,
     unknown_attribute, unknown_block,
@@ -17,9 +18,7 @@ const REMOVED_PROVISIONERS: [&str; 4] = ["chef", "habitat", "puppet", "salt-mast
 
 impl<'t> Rules<'_, 't> {
     fn items_in(&self, block: &Block<'t>) -> Items<'t> {
-        // The grammar checks each file by itself, so its index in a module does not matter.
-        const ONLY_FILE: usize = 0;
-        self.document.items_of(ONLY_FILE, block.body)
+        self.document.items_of(FileId::FIRST, block.body)
     }
 
     /// Removes the diagnostic for `dynamic = …`. The grammar only knows `dynamic` blocks, but a provider
@@ -53,7 +52,7 @@ impl<'t> Rules<'_, 't> {
             return;
         }
 
-        let items = self.document.items_of(0, block.body).iter();
+        let items = self.document.items_of(FileId::FIRST, block.body).iter();
         let open = items.filter(|item| {
             !item.is_block() && body.contents.declared.attribute(&item.name()).is_none()
         });

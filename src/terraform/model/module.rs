@@ -5,6 +5,7 @@ use super::{
     SymbolKind, VersionText, gaps, module_paths,
 };
 use crate::db::{Derived, Files, Listing, Storage};
+use crate::id::{DeclarationId, FileId, Id};
 use crate::span::Span;
 use crate::syntax::document::NodeId;
 use foldhash::{HashMap, HashMapExt, HashSet};
@@ -36,30 +37,30 @@ pub(crate) struct Module {
     /// Whether an override file is broken, so that it may change any declaration.
     has_broken_override: bool,
     /// The id of the first declaration of each address.
-    ids: HashMap<ByAddress, usize>,
+    ids: HashMap<ByAddress, DeclarationId>,
 }
 
 /// A definition, with what override files change in it.
 #[derive(Clone)]
 pub(crate) struct Declaration {
     /// Its index in [`Module::declarations`].
-    pub(crate) id: usize,
+    pub(crate) id: DeclarationId,
     /// The index of its file.
-    pub(crate) file: usize,
+    pub(crate) file: FileId,
     /// Its spans refer to `file`, except in details that come from an override file.
     definition: Arc<Definition>,
     pub(crate) overrides: Vec<Override>,
     /// The id of the first declaration of the address, which may be this one.
-    pub(crate) first: usize,
+    pub(crate) first: DeclarationId,
     /// On the first declaration of an address, the ids of the others. They are duplicates, or take its
     /// place for OpenTofu or in a Terragrunt unit.
-    pub(crate) alternatives: Vec<usize>,
+    pub(crate) alternatives: Vec<DeclarationId>,
 }
 
 /// A definition in an override file.
 #[derive(Clone)]
 pub(crate) struct Override {
-    pub(crate) file: usize,
+    pub(crate) file: FileId,
     pub(crate) node: Option<NodeId>,
     /// The span of the whole block or attribute.
     pub(crate) span: Span,
@@ -168,7 +169,7 @@ impl Module {
             module.add_gap(gap);
         }
 
-        for (index, file) in files.iter().enumerate() {
+        for (index, file) in FileId::enumerate(&files) {
             if matches!(file.role, Role::Terraform | Role::OpenTofu) {
                 for definition in &file.definitions {
                     module.declare(index, definition);
@@ -177,7 +178,7 @@ impl Module {
         }
 
         // An override can change a declaration in any other file, so overrides are applied last.
-        for (index, file) in files.iter().enumerate() {
+        for (index, file) in FileId::enumerate(&files) {
             if file.role == Role::Override {
                 for definition in &file.definitions {
                     module.apply_override(index, definition);
@@ -209,8 +210,8 @@ impl Module {
         self.gaps.push(gap);
     }
 
-    fn declare(&mut self, file: usize, definition: &Arc<Definition>) {
-        let id = self.declarations.len();
+    fn declare(&mut self, file: FileId, definition: &Arc<Definition>) {
+        let id = DeclarationId::new(self.declarations.len());
         let first_id = *self.ids.entry(ByAddress(Arc::clone(definition))).or_insert(id);
         self.declarations.push(Declaration {
             id,
@@ -241,7 +242,7 @@ impl Module {
     }
 
     /// Merges a definition from an override file into its declaration, or declares it if there is none.
-    fn apply_override(&mut self, file: usize, definition: &Arc<Definition>) {
+    fn apply_override(&mut self, file: FileId, definition: &Arc<Definition>) {
         let Some(first) = self.symbol(&definition.symbol.address) else {
             return self.declare(file, definition);
         };
@@ -318,14 +319,18 @@ impl Module {
             && !self.has_broken_override
     }
 
+    pub(crate) fn file_ids(&self) -> impl Iterator<Item = FileId> + Clone + use<> {
+        FileId::all(self.files.len())
+    }
+
     /// Returns the files that are neither tests nor values, with their indexes.
-    pub(crate) fn configuration(&self) -> impl Iterator<Item = (usize, &ModuleFile)> {
-        self.files.iter().enumerate().filter(|(_, file)| file.role.is_configuration())
+    pub(crate) fn configuration(&self) -> impl Iterator<Item = (FileId, &ModuleFile)> {
+        FileId::enumerate(&self.files).filter(|(_, file)| file.role.is_configuration())
     }
 
     /// Returns the definitions in all files as they are written, each with the index of its file.
-    pub(crate) fn definitions(&self) -> impl Iterator<Item = (usize, &Definition)> {
-        let files = self.files.iter().enumerate();
+    pub(crate) fn definitions(&self) -> impl Iterator<Item = (FileId, &Definition)> {
+        let files = FileId::enumerate(&self.files);
         files.flat_map(|(index, file)| {
             file.definitions.iter().map(move |definition| (index, &**definition))
         })
@@ -402,7 +407,7 @@ impl Module {
 
 /// A `module` block as it is written.
 pub(crate) struct CallBlock<'a> {
-    pub(crate) file: usize,
+    pub(crate) file: FileId,
     pub(crate) call: &'a Call,
     /// The call with all overrides.
     pub(crate) merged: &'a Declaration,

@@ -3,6 +3,7 @@
 use super::file_definitions::label_count;
 use super::{Declaration, Module, ModuleFile};
 use crate::db::{Files, ParsedFile};
+use crate::id::{FileId, Id};
 use crate::syntax::document::{Document, Items, Node, NodeId};
 use std::cell::OnceCell;
 use std::sync::Arc;
@@ -23,11 +24,11 @@ impl<'m> Sources<'m> {
         }
     }
 
-    pub(crate) fn parsed(&self, file: usize) -> &Arc<ParsedFile> {
+    pub(crate) fn parsed(&self, file: FileId) -> &Arc<ParsedFile> {
         &self.parsed[file]
     }
 
-    pub(crate) fn text(&self, file: usize) -> &str {
+    pub(crate) fn text(&self, file: FileId) -> &str {
         &self.parsed[file].text
     }
 
@@ -37,13 +38,13 @@ impl<'m> Sources<'m> {
     }
 
     /// Returns the document of a file that has no syntax errors.
-    pub(crate) fn valid_document(&self, file: usize) -> Option<Document<'_>> {
+    pub(crate) fn valid_document(&self, file: FileId) -> Option<Document<'_>> {
         let document = self.parsed[file].document()?;
         if self.module.files[file].is_broken() { None } else { Some(document) }
     }
 
     /// Returns the items at the top level of a file, which can have syntax errors.
-    pub(crate) fn top_level(&self, file: usize) -> impl Iterator<Item = Node<'_>> {
+    pub(crate) fn top_level(&self, file: FileId) -> impl Iterator<Item = Node<'_>> {
         let body = self.parsed[file].document().map(|document| document.top_level_of_file(file));
         body.into_iter().flat_map(Items::iter)
     }
@@ -55,7 +56,7 @@ impl<'m> Sources<'m> {
         is_wanted: impl Fn(&ModuleFile) -> bool,
     ) -> Vec<Node<'_>> {
         let mut blocks = Vec::new();
-        for (index, file) in self.module.files.iter().enumerate() {
+        for (index, file) in FileId::enumerate(&self.module.files) {
             if file.is_own()
                 && is_wanted(file)
                 && let Some(document) = self.valid_document(index)
@@ -76,7 +77,7 @@ impl<'m> Sources<'m> {
         })
     }
 
-    pub(crate) fn node(&self, file: usize, id: Option<NodeId>) -> Option<Node<'_>> {
+    pub(crate) fn node(&self, file: FileId, id: Option<NodeId>) -> Option<Node<'_>> {
         self.parsed[file].document()?.node(file, id?)
     }
 

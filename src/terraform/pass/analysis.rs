@@ -1,15 +1,18 @@
 //! The costly facts about a module, which are only computed if a lint or a check asks for them.
 
 use crate::db::Files;
-use crate::diagnostic::Related;
+use crate::diagnostic::{Diagnostic, Related};
+use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::span::Span;
-use crate::terraform::model::{Declaration, Module, Sources};
+use crate::terraform::editor::owning_module;
+use crate::terraform::model::{Declaration, Module, ModuleFile, Sources};
 use crate::terraform::policies::Policies;
 use crate::terraform::tool::Toolchain;
-use crate::terraform::typing::{CauseSearch, Plans, Purpose, Typing};
+use crate::terraform::typing::{CauseSearch, Plans, Purpose, ScenarioResults, Typing};
 use crate::types::{StepBudget, Type};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The syntax of a module, with the results that have been computed from it so far.
@@ -25,7 +28,9 @@ pub(crate) struct Analysis<'a> {
     plans_for_proof: OnceCell<Plans>,
     pub(super) policies: OnceCell<Policies>,
     /// The blocks of the declarations and of their overrides, by the index of their file and their start.
-    blocks: OnceCell<BTreeMap<(usize, u32), IndexedBlock>>,
+    blocks: OnceCell<BTreeMap<(FileId, u32), IndexedBlock>>,
+    /// The module that the files belong to, if the directory only has values.
+    owner: OnceCell<Option<PathBuf>>,
     /// The steps that are left for finding the causes of values.
     budget: StepBudget,
 }
@@ -34,7 +39,7 @@ pub(crate) struct Analysis<'a> {
 struct IndexedBlock {
     end: u32,
     /// The id of the declaration that the block defines or overrides.
-    declaration: usize,
+    declaration: DeclarationId,
 }
 
 impl<'a> Analysis<'a> {
@@ -53,6 +58,7 @@ impl<'a> Analysis<'a> {
             plans_for_proof: OnceCell::new(),
             policies: OnceCell::new(),
             blocks: OnceCell::new(),
+            owner: OnceCell::new(),
             budget: StepBudget::for_size(sources.size()),
         }
     }
@@ -66,12 +72,26 @@ impl<'a> Analysis<'a> {
         self.typing.get().map(Arc::as_ref)
     }
 
+    /// For a file of values in a directory without a module, returns the module that it was checked against, and
+    /// the mistakes in its values.
+    pub(crate) fn values_of_other_module(
+        &self,
+        file: &ModuleFile,
+    ) -> Option<(&Path, Vec<Diagnostic>)> {
+        if file.values.is_empty() || self.module.configuration().next().is_some() {
+            return None;
+        }
+
+        let owner = self.owner.get_or_init(|| owning_module(&file.path, self.files)).as_deref()?;
+        Some((owner, ScenarioResults::of(owner, self.files).mistakes_in(&file.path)?.to_vec()))
+    }
+
     pub(super) fn plans(&self) -> &Plans {
         self.plans.get_or_init(|| self.files.get(&self.module.directory))
     }
 
     /// Returns the declaration whose block, or one that overrides it, contains a span.
-    pub(super) fn declaration_at(&self, file: usize, span: Span) -> Option<&'a Declaration> {
+    pub(super) fn declaration_at(&self, file: FileId, span: Span) -> Option<&'a Declaration> {
         let blocks = self.blocks.get_or_init(|| {
             let mut blocks = BTreeMap::new();
             for declaration in &self.module.declarations {
@@ -93,7 +113,7 @@ impl<'a> Analysis<'a> {
     /// See [`ModuleContext::possible_values_at`](super::ModuleContext::possible_values_at).
     pub(in crate::terraform) fn possible_values_at(
         &self,
-        file: usize,
+        file: FileId,
         span: Span,
     ) -> Option<Vec<Type>> {
         let for_all_inputs = self.typing().types.get(file, span)?;
@@ -112,7 +132,7 @@ impl<'a> Analysis<'a> {
         let mut values = Vec::new();
         // A declaration is only evaluated in the scenarios that change it. In the scenarios before its first
         // evaluation, it has the value that holds for all inputs.
-        if evaluations.first().is_none_or(|first| first.scenario > 0) {
+        if evaluations.first().is_none_or(|first| first.scenario.index() > 0) {
             values.push(for_all_inputs.clone());
         }
         for evaluation in evaluations {
@@ -128,7 +148,7 @@ impl<'a> Analysis<'a> {
     }
 
     /// Returns the places of the inputs from which a scenario computes the expression at a span.
-    pub(super) fn causes(&self, scenario: usize, file: usize, span: Span) -> Vec<Related> {
+    pub(super) fn causes(&self, scenario: ScenarioId, file: FileId, span: Span) -> Vec<Related> {
         let Some(declaration) = self.declaration_at(file, span) else { return Vec::new() };
         let search = CauseSearch {
             typing: self.typing(),

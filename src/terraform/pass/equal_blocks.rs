@@ -2,6 +2,7 @@
 
 use super::{Instance, ModuleContext};
 use crate::eval::Number;
+use crate::id::ScenarioId;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::calls_any;
@@ -120,7 +121,7 @@ impl<'a> ModuleContext<'a> {
         };
 
         compare(blocks.iter().map(|block| self.for_all_inputs(block)).collect());
-        let scenarios: BTreeSet<usize> =
+        let scenarios: BTreeSet<ScenarioId> =
             blocks.iter().flat_map(|block| self.scenarios_of(block)).collect();
         for scenario in scenarios {
             compare(blocks.iter().flat_map(|block| self.instances_in(block, scenario)).collect());

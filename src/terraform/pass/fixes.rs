@@ -1,7 +1,8 @@
 //! Adding fixes to the diagnostics of a module, in the files that people edit by hand.
 
 use super::{Fixer, ModuleContext};
-use crate::diagnostic::FileDiagnostic;
+use crate::diagnostic::UnitDiagnostic;
+use crate::id::FileId;
 use crate::syntax::document::Document;
 use crate::syntax::literal::is_trivia;
 use crate::terraform::deployment::orchestrator;
@@ -26,7 +27,7 @@ impl ModuleContext<'_> {
         &self,
         lint: &str,
         fixer: Fixer,
-        found: &mut [FileDiagnostic],
+        found: &mut [UnitDiagnostic],
     ) {
         let mut is_rewritable = vec![None; self.module.files.len()];
         let mut fixable = Vec::new();
@@ -44,7 +45,7 @@ impl ModuleContext<'_> {
     /// Checks whether fixes may edit a file: it is configuration in native syntax, and no program generates
     /// it. It also must not be shared through a symlink or read as a template, since a fix is only known to
     /// be right for this module.
-    fn can_rewrite(&self, index: usize) -> bool {
+    fn can_rewrite(&self, index: FileId) -> bool {
         let files = self.files();
         let file = &self.module.files[index];
         let mut words_of_name = file.stem.split(['.', '_', '-']);

@@ -7,29 +7,27 @@ mod equal_blocks;
 mod fixes;
 mod values;
 
+pub(crate) use super::typing::InstanceId;
 pub(crate) use analysis::Analysis;
 pub(crate) use equal_blocks::{ArgumentKey, EqualPair, may_be_random};
-pub(crate) use values::{Instance, InstanceId, Value};
+pub(crate) use values::{Instance, Value};
 
 use super::model::{Declaration, Module, References, Sources, SymbolKind};
 use super::policies::Policies;
 use super::typing::{Interface, ScenarioResults, Typing};
 use crate::analysis::{LintOptions, Pass};
 use crate::db::Files;
-use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, RelatedFile, Severity};
+use crate::diagnostic::{Diagnostic, Location, RelatedFile, Severity, UnitDiagnostic};
+use crate::id::FileId;
 use crate::providers::Member;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::tool::Toolchain;
+use crate::terraform::typing::Reporter;
 use crate::types::Type;
-use foldhash::HashMap;
-use indexmap::map::{Entry, IndexMap};
 use std::cell::{Cell, RefCell};
 use std::ops::Deref;
 use std::sync::Arc;
-
-/// Maximum number of related places that a diagnostic collects when duplicates are merged into it.
-const MAX_RELATED: usize = 10;
 
 /// Checks a module.
 pub(crate) struct ModulePass(pub(crate) fn(&ModuleContext<'_>));
@@ -41,7 +39,7 @@ impl Pass for ModulePass {
 }
 
 /// A function that adds fixes to the diagnostics of one lint; see [`ModuleContext::fix_with`].
-pub(crate) type Fixer = fn(&ModuleContext<'_>, &mut [&mut FileDiagnostic]);
+pub(crate) type Fixer = fn(&ModuleContext<'_>, &mut [&mut UnitDiagnostic]);
 
 /// The facts about a module that are not in its model.
 pub(crate) trait ModuleQueries {
@@ -54,14 +52,14 @@ pub(crate) trait ModuleQueries {
     /// `test`. A root module runs itself. Searches the repository.
     fn all_roots(&self, test: &dyn Fn(&Module) -> bool) -> bool;
 
-    fn text(&self, file: usize) -> Arc<str>;
+    fn text(&self, file: FileId) -> Arc<str>;
 
     /// Returns a file in the form in which diagnostics in other files refer to it.
-    fn related(&self, file: usize) -> Arc<RelatedFile>;
+    fn related(&self, file: FileId) -> Arc<RelatedFile>;
 
     /// Returns the severity of a mistake in a value. It is lower for values that Terraform may never
     /// evaluate, such as those in a `dynamic` block without elements.
-    fn severity_at(&self, file: usize, span: Span) -> Severity;
+    fn severity_at(&self, file: FileId, span: Span) -> Severity;
 
     fn analysis(&self) -> &Analysis<'_>;
 }
@@ -72,9 +70,7 @@ pub(crate) struct ModuleContext<'a> {
     /// The options of the lint.
     pub(crate) options: LintOptions<'a>,
     queries: &'a dyn ModuleQueries,
-    diagnostics: RefCell<Vec<FileDiagnostic>>,
-    /// For each file and span, the first instance with a diagnostic there, and the index of that.
-    first_instances: RefCell<HashMap<(usize, Span), (InstanceId, usize)>>,
+    reporter: RefCell<Reporter>,
     fixer: Cell<Option<Fixer>>,
 }
 
@@ -92,14 +88,7 @@ impl<'a> ModuleContext<'a> {
         queries: &'a dyn ModuleQueries,
         options: LintOptions<'a>,
     ) -> Self {
-        Self {
-            module,
-            options,
-            queries,
-            diagnostics: RefCell::default(),
-            first_instances: RefCell::default(),
-            fixer: Cell::new(None),
-        }
+        Self { module, options, queries, reporter: RefCell::default(), fixer: Cell::new(None) }
     }
 
     /// Returns the syntax of the module.
@@ -147,7 +136,7 @@ impl<'a> ModuleContext<'a> {
 
     /// Returns the provider's schema for a resource, if it is known.
     pub(crate) fn schema(&self, resource: &Declaration) -> Option<&'a Member> {
-        self.typing().schemas[resource.id].as_deref()
+        self.typing().schema(resource)
     }
 
     /// Returns the provider's schema for an argument, if it is known.
@@ -162,7 +151,7 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Like [`Self::value_of`], for any expression in a value.
-    pub(crate) fn type_at(&self, file: usize, span: Span) -> Type {
+    pub(crate) fn type_at(&self, file: FileId, span: Span) -> Type {
         self.typing().types.get(file, span).unwrap_or(Type::UNKNOWN)
     }
 
@@ -177,17 +166,17 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Checks whether inference reports a mistake that overlaps a span, for all inputs or in a scenario.
-    pub(crate) fn has_type_error_at(&self, file: usize, span: Span) -> bool {
+    pub(crate) fn has_type_error_at(&self, file: FileId, span: Span) -> bool {
         self.typing().has_mistake_at(file, span) || self.scenarios().has_mistake_at(file, span)
     }
 
     /// Returns a place for a diagnostic in the file `reported_in` to refer to.
-    pub(crate) fn location(&self, file: usize, span: Span, reported_in: usize) -> Location {
+    pub(crate) fn location(&self, file: FileId, span: Span, reported_in: FileId) -> Location {
         Location { file: (file != reported_in).then(|| self.related(file)), span }
     }
 
-    pub(crate) fn report(&self, file: usize, diagnostic: Diagnostic) {
-        self.diagnostics.borrow_mut().push(FileDiagnostic { file, diagnostic });
+    pub(crate) fn report(&self, file: FileId, diagnostic: Diagnostic) {
+        self.reporter.borrow_mut().report(file, diagnostic);
     }
 
     pub(crate) fn toolchain(&self) -> &Toolchain<'_> {
@@ -205,37 +194,7 @@ impl<'a> ModuleContext<'a> {
         self.fixer.get()
     }
 
-    /// Returns the reported diagnostics. Duplicates, which have the same place and message, are merged.
-    ///
-    /// Duplicates arise because a local value is checked for each resource that uses it, and because several
-    /// mistakes in one data file only differ in their related places.
-    pub(crate) fn into_diagnostics(self) -> Vec<FileDiagnostic> {
-        let reported = self.diagnostics.into_inner();
-        if reported.len() < 2 {
-            return reported;
-        }
-
-        let mut distinct = IndexMap::new();
-        for found in reported {
-            let identity = (found.file, found.diagnostic.span, found.diagnostic.message.clone());
-            match distinct.entry(identity) {
-                Entry::Vacant(entry) => {
-                    entry.insert(found);
-                }
-                Entry::Occupied(mut entry) => {
-                    merge_related(&mut entry.get_mut().diagnostic, found.diagnostic);
-                }
-            }
-        }
-        distinct.into_values().collect()
-    }
-}
-
-fn merge_related(first: &mut Diagnostic, duplicate: Diagnostic) {
-    for place in duplicate.related {
-        let is_new = first.related.iter().all(|known| known.span != place.span);
-        if is_new && first.related.len() < MAX_RELATED {
-            first.related.push(place);
-        }
+    pub(crate) fn into_diagnostics(self) -> Vec<UnitDiagnostic> {
+        self.reporter.into_inner().into_diagnostics()
     }
 }

@@ -3,14 +3,15 @@
 //! A *scenario* is one set of inputs that the repository gives the module, such as `prod.tfvars`. A value
 //! *for all inputs* is what is known without any scenario.
 
-use super::ModuleContext;
-use crate::diagnostic::{Diagnostic, Related};
-use crate::schema::redact::without_source;
+use super::{InstanceId, ModuleContext};
+use crate::diagnostic::{Diagnostic, HIDDEN, Related};
+use crate::id::{FileId, ScenarioId};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::{Evaluation, Plans, Typing};
 use crate::types::{Marks, Type, infer_constant};
+use std::fmt::Display;
 use std::ops::Deref;
 
 /// One instance of a declaration in one scenario, or the declaration as it is for all inputs.
@@ -24,20 +25,11 @@ pub(crate) struct Instance<'a> {
     typing: &'a Typing,
 }
 
-/// The position of an [`Instance`] among those of a module.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) struct InstanceId {
-    declaration: usize,
-    /// The index of the scenario. Without one, the values hold for all inputs.
-    pub(crate) scenario: Option<usize>,
-    index: usize,
-}
-
 /// The value of an attribute in one instance.
 pub(crate) struct Value {
     inferred: Type,
     instance: InstanceId,
-    file: usize,
+    file: FileId,
     pub(crate) span: Span,
 }
 
@@ -50,6 +42,11 @@ impl Deref for Value {
 }
 
 impl Value {
+    /// Returns a text that is derived from it as a message may show it.
+    pub(crate) fn shown(&self, text: impl Display) -> String {
+        if self.is_secret() { HIDDEN.to_owned() } else { text.to_string() }
+    }
+
     /// Checks whether any part of it must not appear in a message.
     pub(crate) fn is_secret(&self) -> bool {
         self.inferred.all_marks().has(Marks::SECRET)
@@ -65,7 +62,7 @@ impl Instance<'_> {
     }
 
     /// Returns the value of any expression in the declaration, if it was inferred.
-    pub(crate) fn value_at(&self, file: usize, span: Span) -> Option<Type> {
+    pub(crate) fn value_at(&self, file: FileId, span: Span) -> Option<Type> {
         let planned =
             self.evaluation.and_then(|evaluation| evaluation.value_at(self.id.index, file, span));
         planned.or_else(|| self.typing.types.get(file, span))
@@ -113,12 +110,12 @@ impl<'a> ModuleContext<'a> {
     pub(crate) fn scenarios_of(
         &self,
         declaration: &Declaration,
-    ) -> impl Iterator<Item = usize> + use<'a> {
+    ) -> impl Iterator<Item = ScenarioId> + use<'a> {
         self.plans().evaluations(declaration).iter().map(|evaluation| evaluation.scenario)
     }
 
     /// Checks whether a declaration certainly has an instance in a scenario.
-    pub(crate) fn exists_in(&self, declaration: &'a Declaration, scenario: usize) -> bool {
+    pub(crate) fn exists_in(&self, declaration: &'a Declaration, scenario: ScenarioId) -> bool {
         self.instances_in(declaration, scenario).next().is_some()
     }
 
@@ -127,7 +124,7 @@ impl<'a> ModuleContext<'a> {
     pub(crate) fn in_scenario(
         &self,
         declaration: &'a Declaration,
-        scenario: Option<usize>,
+        scenario: Option<ScenarioId>,
     ) -> Instance<'a> {
         let mut instance = self.for_all_inputs(declaration);
         if let Some(scenario) = scenario
@@ -144,7 +141,7 @@ impl<'a> ModuleContext<'a> {
     pub(crate) fn instances_in(
         &self,
         declaration: &'a Declaration,
-        scenario: usize,
+        scenario: ScenarioId,
     ) -> impl Iterator<Item = Instance<'a>> + use<'a> {
         let evaluation = self.plans().evaluation_in(declaration, scenario);
         let count = evaluation.and_then(Evaluation::instance_count);
@@ -178,23 +175,18 @@ impl<'a> ModuleContext<'a> {
     /// are too many to evaluate. Fixes use this to prove that they are right.
     ///
     /// The values can be partly unknown. Required variables are assumed not to be `null`.
-    pub(crate) fn possible_values_at(&self, file: usize, span: Span) -> Option<Vec<Type>> {
+    pub(crate) fn possible_values_at(&self, file: FileId, span: Span) -> Option<Vec<Type>> {
         self.queries.analysis().possible_values_at(file, span)
     }
 
-    /// Reports a mistake in a value, without quoting it if it is secret. See [`Self::report_in`].
+    /// Reports a mistake in a value. See [`Self::report_in`].
     pub(crate) fn report_value(&self, value: &Value, diagnostic: Diagnostic) {
         self.report_values(&[value], diagnostic);
     }
 
     /// Like [`Self::report_value`], for values of one scenario that do not fit together. The diagnostic is in
     /// the file of the first value.
-    pub(crate) fn report_values(&self, values: &[&Value], mut diagnostic: Diagnostic) {
-        if values.iter().any(|value| value.is_secret()) {
-            diagnostic.message = without_source(&diagnostic.message);
-            diagnostic.help = diagnostic.help.as_deref().map(without_source);
-        }
-
+    pub(crate) fn report_values(&self, values: &[&Value], diagnostic: Diagnostic) {
         let places: Vec<_> = values.iter().map(|value| (value.file, value.span)).collect();
         self.report_because(values[0].instance, values[0].file, diagnostic, &places);
     }
@@ -203,7 +195,7 @@ impl<'a> ModuleContext<'a> {
     ///
     /// A mistake that only occurs in a scenario is a warning, and shows the inputs that cause it. It has no
     /// fix, since other inputs may need the code as it is.
-    pub(crate) fn report_in(&self, instance: InstanceId, file: usize, diagnostic: Diagnostic) {
+    pub(crate) fn report_in(&self, instance: InstanceId, file: FileId, diagnostic: Diagnostic) {
         let span = diagnostic.span;
         self.report_because(instance, file, diagnostic, &[(file, span)]);
     }
@@ -212,34 +204,22 @@ impl<'a> ModuleContext<'a> {
     pub(crate) fn report_because(
         &self,
         instance: InstanceId,
-        file: usize,
-        mut diagnostic: Diagnostic,
-        places: &[(usize, Span)],
+        file: FileId,
+        diagnostic: Diagnostic,
+        places: &[(FileId, Span)],
     ) {
-        let next = (instance, self.diagnostics.borrow().len());
-        let (first_instance, first) =
-            *self.first_instances.borrow_mut().entry((file, diagnostic.span)).or_insert(next);
-
-        // A mistake for all inputs is always reported, and has no inputs to show.
         let Some(scenario) = instance.scenario else { return self.report(file, diagnostic) };
-
-        // Other scenarios and instances would repeat the diagnostic at this span, so they only add their inputs.
         let causes = || self.causes(scenario, places, file);
-        if first_instance != instance {
-            if first_instance.scenario.is_some() {
-                self.diagnostics.borrow_mut()[first].diagnostic.add_causes(causes);
-            }
-            return;
-        }
-        diagnostic.add_causes(causes);
-
-        // Other inputs may need the code as it is, so the fix becomes a help text.
-        diagnostic.fix_in_words();
-        self.report(file, diagnostic.warning());
+        self.reporter.borrow_mut().report_in(instance, file, diagnostic, causes);
     }
 
     /// Returns the inputs behind the values at `places`, for a diagnostic in `file`.
-    fn causes(&self, scenario: usize, places: &[(usize, Span)], file: usize) -> Vec<Related> {
+    fn causes(
+        &self,
+        scenario: ScenarioId,
+        places: &[(FileId, Span)],
+        file: FileId,
+    ) -> Vec<Related> {
         let mut causes = Vec::new();
         for &(cause_file, span) in places {
             for mut cause in self.queries.analysis().causes(scenario, cause_file, span) {
@@ -254,7 +234,7 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Returns the declaration whose block or attribute contains a span.
-    pub(crate) fn declaration_at(&self, file: usize, span: Span) -> Option<&'a Declaration> {
+    pub(crate) fn declaration_at(&self, file: FileId, span: Span) -> Option<&'a Declaration> {
         self.queries.analysis().declaration_at(file, span)
     }
 

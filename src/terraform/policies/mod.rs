@@ -12,6 +12,7 @@ pub(crate) use part::{ANY, Part, Place, Value};
 
 use super::model::{Declaration, SymbolKind};
 use super::pass::{Instance, InstanceId, ModuleContext};
+use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::types::known_parts;
@@ -69,7 +70,7 @@ pub(crate) struct Policy {
 
 /// The least size that a value with a limit has in one instance.
 pub(crate) struct Size {
-    pub(crate) file: usize,
+    pub(crate) file: FileId,
     /// The name of its argument.
     pub(crate) name: Span,
     pub(crate) least: usize,

@@ -3,6 +3,7 @@
 use super::{ANY, FIELD, Place, Policy};
 use crate::db::{Derived, Files, SMALL_FILE};
 use crate::diagnostic::{Diagnostic, RelatedFile};
+use crate::id::DeclarationId;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::ModuleContext;
@@ -64,7 +65,7 @@ impl ModuleContext<'_> {
 
     /// Returns the ids of the declarations that may have read the policy at `place` from a file: the
     /// declaration around that place, and the local values that it uses, directly or not.
-    fn readers(&self, place: Place) -> Vec<usize> {
+    fn readers(&self, place: Place) -> Vec<DeclarationId> {
         let is_around =
             |found: &&Declaration| found.file == place.file && found.span.covers(place.span);
         let Some(owner) = self.module.declarations.iter().find(is_around) else {

@@ -4,6 +4,7 @@
 //! character [`ANY`], or [`FIELD`] for one field of an ARN. For example, `"arn:aws:s3:::${var.bucket}/*"`
 //! becomes `arn:aws:s3:::`, then [`ANY`], then `/*`.
 
+use crate::id::FileId;
 use crate::span::Span;
 use crate::terraform::identifiers::FIELD;
 use crate::text::spelled;
@@ -24,7 +25,7 @@ pub(crate) struct Part {
 /// The position of a key or a value in the source.
 #[derive(Clone, Copy)]
 pub(crate) struct Place {
-    pub(crate) file: usize,
+    pub(crate) file: FileId,
     pub(crate) span: Span,
     /// Whether the value must not appear in a message.
     pub(crate) is_secret: bool,
@@ -51,7 +52,7 @@ pub(crate) struct Entry {
 }
 
 impl Place {
-    pub(super) const fn new(file: usize, span: Span) -> Self {
+    pub(super) const fn new(file: FileId, span: Span) -> Self {
         Self { file, span, is_secret: false, is_generated: false }
     }
 

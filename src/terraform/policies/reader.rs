@@ -4,6 +4,7 @@
 //! element gets its own span.
 
 use super::part::{Entry, Part, Place, Value};
+use crate::id::FileId;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{keys, unwrapped};
 use crate::terraform::identifiers::{form_of, plain_reference, reference_names};
@@ -111,7 +112,7 @@ impl<'a> Reader<'_, 'a> {
         Part::of_type(&self.instance.value_of(attribute), place)
     }
 
-    fn read_expression(self, tree: &ValueTree<'_>, expression: &Expression, file: usize) -> Part {
+    fn read_expression(self, tree: &ValueTree<'_>, expression: &Expression, file: FileId) -> Part {
         let expression = unwrapped(expression);
         let place = Place::new(file, tree.span_of(expression));
 

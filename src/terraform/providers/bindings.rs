@@ -6,7 +6,8 @@
 use super::bodies::{BodyChecker, Merging};
 use super::{Providers, SchemaFit, is_used};
 use crate::db::Files;
-use crate::diagnostic::{Diagnostic, FileDiagnostic, Severity};
+use crate::diagnostic::{Diagnostic, Severity, UnitDiagnostic};
+use crate::id::FileId;
 use crate::messages::{unknown_block, unresolved_schema};
 use crate::omission::{OmissionKind, Omissions};
 use crate::providers::{Kind, Member};
@@ -14,22 +15,21 @@ use crate::span::Span;
 use crate::suggest::{Budget, similar_name};
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Definition, Module, Role, Sources};
-use crate::types::{Certainty, Collection, Type};
+use crate::types::{TypeTable, convert, infer_constant, is_known_to_fit};
 use foldhash::HashMap;
-use std::borrow::Cow;
 use std::cell::LazyCell;
 use std::sync::Arc;
 
 /// The key of a binding: the start of a name, without its quotes.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) struct NamePosition {
-    file: u32,
+    file: FileId,
     offset: u32,
 }
 
 impl NamePosition {
-    pub(super) fn new(file: usize, name: Span) -> Self {
-        Self { file: file as u32, offset: name.start }
+    pub(super) fn new(file: FileId, name: Span) -> Self {
+        Self { file, offset: name.start }
     }
 }
 
@@ -60,8 +60,10 @@ impl Bound<'_> {
 
 /// The member that the fix of an unknown argument suggests, such as `ami` for `amii`.
 #[derive(Clone)]
-pub(crate) struct Suggestion {
-    pub(crate) member: Arc<Member>,
+pub(super) struct Suggestion {
+    /// The span of the value of the argument.
+    pub(super) value: Span,
+    pub(super) member: Arc<Member>,
     /// The index in [`Bindings::found`] of the diagnostic that has the fix.
     pub(super) found_index: usize,
 }
@@ -74,7 +76,7 @@ pub(crate) struct Matches {
 }
 
 impl Matches {
-    fn get(&self, file: usize, name: Span) -> Option<Bound<'_>> {
+    fn get(&self, file: FileId, name: Span) -> Option<Bound<'_>> {
         let binding = self.names.get(&NamePosition::new(file, name))?;
         Some(Bound {
             schema_fit: &self.schema_fits[binding.schema_fit_index],
@@ -95,14 +97,12 @@ impl Matches {
 /// The result of matching the blocks of a module with the schemas of its providers.
 pub(crate) struct Bindings<'m> {
     pub(crate) providers: Providers<'m>,
-    pub(crate) found: Vec<FileDiagnostic>,
+    pub(crate) found: Vec<UnitDiagnostic>,
     /// For each file, the values of unknown arguments whose names are similar to those of sensitive ones.
     pub(crate) misspelled_secrets: Vec<Vec<Span>>,
-    /// Whether any reference got its type from a schema that may not match the provider version in use.
-    pub(crate) has_guessed: bool,
     pub(crate) omissions: Omissions,
-    pub(crate) matches: Cow<'m, Matches>,
-    pub(super) suggestions: HashMap<NamePosition, Suggestion>,
+    pub(crate) matches: Matches,
+    pub(super) suggestions: Vec<Suggestion>,
     module: &'m Module,
     files: Files<'m>,
     /// Limits the number of searches for similar names.
@@ -110,26 +110,21 @@ pub(crate) struct Bindings<'m> {
 }
 
 impl<'m> Bindings<'m> {
-    /// Returns bindings with the matches of an earlier check, without its diagnostics.
-    pub(crate) fn with(matches: Cow<'m, Matches>, module: &'m Module, files: Files<'m>) -> Self {
-        Self {
-            providers: Providers::new(module, files),
-            found: Vec::new(),
-            misspelled_secrets: vec![Vec::new(); module.files.len()],
-            has_guessed: false,
-            omissions: Omissions::default(),
-            matches,
-            suggestions: HashMap::default(),
-            module,
-            files,
-            suggestion_budget: Budget::default(),
-        }
-    }
-
     /// Checks the blocks of a module against the schemas of its providers, and binds their names.
     pub(crate) fn new(sources: &'m Sources<'m>, files: Files<'m>) -> Self {
         let module = sources.module;
-        let mut bindings = Self::with(Cow::default(), module, files);
+        let mut bindings = Self {
+            providers: Providers::new(module, files),
+            found: Vec::new(),
+            misspelled_secrets: vec![Vec::new(); module.files.len()],
+
+            omissions: Omissions::default(),
+            matches: Matches::default(),
+            suggestions: Vec::new(),
+            module,
+            files,
+            suggestion_budget: Budget::default(),
+        };
 
         for (file, definition) in module.definitions() {
             if definition.provider_name().is_none() || !module.files[file].role.is_configuration() {
@@ -153,29 +148,26 @@ impl<'m> Bindings<'m> {
         bindings
     }
 
-    /// Returns the suggestion for an unknown argument.
-    pub(crate) fn suggestion(&self, argument: Node<'_>) -> Option<Suggestion> {
-        self.suggestions.get(&NamePosition::new(argument.file, argument.name_span())).cloned()
+    /// Withdraws or confirms the fix of each unknown argument, by whether its value fits the suggested name.
+    pub(crate) fn review_suggestions(&mut self, sources: &Sources<'_>, types: &TypeTable) {
+        for Suggestion { value, member, found_index } in &self.suggestions {
+            let UnitDiagnostic { file, diagnostic } = &mut self.found[*found_index];
+            let Some(document) = sources.valid_document(*file) else { continue };
+            let literal = || Some(infer_constant(document.attribute_at(*value)?).of);
+            let Some(value) = types.get(*file, *value).or_else(literal) else { continue };
+
+            let target = member.constraint();
+            if convert(&value, &target).is_err() {
+                diagnostic.fix_in_words();
+            } else if is_known_to_fit(&value, &target) {
+                let written = document.text()[diagnostic.span.range()].trim_matches('"');
+                diagnostic.confirm_suggestion(written, &member.name);
+            }
+        }
     }
 
-    /// Returns the diagnostic that makes a suggestion.
-    pub(crate) fn diagnostic_with(&mut self, suggestion: &Suggestion) -> &mut Diagnostic {
-        &mut self.found[suggestion.found_index].diagnostic
-    }
-
-    /// Returns how certain a type error with `value` is. The type may come from the schema of another
-    /// version of the provider than the one in use.
-    pub(crate) fn certainty(&self, value: &Type) -> Certainty {
-        // The origin of a type is not tracked. After any guess, a type can come from a schema unless its
-        // value is known, or it is a collection that is not certainly a list, a set or a map.
-        let is_guess = self.has_guessed
-            && !value.is_present()
-            && value.kind().is_none_or(Collection::is_exact);
-        if is_guess { Certainty::of(value) } else { Certainty::Always }
-    }
-
-    pub(super) fn report(&mut self, file: usize, diagnostic: Diagnostic) {
-        self.found.push(FileDiagnostic { file, diagnostic });
+    pub(super) fn report(&mut self, file: FileId, diagnostic: Diagnostic) {
+        self.found.push(UnitDiagnostic { file, diagnostic });
     }
 
     /// Matches a resource or a `provider` block with its schema.
@@ -196,7 +188,7 @@ impl<'m> Bindings<'m> {
         let Some(member) = self.resolve_type(block, definition, &schema_fit) else { return };
 
         let schema_fit_index = self.add_schema_fit(&schema_fit);
-        self.matches.to_mut().names.insert(
+        self.matches.names.insert(
             NamePosition::new(block.file, definition.name),
             Binding { member: Arc::clone(&member), schema_fit_index },
         );
@@ -277,7 +269,7 @@ impl<'m> Bindings<'m> {
 
     /// Stores a [`SchemaFit`], and returns its index for [`Binding::schema_fit_index`].
     fn add_schema_fit(&mut self, schema_fit: &SchemaFit) -> usize {
-        let schema_fits = &mut self.matches.to_mut().schema_fits;
+        let schema_fits = &mut self.matches.schema_fits;
         schema_fits.push(schema_fit.clone());
         schema_fits.len() - 1
     }

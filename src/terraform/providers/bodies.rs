@@ -5,6 +5,7 @@
 use super::SchemaFit;
 use super::bindings::{Binding, Bindings, NamePosition};
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::id::FileId;
 use crate::messages::{deprecated_block, unknown_attribute};
 use crate::providers::{Kind, Member, flag};
 use crate::schema::Schema;
@@ -58,7 +59,7 @@ pub(super) enum Merging {
 /// The check of one resource or `provider` block.
 pub(super) struct BodyChecker<'a, 'm> {
     pub(super) bindings: &'a mut Bindings<'m>,
-    pub(super) file: usize,
+    pub(super) file: FileId,
     pub(super) document: Document<'m>,
     pub(super) schema_fit: &'a SchemaFit,
     /// The index of `schema_fit` in [`super::Matches`], which each [`Binding`] stores.
@@ -179,7 +180,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
 
         let position = self.name_position(&attribute.name);
         let binding = Binding { member, schema_fit_index: self.schema_fit_index };
-        self.bindings.matches.to_mut().names.insert(position, binding);
+        self.bindings.matches.names.insert(position, binding);
     }
 
     /// Checks whether a deprecated argument of a body can be given its new name.

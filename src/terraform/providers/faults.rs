@@ -155,9 +155,11 @@ impl<'m> BodyChecker<'_, 'm> {
                 return;
             }
 
-            let suggestion =
-                Suggestion { member: Arc::clone(member), found_index: self.bindings.found.len() };
-            self.bindings.suggestions.insert(self.name_position(&attribute.name), suggestion);
+            self.bindings.suggestions.push(Suggestion {
+                value: attribute.value.span(),
+                member: Arc::clone(member),
+                found_index: self.bindings.found.len(),
+            });
         }
     }
 

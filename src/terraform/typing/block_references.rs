@@ -1,7 +1,9 @@
 //! Resolves references to resources and module calls, such as `aws_instance.web[0].id`, and checks their
 //! instance keys and attributes.
 
-use super::checker::Checker;
+use super::evaluator::Evaluator;
+use super::facts::Facts;
+use super::references::report_invalid;
 use super::resources::{as_created, open_object};
 use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_reference::terraform as invalid_reference;
@@ -11,117 +13,101 @@ use crate::terraform::providers::Bound;
 use crate::types::{Access, Certainty, Collection, Marks, Problem, Reference, Type};
 use hcl_edit::expr::Expression;
 
-impl Checker<'_> {
-    /// Returns the type of one instance of a call.
-    pub(super) fn call_instance(&self, call: &Declaration) -> Type {
-        match self.graph.called(call.id) {
-            Some(called) => called.instance(),
-            None => open_object(),
-        }
+/// Returns the value of a resource or a module call whose address ends after `address_steps` steps of
+/// a reference.
+pub(super) fn resolve_block(
+    evaluator: &mut Evaluator<'_>,
+    declaration: &Declaration,
+    reference: &Reference<'_>,
+    address_steps: usize,
+    problems: &mut Vec<Problem>,
+) -> Type {
+    let is_call = declaration.call().is_some();
+    let instance = if is_call {
+        call_instance(declaration, evaluator.facts)
+    } else {
+        let instance =
+            resolve_resource_instance(evaluator, declaration, reference, address_steps, problems);
+        as_created(instance, declaration, reference)
+    };
+
+    // The instances of a resource or a call are only known in a scenario.
+    if let Some(planned) = &evaluator.values.of[declaration.id]
+        && let Some(diagnostic) = index_beyond_count(declaration, planned, reference, address_steps)
+    {
+        problems.push(Problem::failure(Certainty::Always, diagnostic));
+        return Type::UNKNOWN;
     }
 
-    /// Returns the value of a resource or a module call whose address ends after `address_steps` steps of
-    /// a reference.
-    pub(super) fn resolve_block(
-        &mut self,
-        declaration: &Declaration,
-        reference: &Reference<'_>,
-        address_steps: usize,
-        problems: &mut Vec<Problem>,
-    ) -> Type {
-        let is_call = declaration.call().is_some();
-        let instance = if is_call {
-            self.call_instance(declaration)
-        } else {
-            let instance =
-                self.resolve_resource_instance(declaration, reference, address_steps, problems);
-            as_created(instance, declaration, reference)
-        };
-
-        // The instances of a resource or a call are only known in a scenario.
-        if let Some(planned) = &self.declaration_values[declaration.id]
-            && let Some(diagnostic) =
-                index_beyond_count(declaration, planned, reference, address_steps)
-        {
-            problems.push(Problem {
-                diagnostic,
-                certainty: Certainty::Always,
-                is_reported_in_try: false,
-            });
-            return Type::UNKNOWN;
+    if let Some(problem) = instance_key_problem(declaration, reference, address_steps, &instance) {
+        // Terraform checks references to resources before it evaluates anything, so even `try` does
+        // not hide the mistake.
+        if problem.certainty == Certainty::Always && !is_call {
+            return report_invalid(evaluator, problem.diagnostic);
         }
-
-        if let Some(problem) =
-            instance_key_problem(declaration, reference, address_steps, &instance)
-        {
-            // Terraform checks references to resources before it evaluates anything, so even `try` does
-            // not hide the mistake.
-            if problem.certainty == Certainty::Always && !is_call {
-                return self.report_invalid(problem.diagnostic);
-            }
-            problems.push(problem);
-            return Type::UNKNOWN;
-        }
-
-        // A scenario records the whole value of a call, but only the instance keys of a resource.
-        match (&self.declaration_values[declaration.id], declaration.repetition) {
-            (Some(planned), _) if is_call => planned.clone(),
-            (Some(keys), _) => with_instances(keys, &instance),
-            (None, Some(repetition)) => any_instances(repetition, instance),
-            (None, None) => instance,
-        }
+        problems.push(problem);
+        return Type::UNKNOWN;
     }
 
-    /// Returns the type of one instance of a resource, and checks the steps of a reference to it after
-    /// the first `address_steps`. For `self`, which is a single instance, `address_steps` is 0.
-    pub(super) fn resolve_resource_instance(
-        &mut self,
-        resource: &Declaration,
-        reference: &Reference<'_>,
-        address_steps: usize,
-        problems: &mut Vec<Problem>,
-    ) -> Type {
-        let marks = Marks::EPHEMERAL.when(resource.symbol.kind == SymbolKind::Ephemeral);
-        let Some(Bound { schema_fit, member }) = self.bindings.matches.of_resource(resource) else {
-            return open_object().marked(marks);
-        };
-
-        let is_self = address_steps == 0;
-        let instances = if is_self { None } else { resource.repetition.map(collection_of) };
-        let steps = &reference.steps[address_steps..];
-        let address = reference.span_to(address_steps);
-        let mut followed = schema_fit.follow(member, instances, Some(address), steps);
-
-        // An output with the whole resource also exports its deprecated attributes.
-        let is_exported_whole =
-            instances.is_none() && steps.is_empty() && self.context.output_value == Some(address);
-        if is_exported_whole && followed.deprecation.is_none() {
-            followed.deprecation = schema_fit.exported(address, member);
-        }
-
-        // Editors also offer the attributes of a version that may not be the one in use.
-        let mut instance = followed.instance;
-        if instance.is_none() && self.query.is_some() {
-            instance = Some(member.value());
-        }
-        self.bindings.has_guessed |= schema_fit.is_uncertain() && instance.is_some();
-
-        if let Some(diagnostic) = followed.deprecation {
-            self.report(diagnostic);
-        }
-        // After a splat or a computed index, Terraform only finds the mistake if it evaluates the path.
-        match followed.mistake {
-            Some(diagnostic) if followed.is_computed => problems.push(Problem {
-                diagnostic,
-                certainty: Certainty::Possible,
-                is_reported_in_try: false,
-            }),
-            Some(diagnostic) => self.report(diagnostic),
-            None => {}
-        }
-
-        instance.unwrap_or_else(open_object).marked(marks)
+    // A scenario records the whole value of a call, but only the instance keys of a resource.
+    match (&evaluator.values.of[declaration.id], declaration.repetition) {
+        (Some(planned), _) if is_call => planned.clone(),
+        (Some(keys), _) => with_instances(keys, &instance),
+        (None, Some(repetition)) => any_instances(repetition, instance),
+        (None, None) => instance,
     }
+}
+
+/// Returns the type of one instance of a resource, and checks the steps of a reference to it after
+/// the first `address_steps`. For `self`, which is a single instance, `address_steps` is 0.
+pub(super) fn resolve_resource_instance(
+    evaluator: &mut Evaluator<'_>,
+    resource: &Declaration,
+    reference: &Reference<'_>,
+    address_steps: usize,
+    problems: &mut Vec<Problem>,
+) -> Type {
+    let marks = Marks::EPHEMERAL.when(resource.symbol.kind == SymbolKind::Ephemeral);
+    let Some(Bound { schema_fit, member }) = evaluator.facts.matches.of_resource(resource) else {
+        return open_object().marked(marks);
+    };
+
+    let is_self = address_steps == 0;
+    let instances = if is_self { None } else { resource.repetition.map(collection_of) };
+    let steps = &reference.steps[address_steps..];
+    let address = reference.span_to(address_steps);
+    let mut followed = schema_fit.follow(member, instances, Some(address), steps);
+
+    // An output with the whole resource also exports its deprecated attributes.
+    let is_exported_whole =
+        instances.is_none() && steps.is_empty() && evaluator.context.output_value == Some(address);
+    if is_exported_whole && followed.deprecation.is_none() {
+        followed.deprecation = schema_fit.exported(address, member);
+    }
+
+    let instance = followed.instance.or_else(|| evaluator.walk.guess_instance(member));
+    if schema_fit.is_uncertain() && instance.is_some() {
+        evaluator.values.has_guess.set(true);
+    }
+
+    if let Some(diagnostic) = followed.deprecation {
+        evaluator.report(diagnostic);
+    }
+    // After a splat or a computed index, Terraform only finds the mistake if it evaluates the path.
+    match followed.mistake {
+        Some(diagnostic) if followed.is_computed => {
+            problems.push(Problem::failure(Certainty::Possible, diagnostic))
+        }
+        Some(diagnostic) => evaluator.report(diagnostic),
+        None => {}
+    }
+
+    instance.unwrap_or_else(open_object).marked(marks)
+}
+
+/// Returns the type of one instance of a call.
+pub(super) fn call_instance(call: &Declaration, facts: &Facts<'_>) -> Type {
+    facts.called[call.id].as_ref().map_or_else(open_object, |called| called.instance())
 }
 
 /// Returns the collection that holds the instances of a repeated resource.
@@ -184,9 +170,7 @@ fn instance_key_problem(
     let rest = &reference.steps[address_steps..];
     let access = rest.first()?.access;
     let span = || reference.span_to(address_steps + 1);
-    let failure = |certainty, diagnostic: Diagnostic| {
-        Some(Problem { diagnostic, certainty, is_reported_in_try: false })
-    };
+    let failure = |certainty, diagnostic: Diagnostic| Some(Problem::failure(certainty, diagnostic));
 
     let Some(repetition) = declaration.repetition else {
         let certainty = certainty_of_instance_key(access, is_call)?;

@@ -2,15 +2,12 @@
 
 use super::cycles::Carrier;
 use crate::span::Span;
-use crate::terraform::model::Declaration;
 use crate::types::Type;
-use std::borrow::Cow;
+use std::rc::Rc;
 
 /// The surroundings of the value that is being checked.
 #[derive(Clone, Default)]
-pub(super) struct Context<'m> {
-    /// The declaration that contains the value.
-    pub(super) owner: Option<&'m Declaration>,
+pub(super) struct Context {
     /// The part of the owner through which the value makes it depend on others, such as one argument of a call.
     pub(super) carrier: Carrier,
     pub(super) section: Section,
@@ -26,19 +23,17 @@ pub(super) struct Context<'m> {
     /// Whether it is in a `provider` block that nothing uses.
     pub(super) is_in_unused_provider: bool,
     /// The iterators of the `dynamic` blocks around it.
-    pub(super) iterators: Vec<BlockIterator<'m>>,
+    pub(super) iterators: Vec<BlockIterator>,
     /// The number of nested blocks around it.
     pub(super) depth: usize,
     /// The span of the value, if it is the `value` of an output.
     pub(super) output_value: Option<Span>,
-    /// In a `*.tfvars` file, the variable that the value is for, if that variable is secret.
-    pub(super) secret_variable: Option<&'m Declaration>,
 }
 
 /// The name and the type of the element of a `dynamic` block.
 #[derive(Clone)]
-pub(super) struct BlockIterator<'m> {
-    pub(super) name: Cow<'m, str>,
+pub(super) struct BlockIterator {
+    pub(super) name: Rc<str>,
     pub(super) of: Type,
 }
 
@@ -93,17 +88,9 @@ impl Occasions {
     }
 }
 
-impl<'m> Context<'m> {
-    pub(super) fn of(owner: &'m Declaration) -> Self {
-        Self { owner: Some(owner), ..Self::default() }
-    }
-
+impl Context {
     /// Records that the following values are evaluated at most this often. An earlier, stricter limit stays.
     pub(super) fn limit(&mut self, occasions: Occasions) {
         self.occasions = self.occasions.max(occasions);
-    }
-
-    pub(super) fn is_in(&self, declaration: &Declaration) -> bool {
-        self.owner.is_some_and(|owner| owner.id == declaration.id)
     }
 }

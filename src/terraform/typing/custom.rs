@@ -2,7 +2,8 @@
 
 use super::Typing;
 use crate::analysis::custom::{BlockSchema, CustomCheck, KnownBlock, Recorded};
-use crate::diagnostic::FileDiagnostic;
+use crate::diagnostic::UnitDiagnostic;
+use crate::id::{FileId, Id};
 use crate::schema::built_in::BuiltIn;
 use crate::syntax::document::Node;
 use crate::terraform::grammar;
@@ -28,7 +29,7 @@ impl Typing {
             module.declarations.iter().map(|found| ((found.file, found.header), found)).collect();
 
         let mut subjects = Vec::new();
-        for (index, file) in module.files.iter().enumerate() {
+        for (index, file) in FileId::enumerate(&module.files) {
             let is_checked = file.is_own() && file.role != Role::Override;
             let Some(document) = sources.valid_document(index).filter(|_| is_checked) else {
                 continue;
@@ -38,7 +39,7 @@ impl Typing {
             for mut block in check.blocks(document.top_level_of_file(index), schema) {
                 let declaration = by_header.get(&(index, block.node.header())).copied();
                 if let Some(declaration) = declaration {
-                    block.schema.member = self.schemas[declaration.id].as_deref();
+                    block.schema.member = self.schema(declaration);
                     if !declaration.overrides.is_empty() {
                         block.items = sources.items(declaration);
                     }
@@ -54,7 +55,7 @@ impl Typing {
         &self,
         check: &CustomCheck<'_>,
         sources: &Sources<'_>,
-    ) -> Vec<FileDiagnostic> {
+    ) -> Vec<UnitDiagnostic> {
         let mut values = Recorded(|value: Node<'_>| self.types.get(value.file, value.value_span()));
 
         let mut all = Vec::new();

@@ -3,39 +3,41 @@
 //! An output of a called module only depends on the arguments that it is computed from, so a module
 //! can receive one of its own outputs.
 
-use super::checker::Checker;
 use super::context::Section;
+use super::evaluator::Evaluator;
+use super::facts::Facts;
 use super::interface::Interface;
+use super::reporter::Finding;
+use super::walk::Note;
 use crate::analysis::cycles::find_cycles;
-use crate::diagnostic::FileDiagnostic;
+use crate::id::{DeclarationId, FileId, Id};
 use crate::messages::reference_cycle;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, Module, SymbolKind};
-use crate::types::{Certainty, Reference, Scope};
+use crate::terraform::typing::walk::Dependency;
+use crate::types::{Certainty, Reference};
 use foldhash::HashSet;
 use std::sync::{Arc, OnceLock};
 
 /// The dependencies between the declarations of a module.
-#[derive(Clone)]
 pub(super) struct Graph {
     /// By the ids of the declarations.
     nodes: Vec<Dependent>,
+    /// See [`Facts::called`].
+    pub(super) called: Vec<Option<Arc<Interface>>>,
 }
 
 /// A declaration with its dependencies.
-#[derive(Clone, Default)]
 struct Dependent {
     edges: Vec<Edge>,
-    /// For a module call, the interface of the called module.
-    called: Option<Arc<Interface>>,
     /// For an output, the sorted ids of the variables that it depends on.
-    variables: OnceLock<Box<[usize]>>,
+    variables: OnceLock<Box<[DeclarationId]>>,
 }
 
 /// A declaration, or a part of a module call.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 struct Vertex {
-    id: usize,
+    id: DeclarationId,
     part: Part,
 }
 
@@ -44,7 +46,7 @@ struct Vertex {
 enum Part {
     Whole,
     /// The output with this id in the called module.
-    Output(usize),
+    Output(DeclarationId),
     /// The instances of the call, and outputs that are not known.
     Instances,
 }
@@ -59,7 +61,7 @@ pub(super) enum Carrier {
     /// A list such as `depends_on`, which uses no value.
     Addresses,
     /// An argument of a call, with the id of the variable in the called module if that is known.
-    Argument { variable: Option<usize> },
+    Argument { variable: Option<DeclarationId> },
 }
 
 /// A reference from one declaration to another.
@@ -67,13 +69,38 @@ pub(super) enum Carrier {
 pub(super) struct Edge {
     target: Vertex,
     carrier: Carrier,
-    pub(super) file: usize,
+    pub(super) file: FileId,
     pub(super) span: Span,
 }
 
+/// Returns the part of its target that a reference selects, such as the output `id` in `module.db.id`.
+fn selected_part(dependency: &Dependency<'_>, facts: &Facts<'_>) -> Part {
+    let Dependency { target, reference, address_steps, .. } = *dependency;
+    if target.symbol.kind != SymbolKind::Module || reference.steps.len() <= address_steps {
+        return Part::Whole;
+    }
+
+    // In a repeated call, the key of an instance comes first: `module.db[0].id`.
+    let key_steps = usize::from(target.repetition.is_some());
+    if let Some(name) = reference.name(address_steps + key_steps)
+        && let Some(called) = &facts.called[target.id]
+        && let Some(output) = called.find(SymbolKind::Output, name)
+    {
+        Part::Output(output)
+    } else {
+        Part::Instances
+    }
+}
+
 impl Edge {
+    pub(super) fn new(dependency: &Dependency<'_>, facts: &Facts<'_>) -> Self {
+        let Dependency { target, carrier, file, reference, address_steps, .. } = *dependency;
+        let target = Vertex { id: target.id, part: selected_part(dependency, facts) };
+        Self { target, carrier, file, span: reference.span_to(address_steps) }
+    }
+
     /// Returns the id of the declaration that it refers to.
-    pub(super) const fn target(&self) -> usize {
+    pub(super) const fn target(&self) -> DeclarationId {
         self.target.id
     }
 
@@ -87,138 +114,88 @@ impl Edge {
     }
 
     /// Returns the id of the output in the called module, if it refers to exactly one.
-    pub(super) const fn output(&self) -> Option<usize> {
+    pub(super) const fn output(&self) -> Option<DeclarationId> {
         if let Part::Output(output) = self.target.part { Some(output) } else { None }
     }
 }
 
-impl Dependent {
-    /// Returns whether a part of this declaration depends on one of its references.
-    fn depends_on(&self, part: Part, edge: &Edge) -> bool {
-        // A reference outside of the arguments of a call, such as in `count`, affects all parts.
-        let Carrier::Argument { variable } = edge.carrier else { return true };
-
-        match part {
-            Part::Whole => true,
-            Part::Instances => false,
-            Part::Output(output) => {
-                let Some(variable) = variable else { return false };
-                let Some(called) = &self.called else { return false };
-                called.graph.variables_of(output, &called.module).binary_search(&variable).is_ok()
-            }
-        }
-    }
-}
-
 impl Vertex {
-    const fn whole(id: usize) -> Self {
+    const fn whole(id: DeclarationId) -> Self {
         Self { id, part: Part::Whole }
     }
 }
 
-impl Checker<'_> {
-    /// Records a reference to `target`, whose address ends after `address_steps` steps.
-    pub(super) fn add_edge(
-        &mut self,
-        target: &Declaration,
-        reference: &Reference<'_>,
-        address_steps: usize,
-    ) {
-        // Scenarios reuse the finished graph.
-        if self.is_planning() {
-            return;
-        }
-        let Some(owner) = self.context.owner else { return };
+/// Records a reference to `target`, whose address ends after `address_steps` steps.
+pub(super) fn add_edge(
+    evaluator: &mut Evaluator<'_>,
+    target: &Declaration,
+    reference: &Reference<'_>,
+    address_steps: usize,
+) {
+    let Some(owner) = evaluator.owner else { return };
 
-        // The validation of a variable has to refer to it.
-        let is_self_reference = owner.id == target.id;
-        if is_self_reference && owner.variable().is_some() {
-            return;
-        }
-
-        let span = reference.span_to(address_steps);
-        if is_self_reference && target.resource().is_some() {
-            // A resource that refers to itself is reported here, and needs no edge. Provisioners and
-            // lists of addresses are exempt.
-            if matches!(
-                self.context.section,
-                Section::Arguments | Section::Condition | Section::Postcondition
-            ) {
-                let diagnostic = reference_cycle::cycle(span, &[target.symbol.address.to_string()]);
-                self.fail(Certainty::Evaluated, diagnostic);
-            }
-            return;
-        }
-
-        let is_address = self.context.section == Section::Addresses;
-        let edge = Edge {
-            target: Vertex {
-                id: target.id,
-                part: self.selected_part(target, reference, address_steps),
-            },
-            carrier: if is_address { Carrier::Addresses } else { self.context.carrier },
-            file: self.file,
-            span,
-        };
-        self.graph.to_mut().nodes[owner.id].edges.push(edge);
+    // The validation of a variable has to refer to it.
+    let is_self_reference = owner.id == target.id;
+    if is_self_reference && owner.variable().is_some() {
+        return;
     }
 
-    /// Returns the part of `target` that a reference selects, such as the output `id` in `module.db.id`.
-    fn selected_part(
-        &self,
-        target: &Declaration,
-        reference: &Reference<'_>,
-        address_steps: usize,
-    ) -> Part {
-        if target.symbol.kind != SymbolKind::Module || reference.steps.len() <= address_steps {
-            return Part::Whole;
+    if is_self_reference && target.resource().is_some() {
+        // A resource that refers to itself is reported here, and needs no edge. Provisioners and
+        // lists of addresses are exempt.
+        if matches!(
+            evaluator.context.section,
+            Section::Arguments | Section::Condition | Section::Postcondition
+        ) {
+            let span = reference.span_to(address_steps);
+            let diagnostic = reference_cycle::cycle(span, &[target.symbol.address.to_string()]);
+            evaluator.fail(Certainty::Evaluated, diagnostic);
         }
-
-        // In a repeated call, the key of an instance comes first: `module.db[0].id`.
-        let key_steps = usize::from(target.repetition.is_some());
-        if let Some(name) = reference.name(address_steps + key_steps)
-            && let Some(called) = self.graph.called(target.id)
-            && let Some(output) = called.find(SymbolKind::Output, name)
-        {
-            Part::Output(output)
-        } else {
-            Part::Instances
-        }
+        return;
     }
+
+    let is_address = evaluator.context.section == Section::Addresses;
+    let carrier = if is_address { Carrier::Addresses } else { evaluator.context.carrier };
+    let (owner, file) = (owner.id, evaluator.file);
+    let dependency = Dependency { owner, carrier, target, file, reference, address_steps };
+    evaluator.walk.note(Note::Dependency(&dependency));
 }
 
 impl Graph {
-    pub(super) fn new(declarations: usize) -> Self {
-        Self { nodes: (0..declarations).map(|_| Dependent::default()).collect() }
-    }
-
-    pub(super) fn set_called(&mut self, call: usize, module: Arc<Interface>) {
-        self.nodes[call].called = Some(module);
-    }
-
-    /// Returns the interface of the module that a call runs, if it is known.
-    pub(super) fn called(&self, call: usize) -> Option<&Arc<Interface>> {
-        self.nodes[call].called.as_ref()
+    /// Returns the graph with these references and called modules for each declaration.
+    pub(super) fn new(edges: Vec<Vec<Edge>>, called: Vec<Option<Arc<Interface>>>) -> Self {
+        let nodes = edges.into_iter().map(|edges| Dependent { edges, variables: OnceLock::new() });
+        Self { nodes: nodes.collect(), called }
     }
 
     /// Returns the references in a declaration.
-    pub(super) fn references(&self, id: usize) -> &[Edge] {
+    pub(super) fn references(&self, id: DeclarationId) -> &[Edge] {
         &self.nodes[id].edges
-    }
-
-    /// Drops the references of a value that is going to be inferred again.
-    pub(super) fn forget_edges(&mut self, id: usize) {
-        self.nodes[id].edges.clear();
     }
 
     /// Returns the references that a vertex depends on.
     fn edges_of(&self, vertex: Vertex) -> impl Iterator<Item = &Edge> {
-        let node = &self.nodes[vertex.id];
-        node.edges.iter().filter(move |edge| node.depends_on(vertex.part, edge))
+        self.references(vertex.id).iter().filter(move |edge| self.depends_on(vertex, edge))
+    }
+
+    /// Returns whether a vertex depends on one of the references in its declaration.
+    fn depends_on(&self, vertex: Vertex, edge: &Edge) -> bool {
+        // A reference outside of the arguments of a call, such as in `count`, affects all parts.
+        let Carrier::Argument { variable } = edge.carrier else { return true };
+
+        match vertex.part {
+            Part::Whole => true,
+            Part::Instances => false,
+            Part::Output(output) => {
+                let Some(variable) = variable else { return false };
+                let Some(called) = &self.called[vertex.id] else { return false };
+                called.graph.variables_of(output, &called.module).binary_search(&variable).is_ok()
+            }
+        }
     }
 
     /// Returns the sorted ids of the variables that an output depends on.
-    fn variables_of(&self, output: usize, module: &Module) -> &[usize] {
+    fn variables_of(&self, output: DeclarationId, module: &Module) -> &[DeclarationId] {
         self.nodes[output].variables.get_or_init(|| {
             let mut reached = HashSet::default();
             let mut stack = vec![Vertex::whole(output)];
@@ -231,7 +208,7 @@ impl Graph {
             }
 
             let ids = reached.into_iter().map(|vertex| vertex.id);
-            let mut variables: Box<[usize]> =
+            let mut variables: Box<[DeclarationId]> =
                 ids.filter(|id| module.declarations[*id].variable().is_some()).collect();
             variables.sort_unstable();
             variables
@@ -248,8 +225,8 @@ impl Graph {
         }
 
         // As in a topological sort, remove the declarations that nothing refers to until none is left.
-        let mut unused: Vec<usize> =
-            (0..in_degrees.len()).filter(|id| in_degrees[*id] == 0).collect();
+        let mut unused: Vec<DeclarationId> =
+            DeclarationId::all(in_degrees.len()).filter(|id| in_degrees[*id] == 0).collect();
         while let Some(id) = unused.pop() {
             for target in self.nodes[id].edges.iter().map(|edge| edge.target.id) {
                 in_degrees[target] -= 1;
@@ -259,29 +236,29 @@ impl Graph {
             }
         }
 
-        (0..in_degrees.len()).filter(move |id| in_degrees[*id] > 0).map(Vertex::whole)
+        DeclarationId::all(in_degrees.len())
+            .filter(move |id| in_degrees[*id] > 0)
+            .map(Vertex::whole)
     }
 
     /// Reports cycles that have no declaration in common.
-    pub(super) fn cycle_diagnostics(&self, module: &Module) -> Vec<FileDiagnostic> {
+    pub(super) fn cycle_findings(&self, module: &Module) -> Vec<Finding> {
         let edges_from = |vertex| self.edges_of(vertex).map(|edge| (edge.target, edge));
 
-        let mut diagnostics = Vec::new();
+        let mut findings = Vec::new();
         for cycle in find_cycles(self.cycle_candidates(), edges_from) {
             let addresses: Vec<String> =
                 cycle.vertices.iter().map(|vertex| self.address(*vertex, module)).collect();
-            diagnostics.push(FileDiagnostic {
-                file: cycle.edge.file,
-                diagnostic: reference_cycle::cycle(cycle.edge.span, &addresses),
-            });
+            let diagnostic = reference_cycle::cycle(cycle.edge.span, &addresses);
+            findings.push(Finding::new(cycle.edge.file, diagnostic));
         }
-        diagnostics
+        findings
     }
 
     /// Returns the address of a vertex for messages, such as `local.name` or `module.db.id`.
     fn address(&self, vertex: Vertex, module: &Module) -> String {
         let address = &module.declarations[vertex.id].symbol.address;
-        match (vertex.part, self.called(vertex.id)) {
+        match (vertex.part, &self.called[vertex.id]) {
             (Part::Output(output), Some(called)) => {
                 format!("{address}.{}", called.module.declarations[output].symbol.name())
             }

@@ -3,7 +3,7 @@
 //! The text of `path.module` depends on how the module is run. So it is a [gap](Type::gap) in a partly known
 //! string, which is only resolved when a file is read.
 
-use super::checker::Checker;
+use super::evaluator::Evaluator;
 use crate::terraform::model::callers;
 use crate::types::{Type, UNKNOWN_GAP};
 use std::path::{Path, PathBuf};
@@ -47,25 +47,20 @@ pub(super) fn split_path(path: &Type) -> Option<(char, &Path)> {
     is_separate.then(|| (base, Path::new(rest.trim_start_matches('/'))))
 }
 
-impl Checker<'_> {
-    /// Returns the directory that a gap stands for, if that is certain.
-    pub(super) fn directory_of(&mut self, gap: char) -> Option<PathBuf> {
-        let own = &self.module.directory;
-        if gap == MODULE {
-            return Some(own.clone());
-        }
-
-        let chain = match &mut self.focus {
-            Some(focus) => focus.read_callers(),
-            None => &[],
-        };
-        if gap != ROOT {
-            let depth = CALLERS.iter().position(|caller| *caller == gap)?;
-            return chain.get(depth).cloned();
-        }
-
-        // A module with callers can be run from the directory of any of them.
-        let outermost = chain.first().unwrap_or(own);
-        callers(outermost, self.files).is_empty().then(|| outermost.clone())
+/// Returns the directory that a gap stands for, if that is certain.
+pub(super) fn directory_of(evaluator: &mut Evaluator<'_>, gap: char) -> Option<PathBuf> {
+    let own = &evaluator.facts.module.directory;
+    if gap == MODULE {
+        return Some(own.clone());
     }
+
+    let chain = evaluator.walk.read_callers();
+    if gap != ROOT {
+        let depth = CALLERS.iter().position(|caller| *caller == gap)?;
+        return chain.get(depth).cloned();
+    }
+
+    // A module with callers can be run from the directory of any of them.
+    let outermost = chain.first().unwrap_or(own);
+    callers(outermost, evaluator.facts.files).is_empty().then(|| outermost.clone())
 }

@@ -1,8 +1,8 @@
 //! The result of `fileset`: the files in a directory that match a pattern.
 
-use super::checker::Checker;
 use super::context::Section;
-use super::directories::split_path;
+use super::directories::{directory_of, split_path};
+use super::evaluator::Evaluator;
 use super::scenarios::MAX_EVALUATIONS;
 use crate::db::{AllEntries, EntryKind, Files};
 use crate::types::{Collection, Marks, Type, convert};
@@ -16,37 +16,39 @@ const MAX_ENTRIES: usize = 1_000;
 const STEPS_PER_PATTERN: usize = 2_000;
 const STEPS_PER_FILE: usize = 16;
 
-impl Checker<'_> {
-    /// Returns the names of the matching files. Returns `None` if there are none, since a build probably
-    /// creates them, or more than a block can have instances that are evaluated.
-    pub(super) fn evaluate_fileset(&mut self, directory: &Type, pattern: &Type) -> Option<Type> {
-        let marks = directory.marks() | pattern.marks();
-        if marks.has(Marks::CONFIDENTIAL)
-            || self.context.section == Section::Test
-            || self.budget.is_exhausted()
-        {
-            return None;
-        }
-
-        let (base, relative) = split_path(directory)?;
-        let directory = self.files.directory(&self.directory_of(base)?, relative)?;
-        let pattern = Pattern::parse(pattern.as_str()?)?;
-
-        self.budget.spend(STEPS_PER_PATTERN);
-        let mut names = pattern.candidates(&directory, self.files)?;
-        self.budget.spend(STEPS_PER_FILE * names.len());
-        let glob = GlobBuilder::new(pattern.text).literal_separator(true).build().ok()?;
-        let matcher = glob.compile_matcher();
-        names.retain(|name| matcher.is_match(name));
-        if names.is_empty() || names.len() > MAX_EVALUATIONS {
-            return None;
-        }
-
-        // The result is deferred, since a build can add files.
-        let names = Type::tuple(names.into_iter().map(Type::string));
-        let set = convert(&names, &Type::collection(Collection::Set, Type::STRING)).ok()?;
-        Some(set.marked(Marks::DEFERRED | (marks & Marks::ORIGIN)))
+/// Returns the names of the matching files. Returns `None` if there are none, since a build probably
+/// creates them, or more than a block can have instances that are evaluated.
+pub(super) fn evaluate_fileset(
+    evaluator: &mut Evaluator<'_>,
+    directory: &Type,
+    pattern: &Type,
+) -> Option<Type> {
+    let marks = directory.marks() | pattern.marks();
+    if marks.has(Marks::CONFIDENTIAL)
+        || evaluator.context.section == Section::Test
+        || evaluator.values.budget.is_exhausted()
+    {
+        return None;
     }
+
+    let (base, relative) = split_path(directory)?;
+    let directory = evaluator.facts.files.directory(&directory_of(evaluator, base)?, relative)?;
+    let pattern = Pattern::parse(pattern.as_str()?)?;
+
+    evaluator.values.budget.spend(STEPS_PER_PATTERN);
+    let mut names = pattern.candidates(&directory, evaluator.facts.files)?;
+    evaluator.values.budget.spend(STEPS_PER_FILE * names.len());
+    let glob = GlobBuilder::new(pattern.text).literal_separator(true).build().ok()?;
+    let matcher = glob.compile_matcher();
+    names.retain(|name| matcher.is_match(name));
+    if names.is_empty() || names.len() > MAX_EVALUATIONS {
+        return None;
+    }
+
+    // The result is deferred, since a build can add files.
+    let names = Type::tuple(names.into_iter().map(Type::string));
+    let set = convert(&names, &Type::collection(Collection::Set, Type::STRING)).ok()?;
+    Some(set.marked(Marks::DEFERRED | (marks & Marks::ORIGIN)))
 }
 
 /// A pattern such as `policies/*/*.json`.

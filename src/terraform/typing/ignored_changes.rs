@@ -1,47 +1,44 @@
 //! Checks that the paths in `ignore_changes` exist in the schema of their resource.
 
-use super::checker::Checker;
+use super::evaluator::Evaluator;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::invalid_address;
 use crate::syntax::document::Node;
 use crate::terraform::providers::Bound;
 use crate::types::{Access, Problem, Reference, Scope, Step, Type, infer_tree};
 
-impl<'m> Checker<'m> {
-    /// Checks the paths in `ignore_changes`, which can be quoted.
-    pub(super) fn check_ignored_changes(&mut self, list: Node<'m>) {
-        self.file = list.file;
-        let paths = list.elements().unwrap_or_default();
-        let resource =
-            self.context.owner.and_then(|owner| self.bindings.matches.of_resource(owner));
-        let unquoted = |span| list.text(span).trim_matches('"');
+/// Checks the paths in `ignore_changes`, which can be quoted.
+pub(super) fn check_ignored_changes(evaluator: &mut Evaluator<'_>, list: Node<'_>) {
+    evaluator.file = list.file;
+    let paths = list.elements().unwrap_or_default();
+    let resource = evaluator.owner.and_then(|owner| evaluator.facts.matches.of_resource(owner));
+    let unquoted = |span| list.text(span).trim_matches('"');
 
-        // The keyword `all` cannot be in a list, but a few resources have an attribute with this name.
-        if paths.iter().any(|path| unquoted(path.span()) == "all")
-            && resource.is_none_or(|resource| resource.member.get("all").is_none())
+    // The keyword `all` cannot be in a list, but a few resources have an attribute with this name.
+    if paths.iter().any(|path| unquoted(path.span()) == "all")
+        && resource.is_none_or(|resource| resource.member.get("all").is_none())
+    {
+        // Without a schema, this resource may have such an attribute.
+        let severity = Severity::error_if(resource.is_some());
+        let diagnostic = invalid_address::all_in_list(list.value_span(), list.is_json());
+        return evaluator.report(diagnostic.at_most(severity));
+    }
+
+    let Some(resource) = resource else { return };
+    let mut scope = ResourceScope { resource, diagnostics: Vec::new() };
+    for path in paths {
+        let is_attribute = resource.member.get(unquoted(path.span())).is_some();
+        if !is_attribute
+            && let Some(tree) = list.document().unquoted_tree(path)
+            && (tree.expression().is_variable() || tree.expression().is_traversal())
         {
-            // Without a schema, this resource may have such an attribute.
-            let severity = Severity::error_if(resource.is_some());
-            let diagnostic = invalid_address::all_in_list(list.value_span(), list.is_json());
-            return self.report(diagnostic.at_most(severity));
+            // The type does not matter. Resolving the path collects its mistakes in the scope.
+            infer_tree(&mut scope, &tree);
         }
+    }
 
-        let Some(resource) = resource else { return };
-        let mut scope = ResourceScope { resource, diagnostics: Vec::new() };
-        for path in paths {
-            let is_attribute = resource.member.get(unquoted(path.span())).is_some();
-            if !is_attribute
-                && let Some(tree) = list.document().unquoted_tree(path)
-                && (tree.expression().is_variable() || tree.expression().is_traversal())
-            {
-                // The type does not matter. Resolving the path collects its mistakes in the scope.
-                infer_tree(&mut scope, &tree);
-            }
-        }
-
-        for diagnostic in scope.diagnostics {
-            self.report(diagnostic);
-        }
+    for diagnostic in scope.diagnostics {
+        evaluator.report(diagnostic);
     }
 }
 

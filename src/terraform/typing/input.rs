@@ -1,14 +1,16 @@
 //! The requirements of a variable for its value: a type, and validations.
 
+use super::inputs::{Checked, Written};
 use super::{FUNCTIONS, Interface};
 use crate::db::ParsedFile;
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::id::{DeclarationId, FileId};
 use crate::messages::{failed_validation, wrong_type};
 use crate::span::Span;
 use crate::syntax::document::{Node, NodeId};
 use crate::text::shorten;
 use crate::types::{
-    Certainty, Functions, Inferred, Key, Marks, StepBudget, Type, ValidationScope, convert,
+    Certainty, Functions, Inferred, Marks, Problem, StepBudget, Type, ValidationScope,
     infer_attribute, infer_constant,
 };
 use std::rc::Rc;
@@ -19,6 +21,8 @@ use std::sync::Arc;
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(crate) struct Input {
     pub(super) name: Box<str>,
+    /// The file and the span of that name.
+    pub(super) declared_at: (FileId, Span),
     pub(super) constraint: Type,
     /// The marks that the variable gives its value.
     pub(super) marks: Marks,
@@ -35,14 +39,14 @@ pub(crate) struct Input {
 /// A `validation` block. It keeps its parsed file, since it is evaluated with the values of all callers.
 #[derive(Clone)]
 pub(super) struct Validation {
-    pub(super) file: Arc<ParsedFile>,
+    pub(super) file: FileId,
+    pub(super) parsed: Arc<ParsedFile>,
     pub(super) block: NodeId,
 }
 
 impl Validation {
     fn block(&self) -> Option<Node<'_>> {
-        // The index of the file does not matter, since nothing is reported or recorded in it.
-        self.file.document()?.node(0, self.block)
+        self.parsed.document()?.node(self.file, self.block)
     }
 }
 
@@ -50,7 +54,7 @@ impl Validation {
 #[derive(Clone)]
 pub(super) struct Forward {
     pub(super) module: Arc<Interface>,
-    pub(super) variable: usize,
+    pub(super) variable: DeclarationId,
 }
 
 impl Forward {
@@ -64,6 +68,8 @@ pub(super) struct Rejection {
     pub(super) message: String,
     /// Whether the condition cannot be evaluated. Otherwise it is false.
     pub(super) is_failure: bool,
+    /// The report at the condition.
+    at_condition: UnitDiagnostic,
 }
 
 impl Input {
@@ -73,37 +79,60 @@ impl Input {
         value.marked(self.marks)
     }
 
-    /// Converts a value to the type of the variable, or returns the diagnostic for it at `span`.
-    pub(crate) fn convert(&self, value: &Type, span: Span) -> Result<Type, Box<Diagnostic>> {
-        let value = self.marked(value);
-        convert(&value, &self.constraint).map_err(|mismatches| {
-            // The path to the wrong part could show the keys of a secret.
-            let is_secret = value.all_marks().has(Marks::SECRET);
-            let path = if is_secret { &[] } else { &mismatches[0].path[..] };
-            let name = format!("{}{}", self.name, Key::written(path));
-            Box::new(wrong_type::mismatch(span, &name, &mismatches[0].reason, None))
-        })
+    /// Returns the value of the variable for all inputs.
+    pub(super) fn any_value(&self) -> Type {
+        let value = self.constraint.without_defaults().marked(self.marks);
+        if self.is_nullable { value } else { value.not_null() }
     }
 
-    /// Like [`Self::convert`], but also fails if a validation rejects the value.
-    pub(crate) fn accept(
-        &self,
-        value: &Type,
-        span: Span,
-        budget: &Rc<StepBudget>,
-    ) -> Result<Type, Box<Diagnostic>> {
-        let value = self.convert(value, span)?;
-        // With `nullable = false`, the default replaces `null`.
-        if value.is_null() && !self.is_nullable {
-            return Ok(value);
+    /// Checks whether a value stands for the default, as `null` does with `nullable = false`.
+    pub(super) fn selects_default(&self, value: &Type) -> bool {
+        value.is_null() && !self.is_nullable
+    }
+
+    /// Checks a value against the type of the variable.
+    pub(crate) fn check_type(&self, written: &Written<'_>, value: &Type) -> Checked {
+        let mut checked = Checked::default();
+        if !self.selects_default(value) {
+            checked = written.convert(&self.marked(value), &self.constraint);
+        } else if self.has_default {
+            checked.value = Some(Type::NULL);
+        } else {
+            let diagnostic = wrong_type::not_nullable(written.span, &self.name);
+            checked.problems.push(Problem::failure(Certainty::of(value), diagnostic));
         }
 
-        match self.find_rejection(&value, &FUNCTIONS, budget) {
-            Some(Rejection { message, .. }) => {
-                Err(Box::new(failed_validation::failed(span, &self.name, &message)))
-            }
-            None => Ok(value),
+        if let Some(failure) = checked.problems.iter().find(|found| !found.is_reported_in_try) {
+            let (file, span) = self.declared_at;
+            let diagnostic = Diagnostic { span, ..failure.diagnostic.clone() };
+            checked.rejection = Some(Arc::new(UnitDiagnostic { file, diagnostic }));
         }
+        checked
+    }
+
+    /// Checks a value against the type and the validations of the variable.
+    pub(crate) fn check(
+        &self,
+        written: &Written<'_>,
+        value: &Type,
+        budget: &Rc<StepBudget>,
+    ) -> Checked {
+        let mut checked = self.check_type(written, value);
+        let Some(value) = checked.value.take().map(Type::bounded) else { return checked };
+
+        if !self.selects_default(&value)
+            && let Some(rejection) = self.find_rejection(&value, &FUNCTIONS, budget)
+        {
+            let is_known = value.is_constant() && !value.all_marks().has(Marks::DEFERRED);
+            let certainty = if is_known { Certainty::Always } else { Certainty::Evaluated };
+            let diagnostic =
+                failed_validation::failed(written.span, &written.name, &rejection.message);
+            checked.problems.push(Problem::failure(certainty, diagnostic));
+            checked.rejection = Some(Arc::new(rejection.at_condition));
+        } else {
+            checked.value = Some(value);
+        }
+        checked
     }
 
     /// Checks whether the conditions of all validations are certainly true for a value of the right type.
@@ -162,11 +191,14 @@ impl Input {
 
         // The value is only at fault if the condition can be evaluated for the declared type. A condition
         // that fails for every value is reported where it is written.
-        if result.problems.iter().any(|problem| problem.certainty == Certainty::Always)
+        let file = validation.file;
+        if let Some(failure) =
+            result.problems.iter().find(|found| found.certainty == Certainty::Always)
             && infer_with(&self.constraint)?.problems.is_empty()
         {
             let message = format!("`{}` fails for this value", shorten(source));
-            return Some(Rejection { message, is_failure: true });
+            let at_condition = UnitDiagnostic { file, diagnostic: failure.diagnostic.clone() };
+            return Some(Rejection { message, is_failure: true, at_condition });
         }
 
         if result.of.as_bool() != Some(false) {
@@ -174,10 +206,16 @@ impl Input {
         }
 
         let message = block.attribute("error_message").map(|message| infer_constant(message).of);
-        let message = match message.as_ref().and_then(Type::as_str) {
+        let message = message.as_ref().and_then(Type::as_str);
+        let diagnostic = failed_validation::unmet(condition.value_span(), "validation", message);
+        let message = match message {
             Some(message) => message.trim().to_owned(),
             None => format!("`{}` is false", shorten(source)),
         };
-        Some(Rejection { message, is_failure: false })
+        Some(Rejection {
+            message,
+            is_failure: false,
+            at_condition: UnitDiagnostic { file, diagnostic },
+        })
     }
 }

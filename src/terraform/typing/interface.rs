@@ -6,6 +6,7 @@ use super::cycles::Graph;
 use super::input::Input;
 use super::resources::open_object;
 use crate::db::{Derived, Files};
+use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::terraform::model::{Declaration, Flavor, Module, SymbolKind};
 use crate::types::{Field, Marks, Type};
@@ -23,9 +24,9 @@ pub(crate) struct Interface {
     pub(super) outputs: Vec<Option<Type>>,
     /// The ids of the outputs that have a sensitive value, but no `sensitive = true`. Callers only see them
     /// as sensitive in a plan.
-    pub(super) unmarked_sensitive_outputs: Vec<usize>,
+    pub(super) unmarked_sensitive_outputs: Vec<DeclarationId>,
     /// The ids of the variables and local values that are [secret](super::secrets).
-    secrets: HashSet<usize>,
+    secrets: HashSet<DeclarationId>,
     /// The cached result of [`Self::instance`].
     instance: OnceLock<Type>,
 }
@@ -55,9 +56,9 @@ impl Interface {
         module: Arc<Module>,
         inputs: Vec<Option<Box<Input>>>,
         values: &[Option<Type>],
-        unmarked_sensitive_outputs: Vec<usize>,
+        unmarked_sensitive_outputs: Vec<DeclarationId>,
         graph: Graph,
-        secrets: HashSet<usize>,
+        secrets: HashSet<DeclarationId>,
     ) -> Self {
         let mut outputs = Vec::with_capacity(values.len());
         for (declaration, value) in module.declarations.iter().zip(values) {
@@ -77,7 +78,7 @@ impl Interface {
     }
 
     /// Returns the id of a variable or an output, if Terraform and OpenTofu agree on its type.
-    pub(super) fn find(&self, kind: SymbolKind, name: &str) -> Option<usize> {
+    pub(super) fn find(&self, kind: SymbolKind, name: &str) -> Option<DeclarationId> {
         let first = self.module.named(kind, &[name])?;
         let chosen = self.module.resolve(first, Flavor::OpenTofu)?;
         if !self.module.is_reliable(chosen) {
@@ -94,7 +95,7 @@ impl Interface {
     }
 
     /// Returns the type constraint of a variable, or the type of an output.
-    fn type_by_id(&self, id: usize) -> Option<&Type> {
+    fn type_by_id(&self, id: DeclarationId) -> Option<&Type> {
         match self.input(id) {
             Some(input) => Some(&input.constraint),
             None => self.outputs[id].as_ref(),
@@ -105,11 +106,11 @@ impl Interface {
         &self.module.directory
     }
 
-    pub(super) fn input(&self, id: usize) -> Option<&Input> {
+    pub(super) fn input(&self, id: DeclarationId) -> Option<&Input> {
         self.inputs[id].as_deref()
     }
 
-    pub(super) fn is_secret(&self, id: usize) -> bool {
+    pub(super) fn is_secret(&self, id: DeclarationId) -> bool {
         self.secrets.contains(&id)
     }
 
@@ -135,7 +136,7 @@ impl Interface {
 
     /// Returns the interface of the module that a call runs, if it is local or installed.
     pub(crate) fn called(&self, call: &Declaration) -> Option<&Self> {
-        self.graph.called(call.id).map(Arc::as_ref)
+        self.graph.called[call.id].as_deref()
     }
 
     /// Returns the declarations that `user` refers to.
@@ -147,7 +148,7 @@ impl Interface {
     pub(crate) fn variables_at(
         &self,
         user: &Declaration,
-        file: usize,
+        file: FileId,
         span: Span,
     ) -> Vec<&Declaration> {
         let mut declarations = self.declarations_at(user, file, span);
@@ -159,7 +160,7 @@ impl Interface {
     pub(crate) fn declarations_at(
         &self,
         user: &Declaration,
-        file: usize,
+        file: FileId,
         span: Span,
     ) -> Vec<&Declaration> {
         let edges = self.graph.references(user.id).iter();

@@ -1,6 +1,6 @@
 //! Detects modules that are written for Terraform before 1.0, whose rules for values are different.
 
-use super::checker::Finding;
+use super::reporter::Finding;
 use crate::db::Files;
 use crate::messages::unknown_function;
 use crate::terraform::model::{Module, Requirements, callers, pinned_version, reachable};

@@ -8,11 +8,12 @@ mod block_references;
 mod bodies;
 mod body_rules;
 mod calls;
-mod checker;
 mod context;
 mod custom;
 mod cycles;
 mod directories;
+mod evaluator;
+mod facts;
 mod fileset;
 mod ignored_changes;
 mod input;
@@ -20,43 +21,50 @@ mod inputs;
 mod interface;
 mod legacy;
 mod named_attributes;
-mod problems;
 mod provider_schemas;
 mod query;
 mod read_files;
+mod recorder;
 mod references;
 mod repetition;
+mod reporter;
 mod resources;
 mod scenarios;
 mod secrets;
 mod template_source;
 mod test_files;
+mod validation;
 mod value_rules;
 mod variables;
+mod walk;
 
 pub(crate) use crate::types::STANDARD_FUNCTIONS as FUNCTIONS;
+pub(crate) use inputs::Written;
 pub(crate) use interface::Interface;
 pub(crate) use query::{Position, type_at, type_of};
+pub(crate) use reporter::{InstanceId, Reporter};
 pub(crate) use scenarios::{
     CauseSearch, Evaluation, Plans, Purpose, ScenarioResults, evaluated_callers,
     failures_with_defaults, values_in_scenarios,
 };
 
-use super::model::{Declaration, Module, ModuleFile, Sources, callers};
+use super::model::{Declaration, Module, ModuleFile, Sources};
 use super::providers::Matches;
 use crate::db::{Derived, Files};
-use crate::diagnostic::{FileDiagnostic, Severity};
+use crate::diagnostic::Severity;
+use crate::id::{DeclarationId, FileId};
 use crate::messages::invalid_reference;
 use crate::omission::Omissions;
 use crate::providers::Member;
 use crate::span::{Areas, Span};
 use crate::syntax::document::Node;
 use crate::types::{Functions, STANDARD_TABLE, Type, TypeTable, infer_constant};
-use checker::{Checker, Finding, GivenValues};
+use facts::Facts;
 use foldhash::HashSet;
-use std::cell::LazyCell;
+use reporter::Finding;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
+use validation::GivenValues;
 
 /// The [`FUNCTIONS`] with a `contains` that rejects `null`, as before Terraform 1.16 and OpenTofu 1.13.
 pub(crate) static OLDER_FUNCTIONS: LazyLock<Functions> =
@@ -71,22 +79,20 @@ static EXPERIMENTAL_FUNCTIONS: LazyLock<Functions> = LazyLock::new(|| {
 pub(crate) struct Typing {
     pub(crate) interface: Arc<Interface>,
     pub(crate) types: TypeTable,
-    /// For each declaration, its schema if it is a resource of a known provider.
-    pub(crate) schemas: Vec<Option<Arc<Member>>>,
     /// For each file, the spans of the secret values.
     pub(crate) secrets: Vec<Vec<Span>>,
     /// The data files and templates that were read, each with the id of the declaration that reads it.
-    pub(crate) read_files: Vec<(usize, PathBuf)>,
+    pub(crate) read_files: Vec<(DeclarationId, PathBuf)>,
     pub(crate) omissions: Omissions,
     findings: Vec<Finding>,
     /// For each file, the values that Terraform may never look at: those in `dynamic` blocks that may
     /// have no elements, and in unused providers.
     optional: Vec<Areas>,
 
-    // The state of the checker from which scenarios start; see the fields of `Checker` with these names.
+    // What the evaluation of scenarios starts from.
     declaration_values: Vec<Option<Type>>,
     given: GivenValues,
-    with_known_instances: HashSet<usize>,
+    with_known_instances: HashSet<DeclarationId>,
     matches: Matches,
     is_confidential: Vec<bool>,
     /// The part of the step budget that inference has not spent.
@@ -99,7 +105,7 @@ impl Derived for Typing {
     }
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self::new(&files.get(directory), files)
+        recorder::infer_module(&files.get(directory), files)
     }
 }
 
@@ -109,20 +115,19 @@ impl Typing {
         self.steps_left > 0
     }
 
-    fn new(module: &Arc<Module>, files: Files<'_>) -> Self {
-        let sources = Sources::new(module, files);
-        let mut checker = Checker::new(&sources, files);
-        checker.run();
-        checker.finish(module)
-    }
-
     /// Returns the types of a module, which are shared unless Terragrunt adds files to it.
     pub(crate) fn of(module: &Arc<Module>, files: Files<'_>) -> Arc<Self> {
         if module.files.iter().all(ModuleFile::is_own) {
             files.get(&module.directory)
         } else {
-            Arc::new(Self::new(module, files))
+            Arc::new(recorder::infer_module(module, files))
         }
+    }
+
+    fn facts<'m>(&'m self, sources: &'m Sources<'m>, files: Files<'m>) -> Facts<'m> {
+        let Self { matches, is_confidential, interface, .. } = self;
+        let called = &interface.graph.called;
+        Facts { module: sources.module, sources, files, matches, called, is_confidential }
     }
 
     /// Returns what is known about the value of an attribute whatever the inputs of the module are.
@@ -133,7 +138,7 @@ impl Typing {
     }
 
     /// Checks whether a mistake is reported at a place, whatever the inputs are.
-    pub(crate) fn has_mistake_at(&self, file: usize, span: Span) -> bool {
+    pub(crate) fn has_mistake_at(&self, file: FileId, span: Span) -> bool {
         self.findings.iter().any(|finding| finding.overlaps(file, span))
     }
 
@@ -157,6 +162,11 @@ impl Typing {
         Some(self.matches.of_argument(argument)?.member)
     }
 
+    /// Returns the schema of a resource, if its provider is known.
+    pub(crate) fn schema(&self, resource: &Declaration) -> Option<&Member> {
+        Some(self.matches.of_resource(resource)?.member)
+    }
+
     /// Returns the identity of the type of a resource, if its provider defines one.
     pub(crate) fn identity(&self, resource: &Declaration) -> Option<Arc<Member>> {
         self.matches.of_resource(resource)?.identity()
@@ -164,52 +174,7 @@ impl Typing {
 
     /// Returns the severity of an unknown name at a span. It is a warning in a value that Terraform may never
     /// look at, such as an argument of an unused provider.
-    pub(crate) fn severity_at(&self, file: usize, span: Span) -> Severity {
+    pub(crate) fn severity_at(&self, file: FileId, span: Span) -> Severity {
         Severity::warning_if(self.optional[file].around(span).is_some())
     }
-
-    /// Returns the diagnostics for the mistakes, also for those in scenarios. Their severities depend on
-    /// how `module` is run.
-    pub(crate) fn diagnostics(
-        &self,
-        scenarios: &ScenarioResults,
-        module: &Module,
-        files: Files<'_>,
-    ) -> Vec<FileDiagnostic> {
-        let is_root = module.has_backend() || module.is_deployed;
-        // These search the repository, so they are only computed for a finding that needs them.
-        let is_called = LazyCell::new(|| {
-            (!is_root && is_library(module, files)) || !callers(&module.directory, files).is_empty()
-        });
-        let is_legacy = LazyCell::new(|| legacy::is_legacy(module, &self.findings, files));
-
-        let mut diagnostics = Vec::new();
-        for finding in self.findings.iter().chain(&scenarios.findings) {
-            let file = &module.files[finding.file];
-            if !file.is_own() || file.is_broken() || (finding.only_in_root && *is_called) {
-                continue;
-            }
-
-            // A mistake that only a root module can make is a warning unless the module has a backend or
-            // is deployed, since it may still be called from elsewhere. All mistakes in a legacy module
-            // are warnings, since its version of Terraform has different rules.
-            let is_error = finding.diagnostic.severity() == Severity::Error
-                && (is_root || !finding.only_in_root)
-                && !*is_legacy;
-            let diagnostic = finding.diagnostic.clone().at_most(Severity::error_if(is_error));
-            diagnostics.push(FileDiagnostic { file: finding.file, diagnostic });
-        }
-        diagnostics
-    }
-}
-
-/// Checks whether a module is laid out for others to call: it is below `modules`, and configures no provider.
-fn is_library(module: &Module, files: Files<'_>) -> bool {
-    let configures_provider = module
-        .declarations
-        .iter()
-        .filter_map(|declaration| declaration.provider())
-        .any(|block| !block.is_passed);
-    !configures_provider
-        && files.ancestors(&module.directory).skip(1).any(|above| above.ends_with("modules"))
 }

@@ -2,51 +2,53 @@
 //! `replace_triggered_by`, and in the assertions of tests.
 
 use super::block_references::collection_of;
-use super::checker::Checker;
+use super::bodies::add_dependencies;
+use super::evaluator::Evaluator;
 use crate::messages::unknown_attribute;
 use crate::syntax::document::Node;
 use crate::terraform::model::SymbolKind;
 use crate::types::{Certainty, Problem, Reference, Scope, Type, infer_tree};
 
-impl<'m> Checker<'m> {
-    /// Returns the problem of a reference that selects an attribute that its resource does not have.
-    pub(super) fn unknown_attribute_in(&self, reference: &Reference<'_>) -> Option<Problem> {
-        let first = reference.name(0)?;
-        let (resource, address_steps) = match reference.root {
-            "data" => (self.declaration(SymbolKind::Data, &[first, reference.name(1)?])?, 2),
-            type_name => (self.declaration(SymbolKind::Resource, &[type_name, first])?, 1),
-        };
+/// Returns the problem of a reference that selects an attribute that its resource does not have.
+pub(super) fn unknown_attribute_in(
+    evaluator: &Evaluator<'_>,
+    reference: &Reference<'_>,
+) -> Option<Problem> {
+    let first = reference.name(0)?;
+    let (resource, address_steps) = match reference.root {
+        "data" => (evaluator.declaration(SymbolKind::Data, &[first, reference.name(1)?])?, 2),
+        type_name => (evaluator.declaration(SymbolKind::Resource, &[type_name, first])?, 1),
+    };
 
-        let bound = self.bindings.matches.of_resource(resource)?;
-        let instances = resource.repetition.map(collection_of);
-        let steps = &reference.steps[address_steps..];
-        let diagnostic = bound.schema_fit.follow(bound.member, instances, None, steps).mistake?;
-        if diagnostic.lint != unknown_attribute::NAME {
-            return None;
-        }
-
-        Some(Problem { diagnostic, certainty: Certainty::Possible, is_reported_in_try: false })
+    let bound = evaluator.facts.matches.of_resource(resource)?;
+    let instances = resource.repetition.map(collection_of);
+    let steps = &reference.steps[address_steps..];
+    let diagnostic = bound.schema_fit.follow(bound.member, instances, None, steps).mistake?;
+    if diagnostic.lint != unknown_attribute::NAME {
+        return None;
     }
 
-    /// Checks the attributes in `replace_triggered_by`. Only recent versions of OpenTofu reject unknown ones.
-    pub(super) fn check_triggers(&mut self, list: Node<'m>) {
-        self.add_dependencies(list);
+    Some(Problem::failure(Certainty::Possible, diagnostic))
+}
 
-        for address in list.elements().unwrap_or_default() {
-            if let Some(tree) = list.document().unquoted_tree(address) {
-                let inferred = infer_tree(&mut AttributeScope(self), &tree);
-                self.finish_inference(list, inferred);
-            }
+/// Checks the attributes in `replace_triggered_by`. Only recent versions of OpenTofu reject unknown ones.
+pub(super) fn check_triggers(evaluator: &mut Evaluator<'_>, list: Node<'_>) {
+    add_dependencies(evaluator, list);
+
+    for address in list.elements().unwrap_or_default() {
+        if let Some(tree) = list.document().unquoted_tree(address) {
+            let inferred = infer_tree(&mut AttributeScope(evaluator), &tree);
+            evaluator.finish_inference(list, inferred);
         }
     }
 }
 
 /// A scope that only checks the attributes of resources.
-struct AttributeScope<'a, 'm>(&'a Checker<'m>);
+struct AttributeScope<'a, 'm>(&'a Evaluator<'m>);
 
 impl Scope for AttributeScope<'_, '_> {
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
-        problems.extend(self.0.unknown_attribute_in(reference));
+        problems.extend(unknown_attribute_in(self.0, reference));
         (Type::UNKNOWN, 0)
     }
 }

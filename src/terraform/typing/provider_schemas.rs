@@ -1,16 +1,17 @@
 //! Checks the arguments of resources, and the `identity` of an `import` block, against the schemas of
 //! providers.
 
-use super::checker::Checker;
-use super::inputs::convert_attribute;
+use super::evaluator::Evaluator;
+use super::inputs::Written;
 use super::value_rules::broken_rules;
+use super::walk::Note;
 use crate::messages::{exposed_value, missing_attribute, unknown_attribute};
 use crate::providers::{Leaf, Member, flag};
 use crate::syntax::document::Node;
 use crate::terraform::address::Address;
 use crate::terraform::model::{SymbolKind, callers};
 use crate::terraform::providers::{Bound, SchemaFit};
-use crate::types::{Certainty, Collection, Marks, Problem, Type, convert, is_known_to_fit};
+use crate::types::{Certainty, Collection, Marks, Problem, Type};
 
 /// The flags of arguments that need more checks than that of their type.
 const NEEDS_MORE_CHECKS: u32 = flag::READ_ONLY | flag::DEPRECATED | flag::VALUE_RULES;
@@ -52,169 +53,159 @@ fn is_plainly_valid(member: &Member, value: &Type) -> bool {
         && !member.is(NEEDS_MORE_CHECKS)
 }
 
-impl<'m> Checker<'m> {
-    /// Checks an argument against the schema of its provider. Returns `false`, and checks nothing, if no
-    /// schema defines it.
-    pub(super) fn check_against_provider_schema(&mut self, argument: Node<'m>) -> bool {
-        let Some(Bound { member, .. }) = self.bindings.matches.of_argument(argument) else {
-            return false;
-        };
+/// Checks an argument against the schema of its provider. Returns `false`, and checks nothing, if no
+/// schema defines it.
+pub(super) fn check_against_provider_schema(
+    evaluator: &mut Evaluator<'_>,
+    argument: Node<'_>,
+) -> bool {
+    let Some(bound) = evaluator.facts.matches.of_argument(argument) else { return false };
+    let member = bound.member;
 
-        let is_sensitive = member.contains(flag::SENSITIVE);
-        let value = if accepts_literal(member, argument) {
-            self.infer_unless_literal(argument)
-        } else {
-            self.try_infer(argument)
-        };
-        if is_sensitive {
-            self.add_secret(argument);
-        }
-
-        if let Some(value) = value {
-            let value = if is_sensitive { value.hidden() } else { value };
-            self.check_argument_value(argument, &value);
-        }
-        true
+    let is_sensitive = member.contains(flag::SENSITIVE);
+    let value = if accepts_literal(member, argument) {
+        evaluator.infer_unless_literal(argument)
+    } else {
+        evaluator.try_infer(argument)
+    };
+    if is_sensitive {
+        evaluator.walk.note(Note::Secret(argument));
     }
 
-    /// Reports the problems in the inferred value of an argument, and the use of a deprecated argument.
-    fn check_argument_value(&mut self, argument: Node<'m>, value: &Type) {
-        let Some(bound) = self.bindings.matches.of_argument(argument) else { return };
-        let Bound { schema_fit, member } = bound;
-        if is_plainly_valid(member, value) {
-            return;
-        }
+    if let Some(value) = value {
+        let value = if is_sensitive { value.hidden() } else { value };
+        check_argument_value(evaluator, argument, &value, bound);
+    }
+    true
+}
 
-        let mut problems = self.adjusted_value_problems(argument, value, bound);
-        if problems.is_empty() {
-            problems = broken_rules(argument, value, member, schema_fit);
-        }
-        let deprecation = if member.is(flag::DEPRECATED) && !value.is_null() {
-            // Where a rename would be wrong, the argument is bound to a member without a new name.
-            let can_rename = true;
-            Some(schema_fit.deprecated(argument.name_span(), member, can_rename))
-        } else {
-            None
-        };
-
-        for problem in problems {
-            self.report_problem(problem);
-        }
-        if let Some(deprecation) = deprecation {
-            self.report(deprecation);
-        }
+/// Reports the problems in the inferred value of an argument, and the use of a deprecated argument.
+fn check_argument_value(
+    evaluator: &mut Evaluator<'_>,
+    argument: Node<'_>,
+    value: &Type,
+    bound: Bound<'_>,
+) {
+    let Bound { schema_fit, member } = bound;
+    if is_plainly_valid(member, value) {
+        return;
     }
 
-    /// Returns the [`Self::value_problems`] of an argument, adjusted to how certain it is that the schema
-    /// is that of the provider version in use.
-    fn adjusted_value_problems(
-        &self,
-        argument: Node<'_>,
-        value: &Type,
-        bound: Bound<'_>,
-    ) -> Vec<Problem> {
-        let Bound { schema_fit, member } = bound;
+    let mut problems = adjusted_value_problems(evaluator, argument, value, bound);
+    if problems.is_empty() {
+        problems = broken_rules(argument, value, member, schema_fit);
+    }
+    let deprecation = if member.is(flag::DEPRECATED) && !value.is_null() {
+        // Where a rename would be wrong, the argument is bound to a member without a new name.
+        let can_rename = true;
+        Some(schema_fit.deprecated(argument.name_span(), member, can_rename))
+    } else {
+        None
+    };
 
-        // The argument may be settable in the version in use. A module that supports several versions can
-        // pass it a variable that is `null` by default.
-        if member.is(flag::READ_ONLY) && !value.is_present() && schema_fit.is_uncertain() {
+    for problem in problems {
+        evaluator.report_problem(problem);
+    }
+    if let Some(deprecation) = deprecation {
+        evaluator.report(deprecation);
+    }
+}
+
+/// Returns the [`value_problems`] of an argument, adjusted to how certain it is that the schema
+/// is that of the provider version in use.
+fn adjusted_value_problems(
+    evaluator: &Evaluator<'_>,
+    argument: Node<'_>,
+    value: &Type,
+    bound: Bound<'_>,
+) -> Vec<Problem> {
+    let Bound { schema_fit, member } = bound;
+
+    // The argument may be settable in the version in use. A module that supports several versions can
+    // pass it a variable that is `null` by default.
+    if member.is(flag::READ_ONLY) && !value.is_present() && schema_fit.is_uncertain() {
+        return Vec::new();
+    }
+
+    let mut problems = value_problems(evaluator, argument, value, member);
+    // Keep one problem for each place, since an object can lack dozens of attributes.
+    problems.dedup_by_key(|problem| problem.diagnostic.span);
+
+    let has_wrong_shape = !problems.is_empty()
+        && !member.is(flag::READ_ONLY)
+        && differs_in_shape(value, &member.constraint());
+    let adjust =
+        if has_wrong_shape { SchemaFit::adjust_shape_error } else { SchemaFit::adjust_error };
+    problems
+        .into_iter()
+        .map(|problem| Problem { diagnostic: adjust(schema_fit, problem.diagnostic), ..problem })
+        .collect()
+}
+
+/// Returns the problems in the value of an argument: a required argument is `null`, a read-only one is
+/// set, an ephemeral value would be stored, or the type is wrong.
+fn value_problems(
+    evaluator: &Evaluator<'_>,
+    argument: Node<'_>,
+    value: &Type,
+    member: &Member,
+) -> Vec<Problem> {
+    // Providers only look into nested blocks once all their values are known.
+    let limit = if evaluator.context.depth == 0 { Certainty::Always } else { Certainty::Evaluated };
+    let certainty = Certainty::of(value).min(limit);
+    let failure = |certainty, diagnostic| vec![Problem::failure(certainty, diagnostic)];
+    let owner_kind = evaluator.owner.map(|owner| owner.symbol.kind);
+
+    if value.is_null() {
+        if !member.is(flag::REQUIRED) || owner_kind.is_none() {
             return Vec::new();
         }
-
-        let mut problems = self.value_problems(argument, value, member);
-        // Keep one problem for each place, since an object can lack dozens of attributes.
-        problems.dedup_by_key(|problem| problem.diagnostic.span);
-
-        let has_wrong_shape = !problems.is_empty()
-            && !member.is(flag::READ_ONLY)
-            && differs_in_shape(value, &member.constraint());
-        let adjust =
-            if has_wrong_shape { SchemaFit::adjust_shape_error } else { SchemaFit::adjust_error };
-        problems
-            .into_iter()
-            .map(|problem| Problem {
-                diagnostic: adjust(schema_fit, problem.diagnostic),
-                ..problem
-            })
-            .collect()
+        let diagnostic = missing_attribute::null(argument.value_span(), &member.name);
+        return failure(certainty, diagnostic);
     }
 
-    /// Returns the problems in the value of an argument: a required argument is `null`, a read-only one is
-    /// set, an ephemeral value would be stored, or the type is wrong.
-    fn value_problems(&self, argument: Node<'_>, value: &Type, member: &Member) -> Vec<Problem> {
-        // Providers only look into nested blocks once all their values are known.
-        let limit = if self.context.depth == 0 { Certainty::Always } else { Certainty::Evaluated };
-        let certainty = Certainty::of(value).min(limit);
-        let failure = |certainty, diagnostic| {
-            vec![Problem { diagnostic, certainty, is_reported_in_try: false }]
-        };
-        let owner_kind = self.context.owner.map(|owner| owner.symbol.kind);
+    if member.is(flag::READ_ONLY) {
+        // Setting a read-only argument to `null` is valid. An unknown value may be `null` if a caller
+        // provides it, or if it depends on a test such as `can(…)`.
+        let is_guarded = value.marks().has(Marks::GUARD);
+        let has_callers =
+            || !callers(&evaluator.facts.module.directory, evaluator.facts.files).is_empty();
+        let may_be_null = !value.is_present() && (is_guarded || has_callers());
 
-        if value.is_null() {
-            if !member.is(flag::REQUIRED) || owner_kind.is_none() {
-                return Vec::new();
-            }
-            let diagnostic = missing_attribute::null(argument.value_span(), &member.name);
-            return failure(certainty, diagnostic);
-        }
-
-        if member.is(flag::READ_ONLY) {
-            // Setting a read-only argument to `null` is valid. An unknown value may be `null` if a caller
-            // provides it, or if it depends on a test such as `can(…)`.
-            let is_guarded = value.marks().has(Marks::GUARD);
-            let has_callers = || !callers(&self.module.directory, self.files).is_empty();
-            let may_be_null = !value.is_present() && (is_guarded || has_callers());
-
-            let certainty = if may_be_null { Certainty::Possible } else { certainty };
-            let diagnostic = unknown_attribute::read_only(argument.name_span(), &member.name);
-            return failure(certainty, diagnostic);
-        }
-
-        let is_stored = matches!(owner_kind, Some(SymbolKind::Resource | SymbolKind::Data))
-            && !member.contains(flag::WRITE_ONLY);
-        if value.all_marks().has(Marks::EPHEMERAL) && is_stored {
-            let place = "an argument that is not write-only";
-            return failure(certainty, exposed_value::ephemeral(argument.value_span(), place));
-        }
-
-        if value.is_unknown() {
-            return Vec::new();
-        }
-        let marks = Marks::SENSITIVE.when(member.contains(flag::SENSITIVE));
-        convert_attribute(argument, &value.clone().marked(marks), &member.constraint()).problems
+        let certainty = if may_be_null { Certainty::Possible } else { certainty };
+        let diagnostic = unknown_attribute::read_only(argument.name_span(), &member.name);
+        return failure(certainty, diagnostic);
     }
 
-    /// Checks the `identity` of an `import` block against the resource that `to` names. Returns `None` if
-    /// there is nothing to check.
-    pub(super) fn check_identity(&mut self, import: Node<'m>) -> Option<()> {
-        let attribute = import.attribute("identity")?;
-        let value = self.try_infer(attribute)?;
-
-        let to = Address::of(import.document().text(), import.attribute("to")?.value()?)?;
-        let resource = to.first_object().filter(|object| object.end == to.steps.len())?;
-        let declaration = self.module.symbol(&to.symbol_of(resource))?;
-        let resource = self.bindings.matches.of_resource(declaration)?;
-        let schema_fit = resource.schema_fit.clone();
-        let identity = resource.identity()?;
-
-        for problem in convert_attribute(attribute, &value, &identity.constraint()).problems {
-            let diagnostic = schema_fit.adjust_error(problem.diagnostic);
-            self.report_problem(Problem { diagnostic, ..problem });
-        }
-        Some(())
+    let is_stored = matches!(owner_kind, Some(SymbolKind::Resource | SymbolKind::Data))
+        && !member.contains(flag::WRITE_ONLY);
+    if value.all_marks().has(Marks::EPHEMERAL) && is_stored {
+        let place = "an argument that is not write-only";
+        return failure(certainty, exposed_value::ephemeral(argument.value_span(), place));
     }
 
-    /// Withdraws or confirms the fix of an unknown argument, by whether its value fits the suggested name.
-    pub(super) fn review_suggestion(&mut self, argument: Node<'m>) {
-        let Some(suggestion) = self.bindings.suggestion(argument) else { return };
-        let value = self.infer_without_reporting(argument);
-        let target = suggestion.member.constraint();
-
-        let diagnostic = self.bindings.diagnostic_with(&suggestion);
-        if convert(&value, &target).is_err() {
-            diagnostic.fix_in_words();
-        } else if is_known_to_fit(&value, &target) {
-            diagnostic.confirm_suggestion(&argument.name(), &suggestion.member.name);
-        }
+    if value.is_unknown() {
+        return Vec::new();
     }
+    let marks = Marks::SENSITIVE.when(member.contains(flag::SENSITIVE));
+    Written::of(argument).convert(&value.clone().marked(marks), &member.constraint()).problems
+}
+
+/// Checks the `identity` of an `import` block against the resource that `to` names. Returns `None` if
+/// there is nothing to check.
+pub(super) fn check_identity(evaluator: &mut Evaluator<'_>, import: Node<'_>) -> Option<()> {
+    let attribute = import.attribute("identity")?;
+    let value = evaluator.try_infer(attribute)?;
+
+    let to = Address::of(import.document().text(), import.attribute("to")?.value()?)?;
+    let resource = to.first_object().filter(|object| object.end == to.steps.len())?;
+    let declaration = evaluator.facts.module.symbol(&to.symbol_of(resource))?;
+    let resource = evaluator.facts.matches.of_resource(declaration)?;
+    let identity = resource.identity()?;
+
+    for problem in Written::of(attribute).convert(&value, &identity.constraint()).problems {
+        let diagnostic = resource.schema_fit.adjust_error(problem.diagnostic);
+        evaluator.report_problem(Problem { diagnostic, ..problem });
+    }
+    Some(())
 }

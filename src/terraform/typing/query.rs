@@ -1,49 +1,85 @@
 //! Types at a position in a module, for editors. They also work in files with syntax errors.
 
-use super::checker::Checker;
+use super::calls::called_modules;
 use super::context::Context;
+use super::evaluator::Evaluator;
+use super::facts::Facts;
+use super::secrets::confidential_files;
+use super::validation::{Validated, validate};
+use super::walk::Walk;
 use crate::db::Files;
+use crate::id::{DeclarationId, FileId};
+use crate::providers::Member;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
-use crate::terraform::model::{Module, Sources};
-use crate::types::{Type, infer_tree};
+use crate::terraform::model::{Declaration, Module, Sources};
+use crate::terraform::providers::Bindings;
+use crate::terraform::typing::walk::Note;
+use crate::types::{Type, TypeTable, infer_tree};
 
 /// A position in a module.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Position {
-    pub(crate) file: usize,
+    pub(crate) file: FileId,
     pub(crate) offset: usize,
 }
 
-/// The search for the [`Context`] of a position, which runs along with the checker.
+/// The walk that finds the types and the [`Context`] at a position.
 #[derive(Default)]
-pub(super) struct Query<'m> {
+struct Query {
     position: Position,
-    /// The start of the last attribute that starts before the position.
+    types: TypeTable,
+    /// The start of the last attribute that starts before the position, with its owner and its context.
     start: usize,
-    /// The context of that attribute.
-    context: Context<'m>,
+    owner: Option<DeclarationId>,
+    context: Context,
 }
 
-impl<'m> Query<'m> {
-    /// Records the context of an attribute, if it is the nearest one so far that starts before the position.
-    pub(super) fn enter(&mut self, attribute: Node<'_>, context: &Context<'m>) {
+impl Walk for Query {
+    fn observe(&mut self, file: FileId, span: Span, value: &Type) {
+        self.types.record(file, span, value);
+    }
+
+    fn note(&mut self, note: Note<'_>) {
+        let Note::Attribute { attribute, owner, context } = note else { return };
+        let Position { file, offset } = self.position;
         let start = attribute.name_span().start as usize;
-        if attribute.file == self.position.file
-            && (self.start..=self.position.offset).contains(&start)
-        {
+        if attribute.file == file && (self.start..=offset).contains(&start) {
             self.start = start;
+            self.owner = owner.map(|owner| owner.id);
             self.context = context.clone();
         }
     }
+
+    fn needs_value(&self, _: Node<'_>) -> bool {
+        true
+    }
+
+    /// An editor needs types most while the text is incomplete, so syntax errors do not count.
+    fn trusts(&self, declaration: &Declaration, module: &Module) -> bool {
+        !module.lacks_base(declaration)
+    }
+
+    fn guess_instance(&self, schema: &Member) -> Option<Type> {
+        Some(schema.value())
+    }
 }
 
-/// Infers the types of a module, and records the context of `position` on the way.
-fn run_checker<'m>(sources: &'m Sources<'m>, files: Files<'m>, position: Position) -> Checker<'m> {
-    let mut checker = Checker::new(sources, files);
-    checker.query = Some(Query { position, ..Query::default() });
-    checker.run();
-    checker
+/// Validates a module with a [`Query`], and passes the results to `answer`.
+fn ask<T>(
+    module: &Module,
+    files: Files<'_>,
+    position: Position,
+    answer: impl FnOnce(&Facts<'_>, Validated, Query) -> T,
+) -> T {
+    let sources = &Sources::new(module, files);
+    let matches = &Bindings::new(sources, files).matches;
+    let (called, _) = &called_modules(module, files);
+    let is_confidential = &confidential_files(module, files);
+    let facts = Facts { module, sources, files, matches, called, is_confidential };
+
+    let mut query = Query { position, ..Query::default() };
+    answer(&facts, validate(&facts, &mut query), query)
 }
 
 /// Returns the smallest expression at a position with its type: for the `b` in `var.a.b.c`, it is
@@ -53,21 +89,20 @@ pub(crate) fn type_at(
     files: Files<'_>,
     position: Position,
 ) -> Option<(Span, Type)> {
-    let sources = Sources::new(module, files);
-    let checker = run_checker(&sources, files, position);
+    let (validated, query) = ask(module, files, position, |_, validated, query| (validated, query));
 
     let named = module.declarations.iter().find(|declaration| {
         declaration.file == position.file && declaration.name.contains(position.offset)
     });
     if let Some(declaration) = named {
-        let of = match &checker.inputs[declaration.id] {
+        let of = match &validated.inputs[declaration.id] {
             Some(variable) => &variable.constraint,
-            None => checker.declaration_values[declaration.id].as_ref()?,
+            None => validated.values.of[declaration.id].as_ref()?,
         };
         return Some((declaration.name, of.clone()));
     }
 
-    let (span, of) = checker.types.innermost(position.file, position.offset)?;
+    let (span, of) = query.types.innermost(position.file, position.offset)?;
     Some((span, of.clone()))
 }
 
@@ -79,10 +114,14 @@ pub(crate) fn type_of(
     source: &str,
 ) -> Option<Type> {
     let tree = ValueTree::of_text(source)?;
-    let sources = Sources::new(module, files);
-    let mut checker = run_checker(&sources, files, position);
-
-    checker.file = position.file;
-    checker.context = checker.query.as_ref()?.context.clone();
-    Some(infer_tree(&mut checker, &tree).of)
+    ask(module, files, position, |facts, validated, mut query| {
+        let owner = query.owner.map(|id| &module.declarations[id]);
+        let context = query.context.clone();
+        let (value, _) = Evaluator::run(facts, &validated.values, &mut query, owner, |evaluator| {
+            evaluator.file = position.file;
+            evaluator.context = context;
+            infer_tree(evaluator, &tree).of
+        });
+        Some(value)
+    })
 }

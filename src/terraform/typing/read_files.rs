@@ -1,107 +1,112 @@
 //! Finds the files that functions such as `file` and `templatefile` read, and decides whether a file that
 //! does not exist is reported as missing.
 
-use super::checker::Checker;
 use super::context::Section;
-use super::directories::{ROOT, split_path};
+use super::directories::{ROOT, directory_of, split_path};
+use super::evaluator::Evaluator;
+use super::walk::Note;
 use crate::db::{EntryKind, SMALL_FILE};
 use crate::terraform::model::{Module, callers, reachable};
-use crate::types::{File, FileRequest, Scope, Type};
+use crate::types::{File, FileRequest, Type};
 use std::path::{Path, PathBuf};
 
-impl Checker<'_> {
-    /// Returns the file that a function such as `file` or `templatefile` reads from `path`, or `None` if
-    /// nothing is known about it. Records the files that it reads in [`Checker::read_files`].
-    pub(super) fn find_file(&mut self, path: &Type, request: FileRequest) -> Option<File> {
-        let (base, relative) = split_path(path)?;
-        if self.context.section == Section::Test {
+/// Returns the file that a function such as `file` or `templatefile` reads from `path`, or `None` if
+/// nothing is known about it.
+pub(super) fn find_file(
+    evaluator: &mut Evaluator<'_>,
+    path: &Type,
+    request: FileRequest,
+) -> Option<File> {
+    let (base, relative) = split_path(path)?;
+    if evaluator.context.section == Section::Test {
+        return None;
+    }
+
+    // In a called module, a path without `path.module` starts in the directory of whichever root module
+    // runs it. Without a scenario, that is not known, so the file cannot be read.
+    let Some(directory) = &directory_of(evaluator, base) else {
+        // A scenario only reports a missing file in a directory that is known to exist; see below.
+        let is_missing = base == ROOT
+            && !evaluator.walk.has_inputs()
+            && is_missing_in_all_roots(evaluator, relative);
+        return is_missing.then_some(File::Missing);
+    };
+
+    let Some(located) = evaluator.facts.files.locate(directory, relative) else {
+        // A scenario only reports a missing file if its directory exists. Otherwise a build may create
+        // the directory, or the module may be run from a different working directory.
+        if evaluator.walk.has_inputs()
+            && evaluator.facts.files.directory(directory, relative.parent()?).is_none()
+        {
             return None;
         }
-
-        // In a called module, a path without `path.module` starts in the directory of whichever root module
-        // runs it. Without a scenario, that is not known, so the file cannot be read.
-        let Some(directory) = &self.directory_of(base) else {
-            // A scenario only reports a missing file in a directory that is known to exist; see below.
-            let is_missing =
-                base == ROOT && !self.is_planning() && self.is_missing_in_all_roots(relative);
-            return is_missing.then_some(File::Missing);
-        };
-
-        let Some(located) = self.files.locate(directory, relative) else {
-            // A scenario only reports a missing file if its directory exists. Otherwise a build may create
-            // the directory, or the module may be run from a different working directory.
-            if self.is_planning() && self.files.directory(directory, relative.parent()?).is_none() {
-                return None;
-            }
-            if self.is_created_later(directory, relative) {
-                return None;
-            }
-            return Some(File::Missing);
-        };
-
-        let (path, EntryKind::File) = located else { return None };
-        match request {
-            FileRequest::Text => {
-                self.add_read_file(&path);
-                let text = self.files.text_up_to(&path, File::MAX_TEXT_SIZE);
-                if text.is_none() {
-                    self.record_skipped_file("a data file is too large, or cannot be read");
-                }
-                text.map(File::Text)
-            }
-            FileRequest::Template => {
-                self.add_read_file(&path);
-                Some(File::Template(self.files.get(&path)))
-            }
-            FileRequest::Existence => None,
+        if is_created_later(evaluator, directory, relative) {
+            return None;
         }
-    }
+        return Some(File::Missing);
+    };
 
-    /// Records that the current declaration reads a file. Files that only a scenario reads are left out.
-    fn add_read_file(&mut self, path: &Path) {
-        if !self.is_planning()
-            && let Some(owner) = self.context.owner
-        {
-            self.read_files.push((owner.id, path.to_owned()));
+    let (path, EntryKind::File) = located else { return None };
+    match request {
+        FileRequest::Text => {
+            add_read_file(evaluator, &path);
+            let text = evaluator.facts.files.text_up_to(&path, File::MAX_TEXT_SIZE);
+            if text.is_none() {
+                evaluator.omit("a data file is too large, or cannot be read");
+            }
+            text.map(File::Text)
         }
-    }
-
-    /// Returns whether a file is missing in every root module that runs this module.
-    fn is_missing_in_all_roots(&self, relative: &Path) -> bool {
-        if self.may_be_in_git_submodule(relative) {
-            return false;
+        FileRequest::Template => {
+            add_read_file(evaluator, &path);
+            Some(File::Template(evaluator.facts.files.get(&path)))
         }
+        FileRequest::Existence => None,
+    }
+}
 
-        let files = self.files;
-        let is_root = |directory: &PathBuf| {
-            callers(directory, files).is_empty()
-                || files.get::<Module>(directory).has_backend()
-                || (self.module.is_deployed && *directory == self.module.directory)
-        };
-        let is_missing = |root: PathBuf| {
-            files.locate(&root, relative).is_none() && !self.is_created_later(&root, relative)
-        };
+/// Records that the current declaration reads a file.
+fn add_read_file(evaluator: &mut Evaluator<'_>, path: &Path) {
+    if let Some(owner) = evaluator.owner {
+        evaluator.walk.note(Note::ReadFile(owner.id, path));
+    }
+}
 
-        let users = reachable(&self.module.directory, |directory| callers(directory, files));
-        users.filter(is_root).all(is_missing)
+/// Returns whether a file is missing in every root module that runs this module.
+fn is_missing_in_all_roots(evaluator: &Evaluator<'_>, relative: &Path) -> bool {
+    if may_be_in_git_submodule(evaluator, relative) {
+        return false;
     }
 
-    /// Returns whether a component of a path has the name of a Git submodule, which is empty until it is
-    /// checked out.
-    fn may_be_in_git_submodule(&self, relative: &Path) -> bool {
-        let repository = self.files.repository(&self.module.directory);
-        let Some(path) = self.files.file(&repository, ".gitmodules") else { return false };
-        let Some(text) = self.files.text_up_to(&path, SMALL_FILE) else { return false };
+    let files = evaluator.facts.files;
+    let is_root = |directory: &PathBuf| {
+        callers(directory, files).is_empty()
+            || files.get::<Module>(directory).has_backend()
+            || (evaluator.facts.module.is_deployed
+                && *directory == evaluator.facts.module.directory)
+    };
+    let is_missing = |root: PathBuf| {
+        files.locate(&root, relative).is_none() && !is_created_later(evaluator, &root, relative)
+    };
 
-        text.lines()
-            .filter_map(|line| line.trim().strip_prefix("path = "))
-            .filter_map(|submodule| Path::new(submodule).file_name())
-            .any(|submodule| relative.iter().any(|name| name == submodule))
-    }
+    let users = reachable(&evaluator.facts.module.directory, |directory| callers(directory, files));
+    users.filter(is_root).all(is_missing)
+}
 
-    /// Checks whether a file that does not exist is a product of a build or of `terraform init`.
-    fn is_created_later(&self, directory: &Path, relative: &Path) -> bool {
-        relative.iter().any(|name| name == ".terraform")
-            || self.files.is_build_product(directory, relative)
-    }
+/// Returns whether a component of a path has the name of a Git submodule, which is empty until it is
+/// checked out.
+fn may_be_in_git_submodule(evaluator: &Evaluator<'_>, relative: &Path) -> bool {
+    let repository = evaluator.facts.files.repository(&evaluator.facts.module.directory);
+    let Some(path) = evaluator.facts.files.file(&repository, ".gitmodules") else { return false };
+    let Some(text) = evaluator.facts.files.text_up_to(&path, SMALL_FILE) else { return false };
+
+    text.lines()
+        .filter_map(|line| line.trim().strip_prefix("path = "))
+        .filter_map(|submodule| Path::new(submodule).file_name())
+        .any(|submodule| relative.iter().any(|name| name == submodule))
+}
+
+/// Checks whether a file that does not exist is a product of a build or of `terraform init`.
+fn is_created_later(evaluator: &Evaluator<'_>, directory: &Path, relative: &Path) -> bool {
+    relative.iter().any(|name| name == ".terraform")
+        || evaluator.facts.files.is_build_product(directory, relative)
 }

@@ -1,38 +1,43 @@
 //! Resolves the references in the expressions of a module, such as `var.name` and `each.key`.
 
-use super::checker::Checker;
+use super::block_references::{resolve_block, resolve_resource_instance};
 use super::context::Section;
+use super::cycles::add_edge;
 use super::directories::{MODULE, ROOT};
+use super::evaluator::Evaluator;
+use super::fileset::evaluate_fileset;
+use super::read_files::find_file;
+use super::test_files::problem_in_test;
 use super::{EXPERIMENTAL_FUNCTIONS, FUNCTIONS};
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::unknown_attribute;
-use crate::omission::OmissionKind;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::terraform::identifiers;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::providers;
+use crate::terraform::providers::Providers;
 use crate::types::{
     File, FileRequest, Functions, Marks, Problem, Reference, Scope, Step, StepBudget, Type,
 };
 use hcl_edit::expr::{Expression, FuncCall};
 use std::rc::Rc;
 
-impl Scope for Checker<'_> {
+impl Scope for Evaluator<'_> {
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
         self.reference_counts.total += 1;
         let root = reference.root;
 
         // The iterator of the innermost `dynamic` block shadows all other names.
         if let Some(iterator) =
-            self.context.iterators.iter().rfind(|iterator| iterator.name == root)
+            self.context.iterators.iter().rfind(|iterator| *iterator.name == *root)
         {
             return (iterator.of.clone(), 0);
         }
 
         if self.context.section == Section::Test {
-            problems.extend(self.problem_in_test(reference));
+            problems.extend(problem_in_test(self, reference));
             return (Type::UNKNOWN, 0);
         }
 
@@ -46,26 +51,30 @@ impl Scope for Checker<'_> {
             "resource" => (SymbolKind::Resource, 2),
             "caller" | "self" if self.context.is_in_action => return (Type::UNKNOWN, 0),
             "symbols" if reference.name(1).is_some() => return (Type::UNKNOWN, 0),
-            "self" => return (self.resolve_self(reference, problems), 0),
+            "self" => return (resolve_self(self, reference, problems), 0),
             "each" | "count" | "path" | "terraform" | "tofu" => {
-                return (self.resolve_built_in(reference), 1);
+                return (resolve_built_in(self, reference), 1);
             }
             // Any other root is the type of a resource, as in `aws_vpc.main`.
             _ => (SymbolKind::Resource, 1),
         };
 
-        match self.resolve_symbol(kind, reference, address_steps, problems) {
+        match resolve_symbol(self, kind, reference, address_steps, problems) {
             Some(value) => (value, address_steps),
             None => (Type::UNKNOWN, 0),
         }
     }
 
     fn budget(&self) -> Option<Rc<StepBudget>> {
-        Some(Rc::clone(&self.budget))
+        Some(Rc::clone(&self.values.budget))
     }
 
     fn functions(&self) -> Option<&'static Functions> {
-        Some(if self.sources.has_experiments() { &EXPERIMENTAL_FUNCTIONS } else { &FUNCTIONS })
+        Some(if self.facts.sources.has_experiments() {
+            &EXPERIMENTAL_FUNCTIONS
+        } else {
+            &FUNCTIONS
+        })
     }
 
     fn check_unknown_call(
@@ -75,30 +84,27 @@ impl Scope for Checker<'_> {
         arguments: &[(Type, Span)],
         problems: &mut Vec<Problem>,
     ) -> Option<Type> {
-        providers::check_call(&mut self.bindings.providers, call, name, arguments, problems)
+        let mut providers = Providers::new(self.facts.module, self.facts.files);
+        providers::check_call(&mut providers, call, name, arguments, problems)
     }
 
     fn evaluate_call(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
         match (call.name.name.as_str(), arguments) {
-            ("fileset", [directory, pattern]) => self.evaluate_fileset(directory, pattern),
+            ("fileset", [directory, pattern]) => evaluate_fileset(self, directory, pattern),
             _ => None,
         }
     }
 
     fn file(&mut self, path: &Type, request: FileRequest) -> File {
-        let file = self.find_file(path, request).unwrap_or(File::Unknown);
+        let file = find_file(self, path, request).unwrap_or(File::Unknown);
         if matches!(&file, File::Template(template) if template.is_unread()) {
-            self.omissions.add(
-                OmissionKind::Values,
-                "a template is too large, or cannot be read",
-                None,
-            );
+            self.omit("a template is too large, or cannot be read");
         }
         file
     }
 
     fn record_skipped_file(&mut self, reason: &'static str) {
-        self.omissions.add(OmissionKind::Values, reason, None);
+        self.omit(reason);
     }
 
     fn is_never_empty(&self, root: &str, steps: &[Step<'_>]) -> bool {
@@ -110,174 +116,169 @@ impl Scope for Checker<'_> {
     }
 
     fn is_planning(&self) -> bool {
-        self.focus.is_some()
+        self.walk.has_inputs()
     }
 
     fn observe(&mut self, span: Span, of: &Type) {
-        if let Some(focus) = &mut self.focus {
-            focus.has_secret |= of.all_marks().has(Marks::CONFIDENTIAL);
-            if let Some(observed) = &mut focus.observed {
-                observed.record(self.file, span, of);
-            }
-        } else if self.context.section != Section::Addresses {
-            self.types.record(self.file, span, of);
+        if self.context.section != Section::Addresses {
+            self.walk.observe(self.file, span, of);
         }
     }
 }
 
-impl<'m> Checker<'m> {
-    /// Returns the value of the symbol whose address ends after `address_steps` steps of a reference.
-    fn resolve_symbol(
-        &mut self,
-        kind: SymbolKind,
-        reference: &Reference<'_>,
-        address_steps: usize,
-        problems: &mut Vec<Problem>,
-    ) -> Option<Type> {
-        let declaration = self.referenced_declaration(kind, reference, address_steps)?;
-        if self.context.section == Section::BeforeDestroy {
-            let address = reference.span_to(address_steps);
-            self.report(invalid_reference::in_destroy_provisioner(address));
-            return None;
-        }
-
-        if self.context.is_in(declaration) {
-            self.reference_counts.to_owner += 1;
-        }
-        self.add_edge(declaration, reference, address_steps);
-
-        if !matches!(kind, SymbolKind::Variable | SymbolKind::Local) {
-            return Some(self.resolve_block(declaration, reference, address_steps, problems));
-        }
-        if let Some(value) = &self.declaration_values[declaration.id] {
-            return Some(value.clone());
-        }
-
-        // The local value is not inferred yet. `infer_local` infers it, and then the current value again.
-        self.pending.push(declaration.id);
-        Some(Type::UNKNOWN)
+/// Returns the value of the symbol whose address ends after `address_steps` steps of a reference.
+fn resolve_symbol(
+    evaluator: &mut Evaluator<'_>,
+    kind: SymbolKind,
+    reference: &Reference<'_>,
+    address_steps: usize,
+    problems: &mut Vec<Problem>,
+) -> Option<Type> {
+    let declaration = referenced_declaration(evaluator, kind, reference, address_steps)?;
+    if evaluator.context.section == Section::BeforeDestroy {
+        let address = reference.span_to(address_steps);
+        evaluator.report(invalid_reference::in_destroy_provisioner(address));
+        return None;
     }
 
-    /// Returns the declaration that a reference names. Reports an incomplete address, such as `var` alone.
-    fn referenced_declaration(
-        &mut self,
-        kind: SymbolKind,
-        reference: &Reference<'_>,
-        address_steps: usize,
-    ) -> Option<&'m Declaration> {
-        let root = reference.root;
-        // The type of a resource is a step in `data.aws_ami.main`, and the root in `aws_vpc.main`.
-        let has_type_step = address_steps == 2;
-        let root_is_type = kind == SymbolKind::Resource && !has_type_step;
+    if evaluator.is_in(declaration) {
+        evaluator.reference_counts.to_owner += 1;
+    }
+    add_edge(evaluator, declaration, reference, address_steps);
 
-        match (reference.name(0), reference.name(1)) {
-            (Some(type_name), Some(name)) if has_type_step => {
-                self.declaration(kind, &[type_name, name])
-            }
-            (Some(name), _) if root_is_type => self.declaration(kind, &[root, name]),
-            (Some(name), _) if !has_type_step => self.declaration(kind, &[name]),
-            _ if root_is_type => {
-                self.report(self.bare_name_diagnostic(reference));
-                None
-            }
-            _ => {
-                self.report(invalid_reference::incomplete(reference.span, root, has_type_step));
-                None
-            }
+    if !matches!(kind, SymbolKind::Variable | SymbolKind::Local) {
+        return Some(resolve_block(evaluator, declaration, reference, address_steps, problems));
+    }
+
+    // In a cycle, a local value is not inferred yet.
+    Some(evaluator.values.of[declaration.id].clone().unwrap_or(Type::UNKNOWN))
+}
+
+/// Returns the declaration that a reference names. Reports an incomplete address, such as `var` alone.
+fn referenced_declaration<'a>(
+    evaluator: &mut Evaluator<'a>,
+    kind: SymbolKind,
+    reference: &Reference<'_>,
+    address_steps: usize,
+) -> Option<&'a Declaration> {
+    let root = reference.root;
+    // The type of a resource is a step in `data.aws_ami.main`, and the root in `aws_vpc.main`.
+    let has_type_step = address_steps == 2;
+    let root_is_type = kind == SymbolKind::Resource && !has_type_step;
+
+    match (reference.name(0), reference.name(1)) {
+        (Some(type_name), Some(name)) if has_type_step => {
+            evaluator.declaration(kind, &[type_name, name])
+        }
+        (Some(name), _) if root_is_type => evaluator.declaration(kind, &[root, name]),
+        (Some(name), _) if !has_type_step => evaluator.declaration(kind, &[name]),
+        _ if root_is_type => {
+            evaluator.report(bare_name_diagnostic(evaluator, reference));
+            None
+        }
+        _ => {
+            evaluator.report(invalid_reference::incomplete(reference.span, root, has_type_step));
+            None
         }
     }
+}
 
-    /// Reports an invalid reference, and returns its type.
-    pub(super) fn report_invalid(&mut self, diagnostic: Diagnostic) -> Type {
-        self.report(diagnostic);
-        Type::UNKNOWN
+/// Reports an invalid reference, and returns its type.
+pub(super) fn report_invalid(evaluator: &mut Evaluator<'_>, diagnostic: Diagnostic) -> Type {
+    evaluator.report(diagnostic);
+    Type::UNKNOWN
+}
+
+/// Returns the value of `self`, or reports that it is not available here.
+fn resolve_self(
+    evaluator: &mut Evaluator<'_>,
+    reference: &Reference<'_>,
+    problems: &mut Vec<Problem>,
+) -> Type {
+    let has_self = matches!(
+        evaluator.context.section,
+        Section::Postcondition | Section::AfterApply | Section::BeforeDestroy
+    );
+    match evaluator.owner {
+        Some(resource) if has_self => {
+            resolve_resource_instance(evaluator, resource, reference, 0, problems)
+        }
+        _ => report_invalid(evaluator, invalid_reference::misplaced_self(reference.span)),
     }
+}
 
-    /// Returns the value of `self`, or reports that it is not available here.
-    fn resolve_self(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> Type {
-        let has_self = matches!(
-            self.context.section,
-            Section::Postcondition | Section::AfterApply | Section::BeforeDestroy
+/// Returns the value of an attribute of `each`, `count`, `path`, `terraform` or `tofu`.
+fn resolve_built_in(evaluator: &mut Evaluator<'_>, reference: &Reference<'_>) -> Type {
+    let root = reference.root;
+    let span = reference.span_to(1);
+    let Some(name) = reference.name(0) else {
+        return report_invalid(
+            evaluator,
+            invalid_reference::incomplete(reference.span, root, false),
         );
-        match self.context.owner {
-            Some(resource) if has_self => {
-                self.resolve_resource_instance(resource, reference, 0, problems)
-            }
-            _ => self.report_invalid(invalid_reference::misplaced_self(reference.span)),
+    };
+
+    match (root, name) {
+        ("each", "value") if evaluator.context.section == Section::BeforeDestroy => {
+            report_invalid(evaluator, invalid_reference::in_destroy_provisioner(span))
         }
-    }
-
-    /// Returns the value of an attribute of `each`, `count`, `path`, `terraform` or `tofu`.
-    fn resolve_built_in(&mut self, reference: &Reference<'_>) -> Type {
-        let root = reference.root;
-        let span = reference.span_to(1);
-        let Some(name) = reference.name(0) else {
-            return self.report_invalid(invalid_reference::incomplete(reference.span, root, false));
-        };
-
-        match (root, name) {
-            ("each", "value") if self.context.section == Section::BeforeDestroy => {
-                self.report_invalid(invalid_reference::in_destroy_provisioner(span))
+        ("each", "key" | "value") => {
+            if let Some(each) = &evaluator.context.each
+                && let Some(value) = each.field(name)
+            {
+                return value.clone().marked(each.marks());
             }
-            ("each", "key" | "value") => {
-                if let Some(each) = &self.context.each
-                    && let Some(value) = each.field(name)
-                {
-                    return value.clone().marked(each.marks());
-                }
 
-                let available = match self.context.iterators.last() {
-                    Some(iterator) => Some(&*iterator.name),
-                    None if self.context.index.is_some() => Some("count.index"),
-                    None => None,
-                };
-                self.report_invalid(invalid_reference::not_repeated(
-                    span, "each", "for_each", available,
-                ))
-            }
-            ("count", "index") => {
-                if let Some(index) = &self.context.index {
-                    return index.clone();
-                }
-
-                let available = self.context.each.is_some().then_some("each.key");
-                self.report_invalid(invalid_reference::not_repeated(
-                    span,
-                    "count.index",
-                    "count",
-                    available,
-                ))
-            }
-            ("path", "module") => Type::gap(MODULE),
-            ("path", "root") => Type::gap(ROOT),
-            ("path", "cwd") | ("terraform" | "tofu", "workspace") => Type::STRING,
-            ("terraform" | "tofu", "applying") => Type::BOOL.marked(Marks::EPHEMERAL),
-            _ => self.report_invalid(unknown_built_in(root, name, reference.steps[0].span)),
+            let available = match evaluator.context.iterators.last() {
+                Some(iterator) => Some(&*iterator.name),
+                None if evaluator.context.index.is_some() => Some("count.index"),
+                None => None,
+            };
+            report_invalid(
+                evaluator,
+                invalid_reference::not_repeated(span, "each", "for_each", available),
+            )
         }
+        ("count", "index") => {
+            if let Some(index) = &evaluator.context.index {
+                return index.clone();
+            }
+
+            let available = evaluator.context.each.is_some().then_some("each.key");
+            report_invalid(
+                evaluator,
+                invalid_reference::not_repeated(span, "count.index", "count", available),
+            )
+        }
+        ("path", "module") => Type::gap(MODULE),
+        ("path", "root") => Type::gap(ROOT),
+        ("path", "cwd") | ("terraform" | "tofu", "workspace") => Type::STRING,
+        ("terraform" | "tofu", "applying") => Type::BOOL.marked(Marks::EPHEMERAL),
+        _ => report_invalid(evaluator, unknown_built_in(root, name, reference.steps[0].span)),
     }
+}
 
-    /// Returns the diagnostic for a single name that is not defined. For `region`, it suggests a
-    /// declaration such as `var.region`, or else a similar name that is in scope.
-    fn bare_name_diagnostic(&self, reference: &Reference<'_>) -> Diagnostic {
-        let Reference { root, span, .. } = *reference;
-        let kinds = [SymbolKind::Variable, SymbolKind::Local, SymbolKind::Module];
-        let declared = kinds
-            .into_iter()
-            .filter_map(|kind| self.declaration(kind, &[root]))
-            .find(|declaration| !self.context.is_in(declaration));
+/// Returns the diagnostic for a single name that is not defined. For `region`, it suggests a
+/// declaration such as `var.region`, or else a similar name that is in scope.
+fn bare_name_diagnostic(evaluator: &Evaluator<'_>, reference: &Reference<'_>) -> Diagnostic {
+    let Reference { root, span, .. } = *reference;
+    let kinds = [SymbolKind::Variable, SymbolKind::Local, SymbolKind::Module];
+    let declared = kinds
+        .into_iter()
+        .filter_map(|kind| evaluator.declaration(kind, &[root]))
+        .find(|declaration| !evaluator.is_in(declaration));
 
-        let loop_variables = reference.bound.iter().map(|(name, _)| *name);
-        let iterators = self.context.iterators.iter().map(|iterator| &*iterator.name);
-        let names: Vec<&str> =
-            loop_variables.chain(iterators).chain(["true", "false", "null"]).collect();
-        let suggestion = declared
-            .map(|declaration| &*declaration.symbol.address)
-            .or_else(|| similar_name(root, &names));
+    let loop_variables = reference.bound.iter().map(|(name, _)| *name);
+    let iterators = evaluator.context.iterators.iter().map(|iterator| &*iterator.name);
+    let names: Vec<&str> =
+        loop_variables.chain(iterators).chain(["true", "false", "null"]).collect();
+    let suggestion = declared
+        .map(|declaration| &*declaration.symbol.address)
+        .or_else(|| similar_name(root, &names));
 
-        let before = self.sources.text(self.file).get(..span.start as usize);
-        let starts_interpolation = before.is_some_and(|before| before.trim_end().ends_with("${"));
-        invalid_reference::bare_name(span, root, suggestion, starts_interpolation)
-    }
+    let before = evaluator.facts.sources.text(evaluator.file).get(..span.start as usize);
+    let starts_interpolation = before.is_some_and(|before| before.trim_end().ends_with("${"));
+    invalid_reference::bare_name(span, root, suggestion, starts_interpolation)
 }
 
 /// Returns the diagnostic for an attribute that `each`, `count`, `path` or `terraform` does not have.

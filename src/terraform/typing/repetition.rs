@@ -1,15 +1,16 @@
 //! Checks the values of `count` and `for_each`, and gives `count.index`, `each` and the iterators of `dynamic`
 //! blocks their types.
 
-use super::checker::{Checker, find};
 use super::context::Occasions;
 use super::cycles::Carrier;
+use super::evaluator::{Evaluator, find};
+use super::walk::Note;
 use crate::eval::Number;
 use crate::messages::{exposed_value, invalid_repetition, late_repetition};
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::token::TokenKind;
-use crate::types::{Certainty, Collection, Field, Marks, Scope, Shape, Type, convert};
+use crate::types::{Certainty, Collection, Field, Marks, Shape, Type, convert};
 
 /// Returns the object with the `key` and the `value` of an element of `collection`.
 fn iterator_type(key: Type, collection: &Type) -> Type {
@@ -38,133 +39,129 @@ fn can_be_wrapped(attribute: Node<'_>) -> bool {
     tokens.iter().all(|token| token.kind != TokenKind::OpenHeredoc)
 }
 
-impl<'m> Checker<'m> {
-    /// Checks `count` and `for_each` among the items of a block. Updates the context for the remaining items:
-    /// it defines `count.index` and `each`, and limits when they are evaluated.
-    pub(super) fn check_repetition(&mut self, items: &[Node<'m>]) {
-        self.context.carrier = Carrier::Repetition;
-        let count = find(items, "count").map(|count| self.check_count(count));
-        let collection = find(items, "for_each").map(|for_each| self.check_for_each(for_each));
-        self.context.carrier = Carrier::Whole;
+/// Checks `count` and `for_each` among the items of a block. Updates the context for the remaining items:
+/// it defines `count.index` and `each`, and limits when they are evaluated.
+pub(super) fn check_repetition(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
+    evaluator.context.carrier = Carrier::Repetition;
+    let count = find(items, "count").map(|count| check_count(evaluator, count));
+    let collection = find(items, "for_each").map(|for_each| check_for_each(evaluator, for_each));
+    evaluator.context.carrier = Carrier::Whole;
 
-        for value in count.iter().chain(&collection) {
-            if value.is_present()
-                && let Some(owner) = self.context.owner
-            {
-                self.with_known_instances.insert(owner.id);
-            }
-            // The block may have no instances, and then a plan does not evaluate its body.
-            let occasions =
-                if is_guard(value) { Occasions::InGuardedPlans } else { Occasions::InSomePlans };
-            self.context.limit(occasions);
+    for value in count.iter().chain(&collection) {
+        if value.is_present()
+            && let Some(owner) = evaluator.owner
+        {
+            evaluator.walk.note(Note::KnownInstances(owner.id));
         }
-
-        self.context.index = count.map(|_| Type::NUMBER);
-        self.context.each =
-            collection.map(|collection| iterator_type(Type::STRING.not_null(), &collection));
+        // The block may have no instances, and then a plan does not evaluate its body.
+        let occasions =
+            if is_guard(value) { Occasions::InGuardedPlans } else { Occasions::InSomePlans };
+        evaluator.context.limit(occasions);
     }
 
-    /// Checks a `count`, and returns it as a number. It is unknown if it is invalid.
-    pub(super) fn check_count(&mut self, attribute: Node<'m>) -> Type {
-        let value = self.infer(attribute);
-        let span = attribute.value_span();
-        let is_invalid =
-            |count: &Type| count.as_number().is_some_and(|number| number.as_index().is_none());
+    evaluator.context.index = count.map(|_| Type::NUMBER);
+    evaluator.context.each =
+        collection.map(|collection| iterator_type(Type::STRING.not_null(), &collection));
+}
 
-        let diagnostic = match convert(&value, &Type::NUMBER) {
-            _ if value.is_null() => invalid_repetition::count(span, &value.instead_of("a number")),
-            Err(_) if matches!(value.shape(), Shape::Bool(_)) => {
-                // The fix appends `? 1 : 0`, which would only apply to a part of a conditional.
-                let is_operand =
-                    attribute.tree().is_some_and(|tree| !tree.expression().is_conditional());
-                invalid_repetition::boolean_count(span, is_operand && can_be_wrapped(attribute))
-            }
-            Err(mismatches) => invalid_repetition::count(span, &mismatches[0].reason),
-            Ok(count) if is_invalid(&count) => {
-                invalid_repetition::count(span, "expected a whole number of at least 0")
-            }
-            Ok(_) if value.marks().has(Marks::EPHEMERAL) => {
-                exposed_value::ephemeral(span, "`count`")
-            }
-            Ok(_) if value.marks().has(Marks::LATE) => late_repetition::count(span),
-            Ok(count) => return count,
-        };
+/// Checks a `count`, and returns it as a number. It is unknown if it is invalid.
+pub(super) fn check_count(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) -> Type {
+    let value = evaluator.infer(attribute);
+    let span = attribute.value_span();
+    let is_invalid =
+        |count: &Type| count.as_number().is_some_and(|number| number.as_index().is_none());
 
-        self.fail(self.bindings.certainty(&value), diagnostic);
-        Type::UNKNOWN
-    }
-
-    /// Checks that a `for_each` is a map or a set of strings, and returns its value. It is unknown if it
-    /// is invalid.
-    pub(super) fn check_for_each(&mut self, attribute: Node<'m>) -> Type {
-        let value = self.infer(attribute);
-        let span = attribute.value_span();
-        let is_set = value.kind() == Some(Collection::Set);
-        let has_strings = || matches!(value.element().shape(), Shape::String(_) | Shape::Unknown);
-        // The elements of a set are its keys, so they have to be known in the plan too.
-        let key_marks = if is_set { value.all_marks() } else { value.marks() };
-        let without_fix = |found: &str| invalid_repetition::for_each(span, found, false);
-
-        let mut certainty = Certainty::Always;
-        let diagnostic = if value.is_null() {
-            without_fix("`null`")
-        } else if value.is_primitive() || (value.is_sequence() && !is_set) {
-            let can_convert = value.is_sequence() && has_strings() && can_be_wrapped(attribute);
-            invalid_repetition::for_each(span, value.noun(), can_convert)
-        } else if is_set && !has_strings() && value.length() != Some(0) {
-            // An empty set is valid whatever its type is, and a set that is not known may be empty.
-            certainty = if value.is_present() { Certainty::Always } else { Certainty::Possible };
-            without_fix(&format!("a set with {}", value.element().noun()))
-        } else if is_set && value.parts().any(Type::is_null) {
-            without_fix("a set with `null`")
-        } else if value.marks().has(Marks::SENSITIVE) {
-            if !self.is_planning() {
-                certainty = Certainty::of(&value);
-            }
-            exposed_value::sensitive_keys(span)
-        } else if value.marks().has(Marks::EPHEMERAL) {
-            exposed_value::ephemeral(span, "`for_each`")
-        } else if key_marks.has(Marks::LATE) {
-            late_repetition::keys(span)
-        } else {
-            return value;
-        };
-
-        self.fail(certainty.min(self.bindings.certainty(&value)), diagnostic);
-        Type::UNKNOWN
-    }
-
-    /// Checks a `for_each` that accepts any collection, and returns its value.
-    pub(super) fn check_collection(&mut self, for_each: Node<'m>) -> Type {
-        let value = self.infer(for_each);
-        if value.is_null() || value.is_primitive() {
-            let reason = value.instead_of("a collection");
-            let diagnostic = invalid_repetition::iteration(for_each.value_span(), &reason);
-            self.fail(Certainty::of(&value), diagnostic);
+    let diagnostic = match convert(&value, &Type::NUMBER) {
+        _ if value.is_null() => invalid_repetition::count(span, &value.instead_of("a number")),
+        Err(_) if matches!(value.shape(), Shape::Bool(_)) => {
+            // The fix appends `? 1 : 0`, which would only apply to a part of a conditional.
+            let is_operand =
+                attribute.tree().is_some_and(|tree| !tree.expression().is_conditional());
+            invalid_repetition::boolean_count(span, is_operand && can_be_wrapped(attribute))
         }
-        value
+        Err(mismatches) => invalid_repetition::count(span, &mismatches[0].reason),
+        Ok(count) if is_invalid(&count) => {
+            invalid_repetition::count(span, "expected a whole number of at least 0")
+        }
+        Ok(_) if value.marks().has(Marks::EPHEMERAL) => exposed_value::ephemeral(span, "`count`"),
+        Ok(_) if value.marks().has(Marks::LATE) => late_repetition::count(span),
+        Ok(count) => return count,
+    };
+
+    evaluator.fail(evaluator.values.certainty(&value), diagnostic);
+    Type::UNKNOWN
+}
+
+/// Checks that a `for_each` is a map or a set of strings, and returns its value. It is unknown if it
+/// is invalid.
+pub(super) fn check_for_each(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) -> Type {
+    let value = evaluator.infer(attribute);
+    let span = attribute.value_span();
+    let is_set = value.kind() == Some(Collection::Set);
+    let has_strings = || matches!(value.element().shape(), Shape::String(_) | Shape::Unknown);
+    // The elements of a set are its keys, so they have to be known in the plan too.
+    let key_marks = if is_set { value.all_marks() } else { value.marks() };
+    let without_fix = |found: &str| invalid_repetition::for_each(span, found, false);
+
+    let mut certainty = Certainty::Always;
+    let diagnostic = if value.is_null() {
+        without_fix("`null`")
+    } else if value.is_primitive() || (value.is_sequence() && !is_set) {
+        let can_convert = value.is_sequence() && has_strings() && can_be_wrapped(attribute);
+        invalid_repetition::for_each(span, value.noun(), can_convert)
+    } else if is_set && !has_strings() && value.length() != Some(0) {
+        // An empty set is valid whatever its type is, and a set that is not known may be empty.
+        certainty = if value.is_present() { Certainty::Always } else { Certainty::Possible };
+        without_fix(&format!("a set with {}", value.element().noun()))
+    } else if is_set && value.parts().any(Type::is_null) {
+        without_fix("a set with `null`")
+    } else if value.marks().has(Marks::SENSITIVE) {
+        if !evaluator.walk.has_inputs() {
+            certainty = Certainty::of(&value);
+        }
+        exposed_value::sensitive_keys(span)
+    } else if value.marks().has(Marks::EPHEMERAL) {
+        exposed_value::ephemeral(span, "`for_each`")
+    } else if key_marks.has(Marks::LATE) {
+        late_repetition::keys(span)
+    } else {
+        return value;
+    };
+
+    evaluator.fail(certainty.min(evaluator.values.certainty(&value)), diagnostic);
+    Type::UNKNOWN
+}
+
+/// Checks a `for_each` that accepts any collection, and returns its value.
+pub(super) fn check_collection(evaluator: &mut Evaluator<'_>, for_each: Node<'_>) -> Type {
+    let value = evaluator.infer(for_each);
+    if value.is_null() || value.is_primitive() {
+        let reason = value.instead_of("a collection");
+        let diagnostic = invalid_repetition::iteration(for_each.value_span(), &reason);
+        evaluator.fail(Certainty::of(&value), diagnostic);
     }
+    value
+}
 
-    /// Checks the `for_each` of a `dynamic` or `import` block, and returns the type of its iterator.
-    /// Records in the context when the content of the block is evaluated.
-    pub(super) fn check_iteration(&mut self, for_each: Node<'m>) -> Type {
-        let value = self.check_collection(for_each);
+/// Checks the `for_each` of a `dynamic` or `import` block, and returns the type of its iterator.
+/// Records in the context when the content of the block is evaluated.
+pub(super) fn check_iteration(evaluator: &mut Evaluator<'_>, for_each: Node<'_>) -> Type {
+    let value = check_collection(evaluator, for_each);
 
-        let occasions = if is_guard(&value) {
-            // `for_each = try(var.rules, [])` only hides failures in its arguments. Unless it is known to
-            // be empty, failures in the content of the block are still reported.
-            if value.length() != Some(0) && is_try(for_each) {
-                Occasions::ForSomeInputs
-            } else {
-                Occasions::BehindGuard
-            }
-        } else if value.is_present() && Certainty::of(&value) == Certainty::Always {
-            Occasions::InSomePlans
-        } else {
+    let occasions = if is_guard(&value) {
+        // `for_each = try(var.rules, [])` only hides failures in its arguments. Unless it is known to
+        // be empty, failures in the content of the block are still reported.
+        if value.length() != Some(0) && is_try(for_each) {
             Occasions::ForSomeInputs
-        };
-        self.context.limit(occasions);
+        } else {
+            Occasions::BehindGuard
+        }
+    } else if value.is_present() && Certainty::of(&value) == Certainty::Always {
+        Occasions::InSomePlans
+    } else {
+        Occasions::ForSomeInputs
+    };
+    evaluator.context.limit(occasions);
 
-        iterator_type(value.key().marked(Marks::DEFERRED), &value)
-    }
+    iterator_type(value.key().marked(Marks::DEFERRED), &value)
 }

@@ -1,8 +1,14 @@
 //! Checks `resource`, `data` and `ephemeral` blocks, with their `lifecycle` blocks and provisioners.
 
-use super::checker::{Checker, find};
+use super::bodies::{add_dependencies, check_conditions, check_item, check_items_except};
+use super::body_rules::check_body_rules;
 use super::context::{Occasions, Section};
 use super::cycles::Carrier;
+use super::evaluator::{Evaluator, find};
+use super::ignored_changes::check_ignored_changes;
+use super::named_attributes::check_triggers;
+use super::repetition::check_repetition;
+use super::template_source::check_template_source;
 use crate::messages::exposed_value;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
@@ -53,97 +59,94 @@ fn selects_random_result(reference: &Reference<'_>) -> bool {
     names.next_back().is_some_and(|name| RANDOM_RESULTS.contains(&name))
 }
 
-impl<'m> Checker<'m> {
-    /// Checks the arguments and nested blocks of a resource.
-    pub(super) fn check_resource(&mut self, items: &[Node<'m>]) {
-        self.check_repetition(items);
-        self.check_lifecycle(items);
-        self.check_template_source(items);
+/// Checks the arguments and nested blocks of a resource.
+pub(super) fn check_resource(evaluator: &mut Evaluator<'_>, resource: &Declaration) {
+    let items = &evaluator.facts.sources.items(resource);
+    check_repetition(evaluator, items);
+    check_lifecycle(evaluator, items);
+    check_template_source(evaluator, items);
 
-        let mut connection = None;
-        let mut has_destroy_provisioner = false;
-        for &item in items {
-            match &*item.name() {
-                "count" | "for_each" | "provider" | "lifecycle" => {}
-                "depends_on" => self.add_dependencies(item),
-                "provisioner" => {
-                    for provisioner in item.blocks(1) {
-                        let when = provisioner.attribute("when");
-                        let is_destroy = when.is_some_and(|when| when.word() == "destroy");
-                        has_destroy_provisioner |= is_destroy;
-                        self.check_provisioner(provisioner, is_destroy);
-                    }
+    let mut connection = None;
+    let mut has_destroy_provisioner = false;
+    for &item in items {
+        match &*item.name() {
+            "count" | "for_each" | "provider" | "lifecycle" => {}
+            "depends_on" => add_dependencies(evaluator, item),
+            "provisioner" => {
+                for provisioner in item.blocks(1) {
+                    let when = provisioner.attribute("when");
+                    let is_destroy = when.is_some_and(|when| when.word() == "destroy");
+                    has_destroy_provisioner |= is_destroy;
+                    check_provisioner(evaluator, provisioner, is_destroy);
                 }
-                "connection" if item.is_block() => connection = Some(item),
-                _ => self.check_item(item),
             }
-        }
-
-        // All provisioners use the connection of the resource, so the rules of those that run on
-        // destroy also apply to it.
-        if let Some(connection) = connection {
-            self.check_provisioner(connection, has_destroy_provisioner);
+            "connection" if item.is_block() => connection = Some(item),
+            _ => check_item(evaluator, item),
         }
     }
 
-    /// Checks an argument that no schema defines, such as one of a provisioner or of an unknown provider.
-    /// Reports an ephemeral value that Terraform would store.
-    pub(super) fn check_unknown_argument(&mut self, argument: Node<'m>) {
-        let Some(value) = self.infer_unless_literal(argument) else { return };
-        let Some(owner) = self.context.owner.map(|owner| &owner.symbol) else { return };
+    // All provisioners use the connection of the resource, so the rules of those that run on
+    // destroy also apply to it.
+    if let Some(connection) = connection {
+        check_provisioner(evaluator, connection, has_destroy_provisioner);
+    }
+    check_body_rules(evaluator, resource, items);
+}
 
-        let is_stored =
-            self.context.section == Section::Arguments && owner.kind != SymbolKind::Ephemeral;
-        if !is_stored || !value.all_marks().has(Marks::EPHEMERAL) {
-            return;
-        }
+/// Checks an argument that no schema defines, such as one of a provisioner or of an unknown provider.
+/// Reports an ephemeral value that Terraform would store.
+pub(super) fn check_unknown_argument(evaluator: &mut Evaluator<'_>, argument: Node<'_>) {
+    let Some(value) = evaluator.infer_unless_literal(argument) else { return };
+    let Some(owner) = evaluator.owner.map(|owner| &owner.symbol) else { return };
 
-        let is_nested = self.context.depth > 0;
-        let is_never_write_only = owner.kind == SymbolKind::Data
-            || (owner.type_name() == Some("terraform_data") && !is_nested);
-        // A write-only argument accepts ephemeral values, and only the provider knows which ones are. By
-        // convention, their names have the word `wo`, as in `password_wo`. Nested arguments are not reported.
-        if !is_never_write_only
-            && (is_nested || argument.name().split('_').any(|word| word == "wo"))
-        {
-            return;
-        }
-
-        let certainty =
-            if is_never_write_only { Certainty::of(&value) } else { Certainty::Possible };
-        let place = "an argument that is not write-only";
-        self.fail(certainty, exposed_value::ephemeral(argument.value_span(), place));
+    let is_stored =
+        evaluator.context.section == Section::Arguments && owner.kind != SymbolKind::Ephemeral;
+    if !is_stored || !value.all_marks().has(Marks::EPHEMERAL) {
+        return;
     }
 
-    /// Checks the `lifecycle` block among the items of a block.
-    pub(super) fn check_lifecycle(&mut self, items: &[Node<'m>]) {
-        let Some(lifecycle) = find(items, "lifecycle") else { return };
-        for item in lifecycle.items().iter() {
-            match &*item.name() {
-                "precondition" => self.check_conditions(item, Section::Condition),
-                "postcondition" => self.check_conditions(item, Section::Postcondition),
-                "ignore_changes" => self.check_ignored_changes(item),
-                "replace_triggered_by" => self.check_triggers(item),
-                "enabled" => {
-                    self.context.carrier = Carrier::Repetition;
-                    let value = self.infer(item);
-                    self.context.carrier = Carrier::Whole;
+    let is_nested = evaluator.context.depth > 0;
+    let is_never_write_only = owner.kind == SymbolKind::Data
+        || (owner.type_name() == Some("terraform_data") && !is_nested);
+    // A write-only argument accepts ephemeral values, and only the provider knows which ones are. By
+    // convention, their names have the word `wo`, as in `password_wo`. Nested arguments are not reported.
+    if !is_never_write_only && (is_nested || argument.name().split('_').any(|word| word == "wo")) {
+        return;
+    }
 
-                    self.expect_type(item, &value, &Type::BOOL);
-                    // Like `count`, OpenTofu's `enabled` can keep a plan from evaluating the block.
-                    self.context.limit(Occasions::InGuardedPlans);
-                }
-                _ => {}
+    let certainty = if is_never_write_only { Certainty::of(&value) } else { Certainty::Possible };
+    let place = "an argument that is not write-only";
+    evaluator.fail(certainty, exposed_value::ephemeral(argument.value_span(), place));
+}
+
+/// Checks the `lifecycle` block among the items of a block.
+pub(super) fn check_lifecycle(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
+    let Some(lifecycle) = find(items, "lifecycle") else { return };
+    for item in lifecycle.items().iter() {
+        match &*item.name() {
+            "precondition" => check_conditions(evaluator, item, Section::Condition),
+            "postcondition" => check_conditions(evaluator, item, Section::Postcondition),
+            "ignore_changes" => check_ignored_changes(evaluator, item),
+            "replace_triggered_by" => check_triggers(evaluator, item),
+            "enabled" => {
+                evaluator.context.carrier = Carrier::Repetition;
+                let value = evaluator.infer(item);
+                evaluator.context.carrier = Carrier::Whole;
+
+                evaluator.expect_type(item, &value, &Type::BOOL);
+                // Like `count`, OpenTofu's `enabled` can keep a plan from evaluating the block.
+                evaluator.context.limit(Occasions::InGuardedPlans);
             }
+            _ => {}
         }
     }
+}
 
-    /// Checks a `provisioner` or a `connection` block.
-    fn check_provisioner(&mut self, block: Node<'m>, is_destroy: bool) {
-        let section = if is_destroy { Section::BeforeDestroy } else { Section::AfterApply };
-        self.in_section(section, |checker| {
-            checker.context.limit(Occasions::InSomePlans);
-            checker.check_items_except(block.items().iter(), &["when", "on_failure"]);
-        });
-    }
+/// Checks a `provisioner` or a `connection` block.
+fn check_provisioner(evaluator: &mut Evaluator<'_>, block: Node<'_>, is_destroy: bool) {
+    let section = if is_destroy { Section::BeforeDestroy } else { Section::AfterApply };
+    evaluator.in_section(section, |evaluator| {
+        evaluator.context.limit(Occasions::InSomePlans);
+        check_items_except(evaluator, block.items().iter(), &["when", "on_failure"]);
+    });
 }

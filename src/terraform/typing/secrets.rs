@@ -1,13 +1,15 @@
 //! The secrets in a module: the values of sensitive arguments and variables, and of the variables and local
 //! values that are passed to them unchanged.
 
-use super::checker::Checker;
+use super::input::Input;
 use crate::db::Files;
+use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::named_values::has_literal;
 use crate::syntax::parse::{passed_names, unwrapped};
-use crate::terraform::model::{Declaration, FileOrigin, Module, Role, SymbolKind};
+use crate::terraform::model::{Declaration, FileOrigin, Module, Role, Sources, SymbolKind};
+use crate::terraform::test_run::TestRun;
 use foldhash::HashSet;
 use hcl_edit::expr::Expression;
 
@@ -15,9 +17,9 @@ use hcl_edit::expr::Expression;
 #[derive(Default)]
 pub(super) struct Secrets {
     /// The ids of the variables and local values.
-    pub(super) declarations: HashSet<usize>,
+    pub(super) declarations: HashSet<DeclarationId>,
     /// The index of the file and the span of each value whose source can show a secret.
-    pub(super) spans: Vec<(usize, Span)>,
+    pub(super) spans: Vec<(FileId, Span)>,
 }
 
 /// Returns for each file of a module whether all values that are written in it are secret.
@@ -47,56 +49,63 @@ fn is_written_out(attribute: Node<'_>) -> bool {
     has_literal(tokens) && !attribute.tree().is_some_and(is_file)
 }
 
-impl<'m> Checker<'m> {
+impl Secrets {
     /// Records that the value of an attribute is secret, and with it the variables and local values that
     /// it passes on unchanged.
-    pub(super) fn add_secret(&mut self, attribute: Node<'m>) {
-        if let Some(focus) = &mut self.focus {
-            focus.has_secret = true;
-            return;
-        }
-
+    pub(super) fn add(&mut self, attribute: Node<'_>, sources: &Sources<'_>) {
         // Chains of local values can be too long for recursion.
         let mut stack = vec![attribute];
         while let Some(attribute) = stack.pop() {
             if is_written_out(attribute) {
-                self.secrets.spans.push((attribute.file, attribute.value_span()));
+                self.spans.push((attribute.file, attribute.value_span()));
             }
-            for source in self.passed_declarations(attribute) {
-                if self.secrets.declarations.insert(source.id) {
-                    stack.extend(self.written_values(source));
+            for source in passed_declarations(attribute, sources.module) {
+                if self.declarations.insert(source.id) {
+                    stack.extend(written_values(source, sources));
                 }
             }
         }
     }
 
-    /// Records that the values of a variable are secret.
-    pub(super) fn add_secret_variable(&mut self, variable: &Declaration) {
-        self.secrets.declarations.insert(variable.id);
-        for default in self.written_values(variable) {
-            self.add_secret(default);
+    /// Records the sensitive and ephemeral variables, and the values that tests give to any secret variable.
+    pub(super) fn add_variables(&mut self, inputs: &[Option<Box<Input>>], sources: &Sources<'_>) {
+        for (variable, input) in sources.module.declarations.iter().zip(inputs) {
+            if input.as_ref().is_some_and(|input| input.is_secret) {
+                self.declarations.insert(variable.id);
+                for default in written_values(variable, sources) {
+                    self.add(default, sources);
+                }
+            }
+        }
+
+        for attribute in TestRun::all(sources).into_iter().flat_map(TestRun::values) {
+            if let Some(variable) = sources.module.named(SymbolKind::Variable, &[&attribute.name()])
+                && self.declarations.contains(&variable.id)
+            {
+                self.spans.push((attribute.file, attribute.value_span()));
+            }
         }
     }
+}
 
-    /// Returns the variables and local values that the value of an attribute can be, or be a part of.
-    fn passed_declarations(&self, attribute: Node<'m>) -> Vec<&'m Declaration> {
-        let tree = attribute.value().and_then(|value| attribute.document().template_tree(value));
-        let Some(tree) = tree else { return Vec::new() };
+/// Returns the variables and local values that the value of an attribute can be, or be a part of.
+fn passed_declarations<'m>(attribute: Node<'_>, module: &'m Module) -> Vec<&'m Declaration> {
+    let tree = attribute.value().and_then(|value| attribute.document().template_tree(value));
+    let Some(tree) = tree else { return Vec::new() };
 
-        let declaration = |(root, name)| match root {
-            "var" => self.module.named(SymbolKind::Variable, &[name]),
-            "local" => self.module.named(SymbolKind::Local, &[name]),
-            _ => None,
-        };
-        passed_names(tree.expression()).into_iter().filter_map(declaration).collect()
-    }
+    let declaration = |(root, name)| match root {
+        "var" => module.named(SymbolKind::Variable, &[name]),
+        "local" => module.named(SymbolKind::Local, &[name]),
+        _ => None,
+    };
+    passed_names(tree.expression()).into_iter().filter_map(declaration).collect()
+}
 
-    /// Returns the attributes of a local value, or the defaults of a variable, also in override files.
-    fn written_values(&self, declaration: &Declaration) -> Vec<Node<'m>> {
-        let nodes = self.sources.nodes(declaration);
-        match declaration.symbol.kind {
-            SymbolKind::Local => nodes.collect(),
-            _ => nodes.filter_map(|block| block.attribute("default")).collect(),
-        }
+/// Returns the attributes of a local value, or the defaults of a variable, also in override files.
+fn written_values<'m>(declaration: &Declaration, sources: &'m Sources<'_>) -> Vec<Node<'m>> {
+    let nodes = sources.nodes(declaration);
+    match declaration.symbol.kind {
+        SymbolKind::Local => nodes.collect(),
+        _ => nodes.filter_map(|block| block.attribute("default")).collect(),
     }
 }

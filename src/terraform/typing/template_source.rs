@@ -1,57 +1,53 @@
 //! Checks the data source `template_file`, which renders a file as the function `templatefile` does.
 
-use super::checker::{Checker, find};
+use super::evaluator::{Evaluator, find};
 use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
 use crate::terraform::model::SymbolKind;
 use crate::types::{Marks, Problem, TemplateSpans, Type, check_template_file, infer};
 
-impl<'m> Checker<'m> {
-    /// Checks the template of a `template_file` with `template = file(…)` against its `vars`. Does nothing for
-    /// the items of any other block.
-    pub(super) fn check_template_source(&mut self, items: &[Node<'m>]) {
-        let Some(owner) = self.context.owner.map(|owner| &owner.symbol) else { return };
-        if owner.kind != SymbolKind::Data || owner.type_name() != Some("template_file") {
-            return;
-        }
-
-        let Some(template) = find(items, "template") else { return };
-        let Some(path) = self.path_of_read_file(template) else { return };
-
-        let variables = find(items, "vars");
-        let values = match variables {
-            // A mistake is reported in one file, but an override can be in another.
-            Some(variables) if variables.file != template.file => return,
-            Some(variables) => as_strings(&self.infer_without_reporting(variables)),
-            None => Type::object([]),
-        };
-
-        self.file = template.file;
-        let spans = TemplateSpans {
-            path: template.value_span(),
-            variables: variables.unwrap_or(template).value_span(),
-        };
-        // The provider renders the template, and old versions of it have a different syntax.
-        for problem in check_template_file(self, &path, &values, spans) {
-            self.report_problem(Problem { diagnostic: problem.diagnostic.warning(), ..problem });
-        }
+/// Checks the template of a `template_file` with `template = file(…)` against its `vars`. Does nothing for
+/// the items of any other block.
+pub(super) fn check_template_source(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
+    let Some(owner) = evaluator.owner.map(|owner| &owner.symbol) else { return };
+    if owner.kind != SymbolKind::Data || owner.type_name() != Some("template_file") {
+        return;
     }
 
-    /// Returns the path in a value that is a call of `file`.
-    fn path_of_read_file(&mut self, attribute: Node<'m>) -> Option<Type> {
-        let tree = attribute.document().template_tree(attribute.value()?)?;
-        let call = unwrapped(tree.expression()).as_func_call()?;
-        if call.name.name.as_str() != "file" || call.name.is_namespaced() {
-            return None;
-        }
+    let Some(template) = find(items, "template") else { return };
+    let Some(path) = path_of_read_file(evaluator, template) else { return };
 
-        // The mistakes in the path are reported when the attribute itself is checked.
-        self.file = attribute.file;
-        let first_finding = self.findings.len();
-        let path = infer(self, call.args.get(0)?, tree.source(), &|span| tree.place(span)).of;
-        self.findings.truncate(first_finding);
-        Some(path)
+    let variables = find(items, "vars");
+    let values = match variables {
+        // A mistake is reported in one file, but an override can be in another.
+        Some(variables) if variables.file != template.file => return,
+        Some(variables) => as_strings(&evaluator.infer_without_reporting(variables)),
+        None => Type::object([]),
+    };
+
+    evaluator.file = template.file;
+    let spans = TemplateSpans {
+        path: template.value_span(),
+        variables: variables.unwrap_or(template).value_span(),
+    };
+    // The provider renders the template, and old versions of it have a different syntax.
+    for problem in check_template_file(evaluator, &path, &values, spans) {
+        evaluator.report_problem(Problem { diagnostic: problem.diagnostic.warning(), ..problem });
     }
+}
+
+/// Returns the path in a value that is a call of `file`.
+fn path_of_read_file(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) -> Option<Type> {
+    let tree = attribute.document().template_tree(attribute.value()?)?;
+    let call = unwrapped(tree.expression()).as_func_call()?;
+    if call.name.name.as_str() != "file" || call.name.is_namespaced() {
+        return None;
+    }
+
+    // The mistakes in the path are reported when the attribute itself is checked.
+    evaluator.file = attribute.file;
+    let path = call.args.get(0)?;
+    Some(evaluator.peek(|inner| infer(inner, path, tree.source(), &|span| tree.place(span)).of))
 }
 
 /// Returns `vars` as the provider receives it: with a string for each name.

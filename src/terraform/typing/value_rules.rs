@@ -123,7 +123,7 @@ impl RuleChecker<'_> {
             certainty = Certainty::Evaluated;
         }
 
-        self.problems.push(Problem { diagnostic, certainty, is_reported_in_try: false });
+        self.problems.push(Problem::failure(certainty, diagnostic));
     }
 
     /// Returns the diagnostic for the first rule that a string or a number breaks.

@@ -10,10 +10,10 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{missing_argument, unknown_argument};
 use crate::syntax::document::Document;
 use crate::syntax::selections::Selections;
-use crate::table_checker::{Checker, Item, mismatches};
+use crate::table_checker::{Checker, Item};
 use crate::terraform::model::module_paths;
 use crate::terraform::scripts::Scripts;
-use crate::terraform::typing::Interface;
+use crate::terraform::typing::{Interface, Written};
 use crate::terragrunt::known_inputs::UnitInputs;
 use crate::terragrunt::readers::{is_template, runs_in_place};
 use crate::terragrunt::settings::{ExtraArguments, may_merge_deeply};
@@ -21,6 +21,7 @@ use crate::terragrunt::symbols::ModuleNames;
 use crate::terragrunt::{Readers, Unit};
 use crate::types::{Shape, Type, convert};
 use foldhash::{HashMap, HashSet};
+use std::borrow::Cow;
 use std::path::Path;
 
 /// Returns why the inputs of the unit with the configuration at `path` are not checked, if they are not.
@@ -188,11 +189,12 @@ fn check_types(
         let given = if interface.is_secret_variable(&field.name) { given.hidden() } else { given };
 
         let value = values_by_key.get(&*field.name).copied().unwrap_or(whole_value);
-        let type_errors =
-            mismatches(inputs.node.document(), &field.name, value, &given, variable_type);
-        diagnostics.extend(
-            type_errors.into_iter().map(|diagnostic| diagnostic.at_most(severity(&field.name))),
-        );
+        let syntax = Some((inputs.node.document().text(), value));
+        let written = Written { name: Cow::Borrowed(&field.name), span: value.span(), syntax };
+        for problem in written.convert(&given, variable_type).problems {
+            let is_evaluated = true;
+            diagnostics.push(problem.into_diagnostic(is_evaluated).at_most(severity(&field.name)));
+        }
     }
     diagnostics
 }

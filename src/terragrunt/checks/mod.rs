@@ -27,6 +27,7 @@ use super::readers::{is_template, own_unit};
 use super::{Readers, STACK_FILE, Unit};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Severity;
+use crate::id::FileId;
 use crate::languages::Family;
 use crate::messages::{invalid_label, unknown_block, unknown_symbol};
 use crate::schema::built_in::BuiltIn;
@@ -65,7 +66,7 @@ const FEATURE: Kind = Kind {
 
 /// The index of the configuration among the files of a [`Checker`]. It is the only one, since each
 /// configuration is checked on its own.
-const CHECKED_FILE: usize = 0;
+const CHECKED_FILE: FileId = FileId::FIRST;
 
 /// The names that a reference in a stack can start with in some version, besides `local`.
 const STACK_ROOTS: [&str; 5] = ["count", "each", "stack", "unit", "values"];

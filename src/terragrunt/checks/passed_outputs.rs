@@ -5,6 +5,7 @@ use super::inputs::as_received;
 use super::{CHECKED_FILE, DEPENDENCY};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
+use crate::id::FileId;
 use crate::messages::wrong_type;
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -12,9 +13,9 @@ use crate::syntax::parse::{calls_any, keys};
 use crate::table_checker::{Checker, Item};
 use crate::terraform::identifiers::plain_reference;
 use crate::terraform::model::{Module, References, Sources, SymbolKind};
-use crate::terraform::typing::Interface;
+use crate::terraform::typing::{Interface, Written};
 use crate::terragrunt::evaluation::tree_of;
-use crate::types::{Shape, StepBudget, Type};
+use crate::types::{Problem, Shape, StepBudget, Type};
 use std::path::Path;
 use std::rc::Rc;
 
@@ -48,7 +49,10 @@ pub(super) fn check<'a>(
         if !variable_type.is_unknown()
             && let Some((mock, span)) = mock_in_plan(checker, label, output)
             && let Some(received) = as_received(&mock, variable_type).filter(Type::is_present)
-            && let Err(diagnostic) = variable.accept(&received, span, &budget)
+            && let written = (Written { name: input.name.into(), span, syntax: None })
+            && let problems = variable.check(&written, &received, &budget).problems
+            && let Some(Problem { diagnostic, .. }) =
+                problems.into_iter().find(|found| !found.is_reported_in_try)
             && !interface.is_secret_variable(input.name)
         {
             let diagnostic = diagnostic
@@ -70,11 +74,11 @@ fn is_plain_list(value: &Type) -> bool {
 fn may_decode(variable: &str, directory: &Path, files: Files<'_>) -> bool {
     let module = files.get::<Module>(directory);
     let sources = Sources::new(&module, files);
-    let is_passed_on = |file: usize, span: Span| {
+    let is_passed_on = |file: FileId, span: Span| {
         let mut users = module.symbols(SymbolKind::Local).chain(module.symbols(SymbolKind::Module));
         users.any(|user| user.file == file && user.span.covers(span))
     };
-    let is_decoded = |file: usize, span: Span| {
+    let is_decoded = |file: FileId, span: Span| {
         let attribute =
             sources.valid_document(file).and_then(|document| document.attribute_at(span));
         let tree = attribute.and_then(Node::tree);

@@ -9,6 +9,7 @@ mod property;
 pub(crate) use dynamic::Dynamic;
 
 use super::{Block, BodyRef, Document, ValueRef, ValueTree, json, labels};
+use crate::id::FileId;
 use crate::span::{Name, Span};
 use crate::syntax::outline::{self, Outline};
 use crate::syntax::token::{Token, TokenKind};
@@ -19,7 +20,7 @@ use std::borrow::Cow;
 /// The attributes and blocks of a body.
 #[derive(Clone, Copy)]
 pub(crate) struct Items<'t> {
-    file: usize,
+    file: FileId,
     document: Document<'t>,
     body: BodyRef<'t>,
 }
@@ -28,7 +29,7 @@ pub(crate) struct Items<'t> {
 #[derive(Clone, Copy)]
 pub(crate) struct Node<'t> {
     /// The index of its file in the unit.
-    pub(crate) file: usize,
+    pub(crate) file: FileId,
     text: &'t str,
     syntax: Syntax<'t>,
 }
@@ -59,15 +60,15 @@ pub(crate) struct NodeId {
 impl<'t> Document<'t> {
     /// Returns the items at the top level, for a document that is checked by itself.
     pub(crate) fn top_level(self) -> Items<'t> {
-        self.top_level_of_file(0)
+        self.top_level_of_file(FileId::FIRST)
     }
 
     /// Returns the items at the top level, for the file with this index in its unit.
-    pub(crate) fn top_level_of_file(self, file: usize) -> Items<'t> {
+    pub(crate) fn top_level_of_file(self, file: FileId) -> Items<'t> {
         self.items_of(file, self.root())
     }
 
-    pub(crate) fn items_of(self, file: usize, body: BodyRef<'t>) -> Items<'t> {
+    pub(crate) fn items_of(self, file: FileId, body: BodyRef<'t>) -> Items<'t> {
         Items { file, document: self, body }
     }
 
@@ -79,12 +80,12 @@ impl<'t> Document<'t> {
         };
         let token = tokens.partition_point(|token| token.span.end <= span.start);
         let position = outline.last_starting_by(token)? as u32;
-        let node = self.node(0, NodeId { position, label_count: 0 })?;
+        let node = self.node(FileId::FIRST, NodeId { position, label_count: 0 })?;
         (!node.is_block() && node.extent().covers(span)).then_some(node)
     }
 
     /// Returns the node that [`Node::id`] was called on.
-    pub(crate) fn node(self, file: usize, id: NodeId) -> Option<Node<'t>> {
+    pub(crate) fn node(self, file: FileId, id: NodeId) -> Option<Node<'t>> {
         let position = id.position as usize;
         let syntax = match self {
             Self::Native { tokens, outline, .. } => {

@@ -13,6 +13,7 @@ pub(crate) use uses::{CallUse, Selector};
 
 use super::{Declaration, Module, Place, Reference, Role, SymbolKind, Usage};
 use crate::db::{Derived, Files, ParsedFile};
+use crate::id::{FileId, Id};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use collector::Collector;
@@ -64,7 +65,7 @@ pub(crate) struct References {
 
 /// A reference to an output of a called module.
 pub(crate) struct RequiredOutput<'a> {
-    pub(crate) file: usize,
+    pub(crate) file: FileId,
     /// The name of the call.
     pub(crate) call: &'a str,
     pub(crate) output: &'a Place,
@@ -78,16 +79,16 @@ impl References {
     }
 
     /// Returns all references, each with the index of its file.
-    pub(crate) fn all(&self) -> impl Iterator<Item = (usize, &Reference)> {
-        let files = self.files.iter().enumerate();
+    pub(crate) fn all(&self) -> impl Iterator<Item = (FileId, &Reference)> {
+        let files = FileId::enumerate(&self.files);
         files.flat_map(|(index, file)| {
             file.references.iter().map(move |reference| (index, reference))
         })
     }
 
     /// Returns all uses of the values of module calls, each with the index of its file.
-    pub(crate) fn call_uses(&self) -> impl Iterator<Item = (usize, &CallUse)> {
-        let files = self.files.iter().enumerate();
+    pub(crate) fn call_uses(&self) -> impl Iterator<Item = (FileId, &CallUse)> {
+        let files = FileId::enumerate(&self.files);
         files.flat_map(|(index, file)| file.call_uses.iter().map(move |used| (index, used)))
     }
 
@@ -95,7 +96,7 @@ impl References {
     pub(crate) fn undefined<'a>(
         &'a self,
         module: &'a Module,
-    ) -> impl Iterator<Item = (usize, &'a Reference)> {
+    ) -> impl Iterator<Item = (FileId, &'a Reference)> {
         let test_symbols = module.test_symbols();
         self.all().filter(move |(file, Reference { symbol, usage, .. })| {
             // A test defines variables by setting them.
@@ -133,7 +134,7 @@ impl References {
 
     /// Returns the first use of a variable, if the module has no `variable`, `terraform` or `provider` block.
     /// This suggests that the directory is a fragment, which another program combines with other files.
-    pub(crate) fn sign_of_fragment(&self, module: &Module) -> Option<(usize, &Reference)> {
+    pub(crate) fn sign_of_fragment(&self, module: &Module) -> Option<(FileId, &Reference)> {
         let has_terraform_block = module.files.iter().any(|file| !file.settings.is_empty());
         let is_variable_or_provider = |declaration: &Declaration| {
             matches!(declaration.symbol.kind, SymbolKind::Variable | SymbolKind::Provider)

@@ -1,80 +1,83 @@
 //! Checks the values in `import` blocks: the `id`, and the key of the target.
 
+use super::check_items_except;
 use crate::messages::{invalid_address, invalid_value, late_repetition};
 use crate::syntax::document::Node;
 use crate::terraform::address::{Address, Step};
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::Repetition;
-use crate::terraform::typing::checker::{Checker, find};
+use crate::terraform::typing::evaluator::{Evaluator, find};
+use crate::terraform::typing::provider_schemas::check_identity;
+use crate::terraform::typing::repetition::check_iteration;
 use crate::types::{Certainty, Collection, Marks, Type};
 
-impl<'m> Checker<'m> {
-    pub(super) fn check_import(&mut self, block: Node<'m>) {
-        // With `for_each`, the import can be turned off where its target does not exist.
-        match block.attribute("for_each") {
-            Some(for_each) => self.context.each = Some(self.check_iteration(for_each)),
-            None => {
-                self.check_import_key(block);
-            }
-        }
-
-        if let Some(id) = block.attribute("id") {
-            self.check_import_id(id);
-        }
-
-        let skipped = ["for_each", "to", "provider", "id", "identity"];
-        self.check_items_except(block.items().iter(), &skipped);
-        self.check_identity(block);
-    }
-
-    fn check_import_id(&mut self, id: Node<'m>) {
-        let value = self.infer(id);
-        self.expect_type(id, &value, &Type::STRING);
-
-        let span = id.value_span();
-        if value.as_str() == Some("") {
-            let diagnostic = invalid_value::expected(span, "id", "a string that is not empty");
-            self.fail(Certainty::of(&value).min(Certainty::Evaluated), diagnostic);
-        } else if value.marks().has(Marks::LATE) && !self.has_state() {
-            self.fail(Certainty::Possible, late_repetition::import_id(span));
+pub(super) fn check_import(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
+    // With `for_each`, the import can be turned off where its target does not exist.
+    match block.attribute("for_each") {
+        Some(for_each) => evaluator.context.each = Some(check_iteration(evaluator, for_each)),
+        None => {
+            check_import_key(evaluator, block);
         }
     }
 
-    /// Checks whether the module has a stored state. Imports adopt what exists, so that state probably has the
-    /// resources that their IDs are from.
-    fn has_state(&self) -> bool {
-        self.module.has_backend()
-            || !orchestrator(self.files)
-                .deployments_of(&self.module.directory, self.files)
-                .is_empty()
+    if let Some(id) = block.attribute("id") {
+        check_import_id(evaluator, id);
     }
 
-    /// Reports a target that starts with a literal key, which a constant `count` or `for_each` does not have.
-    fn check_import_key(&mut self, block: Node<'m>) -> Option<()> {
-        let to = block.attribute("to")?;
-        let address = Address::of(to.document().text(), to.value()?)?;
-        let object = address.first_object()?;
-        let Step::Key(key) = address.key_of(object)? else { return None };
+    let skipped = ["for_each", "to", "provider", "id", "identity"];
+    check_items_except(evaluator, block.items().iter(), &skipped);
+    check_identity(evaluator, block);
+}
 
-        let target = self.module.symbol(&address.symbol_of(object))?;
-        if !self.module.is_complete || !target.alternatives.is_empty() {
-            return None;
-        }
-        let repetition = target.repetition?;
-        let instances =
-            self.infer_without_reporting(find(&self.sources.items(target), repetition.argument())?);
+fn check_import_id(evaluator: &mut Evaluator<'_>, id: Node<'_>) {
+    let value = evaluator.infer(id);
+    evaluator.expect_type(id, &value, &Type::STRING);
 
-        if lacks_key(&instances, repetition, key)? {
-            let reason = format!("its `{}` does not have this key", repetition.argument());
-            let address = &target.symbol.address;
-            self.file = to.file;
-            self.fail(
-                Certainty::Possible,
-                invalid_address::missing_import_instance(to.value_span(), address, &reason),
-            );
-        }
-        Some(())
+    let span = id.value_span();
+    if value.as_str() == Some("") {
+        let diagnostic = invalid_value::expected(span, "id", "a string that is not empty");
+        evaluator.fail(Certainty::of(&value).min(Certainty::Evaluated), diagnostic);
+    } else if value.marks().has(Marks::LATE) && !has_state(evaluator) {
+        evaluator.fail(Certainty::Possible, late_repetition::import_id(span));
     }
+}
+
+/// Checks whether the module has a stored state. Imports adopt what exists, so that state probably has the
+/// resources that their IDs are from.
+fn has_state(evaluator: &Evaluator<'_>) -> bool {
+    evaluator.facts.module.has_backend()
+        || !orchestrator(evaluator.facts.files)
+            .deployments_of(&evaluator.facts.module.directory, evaluator.facts.files)
+            .is_empty()
+}
+
+/// Reports a target that starts with a literal key, which a constant `count` or `for_each` does not have.
+fn check_import_key(evaluator: &mut Evaluator<'_>, block: Node<'_>) -> Option<()> {
+    let to = block.attribute("to")?;
+    let address = Address::of(to.document().text(), to.value()?)?;
+    let object = address.first_object()?;
+    let Step::Key(key) = address.key_of(object)? else { return None };
+
+    let target = evaluator.facts.module.symbol(&address.symbol_of(object))?;
+    if !evaluator.facts.module.is_complete || !target.alternatives.is_empty() {
+        return None;
+    }
+    let repetition = target.repetition?;
+    let instances = evaluator.infer_without_reporting(find(
+        &evaluator.facts.sources.items(target),
+        repetition.argument(),
+    )?);
+
+    if lacks_key(&instances, repetition, key)? {
+        let reason = format!("its `{}` does not have this key", repetition.argument());
+        let address = &target.symbol.address;
+        evaluator.file = to.file;
+        evaluator.fail(
+            Certainty::Possible,
+            invalid_address::missing_import_instance(to.value_span(), address, &reason),
+        );
+    }
+    Some(())
 }
 
 /// Checks whether the value of `count` or `for_each` lacks a key, which is written as in an address. Returns `None`

@@ -4,230 +4,156 @@ mod imports;
 mod other_blocks;
 mod outputs;
 
-use super::checker::Checker;
-use super::context::{BlockIterator, Context, Occasions, Section};
+use super::context::{BlockIterator, Occasions, Section};
+use super::evaluator::Evaluator;
+use super::provider_schemas::check_against_provider_schema;
+use super::repetition::check_iteration;
+use super::resources::check_unknown_argument;
+use super::walk::Note;
 use crate::messages::invalid_reference::terraform as invalid_reference;
-use crate::messages::wrong_type;
-use crate::syntax::document::{Dynamic, Node, ValueRef};
-use crate::syntax::token::TokenKind;
-use crate::terraform::model::{Declaration, SymbolKind};
-use crate::types::{Certainty, Scope, Type, convert, infer};
+use crate::syntax::document::{Dynamic, Node};
+use crate::terraform::model::Declaration;
+use crate::types::{Type, infer};
+use std::rc::Rc;
+
+pub(super) use other_blocks::check_other_blocks;
+pub(super) use outputs::{OutputValue, check_output, output_value};
 
 /// Maximum depth of nested blocks that are checked.
 const MAX_DEPTH: usize = 32;
 
-/// Checks whether a value is a string or a number, or a list of them, without any expression.
-fn is_literal(value: ValueRef<'_>) -> bool {
-    use TokenKind as T;
-    let is_plain = |kind| {
-        matches!(
-            kind,
-            T::OpenQuote
-                | T::QuotedText
-                | T::CloseQuote
-                | T::Number
-                | T::Comma
-                | T::Newline
-                | T::OpenHeredoc
-                | T::HeredocText
-                | T::CloseHeredoc
-                | T::LineComment
-                | T::CloseBracket
-        )
-    };
+/// Checks an argument or a nested block that Terraform itself does not define, such as `ami` in an
+/// `aws_instance`.
+pub(super) fn check_item(evaluator: &mut Evaluator<'_>, item: Node<'_>) {
+    // The `providers` of a `run` block are names of configurations, such as `aws.west`, and not values.
+    if evaluator.context.section == Section::Test && item.is("providers") {
+        return;
+    }
 
-    let ValueRef::Native([first, rest @ ..]) = value else { return false };
-    // A later `[` can start an index, which can fail, as in `[1][2]`.
-    (is_plain(first.kind) || first.kind == T::OpenBracket)
-        && rest.iter().all(|token| is_plain(token.kind))
+    note_if_optional(evaluator, item);
+    check_argument_or_enter(evaluator, item, |evaluator| {
+        if item.is("dynamic") {
+            item.dynamic_blocks().for_each(|dynamic| check_dynamic(evaluator, &dynamic));
+        } else {
+            check_items_except(evaluator, item.items().iter(), &[]);
+        }
+    });
 }
 
-impl<'m> Checker<'m> {
-    /// Checks the block of a variable, an output, a module call or a resource.
-    pub(super) fn check_declared_block(&mut self, declaration: &'m Declaration) {
-        self.context = Context::of(declaration);
-        let items = || self.sources.items(declaration);
-        match declaration.symbol.kind {
-            SymbolKind::Variable => self.check_validations(declaration),
-            SymbolKind::Output => self.check_output(declaration, &items()),
-            SymbolKind::Module => self.check_call(declaration, &items()),
-            SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
-                let items = items();
-                self.check_resource(&items);
-                self.check_body_rules(declaration, &items);
+/// Checks an item that is an argument. For a nested block, runs `check_block` inside of it.
+pub(super) fn check_argument_or_enter(
+    evaluator: &mut Evaluator<'_>,
+    item: Node<'_>,
+    check_block: impl FnOnce(&mut Evaluator<'_>),
+) {
+    if check_against_provider_schema(evaluator, item) {
+        return;
+    }
+
+    if !item.is_block() {
+        check_unknown_argument(evaluator, item);
+    } else if evaluator.context.depth < MAX_DEPTH {
+        evaluator.context.depth += 1;
+        check_block(evaluator);
+        evaluator.context.depth -= 1;
+    }
+}
+
+/// Records the value of an item if Terraform may never look at it: in a
+/// `dynamic` block that may have no elements, or in an unused provider.
+fn note_if_optional(evaluator: &mut Evaluator<'_>, item: Node<'_>) {
+    let may_have_no_elements =
+        !evaluator.context.iterators.is_empty() && evaluator.context.occasions.may_be_skipped();
+    if may_have_no_elements || evaluator.context.is_in_unused_provider {
+        evaluator.walk.note(Note::Optional(item));
+    }
+}
+
+/// Checks arguments and nested blocks, except those with a name in `skipped`.
+pub(super) fn check_items_except<'m>(
+    evaluator: &mut Evaluator<'_>,
+    items: impl Iterator<Item = Node<'m>>,
+    skipped: &[&str],
+) {
+    for item in items.filter(|item| !skipped.iter().any(|name| item.is(name))) {
+        check_item(evaluator, item);
+    }
+}
+
+/// Checks a `dynamic` block, with its iterator in scope.
+fn check_dynamic(evaluator: &mut Evaluator<'_>, dynamic: &Dynamic<'_>) {
+    evaluator.with_saved_context(|evaluator| {
+        let element = match dynamic.for_each() {
+            Some(for_each) => {
+                note_if_optional(evaluator, for_each);
+                check_iteration(evaluator, for_each)
             }
-            SymbolKind::Local | SymbolKind::Provider => {}
-        }
-    }
-
-    /// Checks an argument or a nested block that Terraform itself does not define, such as `ami` in an
-    /// `aws_instance`.
-    pub(super) fn check_item(&mut self, item: Node<'m>) {
-        // The `providers` of a `run` block are names of configurations, such as `aws.west`, and not values.
-        if self.context.section == Section::Test && item.is("providers") {
-            return;
-        }
-        if !self.is_in_focus(item) {
-            return;
-        }
-
-        self.note_if_optional(item);
-        if self.check_against_provider_schema(item) {
-            return;
-        }
-
-        self.review_suggestion(item);
-        if !item.is_block() {
-            return self.check_unknown_argument(item);
-        }
-
-        if self.context.depth < MAX_DEPTH {
-            self.context.depth += 1;
-            if item.is("dynamic") {
-                item.dynamic_blocks().for_each(|dynamic| self.check_dynamic(&dynamic));
-            } else {
-                self.check_items_except(item.items().iter(), &[]);
-            }
-            self.context.depth -= 1;
-        }
-    }
-
-    /// Records the value of an item in [`Checker::optional`] if Terraform may never look at it: in a
-    /// `dynamic` block that may have no elements, or in an unused provider.
-    fn note_if_optional(&mut self, item: Node<'_>) {
-        let may_have_no_elements =
-            !self.context.iterators.is_empty() && self.context.occasions.may_be_skipped();
-        if may_have_no_elements || self.context.is_in_unused_provider {
-            self.optional[item.file].push(item.value_span());
-        }
-    }
-
-    /// Checks arguments and nested blocks, except those with a name in `skipped`.
-    pub(super) fn check_items_except(
-        &mut self,
-        items: impl Iterator<Item = Node<'m>>,
-        skipped: &[&str],
-    ) {
-        for item in items.filter(|item| !skipped.iter().any(|name| item.is(name))) {
-            self.check_item(item);
-        }
-    }
-
-    /// Infers a value only to find the mistakes in it. Returns `None` for a literal, which cannot have any,
-    /// unless an editor asks for types.
-    pub(super) fn infer_unless_literal(&mut self, attribute: Node<'m>) -> Option<Type> {
-        if self.query.is_none() && attribute.value().is_some_and(is_literal) {
-            return None;
-        }
-        self.try_infer(attribute)
-    }
-
-    /// Checks a `dynamic` block, with its iterator in scope.
-    fn check_dynamic(&mut self, dynamic: &Dynamic<'m>) {
-        if self.is_planning() {
-            return self.plan_dynamic(dynamic);
-        }
-
-        self.with_saved_context(|checker| {
-            let element = match dynamic.for_each() {
-                Some(for_each) => {
-                    checker.note_if_optional(for_each);
-                    checker.check_iteration(for_each)
-                }
-                None => Type::UNKNOWN,
-            };
-            if checker.context.occasions == Occasions::BehindGuard {
-                checker.guarded[dynamic.block.file].extend(dynamic.generated().map(Node::extent));
-            }
-
-            let iterator = BlockIterator { name: dynamic.iterator.clone(), of: element };
-            checker.context.iterators.push(iterator);
-            checker.check_items_except(dynamic.block.items().iter(), &["for_each", "iterator"]);
-        });
-    }
-
-    /// Records the dependencies in a list of addresses, which can be quoted.
-    pub(super) fn add_dependencies(&mut self, list: Node<'m>) {
-        // Scenarios reuse the finished graph of dependencies.
-        if self.is_planning() {
-            return;
-        }
-
-        self.file = list.file;
-        self.in_section(Section::Addresses, |checker| {
-            for address in list.elements().unwrap_or_default() {
-                if let Some(tree) = list.document().unquoted_tree(address) {
-                    // A cycle is reported at the whole address.
-                    infer(checker, tree.expression(), tree.source(), &|_| address.span());
-                }
-            }
-        });
-    }
-
-    /// Reports the `value` of an attribute if it is `null`, or cannot be converted to the primitive type
-    /// `target`.
-    pub(super) fn expect_type(&mut self, attribute: Node<'_>, value: &Type, target: &Type) {
-        let reason = match convert(value, target) {
-            Ok(_) if !value.is_null() => return,
-            Ok(_) => value.instead_of(target.noun()),
-            Err(mut mismatches) => mismatches.swap_remove(0).reason,
+            None => Type::UNKNOWN,
         };
-
-        // A value that is not constant may only fail once Terraform has all inputs.
-        let limit = if value.is_constant() { Certainty::Always } else { Certainty::Evaluated };
-        let diagnostic =
-            wrong_type::mismatch(attribute.value_span(), &attribute.name(), &reason, None);
-        self.fail(Certainty::of(value).min(limit), diagnostic);
-    }
-
-    /// Checks the `condition` and the `error_message` of a block.
-    pub(super) fn check_conditions(&mut self, block: Node<'m>, section: Section) {
-        for item in block.items().iter() {
-            self.in_section(section, |checker| match &*item.name() {
-                "condition" => {
-                    if checker.is_planning() {
-                        checker.plan_condition(item, block);
-                    } else {
-                        checker.check_condition(item, block.is("validation"));
-                    }
-                }
-                "error_message" if !checker.is_planning() => checker.check_error_message(item),
-                _ => {}
-            });
+        if evaluator.context.occasions == Occasions::BehindGuard {
+            dynamic.generated().for_each(|content| evaluator.walk.note(Note::Guarded(content)));
         }
-    }
 
-    fn check_error_message(&mut self, attribute: Node<'m>) {
-        self.context.limit(Occasions::InSomePlans);
-        if let Some(message) = self.try_infer(attribute) {
-            self.expect_type(attribute, &message, &Type::STRING);
-        }
-    }
+        let iterator = BlockIterator { name: Rc::from(&*dynamic.iterator), of: element };
+        evaluator.context.iterators.push(iterator);
+        check_items_except(evaluator, dynamic.block.items().iter(), &["for_each", "iterator"]);
+    });
+}
 
-    /// Checks that a condition is a boolean and refers to something. The condition of a `validation`
-    /// has to refer to its own variable.
-    fn check_condition(&mut self, condition: Node<'m>, is_validation: bool) {
-        // The condition refers to something if inferring it increases the counts of references.
-        let before = self.reference_counts;
-        let Some(value) = self.try_infer(condition) else { return };
-        self.expect_type(condition, &value, &Type::BOOL);
-
-        let span = condition.value_span();
-        if is_validation && let Some(variable) = self.context.owner {
-            let refers_to_variable = self.reference_counts.to_owner != before.to_owner;
-            if !refers_to_variable && self.resolves_to_itself(variable) {
-                let address = &variable.symbol.address;
-                self.report(invalid_reference::unrelated_validation(span, address));
+/// Records the dependencies in a list of addresses, which can be quoted.
+pub(super) fn add_dependencies(evaluator: &mut Evaluator<'_>, list: Node<'_>) {
+    evaluator.file = list.file;
+    evaluator.in_section(Section::Addresses, |evaluator| {
+        for address in list.elements().unwrap_or_default() {
+            if let Some(tree) = list.document().unquoted_tree(address) {
+                // A cycle is reported at the whole address.
+                infer(evaluator, tree.expression(), tree.source(), &|_| address.span());
             }
-        } else if self.reference_counts.total == before.total {
-            self.report(invalid_reference::constant_condition(span));
         }
-    }
+    });
+}
 
-    /// Checks whether the name of a declaration resolves to this very declaration in the current file. It
-    /// does not if the file has syntax errors, for example, and references to it are then not counted.
-    fn resolves_to_itself(&self, declaration: &Declaration) -> bool {
-        let named = self.declaration(declaration.symbol.kind, &[declaration.symbol.name()]);
-        named.is_some_and(|named| named.id == declaration.id)
+/// Checks the `condition` and the `error_message` of a block.
+pub(super) fn check_conditions(evaluator: &mut Evaluator<'_>, block: Node<'_>, section: Section) {
+    for item in block.items().iter() {
+        evaluator.in_section(section, |evaluator| match &*item.name() {
+            "condition" => check_condition(evaluator, item, block.is("validation")),
+            "error_message" => check_error_message(evaluator, item),
+            _ => {}
+        });
     }
+}
+
+fn check_error_message(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) {
+    evaluator.context.limit(Occasions::InSomePlans);
+    if let Some(message) = evaluator.try_infer(attribute) {
+        evaluator.expect_type(attribute, &message, &Type::STRING);
+    }
+}
+
+/// Checks that a condition is a boolean and refers to something. The condition of a `validation`
+/// has to refer to its own variable.
+fn check_condition(evaluator: &mut Evaluator<'_>, condition: Node<'_>, is_validation: bool) {
+    // The condition refers to something if inferring it increases the counts of references.
+    let before = evaluator.reference_counts;
+    let Some(value) = evaluator.try_infer(condition) else { return };
+    evaluator.expect_type(condition, &value, &Type::BOOL);
+
+    let span = condition.value_span();
+    if is_validation && let Some(variable) = evaluator.owner {
+        let refers_to_variable = evaluator.reference_counts.to_owner != before.to_owner;
+        if !refers_to_variable && resolves_to_itself(evaluator, variable) {
+            let address = &variable.symbol.address;
+            evaluator.report(invalid_reference::unrelated_validation(span, address));
+        }
+    } else if evaluator.reference_counts.total == before.total {
+        evaluator.report(invalid_reference::constant_condition(span));
+    }
+}
+
+/// Checks whether the name of a declaration resolves to this very declaration in the current file. It
+/// does not if the file has syntax errors, for example, and references to it are then not counted.
+fn resolves_to_itself(evaluator: &Evaluator<'_>, declaration: &Declaration) -> bool {
+    let named = evaluator.declaration(declaration.symbol.kind, &[declaration.symbol.name()]);
+    named.is_some_and(|named| named.id == declaration.id)
 }

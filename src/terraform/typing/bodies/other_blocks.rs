@@ -1,72 +1,80 @@
 //! Checks the top-level blocks that have no value: `import`, `check`, `provider` and `action`.
 
+use super::imports::check_import;
+use super::{check_conditions, check_items_except};
+use crate::id::FileId;
 use crate::syntax::document::Node;
 use crate::terraform::providers;
-use crate::terraform::typing::checker::Checker;
 use crate::terraform::typing::context::{Context, Occasions, Section};
+use crate::terraform::typing::evaluator::Evaluator;
+use crate::terraform::typing::repetition::check_repetition;
 
-impl<'m> Checker<'m> {
-    /// Checks the `import`, `check`, `provider` and `action` blocks of a file.
-    pub(in crate::terraform::typing) fn check_other_blocks(&mut self, file: usize) {
-        for item in self.sources.top_level(file) {
-            match &*item.name() {
-                "import" => self.check_each_block(item, 0, Self::check_import),
-                "check" => self.check_each_block(item, 1, Self::check_assertions),
-                "provider" => self.check_each_block(item, 1, Self::check_provider),
-                "action" => self.check_each_block(item, 2, Self::check_action),
-                _ => {}
-            }
+/// Checks the `import`, `check`, `provider` and `action` blocks of a file.
+pub(in crate::terraform::typing) fn check_other_blocks(
+    evaluator: &mut Evaluator<'_>,
+    file: FileId,
+) {
+    for item in evaluator.facts.sources.top_level(file) {
+        match &*item.name() {
+            "import" => check_each_block(evaluator, item, 0, check_import),
+            "check" => check_each_block(evaluator, item, 1, check_assertions),
+            "provider" => check_each_block(evaluator, item, 1, check_provider),
+            "action" => check_each_block(evaluator, item, 2, check_action),
+            _ => {}
         }
     }
+}
 
-    /// Runs `check` in a new context for each block of a top-level item. In JSON, an item can have several.
-    fn check_each_block(
-        &mut self,
-        item: Node<'m>,
-        label_count: usize,
-        check: fn(&mut Self, Node<'m>),
-    ) {
-        for block in item.blocks(label_count) {
-            self.context = Context::default();
-            check(self, block);
+/// Runs `check` in a new context for each block of a top-level item. In JSON, an item can have several.
+fn check_each_block(
+    evaluator: &mut Evaluator<'_>,
+    item: Node<'_>,
+    label_count: usize,
+    check: fn(&mut Evaluator<'_>, Node<'_>),
+) {
+    for block in item.blocks(label_count) {
+        evaluator.context = Context::default();
+        check(evaluator, block);
+    }
+}
+
+fn check_assertions(evaluator: &mut Evaluator<'_>, check: Node<'_>) {
+    evaluator.context.limit(Occasions::InSomePlans);
+    for assertion in check.items().iter().filter(|item| item.is("assert")) {
+        check_conditions(evaluator, assertion, Section::Condition);
+    }
+}
+
+fn check_provider(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
+    let definitions = &evaluator.facts.module.files[block.file].definitions;
+    let is_used = match definitions.iter().find(|other| other.node == Some(block.id())) {
+        Some(definition) => {
+            providers::is_used(definition, evaluator.facts.module, evaluator.facts.files)
         }
+        None => false,
+    };
+
+    // Terraform may never look at the arguments of an unused provider.
+    if !is_used {
+        evaluator.context.is_in_unused_provider = true;
+        evaluator.context.limit(Occasions::ForSomeInputs);
     }
 
-    fn check_assertions(&mut self, check: Node<'m>) {
-        self.context.limit(Occasions::InSomePlans);
-        for assertion in check.items().iter().filter(|item| item.is("assert")) {
-            self.check_conditions(assertion, Section::Condition);
-        }
-    }
+    check_provider_or_action_body(evaluator, block);
+}
 
-    fn check_provider(&mut self, block: Node<'m>) {
-        let definitions = &self.module.files[block.file].definitions;
-        let is_used = match definitions.iter().find(|other| other.node == Some(block.id())) {
-            Some(definition) => providers::is_used(definition, self.module, self.files),
-            None => false,
-        };
+fn check_action(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
+    evaluator.context.is_in_action = true;
+    check_provider_or_action_body(evaluator, block);
+}
 
-        // Terraform may never look at the arguments of an unused provider.
-        if !is_used {
-            self.context.is_in_unused_provider = true;
-            self.context.limit(Occasions::ForSomeInputs);
-        }
-
-        self.check_provider_or_action_body(block);
-    }
-
-    fn check_action(&mut self, block: Node<'m>) {
-        self.context.is_in_action = true;
-        self.check_provider_or_action_body(block);
-    }
-
-    /// Checks the body of a provider or an action.
-    fn check_provider_or_action_body(&mut self, block: Node<'m>) {
-        let items: Vec<_> = block.items().iter().collect();
-        self.check_repetition(&items);
-        self.check_items_except(
-            items.into_iter(),
-            &["count", "for_each", "alias", "version", "provider"],
-        );
-    }
+/// Checks the body of a provider or an action.
+fn check_provider_or_action_body(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
+    let items: Vec<_> = block.items().iter().collect();
+    check_repetition(evaluator, &items);
+    check_items_except(
+        evaluator,
+        items.into_iter(),
+        &["count", "for_each", "alias", "version", "provider"],
+    );
 }

@@ -1,7 +1,7 @@
 //! The calls of modules in a scenario. Each instance of a call is a scenario for the called module.
 
 use super::MAX_EVALUATIONS;
-use super::planner::Planner;
+use super::planner::{Planner, Visit};
 use super::plans::{Observed, Purpose};
 use super::scenario::{CallSite, Layer, Scenario, Unset};
 use crate::path::is_same_path;
@@ -9,8 +9,9 @@ use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::unwrapped;
 use crate::terraform::model::Declaration;
-use crate::terraform::typing::checker::find;
+use crate::terraform::typing::calls::check_arguments;
 use crate::terraform::typing::directories::into_called;
+use crate::terraform::typing::evaluator::find;
 use crate::terraform::typing::inputs::Given;
 use crate::types::{Marks, Shape, Type};
 use hcl_edit::expr::{BinaryOperator, Expression};
@@ -28,45 +29,42 @@ pub(super) fn is_local(call: &Declaration) -> bool {
     call.source().is_some_and(|source| source.local_path().is_some())
 }
 
-impl<'m> Planner<'m> {
+impl Planner<'_> {
     /// Evaluates the arguments and the outputs of each instance of a call, and returns the values in the
     /// arguments.
-    pub(super) fn plan_call(
-        &mut self,
-        call: &'m Declaration,
-        scenario: &Scenario,
-    ) -> Option<Vec<Observed>> {
-        let items = self.checker.sources.items(call);
+    pub(super) fn plan_call(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
+        let Visit { declaration: call, scenario, .. } = *visit;
+        let items = self.facts.sources.items(call);
         let mut arguments = self.typing.given.arguments.get(&call.id).cloned().unwrap_or_default();
 
-        let Some(instances) = self.evaluate_repetition(call, &items) else {
+        let Some(instances) = self.evaluate_repetition(visit, &items) else {
             // The instances are not known. The arguments as inferred without a scenario still hold whenever
             // the module is called, so the called module is evaluated with them.
             assume_enabled(&items, &mut arguments);
             let without_environment = Scenario { environment: None, ..scenario.clone() };
             let runs =
                 Vec::from_iter(self.scenario_of_call(call, &arguments, &without_environment));
-            self.checker.declaration_values[call.id] = self.call_value(call, None, &runs);
+            self.values.of[call.id] = self.call_value(visit, None, &runs);
             self.add_runs(call, runs);
             return None;
         };
 
         let mut observed = Vec::new();
         let mut runs = Vec::new();
-        for context in instances.contexts(&self.checker.context) {
-            self.checker.context = context;
-            for new in self.checker.check_arguments(call, &items) {
+        for instance in instances.contexts() {
+            visit.instance = instance;
+            for new in self.evaluate(visit, |evaluator| check_arguments(evaluator, call, &items)) {
                 if let Some(old) = arguments.iter_mut().find(|old| old.variable == new.variable) {
                     *old = new;
                 }
             }
 
             runs.extend(self.scenario_of_call(call, &arguments, scenario));
-            self.check_custom(call, scenario);
-            observed.push(self.checker.finish_instance());
+            self.check_custom(visit);
+            observed.push(visit.focus.finish_instance());
         }
 
-        self.checker.declaration_values[call.id] = self.call_value(call, Some(&instances), &runs);
+        self.values.of[call.id] = self.call_value(visit, Some(&instances), &runs);
         self.add_runs(call, runs);
         Some(observed)
     }
@@ -78,8 +76,8 @@ impl<'m> Planner<'m> {
         arguments: &[Given],
         outer: &Scenario,
     ) -> Option<Scenario> {
-        self.checker.graph.called(call.id)?;
-        let module = self.checker.module;
+        self.facts.called[call.id].as_ref()?;
+        let module = self.facts.module;
 
         // The arguments of a call with overrides are in several files, and a layer has only one.
         let (arguments, unset) = if call.overrides.is_empty() {
@@ -88,7 +86,8 @@ impl<'m> Planner<'m> {
             (&[][..], Unset::Unknown)
         };
         let depth = outer.callers.len();
-        let passed = |given: &Given| Given { value: into_called(&given.value, depth), ..*given };
+        let passed =
+            |given: &Given| Given { value: into_called(&given.value, depth), ..given.clone() };
 
         let path = module.files[call.file].path.clone();
         let layer = Layer {
@@ -97,8 +96,8 @@ impl<'m> Planner<'m> {
                 id: call.id,
                 layers: outer.layers.as_slice().into(),
             }),
-            is_checked: true,
-            ..Layer::new(path, arguments.iter().map(passed).collect(), self.checker.files)
+
+            ..Layer::new(path, arguments.iter().map(passed).collect(), self.facts.files)
         };
         Some(Scenario {
             layers: vec![layer],
@@ -111,7 +110,7 @@ impl<'m> Planner<'m> {
 
     /// Records the scenarios that a call gives to a local module.
     fn add_runs(&mut self, call: &Declaration, runs: Vec<Scenario>) {
-        let Some(called) = self.checker.graph.called(call.id) else { return };
+        let Some(called) = self.facts.called[call.id].as_ref() else { return };
         if self.purpose == Purpose::Outputs || !is_local(call) {
             return;
         }

@@ -4,10 +4,10 @@ use super::scenario::{Layer, Scenario, quoted_path};
 use crate::analysis::WithoutValues;
 use crate::db::Files;
 use crate::diagnostic::{Related, RelatedFile};
+use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Sources, SymbolKind};
-use crate::terraform::typing::checker::Checker;
 use crate::terraform::typing::cycles::{Edge, Graph};
 use crate::types::StepBudget;
 use foldhash::HashSet;
@@ -25,32 +25,15 @@ pub(super) struct Causes<'a> {
     pub(super) files: Files<'a>,
     pub(super) scenario: &'a Scenario,
     /// Checks whether the declaration with an id is [refined](super#terms) in the scenario.
-    pub(super) is_refined: &'a dyn Fn(usize) -> bool,
+    pub(super) is_refined: &'a dyn Fn(DeclarationId) -> bool,
     /// Whether the declaration handles a secret. Any of its inputs may then be secret, so the excerpts of
     /// other files are shown without values.
     pub(super) has_secret: bool,
 }
 
 impl<'a> Causes<'a> {
-    /// Returns the search for the declaration that `checker` has just evaluated.
-    pub(super) fn new(
-        checker: &'a Checker<'_>,
-        scenario: &'a Scenario,
-        is_refined: &'a dyn Fn(usize) -> bool,
-    ) -> Self {
-        Self {
-            sources: checker.sources,
-            graph: &checker.graph,
-            budget: &checker.budget,
-            files: checker.files,
-            scenario,
-            is_refined,
-            has_secret: checker.focus.as_ref().is_some_and(|focus| focus.has_secret),
-        }
-    }
-
     /// Returns the places of the inputs from which the expression at `span` in `file` is computed.
-    pub(super) fn of(&self, declaration: &Declaration, file: usize, span: Span) -> Vec<Related> {
+    pub(super) fn of(&self, declaration: &Declaration, file: FileId, span: Span) -> Vec<Related> {
         // Each mistake needs a search of the references, of which one block can have thousands.
         if self.budget.is_exhausted() {
             return Vec::new();
@@ -133,9 +116,14 @@ impl<'a> Causes<'a> {
 
     /// Returns the refined declarations that the expression at a span refers to. If there are none, returns
     /// the target of the nearest reference in the same attribute, or in `count` or `for_each`.
-    fn direct_causes(&self, declaration: &Declaration, file: usize, span: Span) -> Vec<usize> {
+    fn direct_causes(
+        &self,
+        declaration: &Declaration,
+        file: FileId,
+        span: Span,
+    ) -> Vec<DeclarationId> {
         let references = || self.references(declaration.id).filter(|edge| edge.file == file);
-        let inside: Vec<usize> =
+        let inside: Vec<DeclarationId> =
             references().filter(|edge| span.covers(edge.span)).map(Edge::target).collect();
         if !inside.is_empty() {
             return inside;
@@ -150,8 +138,8 @@ impl<'a> Causes<'a> {
     }
 
     /// Returns the declarations in `queue`, followed by those that their values are computed from.
-    fn declarations_behind(&self, mut queue: Vec<usize>) -> Vec<usize> {
-        let kind = |id: usize| self.sources.module.declarations[id].symbol.kind;
+    fn declarations_behind(&self, mut queue: Vec<DeclarationId>) -> Vec<DeclarationId> {
+        let kind = |id: DeclarationId| self.sources.module.declarations[id].symbol.kind;
         let mut seen = HashSet::default();
         queue.retain(|id| seen.insert(*id));
 
@@ -172,7 +160,7 @@ impl<'a> Causes<'a> {
     }
 
     /// Returns the references from a declaration to refined declarations, and spends steps of the budget.
-    fn references(&self, id: usize) -> impl Iterator<Item = &Edge> {
+    fn references(&self, id: DeclarationId) -> impl Iterator<Item = &Edge> {
         let all = self.graph.references(id);
         self.budget.spend(1 + all.len());
         all.iter().filter(|edge| edge.uses_value() && (self.is_refined)(edge.target()))

@@ -1,12 +1,14 @@
 //! The evaluation of a module as a call runs it that only sets the required variables.
 
+use super::environments::Environments;
 use super::planner::Planner;
 use super::scenario::{Scenario, Unset};
-use super::value_files::ValueFiles;
+use super::value_files::ValueReader;
 use super::{Purpose, ScenarioResults};
 use crate::analysis::cycles::{Order, dependencies_first};
 use crate::db::Files;
-use crate::diagnostic::FileDiagnostic;
+use crate::diagnostic::UnitDiagnostic;
+use crate::id::{DeclarationId, Id};
 use crate::terraform::model::{Sources, SymbolKind};
 use crate::terraform::typing::cycles::Edge;
 use crate::terraform::typing::{Interface, Typing};
@@ -20,10 +22,11 @@ pub(crate) fn failures_with_defaults(
     typing: &Typing,
     sources: &Sources<'_>,
     files: Files<'_>,
-) -> Vec<FileDiagnostic> {
+) -> Vec<UnitDiagnostic> {
     let order = users_of_null_defaults(typing);
     let mut planner = Planner::with_order(typing, sources, Purpose::Mistakes, order, files);
-    let layers = ValueFiles::of(typing, files).automatic;
+    let layers = ValueReader::new(typing, files)
+        .read_all(&Environments::guess(sources.module, files).automatic);
     planner.run(&Scenario { layers, unset: Unset::Default, ..Scenario::default() });
 
     let mut results = ScenarioResults::default();
@@ -31,7 +34,7 @@ pub(crate) fn failures_with_defaults(
 
     let findings = results.findings.into_iter();
     findings
-        .map(|found| FileDiagnostic { file: found.file, diagnostic: found.diagnostic })
+        .map(|found| UnitDiagnostic { file: found.file, diagnostic: found.diagnostic })
         .collect()
 }
 
@@ -44,13 +47,13 @@ fn users_of_null_defaults(typing: &Typing) -> Order {
         |id| graph.references(id).iter().filter(|edge| edge.uses_value()).map(Edge::target);
 
     let mut is_user = vec![false; count];
-    for id in dependencies_first(count, 0..count, targets_of).vertices {
-        let passes_null_on = |target: usize| {
+    for id in dependencies_first(count, DeclarationId::all(count), targets_of).vertices {
+        let passes_null_on = |target: DeclarationId| {
             let kind = module.declarations[target].symbol.kind;
             is_user[target] && matches!(kind, SymbolKind::Variable | SymbolKind::Local)
         };
         is_user[id] = typing.is_null_by_default(&module.declarations[id])
             || targets_of(id).any(passes_null_on);
     }
-    dependencies_first(count, (0..count).filter(|id| is_user[*id]), targets_of)
+    dependencies_first(count, DeclarationId::all(count).filter(|id| is_user[*id]), targets_of)
 }

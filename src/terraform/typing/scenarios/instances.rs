@@ -2,13 +2,16 @@
 
 use super::MAX_EVALUATIONS;
 use crate::messages::failed_validation;
-use crate::omission::OmissionKind;
 use crate::syntax::document::{Dynamic, Node};
 use crate::terraform::model::Repetition;
-use crate::terraform::typing::checker::{Checker, find};
-use crate::terraform::typing::context::{BlockIterator, Context, Section};
+use crate::terraform::typing::bodies::check_argument_or_enter;
+use crate::terraform::typing::context::{BlockIterator, Context};
+use crate::terraform::typing::evaluator::{Evaluator, find};
+use crate::terraform::typing::repetition::{check_collection, check_count, check_for_each};
+use crate::terraform::typing::template_source::check_template_source;
 use crate::types::{Certainty, Collection, Field, Marks, Type, convert, infer_constant};
 use std::iter::repeat;
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// The instances of a resource or a call.
@@ -34,13 +37,13 @@ impl Instances {
     }
 
     /// Returns the context of each instance that is evaluated.
-    pub(super) fn contexts<'m>(&self, block: &Context<'m>) -> Vec<Context<'m>> {
-        let with_index = |index| Context { index: Some(index), ..block.clone() };
-        let with_each = |each| Context { each: Some(each), ..block.clone() };
+    pub(super) fn contexts(&self) -> Vec<Context> {
+        let with_index = |index| Context { index: Some(index), ..Context::default() };
+        let with_each = |each| Context { each: Some(each), ..Context::default() };
 
         match self {
             Self::Single { exists: false } => Vec::new(),
-            Self::Single { exists: true } | Self::Unknown(None) => vec![block.clone()],
+            Self::Single { exists: true } | Self::Unknown(None) => vec![Context::default()],
             Self::Count(count) => {
                 (0..MAX_EVALUATIONS.min(*count)).map(Type::count).map(with_index).collect()
             }
@@ -95,92 +98,113 @@ fn iterators(collection: &Type) -> impl Iterator<Item = Type> {
     })
 }
 
-impl<'m> Checker<'m> {
-    /// Evaluates `count`, `for_each` or `enabled` among the items of a block. Returns `None` if the
-    /// instances are not known.
-    pub(super) fn plan_instances(
-        &mut self,
-        items: &[Node<'m>],
-        is_known_without_scenario: bool,
-    ) -> Option<Instances> {
-        if let Some(repetition) = find(items, "count").or_else(|| find(items, "for_each")) {
-            // A value that is unknown without a scenario stays unknown if the scenario does not affect it.
-            if !is_known_without_scenario && !self.is_in_focus(repetition) {
-                return None;
-            }
-
-            if repetition.is("count") {
-                return self.check_count(repetition).as_number()?.as_index().map(Instances::Count);
-            }
-            let collection = self.check_for_each(repetition);
-            return collection.is_present().then_some(Instances::ForEach(collection));
+/// Evaluates `count`, `for_each` or `enabled` among the items of a block. Returns `None` if the
+/// instances are not known.
+pub(super) fn plan_instances(
+    evaluator: &mut Evaluator<'_>,
+    items: &[Node<'_>],
+    is_known_without_scenario: bool,
+) -> Option<Instances> {
+    if let Some(repetition) = find(items, "count").or_else(|| find(items, "for_each")) {
+        // A value that is unknown without a scenario stays unknown if the scenario does not affect it.
+        if !is_known_without_scenario && !evaluator.needs(repetition) {
+            return None;
         }
 
-        let lifecycle = find(items, "lifecycle");
-        let Some(enabled) = lifecycle.and_then(|lifecycle| lifecycle.attribute("enabled")) else {
-            return Some(Instances::Single { exists: true });
-        };
-        let exists = convert(&self.infer(enabled), &Type::BOOL).ok()?.as_bool()?;
-        Some(Instances::Single { exists })
+        if repetition.is("count") {
+            return check_count(evaluator, repetition)
+                .as_number()?
+                .as_index()
+                .map(Instances::Count);
+        }
+        let collection = check_for_each(evaluator, repetition);
+        return collection.is_present().then_some(Instances::ForEach(collection));
     }
 
-    /// Evaluates the arguments and the preconditions of one instance of a resource. Provisioners and
-    /// postconditions only run in an apply.
-    pub(super) fn plan_resource(&mut self, items: &[Node<'m>]) {
-        self.check_template_source(items);
+    let lifecycle = find(items, "lifecycle");
+    let Some(enabled) = lifecycle.and_then(|lifecycle| lifecycle.attribute("enabled")) else {
+        return Some(Instances::Single { exists: true });
+    };
+    let exists = convert(&evaluator.infer(enabled), &Type::BOOL).ok()?.as_bool()?;
+    Some(Instances::Single { exists })
+}
 
-        for &item in items {
-            match &*item.name() {
-                "count" | "for_each" | "provider" | "depends_on" | "provisioner" | "connection" => {
-                }
-                "lifecycle" => {
-                    for block in item.items().iter().filter(|block| block.is("precondition")) {
-                        self.check_conditions(block, Section::Condition);
-                    }
-                }
-                _ => self.check_item(item),
+/// Evaluates the arguments and the preconditions of one instance of a resource. Provisioners and
+/// postconditions only run in an apply.
+pub(super) fn plan_body(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
+    check_template_source(evaluator, items);
+
+    for &item in items {
+        match &*item.name() {
+            "count" | "for_each" | "provider" | "depends_on" | "provisioner" | "connection" => {}
+            "lifecycle" => plan_conditions(evaluator, item.items().iter(), "precondition"),
+            _ => plan_item(evaluator, item),
+        }
+    }
+}
+
+/// Evaluates an argument or a nested block, if the scenario affects it.
+fn plan_item(evaluator: &mut Evaluator<'_>, item: Node<'_>) {
+    if !evaluator.needs(item) {
+        return;
+    }
+
+    check_argument_or_enter(evaluator, item, |evaluator| {
+        if item.is("dynamic") {
+            item.dynamic_blocks().for_each(|dynamic| plan_dynamic(evaluator, &dynamic));
+        } else {
+            item.items().iter().for_each(|inner| plan_item(evaluator, inner));
+        }
+    });
+}
+
+/// Evaluates the content of a `dynamic` block for each of its elements, if these are known.
+fn plan_dynamic(evaluator: &mut Evaluator<'_>, dynamic: &Dynamic<'_>) {
+    let Some(for_each) = dynamic.for_each() else { return };
+    let collection = check_collection(evaluator, for_each);
+    if !collection.is_present() {
+        return;
+    }
+    if collection.length() > Some(MAX_EVALUATIONS) {
+        let reason =
+            format!("only the first {MAX_EVALUATIONS} elements of a `dynamic` block are evaluated");
+        evaluator.omit(&reason);
+    }
+
+    for element in iterators(&collection) {
+        let iterator = BlockIterator { name: Rc::from(&*dynamic.iterator), of: element };
+        evaluator.context.iterators.push(iterator);
+        for item in dynamic.block.items().iter() {
+            if !item.is("for_each") && !item.is("iterator") {
+                plan_item(evaluator, item);
             }
         }
+        evaluator.context.iterators.pop();
     }
+}
 
-    /// Evaluates the content of a `dynamic` block for each of its elements, if these are known.
-    pub(in crate::terraform::typing) fn plan_dynamic(&mut self, dynamic: &Dynamic<'m>) {
-        let Some(for_each) = dynamic.for_each() else { return };
-        let collection = self.check_collection(for_each);
-        if !collection.is_present() {
-            return;
-        }
-        if collection.length() > Some(MAX_EVALUATIONS) {
-            let reason = format!(
-                "only the first {MAX_EVALUATIONS} elements of a `dynamic` block are evaluated"
-            );
-            self.omissions.add(OmissionKind::Values, &reason, None);
-        }
-
-        for element in iterators(&collection) {
-            let iterator = BlockIterator { name: dynamic.iterator.clone(), of: element };
-            self.context.iterators.push(iterator);
-            self.check_items_except(dynamic.block.items().iter(), &["for_each", "iterator"]);
-            self.context.iterators.pop();
+/// Evaluates the conditions in the blocks of one type among `items`.
+pub(super) fn plan_conditions<'m>(
+    evaluator: &mut Evaluator<'_>,
+    items: impl IntoIterator<Item = Node<'m>>,
+    block_type: &str,
+) {
+    for block in items.into_iter().filter(|item| item.is(block_type)) {
+        for condition in block.items().iter().filter(|item| item.is("condition")) {
+            plan_condition(evaluator, condition, block);
         }
     }
+}
 
-    /// Evaluates the condition of a validation or a precondition, and reports if it is false.
-    pub(in crate::terraform::typing) fn plan_condition(
-        &mut self,
-        condition: Node<'m>,
-        block: Node<'m>,
-    ) {
-        let Some(value) = self.try_infer(condition) else { return };
-        self.expect_type(condition, &value, &Type::BOOL);
+/// Evaluates the condition of a validation or a precondition, and reports if it is false.
+fn plan_condition(evaluator: &mut Evaluator<'_>, condition: Node<'_>, block: Node<'_>) {
+    let Some(value) = evaluator.try_infer(condition) else { return };
+    evaluator.expect_type(condition, &value, &Type::BOOL);
 
-        if value.as_bool() == Some(false) {
-            let message =
-                block.attribute("error_message").map(|message| infer_constant(message).of);
-            let message = message.as_ref().and_then(Type::as_str);
-            let diagnostic =
-                failed_validation::unmet(condition.value_span(), &block.name(), message);
-            self.fail(Certainty::Evaluated, diagnostic);
-        }
+    if value.as_bool() == Some(false) {
+        let message = block.attribute("error_message").map(|message| infer_constant(message).of);
+        let message = message.as_ref().and_then(Type::as_str);
+        let diagnostic = failed_validation::unmet(condition.value_span(), &block.name(), message);
+        evaluator.fail(Certainty::Evaluated, diagnostic);
     }
 }

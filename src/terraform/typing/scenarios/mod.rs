@@ -17,6 +17,7 @@ mod calls;
 mod causes;
 mod custom;
 mod defaults;
+mod environments;
 mod focus;
 mod instances;
 mod outputs;
@@ -30,21 +31,21 @@ mod value_files;
 mod variables;
 
 pub(crate) use defaults::failures_with_defaults;
-pub(super) use focus::Focus;
 pub(crate) use plans::{CauseSearch, Evaluation, Plans, Purpose};
 pub(crate) use sources::evaluated_callers;
 
 use super::Typing;
-use super::checker::Finding;
+use super::reporter::Finding;
 use crate::db::{Derived, Files};
-use crate::diagnostic::FileDiagnostic;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::id::{FileId, Id};
 use crate::omission::Omissions;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, Module, Sources};
 use crate::types::Type;
 use calls::Call;
 use planner::Planner;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Arc;
 
 /// Maximum number of scenarios of a module, and of instances of a block, that are evaluated.
@@ -57,12 +58,11 @@ pub(crate) struct ScenarioResults {
     /// The mistakes that do not show without a scenario.
     pub(super) findings: Vec<Finding>,
     /// The diagnostics of custom lints in any scenario.
-    pub(crate) custom_diagnostics: Vec<FileDiagnostic>,
+    pub(crate) custom_diagnostics: Vec<UnitDiagnostic>,
     pub(crate) omissions: Omissions,
     /// Whether a file of the module or with its inputs cannot be read, so that `calls` may lack values.
     lacks_inputs: bool,
-    /// The files of values and the Terragrunt units that were evaluated.
-    environments: Vec<PathBuf>,
+    checked_files: value_files::CheckedFiles,
     /// The different scenarios that it gives to local modules.
     calls: Vec<Call>,
     /// One for each scenario, except for those that only consist of the defaults of a root module.
@@ -104,19 +104,20 @@ impl ScenarioResults {
     ) -> bool {
         let provides = |presence: &[Option<bool>]| {
             // A declaration that Terragrunt adds is not in the list.
-            let has_instances = |block: &Declaration| presence.get(block.id).copied().flatten();
+            let has_instances =
+                |block: &Declaration| presence.get(block.id.index()).copied().flatten();
             has_instances(needed) == Some(true) || has_instances(user) == Some(false)
         };
         !self.presence.is_empty() && self.presence.iter().all(|presence| provides(presence))
     }
 
-    /// Checks whether the module is evaluated with a file of values.
-    pub(crate) fn uses_values_of(&self, path: &Path) -> bool {
-        self.environments.iter().any(|environment| environment == path)
+    /// Returns the mistakes in a file of values in another directory, if it is checked against the module.
+    pub(crate) fn mistakes_in(&self, path: &Path) -> Option<&[Diagnostic]> {
+        self.checked_files.get(path).map(Vec::as_slice)
     }
 
     /// Checks whether a mistake is reported at a place.
-    pub(crate) fn has_mistake_at(&self, file: usize, span: Span) -> bool {
+    pub(crate) fn has_mistake_at(&self, file: FileId, span: Span) -> bool {
         self.findings.iter().any(|finding| finding.overlaps(file, span))
     }
 }

@@ -4,12 +4,13 @@
 
 use super::calls::is_local;
 use super::instances::Instances;
-use super::planner::Planner;
+use super::planner::{Planner, Visit};
 use super::plans::Purpose;
 use super::scenario::Scenario;
 use crate::analysis::cycles::{Order, dependencies_first};
+use crate::id::DeclarationId;
 use crate::terraform::model::{Declaration, Sources, SymbolKind};
-use crate::terraform::typing::block_references::any_instances;
+use crate::terraform::typing::block_references::{any_instances, call_instance};
 use crate::terraform::typing::cycles::Edge;
 use crate::terraform::typing::directories::into_caller;
 use crate::terraform::typing::{Interface, Typing};
@@ -17,13 +18,12 @@ use crate::types::{Field, Marks, Type};
 use foldhash::HashMap;
 use std::collections::BTreeSet;
 use std::iter::repeat;
-use std::rc::Rc;
 
 /// The steps of the budget for setting up the evaluation of a called module, besides one for each declaration.
 const STEPS_PER_CALL: usize = 500;
 
 /// By the id of each call, the ids of the outputs in the called module whose values are used.
-pub(super) struct UsedOutputs(HashMap<usize, BTreeSet<usize>>);
+pub(super) struct UsedOutputs(HashMap<DeclarationId, BTreeSet<DeclarationId>>);
 
 impl UsedOutputs {
     /// Finds the outputs that the declarations in `order` use.
@@ -31,17 +31,18 @@ impl UsedOutputs {
         let graph = &interface.graph;
         let references = order.vertices.iter().flat_map(|id| graph.references(*id));
 
-        let mut by_call: HashMap<usize, BTreeSet<usize>> = HashMap::default();
+        let mut by_call: HashMap<DeclarationId, BTreeSet<DeclarationId>> = HashMap::default();
         let mut used_as_whole = BTreeSet::new();
         for reference in references.filter(|reference| reference.uses_value()) {
             match reference.output() {
                 Some(output) => by_call.entry(reference.target()).or_default().insert(output),
-                None if graph.called(reference.target()).is_none() => continue,
+                None if graph.called[reference.target()].as_ref().is_none() => continue,
                 None => used_as_whole.insert(reference.target()),
             };
         }
 
-        for (call, called) in used_as_whole.iter().filter_map(|id| Some((*id, graph.called(*id)?)))
+        for (call, called) in
+            used_as_whole.iter().filter_map(|id| Some((*id, graph.called[*id].as_ref()?)))
         {
             let outputs = called.module.symbols(SymbolKind::Output);
             let ids =
@@ -56,13 +57,14 @@ impl Planner<'_> {
     /// Returns the value of a call, if the scenario adds something to its type. `runs` has the inputs of each
     /// of the `instances`. If these are not known, it has the inputs that all instances share.
     pub(super) fn call_value(
-        &mut self,
-        call: &Declaration,
+        &self,
+        visit: &mut Visit<'_>,
         instances: Option<&Instances>,
         runs: &[Scenario],
     ) -> Option<Type> {
-        let declared = self.checker.call_instance(call);
-        let mut planned = self.plan_instance_values(call, runs);
+        let call = visit.declaration;
+        let declared = call_instance(call, &self.facts);
+        let mut planned = self.plan_instance_values(visit, runs);
         let are_as_declared = planned.iter().all(|instance| *instance == declared);
         if are_as_declared && call.repetition.is_none() {
             return None;
@@ -89,11 +91,12 @@ impl Planner<'_> {
     /// to ask for that check, but its callers must not.
     fn calls_skipped_module(&self, call: &Declaration) -> bool {
         let called = self.typing.interface.called(call);
-        called.is_some_and(|called| self.checker.files.is_skipped(called.directory()))
+        called.is_some_and(|called| self.facts.files.is_skipped(called.directory()))
     }
 
     /// Returns the object with the outputs for each of the `runs` of a call. There are none if no output is used.
-    fn plan_instance_values(&mut self, call: &Declaration, runs: &[Scenario]) -> Vec<Type> {
+    fn plan_instance_values(&self, visit: &mut Visit<'_>, runs: &[Scenario]) -> Vec<Type> {
+        let call = visit.declaration;
         let interface = &self.typing.interface;
         let Some(called) = interface.called(call) else { return Vec::new() };
         let used_outputs =
@@ -116,29 +119,26 @@ impl Planner<'_> {
                 .collect();
         };
 
-        let files = self.checker.files;
+        let files = self.facts.files;
         let typing = files.get::<Typing>(&called.module.directory);
         let sources = Sources::new(&called.module, files);
         let mut planner = Planner::with_order(&typing, &sources, Purpose::Outputs, order, files);
-        planner.checker.budget = Rc::clone(&self.output_budget);
-        planner.output_budget = Rc::clone(&self.output_budget);
+        planner.share_budget(&self.output_budget);
         self.output_budget.spend(STEPS_PER_CALL + called.module.declarations.len());
 
         let mut values = Vec::new();
         for run in runs {
             planner.run(run);
-            values.push(instance_value(called, used, &planner.checker.declaration_values, run));
+            values.push(instance_value(called, used, &planner.values.of, run));
 
-            if let Some(focus) = &mut self.checker.focus {
-                focus.depends_on_callers |= planner.depends_on_callers();
-            }
+            visit.focus.depends_on_callers |= planner.depends_on_callers();
         }
         values
     }
 }
 
 /// Returns the `outputs` of a module with the declarations that their values need.
-fn needed_declarations(called: &Interface, outputs: &BTreeSet<usize>) -> Order {
+fn needed_declarations(called: &Interface, outputs: &BTreeSet<DeclarationId>) -> Order {
     let declarations = &called.module.declarations;
     dependencies_first(declarations.len(), outputs.iter().copied(), |id| {
         // A scenario only knows the instance keys of a resource.
@@ -161,7 +161,7 @@ fn depends_on_scenario(called: &Interface, order: &Order) -> bool {
 /// Returns the object with the outputs of one `run` of a module. `values` has the value of each declaration.
 fn instance_value(
     called: &Interface,
-    used: &BTreeSet<usize>,
+    used: &BTreeSet<DeclarationId>,
     values: &[Option<Type>],
     run: &Scenario,
 ) -> Type {

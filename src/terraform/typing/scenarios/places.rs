@@ -1,16 +1,17 @@
 //! Tracks the spans at which mistakes are already reported. A further mistake that overlaps one of them is
 //! probably the same mistake in a different scenario, and is dropped.
 
+use crate::id::FileId;
 use crate::span::{Span, merged};
-use crate::terraform::typing::checker::Finding;
+use crate::terraform::typing::reporter::Finding;
 use std::collections::BTreeMap;
 
 /// A set of spans that do not overlap. It maps the file and the start of each span to its end.
-pub(super) struct ReportedPlaces(BTreeMap<(usize, u32), u32>);
+pub(super) struct ReportedPlaces(BTreeMap<(FileId, u32), u32>);
 
 impl ReportedPlaces {
     pub(super) fn of(findings: &[Finding]) -> Self {
-        let mut by_file: BTreeMap<usize, Vec<Span>> = BTreeMap::new();
+        let mut by_file: BTreeMap<FileId, Vec<Span>> = BTreeMap::new();
         for finding in findings {
             by_file.entry(finding.file).or_default().push(finding.diagnostic.span);
         }

@@ -6,28 +6,35 @@
 use super::calls::Call;
 use super::causes::Causes;
 use super::custom::CustomRun;
-use super::instances::Instances;
+use super::focus::Focus;
+use super::instances::{Instances, plan_body, plan_conditions, plan_instances};
 use super::outputs::UsedOutputs;
 use super::places::ReportedPlaces;
 use super::plans::{Evaluation, Observed, Purpose};
 use super::scenario::Scenario;
-use super::{Focus, MAX_EVALUATIONS, ScenarioResults};
+use super::{MAX_EVALUATIONS, ScenarioResults};
 use crate::analysis::cycles::{Order, dependencies_first};
 use crate::db::Files;
-use crate::messages::{exposed_value, late_repetition};
-use crate::omission::OmissionKind;
+use crate::diagnostic::Related;
+use crate::id::{DeclarationId, FileId, Id, ScenarioId};
+use crate::messages::late_repetition;
+use crate::omission::{OmissionKind, Omissions};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Sources, SymbolKind};
 use crate::terraform::scripts::Scripts;
 use crate::terraform::typing::Typing;
-use crate::terraform::typing::checker::{Checker, Finding};
-use crate::terraform::typing::context::{Context, Section};
+use crate::terraform::typing::bodies::{OutputValue, output_value};
+use crate::terraform::typing::body_rules::check_body_rules;
+use crate::terraform::typing::context::Context;
 use crate::terraform::typing::cycles::Edge;
+use crate::terraform::typing::evaluator::{Evaluator, Problems};
+use crate::terraform::typing::facts::{Facts, Values};
+use crate::terraform::typing::reporter::{Origin, Reporter};
 use crate::types::{Marks, StepBudget, Type};
 use foldhash::HashMap;
 use std::cell::OnceCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::mem;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -35,7 +42,9 @@ use std::sync::Arc;
 /// The state of the evaluation of one module, which is kept from one scenario to the next.
 pub(super) struct Planner<'m> {
     pub(super) typing: &'m Typing,
-    pub(super) checker: Checker<'m>,
+    pub(super) facts: Facts<'m>,
+    /// The values in the latest scenario.
+    pub(super) values: Values,
     pub(super) purpose: Purpose,
     pub(super) scripts: OnceCell<Arc<Scripts>>,
     pub(super) custom: Option<CustomRun<'m>>,
@@ -51,11 +60,12 @@ pub(super) struct Planner<'m> {
     scenario_count: usize,
 
     // The results.
-    findings: BTreeMap<(usize, Span), Finding>,
-    /// The places of `findings`, and of the mistakes that show without a scenario.
+    reporter: Reporter,
+    omissions: Omissions,
+    /// The places of its reports, and of the mistakes that show without a scenario.
     reported: ReportedPlaces,
     pub(super) calls: Vec<Call>,
-    evaluations: HashMap<usize, Vec<Evaluation>>,
+    evaluations: HashMap<DeclarationId, Vec<Evaluation>>,
     /// The addresses of the blocks with more instances than are evaluated.
     with_skipped_instances: BTreeSet<&'m str>,
 }
@@ -74,6 +84,26 @@ struct State {
     depends_on_callers: bool,
 }
 
+/// The evaluation of one declaration in one scenario.
+pub(super) struct Visit<'a> {
+    pub(super) declaration: &'a Declaration,
+    pub(super) scenario: &'a Scenario,
+    pub(super) focus: Focus,
+    /// Whether it refers to a refined declaration.
+    is_affected: bool,
+    /// The context of the current instance.
+    pub(super) instance: Context,
+    pub(super) problems: Problems,
+}
+
+impl<'a> Visit<'a> {
+    fn new(declaration: &'a Declaration, scenario: &'a Scenario, focus: Focus) -> Self {
+        let is_affected = !focus.references.is_empty();
+        let (instance, problems) = Default::default();
+        Self { declaration, scenario, focus, is_affected, instance, problems }
+    }
+}
+
 impl<'m> Planner<'m> {
     pub(super) fn new(
         typing: &'m Typing,
@@ -84,7 +114,7 @@ impl<'m> Planner<'m> {
         let graph = &typing.interface.graph;
         let count = sources.module.declarations.len();
         let targets_of = |id| graph.references(id).iter().map(Edge::target);
-        let order = dependencies_first(count, 0..count, targets_of);
+        let order = dependencies_first(count, DeclarationId::all(count), targets_of);
         Self::with_order(typing, sources, purpose, order, files)
     }
 
@@ -98,7 +128,11 @@ impl<'m> Planner<'m> {
     ) -> Self {
         Self {
             typing,
-            checker: Checker::resume(typing, sources, files),
+            facts: typing.facts(sources, files),
+            values: Values::new(
+                typing.declaration_values.clone(),
+                Rc::new(StepBudget::with_steps(typing.steps_left)),
+            ),
             purpose,
             scripts: OnceCell::new(),
             custom: None,
@@ -107,7 +141,8 @@ impl<'m> Planner<'m> {
             output_budget: Rc::new(StepBudget::for_size(0)),
             states: vec![State::default(); sources.module.declarations.len()],
             scenario_count: 0,
-            findings: BTreeMap::new(),
+            reporter: Reporter::default(),
+            omissions: Omissions::default(),
             reported: ReportedPlaces::of(&typing.findings),
             calls: Vec::new(),
             evaluations: HashMap::default(),
@@ -117,12 +152,12 @@ impl<'m> Planner<'m> {
 
     /// Evaluates the declarations in a scenario, each after the declarations that it refers to.
     pub(super) fn run(&mut self, scenario: &Scenario) {
-        let module = self.checker.module;
+        let module = self.facts.module;
 
         // In a cycle, a value is read before it is evaluated. Reset all values, so that it does not come
         // from the previous scenario.
         if self.order.has_cycle {
-            self.checker.declaration_values.clone_from(&self.typing.declaration_values);
+            self.values.of.clone_from(&self.typing.declaration_values);
             self.states.fill(State::default());
         }
 
@@ -136,16 +171,16 @@ impl<'m> Planner<'m> {
         // The references of a `provider` block are not recorded, so it has no place in the order.
         if self.custom.is_some() {
             for provider in module.declarations.iter().filter(|found| found.provider().is_some()) {
-                self.checker.context = Context::default();
-                self.check_custom(provider, scenario);
+                let focus = Focus::on(Vec::new(), scenario, false);
+                self.check_custom(&mut Visit::new(provider, scenario, focus));
             }
         }
         self.scenario_count += 1;
     }
 
     /// Returns the value of a declaration, if it is refined.
-    pub(super) fn refined_value(&self, id: usize) -> Option<&Type> {
-        if self.states[id].is_refined { self.checker.declaration_values[id].as_ref() } else { None }
+    pub(super) fn refined_value(&self, id: DeclarationId) -> Option<&Type> {
+        if self.states[id].is_refined { self.values.of[id].as_ref() } else { None }
     }
 
     /// Returns for each declaration whether it is refined.
@@ -168,12 +203,21 @@ impl<'m> Planner<'m> {
     }
 
     pub(super) fn budget(&self) -> &Rc<StepBudget> {
-        &self.checker.budget
+        &self.values.budget
+    }
+
+    /// Spends the steps of `budget` from now on.
+    pub(super) fn share_budget(&mut self, budget: &Rc<StepBudget>) {
+        self.values.budget = Rc::clone(budget);
+        self.output_budget = Rc::clone(budget);
     }
 
     /// Adds what all scenarios have shown to `results`, and returns the values of the declarations.
-    pub(super) fn finish(self, results: &mut ScenarioResults) -> HashMap<usize, Vec<Evaluation>> {
-        results.omissions.extend(&self.checker.omissions);
+    pub(super) fn finish(
+        self,
+        results: &mut ScenarioResults,
+    ) -> HashMap<DeclarationId, Vec<Evaluation>> {
+        results.omissions.extend(&self.omissions);
         if self.has_skipped_instances() {
             let reason =
                 format!("only the first {MAX_EVALUATIONS} instances of a block are evaluated");
@@ -185,9 +229,11 @@ impl<'m> Planner<'m> {
             results.omissions.add(OmissionKind::Values, reason, None);
         }
 
-        results.findings = self.findings.into_values().collect();
+        results.findings = self.reporter.into_findings();
+        results.findings.sort_by_key(|finding| (finding.file, finding.diagnostic.span));
         results.calls = self.calls;
-        results.custom_diagnostics = self.custom.map(|run| run.found).unwrap_or_default();
+        results.custom_diagnostics =
+            self.custom.map(|run| run.reporter.into_diagnostics()).unwrap_or_default();
         self.evaluations
     }
 
@@ -195,7 +241,7 @@ impl<'m> Planner<'m> {
     fn evaluate_if_outdated(&mut self, declaration: &'m Declaration, scenario: &Scenario) {
         let id = declaration.id;
         let references = self.typing.interface.graph.references(id);
-        self.checker.budget.spend(1 + references.len());
+        self.values.budget.spend(1 + references.len());
 
         let used = || references.iter().filter(|edge| edge.uses_value());
         let is_outdated = !self.states[id].is_evaluated
@@ -211,31 +257,26 @@ impl<'m> Planner<'m> {
         let is_observed = self.purpose != Purpose::Outputs && !scenario.is_test;
         let focus =
             Focus::on(refined.map(|edge| (edge.file, edge.span)).collect(), scenario, is_observed);
-        let is_affected = !focus.references.is_empty();
-        self.checker.focus = Some(focus);
-        self.checker.context = Context::of(declaration);
+        let mut visit = Visit::new(declaration, scenario, focus);
 
-        let before = mem::replace(
-            &mut self.checker.declaration_values[id],
-            self.typing.declaration_values[id].clone(),
-        );
-        let instances = self.evaluate(declaration, is_affected, scenario);
+        let before =
+            mem::replace(&mut self.values.of[id], self.typing.declaration_values[id].clone());
+        let instances = self.plan(&mut visit);
 
-        let value = &self.checker.declaration_values[id];
+        let value = &self.values.of[id];
         let state = &mut self.states[id];
         state.is_evaluated = true;
         state.is_refined = *value != self.typing.declaration_values[id];
         state.has_changed = *value != before;
-        state.depends_on_callers =
-            self.checker.focus.as_ref().is_some_and(|focus| focus.depends_on_callers);
+        state.depends_on_callers = visit.focus.depends_on_callers;
 
         // The mistakes in a called module are found in its own scenarios.
         if self.purpose == Purpose::Outputs {
-            return self.checker.findings.clear();
+            return;
         }
-        self.keep_findings(declaration, scenario);
+        self.report(&mut visit);
         if is_observed {
-            self.keep_values(declaration, instances);
+            self.keep_values(&visit, instances);
         }
     }
 
@@ -244,8 +285,8 @@ impl<'m> Planner<'m> {
         let id = reference.target();
         let Some(value) = self.refined_value(id) else { return false };
 
-        let is_repeated = self.checker.module.declarations[id].repetition.is_some();
-        match (reference.output(), self.checker.graph.called(id)) {
+        let is_repeated = self.facts.module.declarations[id].repetition.is_some();
+        match (reference.output(), self.facts.called[id].as_ref()) {
             (Some(output), Some(called)) if !is_repeated => {
                 let name = called.module.declarations[output].symbol.name();
                 value.field(name) != called.instance().field(name)
@@ -255,126 +296,134 @@ impl<'m> Planner<'m> {
     }
 
     /// Updates the value of a declaration, and returns the values in its instances if it has evaluated them.
-    /// `is_affected` says whether it refers to a refined declaration.
-    fn evaluate(
-        &mut self,
-        declaration: &'m Declaration,
-        is_affected: bool,
-        scenario: &Scenario,
-    ) -> Option<Vec<Observed>> {
-        match declaration.symbol.kind {
+    fn plan(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
+        match visit.declaration.symbol.kind {
             SymbolKind::Variable => {
-                self.plan_variable(declaration, scenario);
+                self.plan_variable(visit);
                 None
             }
-            SymbolKind::Local if is_affected => self.plan_local(declaration),
-            SymbolKind::Output => self.plan_output(declaration, is_affected, scenario),
-            SymbolKind::Module => self.plan_call(declaration, scenario),
+            SymbolKind::Local if visit.is_affected => self.plan_local(visit),
+            SymbolKind::Output => self.plan_output(visit),
+            SymbolKind::Module => self.plan_call(visit),
             SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
-                self.plan_resource(declaration, is_affected, scenario)
+                self.plan_resource(visit)
             }
             SymbolKind::Local | SymbolKind::Provider => None,
         }
     }
 
-    /// Keeps the mistakes in a declaration that were not reported before, with their causes.
-    fn keep_findings(&mut self, declaration: &Declaration, scenario: &Scenario) {
-        for mut finding in mem::take(&mut self.checker.findings) {
+    /// Evaluates code of the current instance, and keeps its problems.
+    pub(super) fn evaluate<T>(
+        &self,
+        visit: &mut Visit<'_>,
+        check: impl FnOnce(&mut Evaluator<'_>) -> T,
+    ) -> T {
+        let owner = Some(visit.declaration);
+        let (value, problems) =
+            Evaluator::run(&self.facts, &self.values, &mut visit.focus, owner, |evaluator| {
+                evaluator.context = visit.instance.clone();
+                check(evaluator)
+            });
+        visit.problems.extend(problems);
+        value
+    }
+
+    /// Reports the problems of a declaration, with their causes.
+    fn report(&mut self, visit: &mut Visit<'_>) {
+        self.omissions.extend(&visit.problems.omissions);
+        for finding in mem::take(&mut visit.problems.findings) {
             // In a test, earlier runs and mocks give values to attributes that are otherwise late.
-            let may_be_known = scenario.is_test && finding.diagnostic.lint == late_repetition::NAME;
-            if may_be_known {
+            if visit.scenario.is_test && finding.diagnostic.lint == late_repetition::NAME {
                 continue;
             }
 
-            let is_refined = |id: usize| self.states[id].is_refined;
-            let (file, span) = (finding.file, finding.diagnostic.span);
-            let causes =
-                || Causes::new(&self.checker, scenario, &is_refined).of(declaration, file, span);
-            if !self.reported.insert(&finding) {
-                if let Some(first) = self.findings.get_mut(&(file, span)) {
-                    first.diagnostic.add_causes(causes);
-                }
-                continue;
+            let mut reporter = mem::take(&mut self.reporter);
+            if reporter.has_place_of(&finding)
+                || finding.diagnostic.is_superseded()
+                || self.reported.insert(&finding)
+            {
+                let (file, span) = (finding.file, finding.diagnostic.span);
+                reporter.report_failure(finding, Origin::Plan, || self.causes(visit, file, span));
             }
-
-            // Do not offer a fix, since other scenarios may need the code as it is.
-            finding.diagnostic.fix_in_words();
-            // A mistake that depends on the inputs of one scenario is only a warning. An exposed value keeps
-            // its severity, since a value is sensitive whatever its content is.
-            if finding.diagnostic.lint != exposed_value::NAME {
-                finding.diagnostic = finding.diagnostic.warning();
-            }
-
-            finding.diagnostic.add_causes(causes);
-            self.findings.insert((file, span), finding);
+            self.reporter = reporter;
         }
     }
 
+    /// Returns the places of the inputs from which the expression at a span is computed.
+    pub(super) fn causes(&self, visit: &Visit<'_>, file: FileId, span: Span) -> Vec<Related> {
+        let causes = Causes {
+            sources: self.facts.sources,
+            graph: &self.typing.interface.graph,
+            budget: &self.values.budget,
+            files: self.facts.files,
+            scenario: visit.scenario,
+            is_refined: &|id| self.states[id].is_refined,
+            has_secret: visit.focus.has_secret,
+        };
+        causes.of(visit.declaration, file, span)
+    }
+
     /// Records the values in the instances of a declaration as its [`Evaluation`] in the current scenario.
-    fn keep_values(&mut self, declaration: &Declaration, instances: Option<Vec<Observed>>) {
+    fn keep_values(&mut self, visit: &Visit<'_>, instances: Option<Vec<Observed>>) {
+        let declaration = visit.declaration;
+
         // An evaluation holds until the next one. So an evaluation without values is only recorded to keep
         // earlier values from applying to this scenario.
         if instances.is_none() && !self.evaluations.contains_key(&declaration.id) {
             return;
         }
 
-        let has_secret = self.checker.focus.as_ref().is_some_and(|focus| focus.has_secret);
-        let evaluation = Evaluation { scenario: self.scenario_count, instances, has_secret };
+        let has_secret = visit.focus.has_secret;
+        let evaluation =
+            Evaluation { scenario: ScenarioId::new(self.scenario_count), instances, has_secret };
         self.evaluations.entry(declaration.id).or_default().push(evaluation);
-    }
-
-    /// Runs the custom lints for the current instance of a block.
-    pub(super) fn check_custom(&mut self, declaration: &Declaration, scenario: &Scenario) {
-        if let Some(custom) = &mut self.custom
-            && !scenario.is_test
-        {
-            let is_refined = |id: usize| self.states[id].is_refined;
-            custom.check(declaration, &mut self.checker, scenario, &is_refined);
-        }
     }
 
     /// Stores the value of a variable or a local value.
     pub(super) fn set_value(&mut self, declaration: &Declaration, value: Type) {
         let is_secret = self.typing.interface.is_secret(declaration.id);
-        self.checker.declaration_values[declaration.id] =
-            Some(if is_secret { value.hidden() } else { value });
+        self.values.of[declaration.id] = Some(if is_secret { value.hidden() } else { value });
     }
 
-    fn plan_local(&mut self, local: &Declaration) -> Option<Vec<Observed>> {
-        let attribute = self.checker.sources.nodes(local).last()?;
-        let value = self.checker.infer(attribute);
-        self.set_value(local, value);
-        Some(vec![self.checker.finish_instance()])
+    fn plan_local(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
+        let attribute = self.facts.sources.nodes(visit.declaration).last()?;
+        let value = self.evaluate(visit, |evaluator| evaluator.infer(attribute));
+        self.set_value(visit.declaration, value);
+        Some(vec![visit.focus.finish_instance()])
     }
 
-    fn plan_output(
-        &mut self,
-        output: &Declaration,
-        is_affected: bool,
-        scenario: &Scenario,
-    ) -> Option<Vec<Observed>> {
-        let sources = self.checker.sources;
-        if is_affected {
-            self.checker.check_output(output, &sources.items(output));
-            self.check_custom(output, scenario);
-        } else if let Some(block) = sources.nodes(output).last() {
-            // A precondition can be false without any input.
-            for precondition in block.items().iter().filter(|item| item.is("precondition")) {
-                self.checker.check_conditions(precondition, Section::Condition);
-            }
+    fn plan_output(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
+        let output = visit.declaration;
+        let items = self.facts.sources.items(output);
+
+        // A precondition can be false without any input.
+        self.evaluate(visit, |evaluator| {
+            plan_conditions(evaluator, items.iter().copied(), "precondition")
+        });
+        if !visit.is_affected {
+            return None;
         }
-        is_affected.then(|| vec![self.checker.finish_instance()])
+
+        let planned = self.evaluate(visit, |evaluator| output_value(evaluator, output, &items));
+        if let Some(OutputValue { value, is_unmarked }) = planned {
+            self.values.of[output.id] = Some(value.marked(Marks::SENSITIVE.when(is_unmarked)));
+        }
+        self.check_custom(visit);
+        Some(vec![visit.focus.finish_instance()])
     }
 
     /// Evaluates the repetition of a block, and returns its instances if they are known. Also records whether
     /// the block has instances, and whether it has too many to evaluate.
     pub(super) fn evaluate_repetition(
         &mut self,
-        block: &'m Declaration,
-        items: &[Node<'m>],
+        visit: &mut Visit<'_>,
+        items: &[Node<'_>],
     ) -> Option<Instances> {
+        let block = &self.facts.module.declarations[visit.declaration.id];
         let is_known_without_scenario = self.typing.with_known_instances.contains(&block.id);
-        let instances = self.checker.plan_instances(items, is_known_without_scenario);
+        let instances = self.evaluate(visit, |evaluator| {
+            plan_instances(evaluator, items, is_known_without_scenario)
+        });
 
         let count = instances.as_ref().and_then(Instances::count);
         self.states[block.id].has_instances =
@@ -395,20 +444,21 @@ impl<'m> Planner<'m> {
         let is_guarded = |value: &Option<Type>| {
             value.as_ref().is_some_and(|value| value.marks().has(Marks::GUARD))
         };
-        let used =
-            self.checker.graph.references(block.id).iter().filter(|edge| edge.is_in_repetition());
+        let used = self
+            .typing
+            .interface
+            .graph
+            .references(block.id)
+            .iter()
+            .filter(|edge| edge.is_in_repetition());
         used.map(Edge::target).any(|id| {
-            is_guarded(&self.checker.declaration_values[id])
-                && !is_guarded(&self.typing.declaration_values[id])
+            is_guarded(&self.values.of[id]) && !is_guarded(&self.typing.declaration_values[id])
         })
     }
 
-    fn plan_resource(
-        &mut self,
-        resource: &'m Declaration,
-        is_affected: bool,
-        scenario: &Scenario,
-    ) -> Option<Vec<Observed>> {
+    fn plan_resource(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
+        let Visit { declaration: resource, is_affected, .. } = *visit;
+
         // Without any input, `each` can still be known, and a precondition can be false.
         let is_worth_evaluating = is_affected
             || self.typing.with_known_instances.contains(&resource.id)
@@ -418,27 +468,29 @@ impl<'m> Planner<'m> {
             return None;
         }
 
-        let items = self.checker.sources.items(resource);
-        let instances = self.evaluate_repetition(resource, &items)?;
+        let items = self.facts.sources.items(resource);
+        let instances = self.evaluate_repetition(visit, &items)?;
 
         // An output cannot get the arguments of a resource, only its instance keys.
         if self.purpose == Purpose::Outputs {
-            self.checker.declaration_values[resource.id] = instances.keys();
+            self.values.of[resource.id] = instances.keys();
             return None;
         }
 
         let mut observed = Vec::new();
-        for context in instances.contexts(&self.checker.context) {
-            self.checker.context = context;
-            self.checker.plan_resource(&items);
-            if is_affected {
-                self.checker.check_body_rules(resource, &items);
-            }
-            self.check_custom(resource, scenario);
-            observed.push(self.checker.finish_instance());
+        for instance in instances.contexts() {
+            visit.instance = instance;
+            self.evaluate(visit, |evaluator| {
+                plan_body(evaluator, &items);
+                if is_affected {
+                    check_body_rules(evaluator, resource, &items);
+                }
+            });
+            self.check_custom(visit);
+            observed.push(visit.focus.finish_instance());
         }
 
-        self.checker.declaration_values[resource.id] = instances.keys();
+        self.values.of[resource.id] = instances.keys();
         Some(observed)
     }
 }

@@ -8,6 +8,7 @@ use super::{ScenarioResults, sources};
 use crate::analysis::custom::CustomCheck;
 use crate::db::{Derived, Files};
 use crate::diagnostic::Related;
+use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::languages::FileType;
 use crate::omission::OmissionKind;
 use crate::span::Span;
@@ -38,7 +39,7 @@ pub(crate) struct Plans {
     pub(super) results: Arc<ScenarioResults>,
     scenarios: Vec<PlannedScenario>,
     /// By the id of the declaration, in the order of the scenarios.
-    evaluations: HashMap<usize, Vec<Evaluation>>,
+    evaluations: HashMap<DeclarationId, Vec<Evaluation>>,
     /// Whether all inputs and all instances were evaluated.
     pub(crate) is_exhaustive: bool,
 }
@@ -61,7 +62,7 @@ struct PlannedScenario {
 /// declaration is evaluated again.
 pub(crate) struct Evaluation {
     /// The index of the scenario.
-    pub(crate) scenario: usize,
+    pub(crate) scenario: ScenarioId,
     /// The values in each instance. `None` if the types without a scenario apply.
     pub(super) instances: Option<Vec<Observed>>,
     /// Whether a secret was evaluated in the declaration.
@@ -70,19 +71,19 @@ pub(crate) struct Evaluation {
 
 /// The values of the expressions that were evaluated in one instance.
 #[derive(Default)]
-pub(in crate::terraform::typing) struct Observed {
-    values: Vec<((usize, Span), Type)>,
+pub(super) struct Observed {
+    values: Vec<((FileId, Span), Type)>,
     /// The positions in `values`, sorted by file and span. It is lazy, since few instances are searched.
     sorted: OnceLock<Vec<usize>>,
 }
 
 impl Observed {
-    pub(in crate::terraform::typing) fn record(&mut self, file: usize, span: Span, value: &Type) {
+    pub(super) fn record(&mut self, file: FileId, span: Span, value: &Type) {
         self.values.push(((file, span), value.clone()));
     }
 
     /// Returns the values of an expression. It has several in a loop or in a `dynamic` block.
-    fn get(&self, file: usize, span: Span) -> impl Iterator<Item = &Type> {
+    fn get(&self, file: FileId, span: Span) -> impl Iterator<Item = &Type> {
         let place_at = |position: &usize| self.values[*position].0;
         let sorted = self.sorted.get_or_init(|| {
             let mut positions: Vec<usize> = (0..self.values.len()).collect();
@@ -104,7 +105,7 @@ impl Evaluation {
 
     /// Returns the different values of an expression in one instance. There are none if it has the same
     /// value as without a scenario.
-    pub(crate) fn values_at(&self, instance: usize, file: usize, span: Span) -> Vec<&Type> {
+    pub(crate) fn values_at(&self, instance: usize, file: FileId, span: Span) -> Vec<&Type> {
         let instances = self.instances.as_deref().unwrap_or_default();
 
         // An expression that does not depend on the instance key is only evaluated for the first instance.
@@ -119,7 +120,7 @@ impl Evaluation {
     }
 
     /// Like [`Self::values_at`], but returns what several values have in common.
-    pub(crate) fn value_at(&self, instance: usize, file: usize, span: Span) -> Option<Type> {
+    pub(crate) fn value_at(&self, instance: usize, file: FileId, span: Span) -> Option<Type> {
         match self.values_at(instance, file, span)[..] {
             [] => None,
             [only] => Some(only.clone()),
@@ -166,13 +167,13 @@ impl Plans {
         let mut results = ScenarioResults {
             lacks_inputs,
             omissions: found.omissions,
+            checked_files: found.checked_files,
             ..ScenarioResults::default()
         };
         let mut scenarios = Vec::new();
         for inputs in found.scenarios {
             planner.run(&inputs);
 
-            results.environments.extend(inputs.environment.clone());
             if !inputs.layers.is_empty() {
                 results.presence.push(planner.presence());
             }
@@ -205,7 +206,7 @@ impl Plans {
     pub(crate) fn evaluation_in(
         &self,
         declaration: &Declaration,
-        scenario: usize,
+        scenario: ScenarioId,
     ) -> Option<&Evaluation> {
         let evaluations = self.evaluations(declaration);
         let end = evaluations.partition_point(|evaluation| evaluation.scenario <= scenario);
@@ -216,9 +217,9 @@ impl Plans {
     pub(crate) fn causes(
         &self,
         search: &CauseSearch<'_>,
-        scenario: usize,
+        scenario: ScenarioId,
         declaration: &Declaration,
-        (file, span): (usize, Span),
+        (file, span): (FileId, Span),
     ) -> Vec<Related> {
         let CauseSearch { typing, sources, budget, files } = *search;
         let PlannedScenario { inputs, is_refined } = &self.scenarios[scenario];
@@ -230,7 +231,7 @@ impl Plans {
             files,
             scenario: inputs,
             // A declaration that Terragrunt adds is not in the list.
-            is_refined: &|id| is_refined.get(id) == Some(&true),
+            is_refined: &|id| is_refined.get(id.index()) == Some(&true),
             has_secret: evaluation.is_some_and(|evaluation| evaluation.has_secret),
         };
         causes.of(declaration, file, span)

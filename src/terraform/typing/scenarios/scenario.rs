@@ -1,10 +1,11 @@
 //! One set of inputs for a module.
 
 use crate::db::{Files, parent};
+use crate::id::DeclarationId;
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::Interface;
 use crate::terraform::typing::inputs::Given;
-use crate::types::{Marks, Type};
+use crate::types::Marks;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -30,8 +31,6 @@ pub(super) struct Layer {
     pub(super) call: Option<CallSite>,
     /// Sorted by their variables. Many scenarios share them.
     pub(super) given: Arc<[Given]>,
-    /// Whether the values were converted and validated where they are written.
-    pub(super) is_checked: bool,
 }
 
 /// The `module` block that gives a scenario its inputs.
@@ -39,7 +38,7 @@ pub(super) struct Layer {
 pub(super) struct CallSite {
     pub(super) caller: Arc<Interface>,
     /// The id of the block in the caller.
-    pub(super) id: usize,
+    pub(super) id: DeclarationId,
     /// The inputs of the caller.
     pub(super) layers: Arc<[Layer]>,
 }
@@ -61,33 +60,23 @@ impl CallSite {
     }
 }
 
-fn find_given(layers: &[Layer], variable: usize) -> Option<(&Given, &Layer)> {
+fn find_given(layers: &[Layer], variable: DeclarationId) -> Option<(&Given, &Layer)> {
     layers.iter().rev().find_map(|layer| Some((layer.value_for(variable)?, layer)))
 }
 
 impl Layer {
-    /// Returns the layer for the values in the file at `path`, which are not checked yet.
+    /// Returns the layer for the values in the file at `path`.
     pub(super) fn new(path: PathBuf, mut given: Vec<Given>, files: Files<'_>) -> Self {
         if files.is_confidential(&path) {
             for given in &mut given {
                 given.value = given.value.hidden();
             }
         }
-        Self { is_checked: false, ..Self::of_checked(path, given) }
-    }
-
-    /// Returns a layer for values that need no check, and that are hidden if they have to be.
-    pub(super) fn of_checked(path: PathBuf, mut given: Vec<Given>) -> Self {
         given.sort_by_key(|given| given.variable);
-        Self { path, call: None, given: given.into(), is_checked: true }
+        Self { path, call: None, given: given.into() }
     }
 
-    pub(super) fn with_unknown_values(self) -> Self {
-        let unknown = |given: &Given| Given { value: Type::UNKNOWN, ..*given };
-        Self { given: self.given.iter().map(unknown).collect(), ..self }
-    }
-
-    fn value_for(&self, variable: usize) -> Option<&Given> {
+    fn value_for(&self, variable: DeclarationId) -> Option<&Given> {
         let position = self.given.partition_point(|given| given.variable < variable);
         self.given.get(position).filter(|given| given.variable == variable)
     }
@@ -108,7 +97,7 @@ pub(super) enum Unset {
 
 impl Scenario {
     /// Returns the value that a variable is given, with its layer.
-    pub(super) fn given(&self, variable: usize) -> Option<(&Given, &Layer)> {
+    pub(super) fn given(&self, variable: DeclarationId) -> Option<(&Given, &Layer)> {
         find_given(&self.layers, variable)
     }
 
@@ -121,7 +110,7 @@ impl Scenario {
     pub(super) fn has_same_inputs(&self, other: &Self) -> bool {
         let [own, others] = [self, other].map(|scenario| {
             let all = scenario.layers.iter().flat_map(|layer| layer.given.iter());
-            all.map(|given| (given.variable, &given.value))
+            all.map(|given| (given.variable, &given.value, &given.rejection))
         });
         self.unset == other.unset && own.eq(others)
     }

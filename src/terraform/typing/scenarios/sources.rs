@@ -1,24 +1,22 @@
 //! Where the scenarios of a module come from: its callers, Terragrunt units, files of values, and tests.
 
+use super::environments::Environments;
 use super::scenario::{Layer, Scenario, Unset};
 use super::test_runs::test_scenarios;
-use super::value_files::ValueFiles;
+use super::value_files::{CheckedFiles, ValueReader};
 use super::{MAX_EVALUATIONS, Plans, Purpose, ScenarioResults};
 use crate::db::{Derived, Files};
 use crate::omission::{OmissionKind, Omissions};
 use crate::path::is_same_path;
 use crate::terraform::deployment::{Inputs, orchestrator};
 use crate::terraform::model::{Module, Sources, SymbolKind, callers, has_finite_calls, runs};
-use crate::terraform::typing::Typing;
-use crate::terraform::typing::checker::find;
+use crate::terraform::typing::evaluator::find;
 use crate::terraform::typing::inputs::Given;
+use crate::terraform::typing::{Typing, Written};
 use crate::types::{Shape, Type, convert};
+use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-
-/// Maximum number of files of values that are read. It exceeds [`MAX_EVALUATIONS`], since files with the same
-/// values share one scenario.
-const MAX_VALUE_FILES: usize = 4 * MAX_EVALUATIONS;
 
 /// Returns the modules whose calls give scenarios to `module`. Searches the repository.
 pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
@@ -36,6 +34,7 @@ pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBu
 }
 
 /// The scenarios of a module, without duplicates, and at most [`MAX_EVALUATIONS`] of them.
+#[derive(Default)]
 pub(super) struct FoundScenarios {
     /// There is at least one.
     pub(super) scenarios: Vec<Scenario>,
@@ -44,6 +43,7 @@ pub(super) struct FoundScenarios {
     /// Whether the list is complete. It is `false` if a limit has left out a scenario.
     pub(super) is_complete: bool,
     pub(super) omissions: Omissions,
+    pub(super) checked_files: CheckedFiles,
 }
 
 impl FoundScenarios {
@@ -58,14 +58,6 @@ impl FoundScenarios {
         } else {
             list.push(scenario.clone());
         }
-    }
-
-    fn add_value_files(&mut self, value_files: &ValueFiles) {
-        let mut scenarios = value_files.scenarios();
-        for scenario in scenarios.by_ref().take(MAX_VALUE_FILES) {
-            self.add(&scenario);
-        }
-        self.is_complete &= scenarios.next().is_none();
     }
 
     /// Adds the scenarios that `module` blocks pass to `module`. This evaluates the calling modules.
@@ -121,12 +113,7 @@ impl Derived for ProofScenarios {
 pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) -> FoundScenarios {
     let module = &*typing.interface.module;
     let directory = &module.directory;
-    let mut found = FoundScenarios {
-        scenarios: Vec::new(),
-        tests: Vec::new(),
-        is_complete: true,
-        omissions: Omissions::default(),
-    };
+    let mut found = FoundScenarios { is_complete: true, ..FoundScenarios::default() };
 
     // A caller in another repository may leave all variables at their defaults.
     if purpose == Purpose::Proof || !module.has_variables() {
@@ -136,24 +123,29 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
         return found;
     }
 
-    let value_files = ValueFiles::of(typing, files);
-    found.omissions.extend(&value_files.omissions);
+    let environments = Environments::guess(module, files);
+    found.omissions.extend(&environments.omissions);
+    let mut reader = ValueReader::new(typing, files);
+    let automatic = reader.read_all(&environments.automatic);
     let mut units = orchestrator(files).deployments_of(directory, files);
     units.retain(|unit| unit.modules.contains(directory));
 
     // A module with a backend or with its own inputs is a root module, even if examples or tests call it.
     let is_root =
-        module.has_backend() || value_files.has_inputs() || callers(directory, files).is_empty();
+        module.has_backend() || environments.has_inputs() || callers(directory, files).is_empty();
     // If Terragrunt runs the module, a run without Terragrunt may never happen. Only a proof has to cover it.
     if is_root && (units.is_empty() || purpose == Purpose::Proof) {
-        found.add_value_files(&value_files);
+        found.is_complete &= environments.is_complete;
+        for scenario in reader.scenarios(&environments, &automatic) {
+            found.add(&scenario);
+        }
     }
 
     for unit in &units {
         let environment = unit.configs.first().cloned();
         match orchestrator(files).inputs_of(unit, files) {
             Ok(inputs) => {
-                let scenario = scenario_of_unit(&inputs, &value_files, typing, files);
+                let scenario = scenario_of_unit(&inputs, &automatic, &reader);
                 found.add(&Scenario { environment, ..scenario });
             }
             Err(reason) => {
@@ -164,11 +156,12 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
     }
 
     if purpose == Purpose::Mistakes {
-        for scenario in test_scenarios(typing, &value_files.automatic, files) {
+        for scenario in test_scenarios(typing, &automatic, files) {
             found.add(&scenario);
         }
     }
 
+    found.checked_files = reader.checked_files;
     found.add_calls(module, purpose, files);
     if found.scenarios.is_empty() {
         found.add(&Scenario::default());
@@ -177,12 +170,7 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
 }
 
 /// Returns the scenario of a Terragrunt unit, from the `inputs` of its configurations.
-fn scenario_of_unit(
-    configs: &[Inputs],
-    value_files: &ValueFiles,
-    typing: &Typing,
-    files: Files<'_>,
-) -> Scenario {
+fn scenario_of_unit(configs: &[Inputs], automatic: &[Layer], reader: &ValueReader<'_>) -> Scenario {
     let mut scenario = Scenario { unset: Unset::RealDefault, ..Scenario::default() };
     for inputs in configs {
         // Inputs with unknown keys can set any variable, so the earlier layers are no longer certain.
@@ -190,16 +178,17 @@ fn scenario_of_unit(
             scenario.layers.clear();
             scenario.unset = Unset::Unknown;
         }
-        scenario.layers.push(layer_of(inputs, typing, files));
+        scenario.layers.push(layer_of(inputs, reader));
     }
 
     // Inputs are environment variables, over which the files that Terraform loads take precedence.
-    scenario.layers.extend_from_slice(&value_files.automatic);
+    scenario.layers.extend_from_slice(automatic);
     scenario
 }
 
 /// Returns the values that the variables of the module get from one object of Terragrunt inputs.
-fn layer_of(inputs: &Inputs, typing: &Typing, files: Files<'_>) -> Layer {
+fn layer_of(inputs: &Inputs, reader: &ValueReader<'_>) -> Layer {
+    let ValueReader { typing, files, ref budget, .. } = *reader;
     let interface = &typing.interface;
     let sources = Sources::new(&interface.module, files);
 
@@ -215,12 +204,17 @@ fn layer_of(inputs: &Inputs, typing: &Typing, files: Files<'_>) -> Layer {
         let constraint = if is_untyped { &Type::STRING } else { &target.constraint };
 
         let value = convert_environment_value(&input.value, constraint).unwrap_or(Type::UNKNOWN);
-        given.push(Given {
-            variable,
-            value,
-            name_span: input.name_span,
-            value_span: input.value_span,
-        });
+        let is_secret = files.is_confidential(&inputs.path) || interface.is_secret(variable);
+        let value = if is_secret { value.hidden() } else { value };
+
+        let (name_span, value_span) = (input.name_span, input.value_span);
+        let mut passed = Given { name_span, value_span, ..Given::unknown(variable) };
+        if !value.is_unknown() {
+            let written =
+                Written { name: Cow::Borrowed(&input.name), span: value_span, syntax: None };
+            passed = passed.with(target.check(&written, &value, budget));
+        }
+        given.push(passed);
     }
     Layer::new(inputs.path.clone(), given, files)
 }

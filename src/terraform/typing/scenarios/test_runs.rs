@@ -5,9 +5,9 @@ use super::scenario::{Layer, Scenario, Unset};
 use crate::db::Files;
 use crate::terraform::model::{Role, Sources, SymbolKind};
 use crate::terraform::test_run::{TestRun, is_of_own_module};
-use crate::terraform::typing::Typing;
 use crate::terraform::typing::inputs::Given;
-use crate::types::{StepBudget, Type};
+use crate::terraform::typing::{Typing, Written};
+use crate::types::StepBudget;
 use foldhash::HashSet;
 use std::rc::Rc;
 
@@ -44,10 +44,7 @@ pub(super) fn test_scenarios(
         } else {
             (automatic.to_vec(), Unset::RealDefault)
         };
-        layers.push(Layer {
-            is_checked: true,
-            ..Layer::new(path.clone(), given_values(run, typing, &budget), files)
-        });
+        layers.push(Layer::new(path.clone(), given_values(run, typing, &budget, files), files));
 
         let environment = Some(path.clone());
         scenarios.push(Scenario {
@@ -69,13 +66,19 @@ fn plans_whole_module(run: TestRun<'_>) -> bool {
 }
 
 /// Returns the values of a run. An invalid one is unknown, since it is reported where it is written.
-fn given_values(run: TestRun<'_>, typing: &Typing, budget: &Rc<StepBudget>) -> Vec<Given> {
+fn given_values(
+    run: TestRun<'_>,
+    typing: &Typing,
+    budget: &Rc<StepBudget>,
+    files: Files<'_>,
+) -> Vec<Given> {
     let interface = &typing.interface;
     let given = run.values().into_iter().filter_map(|attribute| {
         let variable = interface.find(SymbolKind::Variable, &attribute.name())?;
         let value = typing.value_of(attribute);
-        let accepted = interface.input(variable)?.accept(&value, attribute.value_span(), budget);
-        Some(Given::new(variable, attribute, accepted.unwrap_or(Type::UNKNOWN)))
+        let mut checked = interface.input(variable)?.check(&Written::of(attribute), &value, budget);
+        checked.take_warnings(&interface.module, files);
+        Some(Given::new(variable, attribute, value).with(checked))
     });
     given.collect()
 }

@@ -1,15 +1,16 @@
 //! The values of variables in a scenario: what a layer gives them, or their defaults.
 
-use super::planner::Planner;
+use super::instances::plan_conditions;
+use super::planner::{Planner, Visit};
 use super::plans::Purpose;
-use super::scenario::{Layer, Scenario, Unset};
-use crate::diagnostic::Diagnostic;
-use crate::messages::wrong_type;
+use super::scenario::Unset;
 use crate::terraform::model::{Declaration, SymbolKind, is_placeholder};
 use crate::terraform::scripts::Scripts;
 use crate::terraform::typing::input::Input;
+use crate::terraform::typing::inputs::Given;
+use crate::terraform::typing::reporter::Finding;
 use crate::terraform::typing::variables::DefaultValue;
-use crate::types::{Certainty, Marks, Type};
+use crate::types::{Marks, Type};
 
 /// The value of a variable in a scenario.
 struct Assignment {
@@ -21,26 +22,47 @@ struct Assignment {
 
 impl Planner<'_> {
     /// Gives a variable its value in a scenario, and checks its validations.
-    pub(super) fn plan_variable(&mut self, variable: &Declaration, scenario: &Scenario) {
+    pub(super) fn plan_variable(&mut self, visit: &mut Visit<'_>) {
+        let Visit { declaration: variable, scenario, .. } = *visit;
+        let given = scenario.given(variable.id).map(|(given, _)| given);
+        if let Some(rejection) = given.and_then(|given| given.rejection.as_deref()) {
+            visit.focus.has_secret = self.typing.interface.is_secret(variable.id);
+            return visit
+                .problems
+                .findings
+                .push(Finding::new(rejection.file, rejection.diagnostic.clone()));
+        }
+
         // A validation that refers to other values can fail because of them.
-        let mut needs_validation = !self.checker.graph.references(variable.id).is_empty();
-        if let Some(assignment) = self.assignment(variable, scenario) {
+        let mut needs_validation = !self.typing.interface.graph.references(variable.id).is_empty();
+        if let Some(assignment) = self.assignment(variable, given, scenario.unset) {
             needs_validation |= !assignment.is_validated;
             self.set_value(variable, assignment.value);
         }
-        if needs_validation && self.purpose != Purpose::Outputs {
-            self.checker.check_validations(variable);
+        let has_validations = || {
+            self.typing
+                .interface
+                .input(variable.id)
+                .is_some_and(|input| !input.validations.is_empty())
+        };
+        if needs_validation && has_validations() && self.purpose != Purpose::Outputs {
+            let items = self.facts.sources.items(variable);
+            self.evaluate(visit, |evaluator| plan_conditions(evaluator, items, "validation"));
         }
 
         // A rejected value would only cause further errors.
-        if !self.checker.findings.is_empty() {
-            self.checker.declaration_values[variable.id]
-                .clone_from(&self.typing.declaration_values[variable.id]);
+        if !visit.problems.findings.is_empty() {
+            self.values.of[variable.id].clone_from(&self.typing.declaration_values[variable.id]);
         }
     }
 
-    /// Returns the value of a variable, if anything is known of it and its type is right.
-    fn assignment(&mut self, variable: &Declaration, scenario: &Scenario) -> Option<Assignment> {
+    /// Returns the value of a variable, if anything is known of it.
+    fn assignment(
+        &self,
+        variable: &Declaration,
+        given: Option<&Given>,
+        unset: Unset,
+    ) -> Option<Assignment> {
         let interface = &self.typing.interface;
         // Of two variables with one name, callers only set the first.
         if interface.find(SymbolKind::Variable, variable.symbol.name()) != Some(variable.id) {
@@ -48,52 +70,20 @@ impl Planner<'_> {
         }
         let declared = interface.input(variable.id)?;
 
-        let Some((given, layer)) = scenario.given(variable.id) else {
-            return self.unset_value(variable, declared, scenario.unset);
+        let Some(Given { value, .. }) =
+            given.filter(|given| !declared.selects_default(&given.value))
+        else {
+            return self.unset_value(variable, declared, unset);
         };
-        if declared.is_nullable {
-            return self.given_value(variable, declared, &given.value, layer);
-        }
 
-        // With `nullable = false`, `null` selects the default.
-        if given.value.is_null() {
-            if !declared.has_default {
-                self.reject(variable, wrong_type::not_nullable(variable.name, &declared.name));
-            }
-            return self.unset_value(variable, declared, scenario.unset);
-        }
-
-        // An unknown value that may be `null` would lose the fact that this variable never is. So the
-        // variable keeps its declared type, unless the value has marks to pass on, such as `sensitive`.
-        if !given.value.is_never_null() && given.value.marks() == Marks::NONE {
+        // An unknown value that may be `null` would lose the fact that a variable with `nullable = false` never is.
+        // So that keeps its declared type, unless the value has marks to pass on, such as `sensitive`.
+        let says_less =
+            !declared.is_nullable && !value.is_never_null() && value.marks() == Marks::NONE;
+        if says_less || *value == Type::UNKNOWN {
             return None;
         }
-        self.given_value(variable, declared, &given.value, layer)
-    }
-
-    /// Returns the `value` from `layer`, converted to the type of the variable. Returns `None` if nothing is
-    /// known of the value, or after reporting that it has the wrong type.
-    fn given_value(
-        &mut self,
-        variable: &Declaration,
-        declared: &Input,
-        value: &Type,
-        layer: &Layer,
-    ) -> Option<Assignment> {
-        if *value == Type::UNKNOWN {
-            return None;
-        }
-        if layer.is_checked {
-            return Some(Assignment { value: value.clone(), is_validated: true });
-        }
-
-        match declared.convert(value, variable.name) {
-            Ok(value) => Some(Assignment { value, is_validated: false }),
-            Err(diagnostic) => {
-                self.reject(variable, *diagnostic);
-                None
-            }
-        }
+        Some(Assignment { value: value.clone(), is_validated: true })
     }
 
     /// Returns the value of a variable that no layer sets.
@@ -144,13 +134,7 @@ impl Planner<'_> {
             return false;
         }
 
-        let search = || Scripts::around(&self.checker.module.directory, self.checker.files);
+        let search = || Scripts::around(&self.facts.module.directory, self.facts.files);
         !self.scripts.get_or_init(search).passes(variable)
-    }
-
-    /// Reports that a variable does not accept its value.
-    fn reject(&mut self, variable: &Declaration, diagnostic: Diagnostic) {
-        self.checker.file = variable.file;
-        self.checker.fail(Certainty::Evaluated, diagnostic);
     }
 }

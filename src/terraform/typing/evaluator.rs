@@ -1,0 +1,209 @@
+//! The evaluation of one declaration. The checks of each kind of block are functions that drive an [`Evaluator`].
+
+use crate::diagnostic::Diagnostic;
+use crate::id::FileId;
+use crate::omission::{OmissionKind, Omissions};
+use crate::syntax::document::Node;
+use crate::terraform::model::{Declaration, SymbolKind};
+
+use super::context::{Context, Section};
+use super::facts::{Facts, Values};
+use super::reporter::Finding;
+use super::walk::{Note, Walk};
+use crate::messages::wrong_type;
+use crate::types::{Certainty, Inferred, Problem, Type, constant_bool, convert, infer_attribute};
+
+/// The evaluation of one declaration, or of one other top-level block.
+pub(super) struct Evaluator<'a> {
+    pub(super) facts: &'a Facts<'a>,
+    pub(super) values: &'a Values,
+    pub(super) walk: &'a mut dyn Walk,
+    /// The declaration that is evaluated.
+    pub(super) owner: Option<&'a Declaration>,
+    /// The file of the current value.
+    pub(super) file: FileId,
+    pub(super) context: Context,
+    pub(super) reference_counts: ReferenceCounts,
+    problems: Problems,
+}
+
+/// The mistakes that evaluations have found, and what they could not check.
+#[derive(Default)]
+pub(super) struct Problems {
+    pub(super) findings: Vec<Finding>,
+    pub(super) omissions: Omissions,
+}
+
+impl Problems {
+    pub(super) fn extend(&mut self, others: Self) {
+        self.findings.extend(others.findings);
+        self.omissions.extend(&others.omissions);
+    }
+}
+
+/// The numbers of references that were resolved so far. They show what a condition refers to.
+#[derive(Clone, Copy, Default)]
+pub(super) struct ReferenceCounts {
+    pub(super) total: usize,
+    /// The references to the declaration that contains them, such as `var.a` in a validation of `a`.
+    pub(super) to_owner: usize,
+}
+
+/// Returns the item with a name.
+pub(super) fn find<'m>(items: &[Node<'m>], name: &str) -> Option<Node<'m>> {
+    items.iter().find(|item| item.is(name)).copied()
+}
+
+/// Returns the value of a boolean attribute, `default` if it is not set, or `None` if the value is not
+/// constant.
+pub(super) fn flag(items: &[Node<'_>], name: &str, default: bool) -> Option<bool> {
+    match find(items, name) {
+        Some(attribute) => constant_bool(attribute),
+        None => Some(default),
+    }
+}
+
+impl<'a> Evaluator<'a> {
+    /// Runs `check` on a new evaluator, and returns its result with the problems.
+    pub(super) fn run<T>(
+        facts: &'a Facts<'a>,
+        values: &'a Values,
+        walk: &'a mut dyn Walk,
+        owner: Option<&'a Declaration>,
+        check: impl FnOnce(&mut Self) -> T,
+    ) -> (T, Problems) {
+        let mut evaluator = Self {
+            facts,
+            values,
+            walk,
+            owner,
+            file: owner.map_or(FileId::FIRST, |owner| owner.file),
+            context: Context::default(),
+            reference_counts: ReferenceCounts::default(),
+            problems: Problems::default(),
+        };
+        (check(&mut evaluator), evaluator.problems)
+    }
+
+    /// Evaluates code whose mistakes are reported by another check, and only returns its value.
+    pub(super) fn peek<T>(&mut self, check: impl FnOnce(&mut Evaluator<'_>) -> T) -> T {
+        let (value, _) = Evaluator::run(self.facts, self.values, self.walk, self.owner, |inner| {
+            inner.file = self.file;
+            inner.context = self.context.clone();
+            check(inner)
+        });
+        value
+    }
+
+    /// Returns the declaration that names refer to in the current file, if that is certain.
+    pub(super) fn declaration(&self, kind: SymbolKind, names: &[&str]) -> Option<&'a Declaration> {
+        let declaration = self.facts.resolve(self.file, kind, names)?;
+        self.walk.trusts(declaration, self.facts.module).then_some(declaration)
+    }
+
+    pub(super) fn is_in(&self, declaration: &Declaration) -> bool {
+        self.owner.is_some_and(|owner| owner.id == declaration.id)
+    }
+
+    /// See [`Walk::needs`].
+    pub(super) fn needs(&self, item: Node<'_>) -> bool {
+        self.walk.needs(item, &self.context)
+    }
+
+    /// Infers the value of an attribute, and reports the mistakes in it.
+    pub(super) fn infer(&mut self, attribute: Node<'_>) -> Type {
+        self.try_infer(attribute).unwrap_or(Type::UNKNOWN)
+    }
+
+    /// Like [`Self::infer`], for an attribute whose mistakes are reported by another check.
+    pub(super) fn infer_without_reporting(&mut self, attribute: Node<'_>) -> Type {
+        self.peek(|evaluator| evaluator.infer(attribute))
+    }
+
+    /// Like [`Self::try_infer`], but skips a value that the walk [does not need](Walk::needs_value).
+    pub(super) fn infer_unless_literal(&mut self, attribute: Node<'_>) -> Option<Type> {
+        if self.walk.needs_value(attribute) { self.try_infer(attribute) } else { None }
+    }
+
+    /// Like [`Self::infer`], but returns `None` if the value has no tree.
+    pub(super) fn try_infer(&mut self, attribute: Node<'_>) -> Option<Type> {
+        self.file = attribute.file;
+        self.walk.note(Note::Attribute { attribute, owner: self.owner, context: &self.context });
+
+        let inferred = infer_attribute(self, attribute)?;
+        if attribute.is_json() {
+            // Inference only observes the expressions inside of its strings.
+            self.walk.observe(attribute.file, attribute.value_span(), &inferred.of);
+        }
+        Some(self.finish_inference(attribute, inferred))
+    }
+
+    /// Reports the problems in the value of an attribute, and returns its type.
+    pub(super) fn finish_inference(&mut self, attribute: Node<'_>, inferred: Inferred) -> Type {
+        self.file = attribute.file;
+        for problem in inferred.problems {
+            self.report_problem(problem);
+        }
+        if self.facts.is_confidential[attribute.file] { inferred.of.hidden() } else { inferred.of }
+    }
+
+    /// Reports the `value` of an attribute if it is `null`, or cannot be converted to the primitive type
+    /// `target`.
+    pub(super) fn expect_type(&mut self, attribute: Node<'_>, value: &Type, target: &Type) {
+        let reason = match convert(value, target) {
+            Ok(_) if !value.is_null() => return,
+            Ok(_) => value.instead_of(target.noun()),
+            Err(mut mismatches) => mismatches.swap_remove(0).reason,
+        };
+
+        // A value that is not constant may only fail once Terraform has all inputs.
+        let limit = if value.is_constant() { Certainty::Always } else { Certainty::Evaluated };
+        let diagnostic =
+            wrong_type::mismatch(attribute.value_span(), &attribute.name(), &reason, None);
+        self.fail(Certainty::of(value).min(limit), diagnostic);
+    }
+
+    /// Runs `visit` in a section, and restores the context afterwards.
+    pub(super) fn in_section(&mut self, section: Section, visit: impl FnOnce(&mut Self)) {
+        self.with_saved_context(|evaluator| {
+            evaluator.context.section = section;
+            visit(evaluator);
+        });
+    }
+
+    /// Runs `visit`, and undoes its changes to the context afterwards.
+    pub(super) fn with_saved_context(&mut self, visit: impl FnOnce(&mut Self)) {
+        let outer = self.context.clone();
+        visit(self);
+        self.context = outer;
+    }
+
+    /// Reports that the current value fails when it is evaluated.
+    pub(super) fn fail(&mut self, certainty: Certainty, diagnostic: Diagnostic) {
+        self.report_problem(Problem::failure(certainty, diagnostic));
+    }
+
+    /// Reports a mistake that Terraform finds without evaluating the current value.
+    pub(super) fn report(&mut self, diagnostic: Diagnostic) {
+        self.report_problem(Problem::mistake(diagnostic));
+    }
+
+    /// Reports a mistake that only a root module can make.
+    pub(super) fn report_in_root(&mut self, file: FileId, diagnostic: Diagnostic) {
+        self.problems.findings.push(Finding { file, diagnostic, only_in_root: true });
+    }
+
+    /// Reports a problem in the current value.
+    pub(super) fn report_problem(&mut self, problem: Problem) {
+        // Lists such as `depends_on` are only inferred to record dependencies.
+        let Context { section, occasions, .. } = self.context;
+        if section != Section::Addresses && self.walk.keeps(&problem, occasions) {
+            self.problems.findings.extend(Finding::of(self.file, problem, occasions));
+        }
+    }
+
+    /// Records why some values are not checked.
+    pub(super) fn omit(&mut self, reason: &str) {
+        self.problems.omissions.add(OmissionKind::Values, reason, None);
+    }
+}

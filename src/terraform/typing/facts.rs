@@ -1,0 +1,65 @@
+//! What an evaluation reads: the [`Facts`] of a module, and the [`Values`] of one scenario.
+
+use crate::db::Files;
+use crate::id::FileId;
+use crate::types::{Certainty, Collection, StepBudget, Type};
+use std::cell::Cell;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use super::Interface;
+use crate::terraform::model::{Declaration, Flavor, Module, Sources, SymbolKind};
+use crate::terraform::providers::Matches;
+
+/// The facts about a module that depend on no value, and do not change while it is evaluated.
+#[derive(Clone, Copy)]
+pub(super) struct Facts<'m> {
+    pub(super) module: &'m Module,
+    pub(super) sources: &'m Sources<'m>,
+    pub(super) files: Files<'m>,
+    /// The schemas of the resources and their arguments.
+    pub(super) matches: &'m Matches,
+    /// For each declaration of a call, the interface of the called module if that is known.
+    pub(super) called: &'m [Option<Arc<Interface>>],
+    /// For each file, whether all its values are secret.
+    pub(super) is_confidential: &'m [bool],
+}
+
+impl<'m> Facts<'m> {
+    /// Returns the declaration that names refer to in a file, unless they are ambiguous.
+    pub(super) fn resolve(
+        &self,
+        file: FileId,
+        kind: SymbolKind,
+        names: &[&str],
+    ) -> Option<&'m Declaration> {
+        self.module.resolve(self.module.named(kind, names)?, Flavor::of(&self.module.files[file]))
+    }
+}
+
+/// The values of a module in one scenario, or for all inputs.
+pub(super) struct Values {
+    /// For each declaration, its value once that is evaluated.
+    pub(super) of: Vec<Option<Type>>,
+    /// The steps that are left for computing values.
+    pub(super) budget: Rc<StepBudget>,
+    /// Whether any value got its type from a schema that may not match the provider version in use.
+    pub(super) has_guess: Cell<bool>,
+}
+
+impl Values {
+    pub(super) fn new(of: Vec<Option<Type>>, budget: Rc<StepBudget>) -> Self {
+        Self { of, budget, has_guess: Cell::new(false) }
+    }
+
+    /// Returns how certain a type error with `value` is. The type may come from the schema of another
+    /// version of the provider than the one in use.
+    pub(super) fn certainty(&self, value: &Type) -> Certainty {
+        // The origin of a type is not tracked. After any guess, a type can come from a schema unless its
+        // value is known, or it is a collection that is not certainly a list, a set or a map.
+        let is_guess = self.has_guess.get()
+            && !value.is_present()
+            && value.kind().is_none_or(Collection::is_exact);
+        if is_guess { Certainty::of(value) } else { Certainty::Always }
+    }
+}

@@ -1,0 +1,170 @@
+//! The walk that validates a module, and records its [`Typing`].
+
+use super::calls::called_modules;
+use super::cycles::{Edge, Graph};
+use super::facts::Facts;
+use super::input::Forward;
+use super::inputs::check_own_files;
+use super::reporter::Finding;
+use super::secrets::{Secrets, confidential_files};
+use super::validation::{Validated, validate};
+use super::walk::{Note, Walk};
+use super::{Interface, Typing};
+use crate::db::Files;
+use crate::diagnostic::{Severity, UnitDiagnostic};
+use crate::id::{DeclarationId, FileId};
+use crate::omission::OmissionKind;
+use crate::span::{Areas, Span};
+use crate::syntax::document::Node;
+use crate::terraform::identifiers::plain_reference;
+use crate::terraform::model::{Module, Sources, SymbolKind};
+use crate::terraform::providers::Bindings;
+use crate::types::{StepBudget, Type, TypeTable};
+use foldhash::HashSet;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+/// What the validation has come across so far. See [`Note`].
+struct Recorder<'m> {
+    facts: &'m Facts<'m>,
+    records: Records,
+}
+
+#[derive(Default)]
+struct Records {
+    types: TypeTable,
+    /// For each declaration, the references in it.
+    edges: Vec<Vec<Edge>>,
+    secrets: Secrets,
+    read_files: Vec<(DeclarationId, PathBuf)>,
+    /// For each file, the values that Terraform may never look at.
+    optional: Vec<Vec<Span>>,
+    /// For each file, the contents of the `dynamic` blocks that may never produce a block.
+    guarded: Vec<Vec<Span>>,
+    with_known_instances: HashSet<DeclarationId>,
+    /// The variables that are passed on unchanged, each with the variable that receives it.
+    forwards: Vec<(DeclarationId, Forward)>,
+}
+
+impl Walk for Recorder<'_> {
+    fn observe(&mut self, file: FileId, span: Span, value: &Type) {
+        self.records.types.record(file, span, value);
+    }
+
+    fn note(&mut self, note: Note<'_>) {
+        let Self { facts, records } = self;
+        match note {
+            Note::Attribute { .. } => {}
+            Note::Dependency(found) => records.edges[found.owner].push(Edge::new(found, facts)),
+            Note::Secret(attribute) => records.secrets.add(attribute, facts.sources),
+            Note::ReadFile(reader, path) => records.read_files.push((reader, path.to_owned())),
+            Note::Optional(item) => records.optional[item.file].push(item.value_span()),
+            Note::Guarded(content) => records.guarded[content.file].push(content.extent()),
+            Note::KnownInstances(block) => records.with_known_instances.extend([block]),
+            Note::Passed(argument, forward) => {
+                records.forwards.extend(passed_variable(argument, facts).zip(Some(forward)));
+            }
+        }
+    }
+}
+
+/// Returns the variable that an argument passes on unchanged, as in `name = var.name`.
+fn passed_variable(argument: Node<'_>, facts: &Facts<'_>) -> Option<DeclarationId> {
+    // Avoid parsing the many arguments that do not refer to a variable.
+    if !argument.has_name_in_code("var") {
+        return None;
+    }
+
+    let tree = argument.document().template_tree(argument.value()?)?;
+    let ["var", name] = plain_reference(tree.expression())?[..] else { return None };
+    Some(facts.resolve(argument.file, SymbolKind::Variable, &[name])?.id)
+}
+
+/// Validates a module, and completes its variables and secrets with what that has shown.
+fn record(facts: &Facts<'_>) -> (Validated, Records) {
+    let module = facts.module;
+    let records = Records {
+        edges: vec![Vec::new(); module.declarations.len()],
+        optional: vec![Vec::new(); module.files.len()],
+        guarded: vec![Vec::new(); module.files.len()],
+        ..Records::default()
+    };
+    let mut recorder = Recorder { facts, records };
+    let mut validated = validate(facts, &mut recorder);
+
+    let mut records = recorder.records;
+    records.secrets.add_variables(&validated.inputs, facts.sources);
+    for (variable, forward) in records.forwards.drain(..) {
+        if let Some(input) = &mut validated.inputs[variable] {
+            input.is_secret |= forward.input().is_some_and(|receiver| receiver.is_secret);
+            input.forwards.push(forward);
+        }
+    }
+    (validated, records)
+}
+
+/// Infers the types of a module. The result does not borrow the syntax.
+pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
+    let sources = &Sources::new(module, files);
+    let mut bindings = Bindings::new(sources, files);
+    let (called, mut omissions) = called_modules(module, files);
+    let is_confidential = confidential_files(module, files);
+    let matches = &bindings.matches;
+    let facts = Facts {
+        module,
+        sources,
+        files,
+        matches,
+        called: &called,
+        is_confidential: &is_confidential,
+    };
+
+    let (validated, records) = record(&facts);
+    let Validated { values, problems, inputs, mut given, unmarked_sensitive_outputs } = validated;
+    let mut findings = problems.findings;
+    let interface = Interface::new(
+        Arc::clone(module),
+        inputs,
+        &values.of,
+        unmarked_sensitive_outputs,
+        Graph::new(records.edges, called.clone()),
+        records.secrets.declarations,
+    );
+    given.files = check_own_files(&facts, &interface, &values.budget, &mut findings);
+
+    // Schema errors are only warnings in a `dynamic` block that may never produce a block.
+    bindings.review_suggestions(sources, &records.types);
+    let guarded: Vec<Areas> = records.guarded.into_iter().map(Areas::of).collect();
+    for UnitDiagnostic { file, diagnostic } in bindings.found {
+        let is_guarded = guarded[file].around(diagnostic.span).is_some();
+        findings.push(Finding::new(file, diagnostic.at_most(Severity::warning_if(is_guarded))));
+    }
+    findings.extend(interface.graph.cycle_findings(module));
+
+    omissions.extend(&problems.omissions);
+    if values.budget.is_exhausted() {
+        omissions.add(OmissionKind::Values, StepBudget::REASON, None);
+    }
+    omissions.extend(&bindings.omissions);
+
+    let mut secrets = bindings.misspelled_secrets;
+    for (file, span) in records.secrets.spans {
+        secrets[file].push(span);
+    }
+
+    Typing {
+        interface: Arc::new(interface),
+        types: records.types,
+        secrets,
+        read_files: records.read_files,
+        omissions,
+        findings,
+        optional: records.optional.into_iter().map(Areas::of).collect(),
+        declaration_values: values.of,
+        given,
+        with_known_instances: records.with_known_instances,
+        matches: bindings.matches,
+        is_confidential,
+        steps_left: values.budget.left(),
+    }
+}

@@ -1,0 +1,174 @@
+//! The validation of a module: the evaluation of all its code for unknown inputs, as in `terraform validate`.
+
+use super::bodies::{OutputValue, check_other_blocks, check_output};
+use super::calls::check_call;
+use super::evaluator::{Evaluator, Problems};
+use super::facts::{Facts, Values};
+use super::input::Input;
+use super::inputs::Given;
+use super::resources::check_resource;
+use super::test_files::check_test_file;
+use super::variables::{DefaultValue, check_validations, declare_variable};
+use super::walk::Walk;
+use crate::analysis::cycles::dependencies_first;
+use crate::id::{DeclarationId, FileId, Id};
+use crate::terraform::model::{Declaration, Reference, References, Role, SymbolKind};
+use crate::types::StepBudget;
+use foldhash::HashMap;
+use std::cell::LazyCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The result of validating a module.
+pub(super) struct Validated {
+    pub(super) values: Values,
+    pub(super) problems: Problems,
+    /// For each declaration of a variable, the requirements for its value.
+    pub(super) inputs: Vec<Option<Box<Input>>>,
+    pub(super) given: GivenValues,
+    /// The outputs that have a sensitive value, but no `sensitive = true`.
+    pub(super) unmarked_sensitive_outputs: Vec<DeclarationId>,
+}
+
+/// The values for variables that are written in the module, converted to the types of the variables.
+#[derive(Default)]
+pub(super) struct GivenValues {
+    /// By the id of the variable.
+    pub(super) defaults: HashMap<DeclarationId, DefaultValue>,
+    /// By the id of the call.
+    pub(super) arguments: HashMap<DeclarationId, Vec<Given>>,
+    /// By the id of the `*.tfvars` file.
+    pub(super) files: HashMap<FileId, Vec<Given>>,
+}
+
+/// Evaluates all code of a module.
+pub(super) fn validate(facts: &Facts<'_>, walk: &mut dyn Walk) -> Validated {
+    let module = facts.module;
+    let count = module.declarations.len();
+    let budget = Rc::new(StepBudget::for_size(facts.sources.size()));
+    let result = Validated {
+        values: Values::new(vec![None; count], budget),
+        problems: Problems::default(),
+        inputs: vec![None; count],
+        given: GivenValues::default(),
+        unmarked_sensitive_outputs: Vec::new(),
+    };
+    let mut validator = Validator { facts, walk, result };
+
+    // A block in an override file is incomplete without the block that it overrides.
+    let has_base = |declaration: &&Declaration| !module.lacks_base(declaration);
+    let declarations = module.declarations.iter().filter(has_base);
+
+    // Only variables and local values give their values to others, so they come first.
+    for variable in declarations.clone().filter(|found| found.variable().is_some()) {
+        validator.declare(variable);
+    }
+    for local in locals_in_order(facts).filter(has_base) {
+        validator.infer_local(local);
+    }
+    for declaration in declarations {
+        validator.check_block(declaration);
+    }
+
+    for (id, file) in FileId::enumerate(&module.files) {
+        validator.evaluate(None, |evaluator| match file.role {
+            Role::Terraform | Role::OpenTofu | Role::Override => check_other_blocks(evaluator, id),
+            Role::Test => check_test_file(evaluator, id),
+            Role::Values => {}
+        });
+    }
+    validator.result
+}
+
+/// Returns the local values, each after those that it refers to.
+fn locals_in_order<'m>(facts: &Facts<'m>) -> impl Iterator<Item = &'m Declaration> {
+    let module = facts.module;
+    let references = LazyCell::new(|| {
+        let mut names = BTreeMap::new();
+        for (file, Reference { symbol, span, .. }) in References::of(module, facts.files).all() {
+            if symbol.kind == SymbolKind::Local
+                && let Some(target) = facts.resolve(file, symbol.kind, &[symbol.name()])
+            {
+                names.insert((file, span.start), target.id);
+            }
+        }
+        names
+    });
+    let targets_of = |id: DeclarationId| {
+        let local = &module.declarations[id];
+        let (file, span) = match local.overrides.last() {
+            Some(replacement) => (replacement.file, replacement.span),
+            None => (local.file, local.span),
+        };
+        references.range((file, span.start)..(file, span.end)).map(|(_, target)| *target)
+    };
+
+    let locals = module.declarations.iter().filter(|found| found.symbol.kind == SymbolKind::Local);
+    let order =
+        dependencies_first(module.declarations.len(), locals.map(|local| local.id), targets_of);
+    order.vertices.into_iter().map(|id| &module.declarations[id])
+}
+
+struct Validator<'a> {
+    facts: &'a Facts<'a>,
+    walk: &'a mut dyn Walk,
+    result: Validated,
+}
+
+impl Validator<'_> {
+    /// Runs a check, and keeps its problems.
+    fn evaluate<T>(
+        &mut self,
+        owner: Option<&Declaration>,
+        check: impl FnOnce(&mut Evaluator<'_>) -> T,
+    ) -> T {
+        let (value, problems) =
+            Evaluator::run(self.facts, &self.result.values, self.walk, owner, check);
+        self.result.problems.extend(problems);
+        value
+    }
+
+    fn declare(&mut self, variable: &Declaration) {
+        let (input, default) =
+            self.evaluate(None, |evaluator| declare_variable(evaluator, variable));
+        self.result.values.of[variable.id] = Some(input.any_value());
+        self.result.inputs[variable.id] = Some(Box::new(input));
+        self.result.given.defaults.extend(default.map(|default| (variable.id, default)));
+    }
+
+    fn infer_local(&mut self, local: &Declaration) {
+        let Some(attribute) = self.facts.sources.nodes(local).last() else { return };
+        let value = self.evaluate(Some(local), |evaluator| evaluator.infer(attribute));
+        self.result.values.of[local.id] = Some(value);
+    }
+
+    /// Checks the block of a variable, an output, a module call or a resource.
+    fn check_block(&mut self, declaration: &Declaration) {
+        let (id, owner) = (declaration.id, Some(declaration));
+        match declaration.symbol.kind {
+            SymbolKind::Variable => {
+                if self.result.inputs[id]
+                    .as_ref()
+                    .is_some_and(|input| !input.validations.is_empty())
+                {
+                    self.evaluate(owner, |evaluator| check_validations(evaluator, declaration));
+                }
+            }
+            SymbolKind::Output => {
+                let output = self.evaluate(owner, |evaluator| check_output(evaluator, declaration));
+                if let Some(OutputValue { value, is_unmarked }) = output {
+                    self.result.values.of[id] = Some(value);
+                    self.result.unmarked_sensitive_outputs.extend(is_unmarked.then_some(id));
+                }
+            }
+            SymbolKind::Module => {
+                let given = self.evaluate(owner, |evaluator| check_call(evaluator, declaration));
+                self.result.given.arguments.insert(id, given);
+            }
+            SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
+                self.evaluate(owner, |evaluator| check_resource(evaluator, declaration));
+            }
+            SymbolKind::Local | SymbolKind::Provider => {}
+        }
+    }
+}

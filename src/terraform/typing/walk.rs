@@ -1,0 +1,120 @@
+//! A *walk* is one pass over the declarations of a module. There are three: the validation for all inputs, the
+//! plan of a scenario, and the query of an editor. They evaluate code in the same way, but need different
+//! parts of it, and keep different things.
+
+use super::context::{Context, Occasions};
+use super::cycles::Carrier;
+use super::input::Forward;
+use crate::id::{DeclarationId, FileId};
+use crate::providers::Member;
+use crate::span::Span;
+use crate::syntax::document::{Node, ValueRef};
+use crate::syntax::token::TokenKind;
+use crate::terraform::model::{Declaration, Module};
+use crate::types::{Problem, Reference, Type};
+use std::path::{Path, PathBuf};
+
+/// What a walk needs from an evaluation. The provided methods are those of a validation.
+pub(super) trait Walk {
+    /// Receives the value of each expression.
+    fn observe(&mut self, file: FileId, span: Span, value: &Type);
+
+    /// Receives the other things that the evaluation comes across.
+    fn note(&mut self, note: Note<'_>);
+
+    /// Checks whether an argument or a nested block has to be evaluated.
+    fn needs(&self, _item: Node<'_>, _context: &Context) -> bool {
+        true
+    }
+
+    /// Checks whether an attribute has to be inferred although no check uses its value.
+    fn needs_value(&self, attribute: Node<'_>) -> bool {
+        // A literal cannot have a mistake.
+        !attribute.value().is_some_and(is_literal)
+    }
+
+    /// Checks whether a problem is of interest, in a value that is evaluated on these occasions.
+    fn keeps(&self, _problem: &Problem, _occasions: Occasions) -> bool {
+        true
+    }
+
+    /// Checks whether references to a declaration get its value.
+    fn trusts(&self, declaration: &Declaration, module: &Module) -> bool {
+        module.is_reliable(declaration)
+    }
+
+    /// Returns the value of a resource whose schema may not be that of the version in use.
+    fn guess_instance(&self, _schema: &Member) -> Option<Type> {
+        None
+    }
+
+    /// Checks whether Terraform has all inputs at this point, as it has in a plan.
+    fn has_inputs(&self) -> bool {
+        false
+    }
+
+    /// Returns the directories of the modules whose calls lead here, starting with the outermost.
+    fn read_callers(&mut self) -> &[PathBuf] {
+        &[]
+    }
+}
+
+/// Something besides values and problems that an evaluation comes across.
+pub(super) enum Note<'a> {
+    /// An attribute is about to be inferred.
+    Attribute {
+        attribute: Node<'a>,
+        owner: Option<&'a Declaration>,
+        context: &'a Context,
+    },
+    Dependency(&'a Dependency<'a>),
+    /// The value of an attribute is secret.
+    Secret(Node<'a>),
+    /// A declaration reads a data file or a template.
+    ReadFile(DeclarationId, &'a Path),
+    /// Terraform may never look at the value of an item.
+    Optional(Node<'a>),
+    /// A `dynamic` block may never produce this content.
+    Guarded(Node<'a>),
+    /// The `count` or `for_each` of a declaration is known.
+    KnownInstances(DeclarationId),
+    /// An argument of a call always goes to this variable.
+    Passed(Node<'a>, Forward),
+}
+
+/// A reference from the `owner` of a value to another declaration.
+pub(super) struct Dependency<'a> {
+    pub(super) owner: DeclarationId,
+    pub(super) carrier: Carrier,
+    pub(super) target: &'a Declaration,
+    pub(super) file: FileId,
+    pub(super) reference: &'a Reference<'a>,
+    /// The number of steps of the reference that belong to the address of the target.
+    pub(super) address_steps: usize,
+}
+
+/// Checks whether a value is a string or a number, or a list of them, without any expression.
+fn is_literal(value: ValueRef<'_>) -> bool {
+    use TokenKind as T;
+    let is_plain = |kind| {
+        matches!(
+            kind,
+            T::OpenQuote
+                | T::QuotedText
+                | T::CloseQuote
+                | T::Number
+                | T::Comma
+                | T::Newline
+                | T::OpenHeredoc
+                | T::HeredocText
+                | T::CloseHeredoc
+                | T::LineComment
+                | T::CloseBracket
+        )
+    };
+
+    let ValueRef::Native([first, rest @ ..]) = value else { return false };
+    // A later `[` can start an index, which can fail, as in `[1][2]`.
+    (is_plain(first.kind) || first.kind == T::OpenBracket)
+        && rest.iter().all(|token| is_plain(token.kind))
+}

@@ -392,6 +392,15 @@ impl Diagnostic {
         self.fix_in_words();
     }
 
+    /// Applies [`Self::doubt`] under a condition.
+    #[must_use]
+    pub(crate) fn doubted_if(mut self, is_in_doubt: bool) -> Self {
+        if is_in_doubt {
+            self.doubt();
+        }
+        self
+    }
+
     /// Makes the help the title of an unsafe fix, if there are edits that do what it says.
     #[must_use]
     pub(crate) fn fix_from_help(self, edits: Option<impl Into<Vec<Edit>>>) -> Self {

@@ -100,10 +100,14 @@ pub(crate) fn are_siblings(a: &str, b: &str) -> bool {
 fn are_different_words(a: &str, b: &str) -> bool {
     /// Maximum length of a word in which each letter tells it from another word.
     const SHORT_WORD: usize = 3;
+    /// Words that only differ by an added letter.
+    const PAIRS: [(&str, &str); 4] =
+        [("async", "sync"), ("asymmetric", "symmetric"), ("http", "https"), ("mtls", "tls")];
 
     let has_other_letter = a.len() == b.len() && !a.chars().all(|letter| b.contains(letter));
     let has_other_start = a.chars().next() != b.chars().next();
     may_be_opposites(a, b)
+        || PAIRS.contains(&(a.min(b), a.max(b)))
         || (has_other_letter && a.len() <= SHORT_WORD)
         || (has_other_start && strsim::damerau_levenshtein(a, b) > 1)
 }

@@ -1,8 +1,8 @@
 //! Messages of `conflicting-attributes`.
 
 pub(crate) use super::NAME;
-use crate::diagnostic::Diagnostic;
-use crate::span::Name;
+use crate::diagnostic::{Diagnostic, Location};
+use crate::span::{Name, Span};
 
 /// Reports two attributes that cannot be used together.
 pub(crate) fn conflict(first: &Name<'_>, second: &Name<'_>) -> Diagnostic {
@@ -17,6 +17,13 @@ pub(crate) fn module_with_provider(name: &Name<'_>) -> Diagnostic {
     let message =
         format!("a module that configures a provider cannot be called with `{}`", name.text);
     Diagnostic::new(NAME, name.span, message).help("move its `provider` blocks to the root module")
+}
+
+/// Reports a provider that is passed to a module which configures it in its own `block`.
+pub(crate) fn replaced_provider(span: Span, name: &str, block: Location) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("cannot pass `{name}` to a module that configures it"))
+        .related_at(block, "configured here")
+        .help("remove this entry, or the `provider` block of the module")
 }
 
 /// Like [`module_with_provider`], if the provider is in a module further down.

@@ -65,7 +65,7 @@ fn check_module_calls(context: &ModuleContext<'_>) {
             // use, since a different use could need the attribute.
             let mut value = argument;
             if let Some(local) = referenced_local(context, argument)
-                && context.module.is_complete
+                && !context.module.may_hide(&[local.symbol.name()])
                 && use_counts.get(&local.symbol) == Some(&1)
                 && let Some(definition) = context.sources().nodes(local).last()
             {

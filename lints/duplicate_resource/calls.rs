@@ -68,7 +68,7 @@ impl Derived for NamedResources {
         // A provider of the module itself can have other settings in each call.
         let is_configured =
             |block: &Declaration| block.provider().is_some_and(|it| it.has_settings);
-        if !module.is_complete || module.declarations.iter().any(is_configured) {
+        if module.may_hide(&["provider"]) || module.declarations.iter().any(is_configured) {
             return Self(Vec::new());
         }
 

@@ -4,15 +4,16 @@ use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;
-use crate::suggest::similar_name;
+use crate::suggest::{did_you_mean, similar_name};
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::selections::Selections;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::{Marks, Shape, Type};
-use hcl_edit::expr::{Expression, FuncCall, Traversal, TraversalOperator};
-use hcl_edit::visit::{Visit, visit_func_call};
+use hcl_edit::expr::{Expression, ForIntro, FuncCall, Traversal, TraversalOperator};
+use hcl_edit::template::ForTemplateExpr;
+use hcl_edit::visit::{Visit, visit_for_intro, visit_for_template_expr, visit_func_call};
 use hcl_edit::{Decorated, Ident};
 use memchr::memmem::Finder;
 
@@ -28,8 +29,7 @@ declare_lint! {
 const LABEL: &str = "this always fails, so `try` never uses it";
 
 fn check(context: &ModuleContext<'_>) {
-    // A file that is missing or cannot be read could override any type.
-    if !context.module.is_complete {
+    if context.module.may_be_overridden() {
         return;
     }
 
@@ -38,7 +38,10 @@ fn check(context: &ModuleContext<'_>) {
         let Some(document) = context.sources().valid_document(file) else { continue };
         document.visit_trees(
             |source| function.find(source.as_bytes()).is_some(),
-            |tree| TryCalls { context, file, tree }.visit_expr(tree.expression()),
+            |tree| {
+                TryCalls { context, file, tree, loop_variables: Vec::new() }
+                    .visit_expr(tree.expression());
+            },
         );
     }
 }
@@ -102,6 +105,8 @@ struct TryCalls<'a> {
     context: &'a ModuleContext<'a>,
     file: FileId,
     tree: &'a ValueTree<'a>,
+    /// The names of the elements in the loops so far.
+    loop_variables: Vec<Ident>,
 }
 
 impl TryCalls<'_> {
@@ -111,7 +116,7 @@ impl TryCalls<'_> {
             let diagnostic = match reference.root {
                 "var" => self.check_variable(reference),
                 "module" => self.check_module_call(reference),
-                _ => self.check_inferred(reference),
+                _ => self.check_iterator(reference).or_else(|| self.check_inferred(reference)),
             };
 
             if let Some(diagnostic) = diagnostic
@@ -165,6 +170,23 @@ impl TryCalls<'_> {
             Some(suggestion) => diagnostic.suggest(span, suggestion),
             None => diagnostic.help("add it to the type with `optional`, or remove this argument"),
         }
+    }
+
+    /// Reports `rule.port` for `rule.value.port`, where `rule` is the iterator of a `dynamic` block.
+    fn check_iterator(&self, reference: &Reference<'_>) -> Option<Diagnostic> {
+        let Reference { root, name, traversal, .. } = *reference;
+        let iterator = self.context.type_at(self.file, self.tree.span_of(&traversal.expr));
+        let is_iterator = iterator.names() == ["key", "value"]
+            && self.loop_variables.iter().all(|other| other.as_str() != root);
+        if !is_iterator || iterator.field(name).is_some() {
+            return None;
+        }
+
+        let message = format!("the iterator `{root}` only has `key` and `value`");
+        Some(
+            Diagnostic::new(NAME, self.tree.span_of(traversal), message)
+                .help(did_you_mean(&format!("{root}.value.{name}"))),
+        )
     }
 
     /// Reports the first attribute that an inferred object lacks, as in `each.value.retry` or `rule.port`.
@@ -270,6 +292,16 @@ impl TryCalls<'_> {
 }
 
 impl Visit for TryCalls<'_> {
+    fn visit_for_intro(&mut self, node: &ForIntro) {
+        self.loop_variables.push(node.value_var.value().clone());
+        visit_for_intro(self, node);
+    }
+
+    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
+        self.loop_variables.push(node.value_var.value().clone());
+        visit_for_template_expr(self, node);
+    }
+
     fn visit_func_call(&mut self, node: &FuncCall) {
         if node.name.namespace.is_empty() && node.name.name.as_str() == "try" {
             self.check_try(node);

@@ -138,6 +138,17 @@ impl Guard {
         (!self.is_empty()).then_some(self)
     }
 
+    /// Checks whether both can never hold together, as `a && b` and `!a`.
+    pub(super) fn excludes(&self, other: &Self) -> bool {
+        let is_denied_by = |guard: &Self, operand: &Operand| {
+            guard.operands.contains(&Operand { holds: !operand.holds, ..operand.clone() })
+        };
+
+        // If `other` contradicts itself, its code never runs.
+        self.operands.iter().any(|operand| is_denied_by(other, operand))
+            && !other.operands.iter().any(|operand| is_denied_by(other, operand))
+    }
+
     fn implies(&self, operand: &Operand) -> bool {
         let implies_all =
             |alternative: &Self| alternative.operands.iter().all(|part| self.implies(part));

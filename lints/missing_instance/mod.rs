@@ -28,8 +28,7 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     let module = context.module;
-    // A file that is missing or cannot be read could override any `count`.
-    if !module.is_complete {
+    if module.may_be_overridden() {
         return;
     }
 
@@ -80,19 +79,28 @@ fn check_conditions(
     let address = &used.symbol.address;
 
     // A condition only tells whether the first instance exists, so other indexes are skipped. So is a use
-    // that is already reported for a scenario, or whose instance exists in all scenarios that evaluate it.
+    // that is already reported for a scenario.
     let scenarios = context.scenarios();
-    if index > 0
-        || scenarios.has_mistake_at(file, span)
-        || scenarios.has_instance_when_needed(used, user)
-    {
+    if index > 0 || scenarios.has_mistake_at(file, span) {
+        return None;
+    }
+
+    let needed = Guard::of_count(count, context)?;
+    let count_location = context.location(count.file, count.value_span(), file);
+    if needed.excludes(&found.guard) {
+        let diagnostic =
+            Diagnostic::new(NAME, span, format!("`{address}` never has an instance here"))
+                .related_at(count_location, "its number of instances")
+                .help(format!("only use it if `{needed}`"));
+        return Some(diagnostic.warning());
+    }
+    if scenarios.has_instance_when_needed(used, user) {
         return None;
     }
 
     // With `count = condition ? 1 : 0`, the use needs the same condition. This is only a warning, since the
     // condition may be true for all real inputs.
-    let missing = Guard::of_count(count, context)?.without(&found.guard)?;
-    let count_location = context.location(count.file, count.value_span(), file);
+    let missing = needed.without(&found.guard)?;
     let diagnostic = Diagnostic::new(NAME, span, format!("`{address}` may have no instance here"))
         .related_at(count_location, "its number of instances")
         .help(format!("only use it if `{missing}`, or write `one({address}[*].…)`"));

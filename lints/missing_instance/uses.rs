@@ -150,6 +150,7 @@ impl ValueSearch<'_, '_> {
         let (used, address_steps) = match traversal.expr.as_variable()?.as_str() {
             "module" => (module.named(SymbolKind::Module, &[name(0)?]), 1),
             "data" => (module.named(SymbolKind::Data, &[name(0)?, name(1)?]), 2),
+            "ephemeral" => (module.named(SymbolKind::Ephemeral, &[name(0)?, name(1)?]), 2),
             type_name => (module.named(SymbolKind::Resource, &[type_name, name(0)?]), 1),
         };
 

@@ -20,7 +20,7 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     let module = context.module;
-    if !module.is_complete || has_constraint(module) {
+    if module.may_hide(&["required_version"]) || has_constraint(module) {
         return;
     }
 

@@ -12,6 +12,7 @@ use crate::messages::failed_validation;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::typing::failures_with_defaults;
+use std::collections::BTreeMap;
 
 declare_lint! {
     name: "null-default",
@@ -22,10 +23,10 @@ declare_lint! {
 }
 
 fn check(context: &ModuleContext<'_>) {
-    // A file that is missing or cannot be read could override any default.
     let typing = context.typing();
     let mut variables = context.module.symbols(SymbolKind::Variable);
-    if !context.module.is_complete || !variables.any(|variable| typing.is_null_by_default(variable))
+    if context.module.may_be_overridden()
+        || !variables.any(|variable| typing.is_null_by_default(variable))
     {
         return;
     }
@@ -42,13 +43,20 @@ fn check(context: &ModuleContext<'_>) {
         .map(|variable| variable.id)
         .collect();
 
+    let mut by_variable: BTreeMap<DeclarationId, Vec<UnitDiagnostic>> = BTreeMap::new();
     for failure in &failures {
         // With several variables, as in `coalesce(var.name, var.id)`, one of them is meant to be set.
         if let [variable] = null_variables(failure, context)[..]
             && !rejected.contains(&variable.id)
         {
-            report(failure, variable, context);
+            by_variable
+                .entry(variable.id)
+                .or_default()
+                .extend(diagnose(failure, variable, context));
         }
+    }
+    for mistakes in by_variable.into_values() {
+        context.report_together(mistakes);
     }
 }
 
@@ -65,19 +73,23 @@ fn null_variables<'a>(
     variables
 }
 
-/// Reports a failure, if it is at one of the [`places`] and no scenario has shown it already.
-fn report(failure: &UnitDiagnostic, variable: &Declaration, context: &ModuleContext<'_>) {
+/// Returns the diagnostic for a failure, if it is at one of the [`places`] and no scenario has shown it.
+fn diagnose(
+    failure: &UnitDiagnostic,
+    variable: &Declaration,
+    context: &ModuleContext<'_>,
+) -> Option<UnitDiagnostic> {
     let (file, span) = (failure.file, failure.diagnostic.span);
-    let Some(document) = context.sources().valid_document(file) else { return };
-    let Some(place) = places::describe(document, &failure.diagnostic) else { return };
-    let Some(default) = context.argument(variable, "default") else { return };
+    let document = context.sources().valid_document(file)?;
+    let place = places::describe(document, &failure.diagnostic)?;
+    let default = context.argument(variable, "default")?;
     if context.scenarios().has_mistake_at(file, span) {
-        return;
+        return None;
     }
 
     let message = format!("{place} fails with the default of `{}`", variable.symbol.address);
     let diagnostic = Diagnostic::new(NAME, span, message)
         .related_at(context.location(default.file, default.value_span(), file), "the default")
         .help("handle `null` here, change the default, or remove it to require a value");
-    context.report(file, diagnostic);
+    Some(UnitDiagnostic { file, diagnostic })
 }

@@ -7,25 +7,44 @@ use crate::terraform::identifiers::reference_names;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 
+/// A declaration, or one output of a call.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+struct Vertex<'a> {
+    id: DeclarationId,
+    output: Option<&'a str>,
+}
+
+impl Vertex<'_> {
+    const fn of(declaration: &Declaration) -> Self {
+        Self { id: declaration.id, output: None }
+    }
+}
+
 pub(super) fn check(context: &ModuleContext<'_>) {
-    // A file that is missing could override any reference.
     let module = context.module;
-    if !module.is_complete {
+    if module.may_be_overridden() {
         return;
     }
 
     let configures =
         |block: &&Declaration| block.provider().is_some_and(|provider| provider.has_settings);
-    let providers =
-        module.symbols(SymbolKind::Provider).filter(configures).map(|provider| provider.id);
-    let edges_from = |id: DeclarationId| {
-        let needed = dependencies(&module.declarations[id], context);
-        needed.into_iter().map(|declaration| (declaration.id, ()))
+    let providers = module.symbols(SymbolKind::Provider).filter(configures).map(Vertex::of);
+    let edges_from = |Vertex { id, output }| {
+        let user = &module.declarations[id];
+        let needed = match output {
+            Some(output) => providers_of_output(user, output, context).unwrap_or_default(),
+            None => dependencies(user, context),
+        };
+
+        // An output of a call only depends on some of its resources, so each is a vertex of its own.
+        let uses_call = needed.iter().any(|found| found.call().is_some());
+        let outputs = if uses_call { used_outputs(user, context) } else { Vec::new() };
+        needed.into_iter().map(Vertex::of).chain(outputs).map(|vertex| (vertex, ()))
     };
 
     for cycle in find_cycles(providers, edges_from) {
         let mut members: Vec<&Declaration> =
-            cycle.vertices.iter().map(|id| &module.declarations[*id]).collect();
+            cycle.vertices.iter().map(|vertex| &module.declarations[vertex.id]).collect();
         // The engine reports the cycles without a provider.
         let Some(start) = members.iter().position(|member| member.provider().is_some()) else {
             continue;
@@ -56,7 +75,6 @@ fn dependencies<'a>(user: &Declaration, context: &'a ModuleContext<'_>) -> Vec<&
         SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
             context.interface().referenced_by(user).chain(provider_of(user, context)).collect()
         }
-        // An output of a call only depends on some of its arguments and resources.
         SymbolKind::Module | SymbolKind::Variable | SymbolKind::Output => Vec::new(),
     }
 }
@@ -73,4 +91,38 @@ fn provider_of<'a>(resource: &Declaration, context: &ModuleContext<'a>) -> Optio
         None => reference_names(tree.expression())?.to_vec(),
     };
     context.module.named(SymbolKind::Provider, &names)
+}
+
+/// Returns the outputs of calls that `user` refers to.
+fn used_outputs<'a>(user: &Declaration, context: &'a ModuleContext<'_>) -> Vec<Vertex<'a>> {
+    let mut outputs = Vec::new();
+    for used in context.references().required_outputs(context.module) {
+        if used.file == user.file
+            && user.span.covers(used.output.span)
+            && let Some(call) = context.module.named(SymbolKind::Module, &[used.call])
+        {
+            outputs.push(Vertex { id: call.id, output: Some(&used.output.name) });
+        }
+    }
+    outputs
+}
+
+/// Returns the `provider` blocks that the resources behind an output inherit from the caller.
+fn providers_of_output<'a>(
+    call: &Declaration,
+    output: &str,
+    context: &ModuleContext<'a>,
+) -> Option<Vec<&'a Declaration>> {
+    let (module, called) = (context.module, context.called(call)?);
+    let has_own =
+        called.symbols(SymbolKind::Provider).next().is_some() || called.may_hide(&["provider"]);
+    if has_own || context.argument(call, "providers").is_some() {
+        return None;
+    }
+
+    let needed = context.interface().called(call)?.needed_by_output(output);
+    let names = needed.filter_map(|resource| resource.provider_name());
+    let inherited =
+        names.filter(|name| called.requirements.address(name) == module.requirements.address(name));
+    Some(inherited.filter_map(|name| module.named(SymbolKind::Provider, &[name])).collect())
 }

@@ -93,10 +93,11 @@ fn check_argument(
     }
 
     let known = module.symbols(SymbolKind::Variable).map(|known| known.symbol.name());
-    Some(match budget.similar_name(name, known) {
+    let diagnostic = match budget.similar_name(name, known) {
         Some(suggestion) => diagnostic.suggest(argument.span, suggestion),
         None => diagnostic.help(format!("define `variable \"{name}\"` in the module")),
-    })
+    };
+    Some(diagnostic.doubted_if(module.absence(name) == Absence::Probable))
 }
 
 /// Confirms each suggestion for an argument whose value fits the suggested variable.

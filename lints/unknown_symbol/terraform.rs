@@ -39,10 +39,7 @@ fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut Budget) 
             .or_insert_with(|| evidence_of_mistake(module, symbol, budget));
 
         let diagnostic = match *evidence {
-            // If the symbol is probably absent and a similar one is defined, the reference is a typo.
-            (Absence::Certain, _) | (Absence::Probable, Some(_)) => {
-                unknown_with_suggestion(module, reference, budget)
-            }
+            (Absence::Certain, _) => unknown_with_suggestion(module, reference, budget),
             (Absence::Probable, None) => unknown(reference)
                 .label("not defined, unless an ignored file is generated here")
                 .help(how_to_define(symbol))
@@ -121,9 +118,7 @@ fn check_test_targets(context: &ModuleContext<'_>, budget: &mut Budget) {
 
         for reference in in_file.references.iter().filter(|found| found.usage == Usage::Address) {
             let symbol = &reference.symbol;
-            if module.symbol(&symbol.address).is_none()
-                && module.absence(symbol.name()) == Absence::Certain
-            {
+            if module.symbol(&symbol.address).is_none() && module.lacks(symbol.name()).is_some() {
                 context.report(file, unknown_with_suggestion(module, reference, budget).warning());
             }
         }
@@ -231,8 +226,9 @@ fn unknown_output(
     }
 
     let known = called.symbols(Kind::Output).map(|known| known.symbol.name());
-    Some(match budget.similar_name(name, known) {
+    let diagnostic = match budget.similar_name(name, known) {
         Some(suggestion) => diagnostic.suggest(output.span, suggestion),
         None => diagnostic.help(format!("define `output \"{name}\"` in the module")),
-    })
+    };
+    Some(diagnostic.doubted_if(called.absence(name) == Absence::Probable))
 }

@@ -27,7 +27,7 @@ declare_lint! {
 fn check(context: &ModuleContext<'_>) {
     let module = context.module;
     // A part that cannot be read may have the constraint.
-    if !module.is_complete {
+    if module.may_hide(&["version"]) {
         return;
     }
 

@@ -3,7 +3,7 @@
 mod features;
 mod null_guards;
 
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Assumptions, Diagnostic, Location};
 use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;
@@ -24,9 +24,9 @@ declare_lint! {
 }
 
 fn check(context: &ModuleContext<'_>) {
-    // A file that is missing could replace the constraint. OpenTofu gains features in other releases.
+    // OpenTofu gains features in other releases.
     let module = context.module;
-    if !module.is_complete
+    if module.may_be_overridden()
         || !context.toolchain().is_before(features::NEWEST)
         || context.toolchain().is_opentofu()
     {
@@ -48,10 +48,24 @@ fn check(context: &ModuleContext<'_>) {
 /// Reports a feature that came with the release `since`, unless that release or a later one is allowed.
 fn require(since: Release, feature: &str, file: FileId, span: Span, context: &ModuleContext<'_>) {
     if context.toolchain().is_before(since) {
-        let diagnostic = Diagnostic::new(NAME, span, format!("{feature} needs Terraform {since}"))
-            .help(format!("allow {since} in `required_version` and in `.terraform-version`"));
-        context.report(file, diagnostic);
+        report(too_new(since, feature, span), since, file, context);
     }
+}
+
+fn too_new(since: Release, feature: &str, span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("{feature} needs Terraform {since}"))
+        .help(format!("allow {since} in `required_version` and in `.terraform-version`"))
+}
+
+/// Reports a diagnostic with the place that rules out the release `since`.
+fn report(mut diagnostic: Diagnostic, since: Release, file: FileId, context: &ModuleContext<'_>) {
+    if let Some((path, span)) = context.toolchain().limit(since) {
+        let other_file =
+            (path != context.module.files[file].path).then(|| context.files().get(&path));
+        let limit = Location { file: other_file, span };
+        diagnostic = diagnostic.related_at(limit, &format!("this rules out {since}"));
+    }
+    context.report(file, diagnostic);
 }
 
 /// Reports the blocks and arguments that are too new.
@@ -79,10 +93,18 @@ fn check_declarations(context: &ModuleContext<'_>) {
         require(features::TERRAFORM_DATA, "`terraform_data`", data.file, data.header, context);
     }
 
+    let since = features::OPEN_VALIDATIONS;
     for variable in context.module.symbols(SymbolKind::Variable) {
-        if let Some(other) = context.interface().referenced_by(variable).next() {
+        if let Some((other, file, span)) = context.interface().references_in(variable).next()
+            && context.toolchain().is_before(since)
+        {
             let feature = format!("a validation that refers to `{}`", other.symbol.address);
-            require(features::OPEN_VALIDATIONS, &feature, variable.file, variable.header, context);
+            let at_variable = too_new(since, &feature, variable.header);
+            context.report(variable.file, at_variable.given(Assumptions::SUPERSEDED));
+
+            let header = context.location(variable.file, variable.header, file);
+            let diagnostic = too_new(since, &feature, span).related_at(header, "in this variable");
+            report(diagnostic.given(Assumptions::SUPERSEDES), since, file, context);
         }
     }
 }

@@ -31,7 +31,7 @@ pub(super) fn check(context: &ModuleContext<'_>, file: FileId, document: Documen
     // Another test in the same block, such as one in its `count`, may already rule out `null`.
     for (tested, diagnostic) in found.failures {
         if !found.other_tests.contains(&tested) {
-            context.report(file, diagnostic);
+            super::report(diagnostic, SHORT_CIRCUIT, file, context);
         }
     }
 }

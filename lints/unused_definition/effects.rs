@@ -11,24 +11,13 @@ use crate::syntax::parse::unwrapped;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::typing::FUNCTIONS;
-use crate::types::{Marks, Shape, Type, convert};
+use crate::types::{Marks, Property, Shape, Type, convert};
 use hcl_edit::Decorated;
 use hcl_edit::expr::{
     BinaryOp, BinaryOperator, Expression, ForExpr, FuncCall, ObjectKey, Traversal,
     TraversalOperator, UnaryOperator,
 };
 use hcl_edit::template::{Directive, Element, Template};
-
-/// The functions that cannot fail if their arguments have the right types.
-#[rustfmt::skip]
-const TOTAL_FUNCTIONS: [&str; 49] = [
-    "abs", "abspath", "alltrue", "anytrue", "base64encode", "base64gzip", "base64sha256", "basename",
-    "ceil", "chomp", "compact", "concat", "contains", "dirname", "distinct", "endswith", "flatten",
-    "floor", "join", "jsonencode", "keys", "length", "lower", "max", "md5", "merge", "min",
-    "reverse", "setintersection", "setsubtract", "setunion", "sha1", "sha256", "sort", "split",
-    "startswith", "strcontains", "substr", "timestamp", "title", "tolist", "toset", "trim", "trimprefix",
-    "trimspace", "trimsuffix", "upper", "values", "yamlencode",
-];
 
 /// The prefixes of the types of data sources that only look something up or compute it. The data sources of
 /// other providers can run programs, write files, send requests or create credentials.
@@ -258,7 +247,7 @@ impl FailureSearch<'_> {
                 call.args.get(1).is_some_and(|pattern| unwrapped(pattern).as_str().is_some())
             }
             "format" => only_formats_strings(call),
-            _ => TOTAL_FUNCTIONS.contains(&name),
+            _ => signature.is(Property::Total),
         };
         if !is_total {
             return true;

@@ -19,7 +19,9 @@ fn check(context: &ModuleContext<'_>) {
     let module = context.module;
     // A part that cannot be read may use the provider. So may a called module, whose version of the
     // provider the requirement also constrains.
-    if !module.is_complete || module.call_blocks().next().is_some() {
+    if module.may_hide(&["resource", "data", "ephemeral", "action", "module", "provider"])
+        || module.call_blocks().next().is_some()
+    {
         return;
     }
 

@@ -9,10 +9,12 @@ const MAX_CONFIGS: usize = 32;
 
 /// The texts of the files with rules for the repository at a path.
 pub(super) struct GitExcludes {
-    /// The file that `core.excludesFile` names in the configuration of the repository.
+    /// The file that `core.excludesFile` names in any configuration.
     pub(super) configured: Option<String>,
     /// The file `info/exclude`.
     pub(super) info: Option<String>,
+    /// The value of `core.ignoreCase`.
+    pub(super) ignores_case: bool,
 }
 
 impl Derived for GitExcludes {
@@ -27,12 +29,19 @@ impl Derived for GitExcludes {
             None => own.clone(),
         };
 
-        let mut configs_left = MAX_CONFIGS;
-        let configs = [own.join("config.worktree"), common.join("config")];
-        let configured =
-            configs.iter().find_map(|config| excludes_file(config, &mut configs_left, files));
+        let mut settings = Settings { git_directory: own.clone(), ..Settings::default() };
+        let of_user = ["~/.config/git/config", "~/.gitconfig"].map(path_in);
+        for config in of_user
+            .into_iter()
+            .filter(|path| path.is_absolute())
+            .chain([common.join("config"), own.join("config.worktree")])
+        {
+            settings.read(&config, files);
+        }
+
         Self {
-            configured: configured.and_then(|path| read(&root.join(path), files)),
+            configured: settings.excludes_file.and_then(|path| read(&root.join(path), files)),
+            ignores_case: settings.ignores_case,
             info: read(&common.join("info/exclude"), files),
         }
     }
@@ -47,29 +56,56 @@ fn read(path: &Path, files: Files<'_>) -> Option<String> {
     Some(String::from_utf8_lossy(&std::fs::read(path).ok()?).into_owned())
 }
 
-/// Returns the last `core.excludesFile` in a configuration of Git and in those that it always includes.
-fn excludes_file(config: &Path, configs_left: &mut usize, files: Files<'_>) -> Option<PathBuf> {
-    *configs_left = configs_left.checked_sub(1)?;
-    let text = read(config, files)?;
+/// The settings in the configurations that were read so far.
+#[derive(Default)]
+struct Settings {
+    git_directory: PathBuf,
+    config_count: usize,
+    excludes_file: Option<PathBuf>,
+    ignores_case: bool,
+}
 
-    let mut section = String::new();
-    let mut found = None;
-    for mut line in strip_bom(&text).lines().map(str::trim) {
-        if let Some((name, rest)) = line.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
-            (section, line) = (name.to_lowercase(), rest);
+impl Settings {
+    /// Reads a configuration of Git, and those that it includes.
+    fn read(&mut self, config: &Path, files: Files<'_>) {
+        self.config_count += 1;
+        if self.config_count > MAX_CONFIGS {
+            return;
         }
 
-        let Some((key, value)) = line.split_once('=') else { continue };
-        match (section.as_str(), key.trim().to_lowercase().as_str()) {
-            ("core", "excludesfile") => found = Some(path_in(value)),
-            ("include", "path") => {
-                let included = config.with_file_name(path_in(value));
-                found = excludes_file(&included, configs_left, files).or(found);
+        let text = read(config, files).unwrap_or_default();
+        let mut section = "";
+        for mut line in strip_bom(&text).lines().map(str::trim) {
+            if let Some(parts) = line.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
+                (section, line) = parts;
             }
-            _ => {}
+
+            let Some((key, value)) = line.split_once('=') else { continue };
+            let is_core = section.eq_ignore_ascii_case("core");
+            match key.trim().to_lowercase().as_str() {
+                "excludesfile" if is_core => self.excludes_file = Some(path_in(value)),
+                "ignorecase" if is_core => self.ignores_case = value.trim() == "true",
+                "path" if self.includes(section) => {
+                    self.read(&config.with_file_name(path_in(value)), files);
+                }
+                _ => {}
+            }
         }
     }
-    found
+
+    /// Checks whether a section is `include`, or `includeIf "gitdir:…"` with a pattern for this repository.
+    fn includes(&self, section: &str) -> bool {
+        let Some((_, pattern)) = section.trim_end_matches('"').split_once("\"gitdir:") else {
+            return section.eq_ignore_ascii_case("include");
+        };
+
+        let pattern = Path::new("**").join(path_in(pattern));
+        let Ok(glob) = globset::Glob::new(pattern.to_string_lossy().trim_end_matches('/')) else {
+            return false;
+        };
+        let matcher = glob.compile_matcher();
+        self.git_directory.ancestors().any(|directory| matcher.is_match(directory))
+    }
 }
 
 /// Returns the path in a value, which can be quoted, start with `~/` and be followed by a comment.

@@ -17,6 +17,7 @@ struct IgnoreRules {
     levels: Vec<Arc<Gitignore>>,
     /// Whether the directory itself is ignored. No rule can then include one of its entries again.
     ignores_all: bool,
+    ignores_case: bool,
 }
 
 impl Derived for IgnoreRules {
@@ -31,7 +32,8 @@ impl Derived for IgnoreRules {
                 let (of_user, _) = GitignoreBuilder::new(directory).build_global();
                 rules.add(of_user);
 
-                let GitExcludes { configured, info } = &*files.get(directory);
+                let GitExcludes { configured, info, ignores_case } = &*files.get(directory);
+                rules.ignores_case = *ignores_case;
                 for text in configured.iter().chain(info) {
                     rules.add_text(directory, text);
                 }
@@ -64,6 +66,7 @@ impl IgnoreRules {
 
     fn add_text(&mut self, directory: &Path, text: &str) {
         let mut builder = GitignoreBuilder::new(directory);
+        let _ = builder.case_insensitive(self.ignores_case);
         for line in text.trim_start_matches('\u{feff}').lines() {
             // As in Git, invalid lines have no effect.
             let _ = builder.add_line(None, line);
@@ -92,11 +95,15 @@ impl Files<'_> {
 
     /// Checks whether `link` is a symlink to a path that Git ignores, and that each user therefore sets up.
     pub(crate) fn links_to_ignored_path(self, link: &Path) -> bool {
+        const MAX_LINKS: usize = 8;
+
         let directory = self.real_path(parent(link));
-        link.read_link().is_ok_and(|target| {
-            absolute(&directory, &target).starts_with(self.repository(&directory))
-                && self.is_build_product(&directory, &target)
-        })
+        let follow =
+            |link: &Path| Some(absolute(&self.real_path(parent(link)), &link.read_link().ok()?));
+        let targets = std::iter::successors(follow(link), |target| follow(target)).take(MAX_LINKS);
+        let mut inside =
+            targets.take_while(|target| target.starts_with(self.repository(&directory)));
+        inside.any(|target| self.is_build_product(&directory, &target))
     }
 
     /// Checks whether the repository of `directory` sets `core.excludesFile`, which a search does not read.

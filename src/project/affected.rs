@@ -4,13 +4,14 @@
 
 use super::checked::CheckedFile;
 use super::discover::FileEntry;
-use super::file::Purpose;
+use super::file::{File, Purpose};
 use super::{Project, analyzers};
 use crate::analysis::Analyzer;
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
 use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Semantics};
+use crate::lints::{dropped_attribute, missing_argument, unknown_argument};
 use foldhash::{HashMap, HashSet};
 use std::any::Any;
 use std::collections::BTreeSet;
@@ -40,6 +41,21 @@ impl Project {
             self.changed.iter().flatten().any(|changed| *changed == path)
                 || self.position(&path).is_some_and(|at| self.files[at].is_requested())
         })
+    }
+
+    /// Checks whether a diagnostic says that a value does not fit the variables of a module, and `file` uses a
+    /// module with a given file. A removed variable has no place that the diagnostic could refer to.
+    pub(super) fn is_about_changed_module(&self, diagnostic: &Diagnostic, file: &File) -> bool {
+        let lints = [dropped_attribute::NAME, missing_argument::NAME, unknown_argument::NAME];
+        let files = self.workspace.files();
+        let Some(unit) = file.unit().filter(|_| lints.contains(&diagnostic.lint)) else {
+            return false;
+        };
+        let Some(analyzer) = analyzers::of(&file.key, files) else { return false };
+
+        let used = analyzer.dependencies(unit, files);
+        let mut given = self.files.iter().filter(|other| other.is_requested());
+        given.any(|other| used.iter().any(|module| module == parent(&other.key)))
     }
 
     /// Returns the paths of the files that the files of the project can break. Files that were given but are

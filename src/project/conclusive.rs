@@ -11,7 +11,7 @@ use crate::lint::{Declaration, Group, ReportedFor, is_syntax_error};
 use crate::messages::{invalid_schema, unresolved_schema};
 use crate::omission::OmissionKind;
 use crate::terraform::deployment::orchestrator;
-use crate::terraform::model::{Role, callers};
+use crate::terraform::model::{Module, Role, SymbolKind, callers, local_calls, reachable};
 use crate::text::find_word;
 use std::path::Path;
 
@@ -75,6 +75,10 @@ impl Project {
             kinds.push(OmissionKind::Names);
         }
 
+        if self.has_unknown_module_below(file) {
+            kinds.push(OmissionKind::Values);
+        }
+
         // A unit cannot know of a caller that cannot be read, and a test can run any module.
         let is_test = Role::of_file(&file.key) == Role::Test;
         let semantics = file.entry.file_type.semantics();
@@ -90,6 +94,20 @@ impl Project {
             });
         }
         kinds
+    }
+
+    /// Checks whether a Terraform module gets outputs from one that is not known, through other calls.
+    fn has_unknown_module_below(&self, file: &File) -> bool {
+        let files = self.workspace.files();
+        let is_terraform = file.entry.file_type.semantics() == Semantics::Terraform;
+        let Some(unit) = file.unit().filter(|_| is_terraform) else { return false };
+        reachable(unit, |caller| local_calls(caller, files)).skip(1).any(|directory| {
+            let module = files.get::<Module>(&directory);
+            !module.is_complete
+                || module
+                    .symbols(SymbolKind::Module)
+                    .any(|call| module.called(call, files).is_none())
+        })
     }
 
     /// Checks whether the unit of a file depends on a broken HCL file, which need not be a part of the run.

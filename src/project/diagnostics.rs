@@ -61,9 +61,11 @@ impl Project {
     pub(super) fn redacted_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
         let mut found = file.diagnostics(self)?;
         if file.purpose == Purpose::Affected {
-            found
-                .diagnostics
-                .retain(|(level, found)| *level == Level::Deny || self.has_cause_in_change(found));
+            found.diagnostics.retain(|(level, found)| {
+                *level == Level::Deny
+                    || self.has_cause_in_change(found)
+                    || self.is_about_changed_module(found, file)
+            });
         }
 
         let files = self.workspace.files();

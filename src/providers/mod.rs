@@ -209,6 +209,17 @@ impl Provider {
         self.next.as_ref().is_some_and(|next| next.member_at(kind, path).is_some())
     }
 
+    /// Returns the identity of a resource type. What identifies an object in the cloud does not depend on the
+    /// version of the provider, but only recent ones say it.
+    pub(crate) fn identity_in_any_version(&self, name: &str) -> Option<Arc<Member>> {
+        self.get(Kind::Identity, name).or_else(|| {
+            self.next.as_ref()?;
+            builtin::choose(self.address(), &[Constraint::default()])
+                .ok()?
+                .get(Kind::Identity, name)
+        })
+    }
+
     /// Checks whether the name at `path` is known to exist from the version `oldest` on. That is
     /// assumed if no release of the provider is built in.
     pub(crate) fn exists_since(&self, oldest: &Version, kind: Kind, path: &[&str]) -> bool {

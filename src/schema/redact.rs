@@ -1,12 +1,17 @@
-//! Removal of sensitive values from diagnostics. Most lints do not know the schema, so their
-//! messages are redacted afterwards. Source excerpts are redacted by [`crate::report`].
+//! Removes the quotations of secret source code from diagnostics.
+//!
+//! A computed value carries its secrecy, and is hidden when it is put into a message. Source code does not: syntax
+//! errors and the lints of single files are reported before it is known what is secret. This is the only place that
+//! changes their finished messages. Excerpts are redacted by [`crate::report`].
 
 use crate::diagnostic::{Diagnostic, HIDDEN};
-use crate::span::{Span, overlapping};
+use crate::edit::Edit;
+use crate::span::{Span, merged, overlapping};
 
 /// Removes the `sensitive` values of a text from the messages of its `diagnostics`, and removes
 /// fixes that contain them.
 pub fn hide(diagnostics: &mut [Diagnostic], sensitive: &[Span]) {
+    let sensitive = merged(sensitive.to_vec());
     for diagnostic in diagnostics {
         for related in &mut diagnostic.related {
             let hidden = related.file.as_ref().map_or(&[][..], |file| file.hidden());
@@ -14,46 +19,69 @@ pub fn hide(diagnostics: &mut [Diagnostic], sensitive: &[Span]) {
                 related.message = without_source(&related.message);
             }
         }
-        if sensitive.is_empty() {
-            continue;
-        }
-        let any = |meets: &dyn Fn(&Span) -> bool| sensitive.iter().any(meets);
-        let told = diagnostic.fix.iter().flat_map(|fix| &fix.edits).any(|edit| {
-            any(&|secret| {
-                // Deleting the whole value does not reveal it.
-                let whole = edit.span.start <= secret.start && secret.end <= edit.span.end;
-                overlap(edit.span, *secret) && !(whole && edit.text.is_empty())
-            })
-        });
-        if told {
-            diagnostic.fix_in_words();
-        }
-        // A diagnostic on a larger span is usually about the code around the value.
-        let inside = |span: Span| {
-            any(&|secret| {
-                let holds = span.start < secret.start && secret.end < span.end;
-                overlap(span, *secret) && !holds
-            })
-        };
-        let here = diagnostic.related.iter().filter(|related| related.file.is_none());
-        let mut places = std::iter::once(diagnostic.span).chain(here.map(|related| related.span));
-        if !told && !places.any(inside) {
-            continue;
-        }
-        let texts = [&mut diagnostic.message, &mut diagnostic.label];
-        let related = diagnostic.related.iter_mut().map(|related| &mut related.message);
-        for text in texts.into_iter().chain(related).chain(&mut diagnostic.help) {
-            *text = without_source(text);
-        }
-        if let Some(fix) = &mut diagnostic.fix {
-            fix.message = without_source(&fix.message);
-        }
+        hide_quotations(diagnostic, &sensitive, |text, _| without_source(text));
     }
 }
 
-/// Checks whether two spans overlap, or `span` is empty and inside of `other`.
-fn overlap(span: Span, other: Span) -> bool {
-    span.start < other.end && other.start < span.end.max(span.start + 1)
+/// Rewrites the texts of a diagnostic that may quote one of the `secrets` of its file, which are in order.
+pub(crate) fn hide_quotations(
+    diagnostic: &mut Diagnostic,
+    secrets: &[Span],
+    rewrite: impl Fn(&str, Span) -> String,
+) {
+    // The patch would show the secret, so only the title of the fix is kept.
+    let mut edits = diagnostic.fix.iter().flat_map(|fix| &fix.edits);
+    let edited = edits.find_map(|edit| secret_in_edit(edit, secrets));
+    if edited.is_some() {
+        diagnostic.fix_in_words();
+    }
+
+    let in_this_file = diagnostic.related.iter().filter(|related| related.file.is_none());
+    let mut spans = [diagnostic.span].into_iter().chain(in_this_file.map(|related| related.span));
+    let Some(secret) = edited.or_else(|| spans.find_map(|span| secret_at(span, secrets))) else {
+        return;
+    };
+
+    let labels = diagnostic.related.iter_mut().filter(|related| related.file.is_none());
+    let texts = [&mut diagnostic.message, &mut diagnostic.label]
+        .into_iter()
+        .chain(labels.map(|related| &mut related.message));
+    let title = diagnostic.fix.as_mut().map(|fix| &mut fix.message);
+    for text in texts.chain(&mut diagnostic.help).chain(title) {
+        *text = rewrite(text, secret);
+    }
+}
+
+/// Returns the secrets that overlap a span, or that start at an empty one.
+fn touched(span: Span, secrets: &[Span]) -> impl Iterator<Item = Span> {
+    overlapping(secrets, Span { end: span.end.max(span.start + 1), ..span }).iter().copied()
+}
+
+/// Returns the secret that a diagnostic at `span` may quote. If the span extends beyond a secret on both sides,
+/// the diagnostic is about the surrounding code.
+fn secret_at(span: Span, secrets: &[Span]) -> Option<Span> {
+    touched(span, secrets).find(|secret| secret.start <= span.start || span.end <= secret.end)
+}
+
+/// Returns the secret that an edit may show. An edit that deletes a whole secret does not show it.
+fn secret_in_edit(edit: &Edit, secrets: &[Span]) -> Option<Span> {
+    touched(edit.span, secrets).find(|secret| !edit.text.is_empty() || !edit.span.covers(*secret))
+}
+
+/// Replaces each quotation in backticks, unless it `is_public`. No quotation may contain a backtick.
+pub(crate) fn without_quotations(message: &str, is_public: impl Fn(&str) -> bool) -> String {
+    let mut redacted = String::new();
+    for (index, part) in message.split('`').enumerate() {
+        let is_quotation = index % 2 == 1;
+        if !is_quotation {
+            redacted.push_str(part);
+        } else if is_public(part) {
+            redacted.extend(["`", part, "`"]);
+        } else {
+            redacted.push_str(HIDDEN);
+        }
+    }
+    redacted
 }
 
 /// Replaces the source code between backticks in a message. Source code can contain backticks, so

@@ -34,30 +34,6 @@ pub fn unwrapped(expr: &Expression) -> &Expression {
     }
 }
 
-/// Returns the root and the name of each reference such as `var.db.key` that an expression can result in:
-/// the expression itself, a branch of it, or an argument of a function that returns one unchanged.
-pub(crate) fn passed_names(expr: &Expression) -> Vec<(&str, &str)> {
-    const PASSING_FUNCTIONS: [&str; 5] =
-        ["coalesce", "nonsensitive", "sensitive", "tostring", "try"];
-
-    match unwrapped(expr) {
-        Expression::Traversal(traversal) => {
-            let root = unwrapped(&traversal.expr).as_variable();
-            match (root, traversal.operators.first().and_then(|step| step_name(step))) {
-                (Some(root), Some(name)) => vec![(root.as_str(), name)],
-                _ => Vec::new(),
-            }
-        }
-        Expression::Conditional(choice) => {
-            [passed_names(&choice.true_expr), passed_names(&choice.false_expr)].concat()
-        }
-        Expression::FuncCall(call) if PASSING_FUNCTIONS.contains(&call.name.name.as_str()) => {
-            call.args.iter().flat_map(passed_names).collect()
-        }
-        _ => Vec::new(),
-    }
-}
-
 /// Returns the name that `.name` or `["name"]` selects.
 pub(crate) fn step_name(step: &TraversalOperator) -> Option<&str> {
     match step {
@@ -75,20 +51,20 @@ pub(crate) fn key_name(key: &ObjectKey) -> Option<&str> {
     }
 }
 
-/// Checks whether `expr` contains a call of one of the built-in `functions`.
-pub(crate) fn calls_any(expr: &Expression, functions: &[&str]) -> bool {
+/// Checks whether `expr` contains a call of a built-in function whose name `is_wanted`.
+pub(crate) fn calls_any(expr: &Expression, is_wanted: &dyn Fn(&str) -> bool) -> bool {
     struct Search<'a> {
-        functions: &'a [&'a str],
+        is_wanted: &'a dyn Fn(&str) -> bool,
         has_call: bool,
     }
 
     impl Visit for Search<'_> {
         fn visit_func_name(&mut self, name: &FuncName) {
-            self.has_call |= !name.is_namespaced() && self.functions.contains(&name.name.as_str());
+            self.has_call |= !name.is_namespaced() && (self.is_wanted)(&name.name);
         }
     }
 
-    let mut search = Search { functions, has_call: false };
+    let mut search = Search { is_wanted, has_call: false };
     search.visit_expr(expr);
     search.has_call
 }

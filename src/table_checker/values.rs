@@ -102,7 +102,12 @@ impl<'a> Checker<'a> {
                 problems.into_iter().map(|problem| problem.into_diagnostic(true).at_most(severity));
             self.report_in(attribute.file, found);
         }
-        Some(of)
+
+        let path = &self.unit.paths[attribute.file];
+        let is_secret = self.unit.paths.len() > 1
+            && !self.files.is_requested(path)
+            && self.files.is_confidential(path);
+        Some(if is_secret { of.hidden() } else { of })
     }
 
     fn is_unknown_item(&self, item: Item<'a>) -> bool {

@@ -5,6 +5,8 @@ use crate::syntax::document::ValueRef;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{group, is_trivia, number_as_text, quoted};
 use crate::syntax::token::{Token, TokenKind as T};
+use crate::terraform::model::Repetition;
+use crate::types::{Collection, Type};
 use std::iter::successors;
 
 /// A name or an index in an address.
@@ -166,4 +168,21 @@ impl Address {
         let names: Vec<&str> = (start..object.end).filter_map(|at| self.name(at)).collect();
         names.join(".")
     }
+}
+
+/// Checks whether the value of `count` or `for_each` lacks a key, which is written as in an address. Returns `None`
+/// if that is not known, or if the key has the wrong type, which is reported elsewhere.
+pub(super) fn lacks_key(instances: &Type, repetition: Repetition, key: &str) -> Option<bool> {
+    if repetition == Repetition::Count {
+        return Some(key.parse::<usize>().ok()? >= instances.as_number()?.as_index()?);
+    }
+    if !key.starts_with('"') || !instances.is_present() {
+        return None;
+    }
+
+    let names: Vec<&str> = match instances.kind() {
+        Some(Collection::Set) => instances.parts().map(Type::as_str).collect::<Option<_>>()?,
+        _ => instances.fields()?.iter().map(|field| &*field.name).collect(),
+    };
+    Some(names.iter().all(|name| format!("{name:?}") != key))
 }

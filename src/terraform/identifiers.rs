@@ -4,22 +4,10 @@
 //! unknown part. For example, `aws_s3_bucket.a.arn` is `arn:…:s3:::…`, with a gap for each `…`.
 
 use crate::syntax::parse::unwrapped;
+use crate::types::partial::{BUCKET_ARN, ONE_FIELD, SOME_ARN};
 use crate::types::{Access, Step};
 use hcl_edit::expr::{Expression, TraversalOperator};
 use smallvec::SmallVec;
-
-/// The gap in a [partial](crate::types::Type::partial) string for one field of an ARN, such as the region.
-/// Unlike other gaps, it never stands for a text that contains `:`.
-pub(crate) const FIELD: char = '\u{3}';
-
-/// A text that consists of one [`FIELD`].
-const ONE_FIELD: &str = "\u{3}";
-
-/// The ARN of a bucket, with a [`FIELD`] for the partition and one for the name.
-const BUCKET_ARN: &str = "arn:\u{3}:s3:::\u{3}";
-
-/// Any other ARN.
-const SOME_ARN: &str = "arn:\0";
 
 /// The attributes that identify a resource.
 const IDENTIFIERS: [&str; 5] = ["account_id", "arn", "bucket", "id", "name"];

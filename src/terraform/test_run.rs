@@ -23,7 +23,7 @@ impl<'a> TestRun<'a> {
     /// Returns the runs of a module. Those in JSON are left out, since their values are not inferred.
     pub(super) fn all(sources: &'a Sources<'a>) -> Vec<Self> {
         // Tests in a directory of their own belong to a module that is not known.
-        if !sources.module.is_complete {
+        if !sources.module.has_primary_file() {
             return Vec::new();
         }
 

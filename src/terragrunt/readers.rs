@@ -13,6 +13,7 @@ use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::selections::Selections;
+use crate::types::UNKNOWN_GAP;
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::{Expression, FuncCall};
 use hcl_edit::visit::{Visit, visit_func_call};
@@ -204,8 +205,8 @@ impl Reads {
         if let Some(file) = &found {
             self.known.push(Read { file: file.clone(), reader });
         } else {
-            // The known end of the name follows the last `/`, or the last `UNKNOWN`, which is `\0`.
-            let end_of_name = path.rsplit(['/', '\0']).next().unwrap_or_default().to_owned();
+            // The known end of the name follows the last `/`, or the last unknown part.
+            let end_of_name = path.rsplit(['/', UNKNOWN_GAP]).next().unwrap_or_default().to_owned();
             self.unresolved.push(UnresolvedRead { end_of_name, reader });
         }
         found

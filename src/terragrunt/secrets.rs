@@ -5,8 +5,9 @@ use crate::db::{Files, ParsedFile};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::named_values::named_values;
-use crate::syntax::parse::{expression, passed_names};
+use crate::syntax::parse::expression;
 use crate::terraform::analyzer::SecretNames;
+use crate::types::passed_names;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 

@@ -11,6 +11,7 @@ use crate::syntax::comments::without_comments;
 use crate::syntax::document::{Document, Items, Node, ValueTree};
 use crate::syntax::parse::{keys, unwrapped};
 use crate::terraform::deployment::{Deployment, Generated, UNKNOWN_NAME};
+use crate::terraform::model::Module;
 use crate::text::find_word;
 use crate::types::Type;
 use foldhash::{HashMap, HashSet};
@@ -298,6 +299,10 @@ fn evaluate_source(source: Node<'_>, config: Config<'_>) -> Texts {
     // A JSON string without escapes is also a template in native syntax.
     let tree = tree_of(source).or_else(|| ValueTree::of_text(source.text(source.value_span())));
     match tree {
+        // With `null`, the unit runs its own files. If it has none, it does nothing.
+        Some(tree) if !config.files.get::<Module>(config.unit).has_primary_file() => {
+            config.texts_unless_null(&tree)
+        }
         Some(tree) => config.texts(&tree, tree.expression()),
         None => unknown_texts(),
     }

@@ -35,9 +35,10 @@ fn compare_parts(a: &Type, b: &Type) -> Ordering {
 /// Returns the result of `a == b`, if it is known.
 pub(super) fn equals(a: &Type, b: &Type) -> Option<bool> {
     if a.is_null() || b.is_null() {
-        // That a value is never `null` only counts for collections, such as the result of `concat`. An `id`
-        // is never `null` either, but a provider does not tell Terraform so.
-        let is_non_null_collection = |value: &Type| value.is_never_null() && value.kind().is_some();
+        // That a value is never `null` only counts for collections and objects, such as the result of `merge`.
+        // An `id` is never `null` either, but a provider does not tell Terraform so.
+        let is_non_null_collection =
+            |value: &Type| value.is_never_null() && (value.kind().is_some() || value.is_keyed());
         let is_known =
             |value: &Type| value.is_null() || value.is_present() || is_non_null_collection(value);
         if !is_known(a) || !is_known(b) {

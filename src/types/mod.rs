@@ -20,7 +20,7 @@ mod loops;
 mod marks;
 mod misspellings;
 mod operators;
-mod partial;
+pub(crate) mod partial;
 mod scope;
 mod set_order;
 mod source;
@@ -37,8 +37,8 @@ pub(crate) use budget::StepBudget;
 pub(crate) use constraint::declared_type;
 pub(crate) use convert::{Key, Mismatch, convert, is_known_to_fit};
 pub(crate) use functions::{
-    Functions, STANDARD_FUNCTIONS, STANDARD_TABLE, Signature, TemplateSpans, check_template_file,
-    decode_yaml,
+    Functions, Property, STANDARD_FUNCTIONS, STANDARD_TABLE, Signature, TemplateSpans,
+    check_template_file, decode_yaml, passed_names,
 };
 pub(crate) use marks::Marks;
 pub(crate) use misspellings::misspelled_attributes;

@@ -11,9 +11,30 @@ pub(super) const MAX_LENGTH: usize = 64 << 10;
 /// The gap for a part of which nothing is known.
 pub(crate) const UNKNOWN_GAP: char = '\0';
 
-/// Returns whether a character is a gap. Besides [`UNKNOWN_GAP`], there are eight gaps to which a language
-/// can give a meaning. Terraform uses `\u{3}` for one field of an ARN, and the others for directories such as
-/// `path.module`.
+/// The gap for one field of an ARN, such as the region. It never stands for a text that contains `:`.
+pub(crate) const FIELD_GAP: char = '\u{3}';
+
+/// The gap for `path.module`.
+pub(crate) const MODULE_GAP: char = '\u{1}';
+
+/// The gap for `path.root`.
+pub(crate) const ROOT_GAP: char = '\u{2}';
+
+/// The gaps for the `path.module` of each module in a chain of calls, starting with the outermost.
+pub(crate) const CALLER_GAPS: [char; 5] = ['\u{4}', '\u{5}', '\u{6}', '\u{7}', '\u{8}'];
+
+/// A text that consists of one [`UNKNOWN_GAP`].
+pub(crate) const UNKNOWN_TEXT: &str = "\0";
+
+/// A text that consists of one [`FIELD_GAP`].
+pub(crate) const ONE_FIELD: &str = "\u{3}";
+
+/// The ARN of a bucket, with a field for the partition and one for the name.
+pub(crate) const BUCKET_ARN: &str = "arn:\u{3}:s3:::\u{3}";
+
+/// Any other ARN.
+pub(crate) const SOME_ARN: &str = "arn:\0";
+
 pub(crate) const fn is_gap(character: char) -> bool {
     character < '\t'
 }

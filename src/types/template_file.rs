@@ -143,7 +143,7 @@ impl TemplateFile {
     /// Returns whether the template has neither a tree nor a syntax error, so that it is not
     /// checked.
     pub(crate) fn is_unread(&self) -> bool {
-        matches!(self.tree, Ok(None))
+        !matches!(self.tree, Ok(Some(_)))
     }
 
     /// Returns the text that the tree is parsed from.

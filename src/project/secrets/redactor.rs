@@ -2,11 +2,11 @@
 
 use super::{spans_to_hide, whole_text_spans, with_hidden};
 use crate::db::Files;
-use crate::diagnostic::{Diagnostic, HIDDEN, RelatedFile};
-use crate::edit::Edit;
+use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::messages::{unknown_attribute, unknown_function, unknown_symbol};
-use crate::schema::redact::without_source;
-use crate::span::{Span, merged, overlapping};
+use crate::schema::redact::{hide_quotations, without_quotations, without_source};
+use crate::span::{Span, merged};
+use crate::types::STANDARD_FUNCTIONS;
 use foldhash::HashMap;
 use std::path::Path;
 use std::sync::Arc;
@@ -41,20 +41,13 @@ impl<'a> Redactor<'a> {
             return;
         }
 
-        let mut edits = diagnostic.fix.iter().flat_map(|fix| &fix.edits);
-        if let Some(secret) = edits.find_map(|edit| self.secret_in_edit(edit)) {
-            // The patch would show the secret, so only the title of the fix is kept.
-            diagnostic.fix_in_words();
-            self.redact_messages(diagnostic, secret);
-            return;
+        // If the whole file is secret, so is its end: a syntax error can be right behind the text that it quotes.
+        if self.secrets == whole_text_spans(self.text) {
+            return hide_quotations(diagnostic, &[Span { start: 0, end: u32::MAX }], |text, _| {
+                without_source(text)
+            });
         }
-
-        let in_this_file = diagnostic.related.iter().filter(|related| related.file.is_none());
-        let mut spans =
-            [diagnostic.span].into_iter().chain(in_this_file.map(|related| related.span));
-        if let Some(secret) = spans.find_map(|span| self.secret_at(span)) {
-            self.redact_messages(diagnostic, secret);
-        }
+        hide_quotations(diagnostic, self.secrets, |text, secret| self.rewrite(text, secret));
     }
 
     fn redact_related_files(&mut self, diagnostic: &mut Diagnostic) {
@@ -68,17 +61,6 @@ impl<'a> Redactor<'a> {
         }
     }
 
-    /// Hides the quotations in all texts of a diagnostic that are about this file.
-    fn redact_messages(&self, diagnostic: &mut Diagnostic, secret: Span) {
-        let texts = [&mut diagnostic.message, &mut diagnostic.label].into_iter();
-        let labels = diagnostic.related.iter_mut().filter(|related| related.file.is_none());
-        let texts = texts.chain(labels.map(|related| &mut related.message));
-        let title = diagnostic.fix.as_mut().map(|fix| &mut fix.message);
-        for text in texts.chain(&mut diagnostic.help).chain(title) {
-            *text = self.without_quotations(text, secret);
-        }
-    }
-
     /// Checks whether a diagnostic is about the name of a symbol or a function, which is not a value.
     fn is_about_name(&self, diagnostic: &Diagnostic) -> bool {
         let follows_dot = || self.text[..diagnostic.span.start as usize].ends_with('.');
@@ -86,52 +68,23 @@ impl<'a> Redactor<'a> {
             || (diagnostic.lint == unknown_attribute::NAME && follows_dot())
     }
 
-    /// Returns the secret that a diagnostic at `span` may quote. If the span extends beyond a secret on both
-    /// sides, the diagnostic is about the surrounding code, and does not quote that secret.
-    fn secret_at(&self, span: Span) -> Option<Span> {
-        let is_inside = |secret: &Span| span.start < secret.start && secret.end < span.end;
-        if let Some(secret) =
-            overlapping(self.secrets, span).iter().find(|secret| !is_inside(secret))
-        {
-            return Some(*secret);
-        }
-
-        // If the whole file is secret, even a span that overlaps nothing counts: a syntax error can be
-        // right behind the text that it quotes.
-        if self.secrets == whole_text_spans(self.text) {
-            self.secrets.first().copied()
-        } else {
-            None
-        }
-    }
-
-    /// Returns the secret that an edit may show. An edit that deletes a whole secret does not show it.
-    fn secret_in_edit(&self, edit: &Edit) -> Option<Span> {
-        let is_deleted = |secret: &Span| edit.text.is_empty() && edit.span.covers(*secret);
-        overlapping(self.secrets, edit.span).iter().copied().find(|secret| !is_deleted(secret))
-    }
-
-    /// Hides the quotations in backticks in a message, except for `null` and for the name of the attribute
-    /// that has the `secret`.
-    fn without_quotations(&self, message: &str, secret: Span) -> String {
+    /// Hides the quotations in backticks in a message, except for the words of the language and the name of the
+    /// attribute that has the `secret`.
+    fn rewrite(&self, message: &str, secret: Span) -> String {
         // If the secret contains a backtick, it is not clear where a quotation of it ends.
-        if self.text[secret.range()].contains('`') {
+        let source = &self.text[secret.range()];
+        if source.contains('`') {
             return without_source(message);
         }
 
         let name = self.attribute_name(secret);
-        let mut redacted = String::new();
-        for (index, part) in message.split('`').enumerate() {
-            let is_quotation = index % 2 == 1;
-            if !is_quotation {
-                redacted.push_str(part);
-            } else if Some(part) == name || part == "null" {
-                redacted.extend(["`", part, "`"]);
-            } else {
-                redacted.push_str(HIDDEN);
-            }
-        }
-        redacted
+        without_quotations(message, |quoted| {
+            let is_punctuation =
+                matches!(quoted, "," | "=" | ":" | "(" | ")" | "[" | "]" | "{" | "}");
+            let is_function =
+                STANDARD_FUNCTIONS.get(quoted).is_some() && source.contains(&format!("{quoted}("));
+            Some(quoted) == name || quoted == "null" || is_punctuation || is_function
+        })
     }
 
     /// Returns the word before a secret, such as `password` in `password = …` or `"password": …`.

@@ -116,7 +116,7 @@ impl ModuleQueries for Queries<'_> {
 impl TypedUnit for Queries<'_> {
     fn type_at(&self, file: FileId, span: Span) -> Option<Type> {
         // An override file that is not there yet can change any type.
-        let marks = Marks::DEFERRED.when(!self.module.is_complete);
+        let marks = Marks::DEFERRED.when(self.module.may_be_overridden());
         Some(self.analysis.typing().types.get(file, span)?.marked(marks))
     }
 

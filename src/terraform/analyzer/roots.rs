@@ -28,7 +28,8 @@ impl<'a> Roots<'a> {
         roots.peek().is_some() && roots.all(|root| test(&root))
     }
 
-    fn root(&self, directory: PathBuf) -> Option<Arc<Module>> {
+    /// Returns the module in a directory, if it is a root.
+    pub(crate) fn root(&self, directory: PathBuf) -> Option<Arc<Module>> {
         let mut found = self.found.borrow_mut();
         found
             .entry(directory)

@@ -2,6 +2,7 @@
 
 use super::Checker;
 use crate::db::{Derived, Files};
+use crate::diagnostic::Location;
 use crate::messages::{conflicting_attributes, invalid_address, unknown_symbol};
 use crate::terraform::grammar::is_provider_name;
 use crate::terraform::model::{Declaration, Module, SymbolKind, called_directories, reachable};
@@ -39,6 +40,7 @@ impl Checker<'_> {
                 self.check_meta_arguments(call, &called);
                 self.check_provider_types(call, &called);
                 self.check_passed_aliases(call, &called);
+                self.check_replaced_providers(call, &called);
             }
         }
     }
@@ -66,6 +68,26 @@ impl Checker<'_> {
         }
     }
 
+    /// Reports the entries of `providers` for a configuration that the `called` module has itself.
+    fn check_replaced_providers(&mut self, call: &Declaration, called: &Module) {
+        let Some(details) = call.call() else { return };
+        for passed in details.passed_providers() {
+            if let Some(own) = called.named(SymbolKind::Provider, &[&passed.in_module])
+                && own.provider().is_some_and(|provider| provider.has_settings)
+                && let file = &called.files[own.file]
+                && file.is_primary()
+            {
+                let block = Location { file: Some(self.files.get(&file.path)), span: own.header };
+                let diagnostic = conflicting_attributes::replaced_provider(
+                    passed.span,
+                    &passed.in_module,
+                    block,
+                );
+                self.report(call.file, diagnostic);
+            }
+        }
+    }
+
     /// Reports `count`, `for_each` and `depends_on` in the call of a module that configures a provider, or
     /// that calls such a module.
     fn check_meta_arguments(&mut self, call: &Declaration, called: &Module) {
@@ -89,9 +111,11 @@ impl Checker<'_> {
     /// Reports entries of `providers` whose two names stand for different providers.
     fn check_provider_types(&mut self, call: &Declaration, called: &Module) {
         // A missing file can have the `required_providers` that give a name its source.
-        if !self.module.is_complete || !called.is_complete {
+        let Some(severity) =
+            self.module.lacks("required_providers").min(called.lacks("required_providers"))
+        else {
             return;
-        }
+        };
 
         let Some(details) = call.call() else { return };
         for passed in details.passed_providers() {
@@ -106,7 +130,8 @@ impl Checker<'_> {
             if expected != found && !expected.is_empty() && !found.is_empty() {
                 self.report(
                     call.file,
-                    invalid_address::other_provider(passed.span, &expected, &found),
+                    invalid_address::other_provider(passed.span, &expected, &found)
+                        .at_most(severity),
                 );
             }
         }

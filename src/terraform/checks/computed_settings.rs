@@ -86,7 +86,7 @@ impl Checker<'_> {
         let is_known_early =
             references.filter(|reference| span.covers(reference.span)).all(|reference| {
                 let Some(declaration) = self.module.symbol(&reference.symbol.address) else {
-                    return !self.module.is_complete;
+                    return self.module.may_hide(&[reference.symbol.name()]);
                 };
                 declaration.symbol.kind != SymbolKind::Variable
                     || self

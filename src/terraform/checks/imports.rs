@@ -54,7 +54,7 @@ impl Checker<'_> {
         let mut path = Vec::new();
         for object in to.address.objects() {
             let module = called.as_deref().unwrap_or(self.module);
-            if !module.is_complete {
+            if module.may_be_overridden() {
                 return None;
             }
 
@@ -64,12 +64,14 @@ impl Checker<'_> {
             let address = path.join(".");
 
             let Some(declaration) = declaration else {
+                let severity = module.lacks(address.rsplit('.').next()?)?;
+
                 // Terraform can only generate a resource of the root module.
                 let can_be_generated = called.is_none() && object.kind == SymbolKind::Resource;
                 return Some(if can_be_generated {
-                    invalid_address::undefined_import(span, &address)
+                    invalid_address::undefined_import(span, &address).at_most(severity)
                 } else {
-                    invalid_address::undefined_import_in_module(span, &address)
+                    invalid_address::undefined_import_in_module(span, &address).at_most(severity)
                 });
             };
 

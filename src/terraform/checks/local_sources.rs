@@ -26,7 +26,7 @@ impl Checker<'_> {
     /// Checks the sources of the modules that tests run.
     pub(super) fn check_test_sources(&mut self) {
         // Tests in a directory of their own belong to a module that is not known.
-        if !self.module.is_complete {
+        if !self.module.has_primary_file() {
             return;
         }
 
@@ -116,7 +116,8 @@ impl Checker<'_> {
     fn may_be_installed(&self, above: &str, below: &str) -> bool {
         // A package is downloaded to a directory with the name of its call.
         let call = below.split(['/', '.']).next().unwrap_or_default();
-        let may_have_unknown_calls = !self.module.is_complete || self.module.is_deployed;
+        let may_have_unknown_calls =
+            self.module.lacks(call) != Some(Severity::Error) || self.module.is_deployed;
         // Any other `.terraform` directory is filled by the calls of a different module.
         let is_in_this_module = above == "./";
 

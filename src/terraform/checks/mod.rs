@@ -40,14 +40,10 @@ pub(super) fn check(
     checker.check_refactorings();
     checker.check_imports();
     checker.check_versions();
-
-    // These report missing definitions, so all definitions have to be known.
-    if module.is_complete {
-        checker.check_overrides();
-        checker.check_aliases();
-        checker.check_provider_functions();
-        checker.check_test_runs();
-    }
+    checker.check_overrides();
+    checker.check_aliases();
+    checker.check_provider_functions();
+    checker.check_test_runs();
     checker.found
 }
 
@@ -146,13 +142,14 @@ impl Checker<'_> {
             if module.files[file].role == Role::Override
                 && symbol.kind != SymbolKind::Provider
                 && module.symbol(&symbol.address).is_some_and(|first| module.lacks_base(first))
+                && let Some(severity) = module.lacks(symbol.name())
             {
                 let diagnostic = unknown_symbol::nothing_to_override(
                     definition.header,
                     symbol.kind.noun(),
                     symbol.full_name(),
                 );
-                self.report(file, diagnostic);
+                self.report(file, diagnostic.at_most(severity));
             }
         }
     }

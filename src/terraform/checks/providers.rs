@@ -37,6 +37,7 @@ impl Checker<'_> {
             if !needs_alias_of_module || module.symbol(&symbol.address).is_some() {
                 continue;
             }
+            let Some(of_module) = module.lacks(symbol.name()) else { continue };
             if *is_passed_cache.entry(alias).or_insert_with(|| self.is_passed(alias)) {
                 continue;
             }
@@ -50,7 +51,7 @@ impl Checker<'_> {
                 None
             };
             let diagnostic = unknown_symbol::provider_alias(reference.span, alias, fix);
-            self.report(file, diagnostic.at_most(severity));
+            self.report(file, diagnostic.at_most(severity.min(of_module)));
         }
     }
 
@@ -63,13 +64,18 @@ impl Checker<'_> {
 
     /// Reports functions of providers that are not in `required_providers`.
     pub(super) fn check_provider_functions(&mut self) {
+        let Some(severity) = self.module.lacks("required_providers") else { return };
         for (file, _) in self.module.configuration() {
             let Some(document) = self.sources.valid_document(file) else { continue };
 
             for ProviderCall { provider, .. } in provider_calls(document) {
                 let name = &*provider.text;
                 if is_provider_name(name) && !self.module.requirements.declared.contains_key(name) {
-                    self.report(file, unknown_function::undeclared_provider(provider.span, name));
+                    self.report(
+                        file,
+                        unknown_function::undeclared_provider(provider.span, name)
+                            .at_most(severity),
+                    );
                 }
             }
         }

@@ -4,8 +4,9 @@ use super::{Checker, Position};
 use crate::diagnostic::Location;
 use crate::messages::invalid_address;
 use crate::syntax::document::Node;
-use crate::terraform::address::Address;
+use crate::terraform::address::{Address, Step, lacks_key};
 use crate::terraform::model::{Module, ModuleFile};
+use crate::types::Marks;
 use foldhash::HashMap;
 use std::iter::successors;
 use std::sync::Arc;
@@ -120,12 +121,41 @@ impl<'a> Checker<'a> {
             }
 
             // After the move of one instance, the resource or call can still have others.
-            if !is_instance {
+            if !is_instance || self.has_instance(&from.address) == Some(true) {
                 self.check_is_undefined(&from, "moved");
             }
 
             self.record_move(&mut by_from, key(&from.address), "from", &from, &to);
             self.record_move(&mut by_to, key(&to.address), "to", &to, &from);
+        }
+    }
+
+    /// Checks whether this module has the instance at an address, if that is the same for all inputs.
+    fn has_instance(&self, address: &Address) -> Option<bool> {
+        let object = address.first_object().filter(|object| object.end == address.steps.len())?;
+        let block = self.module.symbol(&address.symbol_of(object))?;
+        let items = self.sources.items(block);
+        let can_be_disabled =
+            items.iter().any(|item| item.is("lifecycle") && item.attribute("enabled").is_some());
+        if can_be_disabled
+            || self.module.may_be_overridden()
+            || !self.module.is_reliable(block)
+            || !block.alternatives.is_empty()
+        {
+            return None;
+        }
+
+        match (block.repetition, address.key_of(object)) {
+            (None, None) => Some(true),
+            (Some(repetition), Some(Step::Key(key))) => {
+                let argument = items.into_iter().find(|item| item.is(repetition.argument()))?;
+                let instances = self.queries.analysis().typing().value_of(argument);
+                Some(
+                    !lacks_key(&instances, repetition, key)?
+                        && !instances.marks().has(Marks::FROM_FILE),
+                )
+            }
+            _ => Some(false),
         }
     }
 

@@ -33,7 +33,7 @@ impl Checker<'_> {
             if let Some(directory) = run.directory(owner, files)
                 && has_finite_calls(&directory, files)
                 && let module = files.get::<Module>(&directory)
-                && module.is_complete
+                && !module.may_be_overridden()
             {
                 let check = RunCheck {
                     run,
@@ -171,7 +171,7 @@ impl RunCheck<'_> {
             return (!has_conditions).then_some("it has no precondition or postcondition");
         };
         if self.module.symbol(address).is_none() {
-            return Some("the module has no such variable");
+            return self.module.lacks(name).map(|_| "the module has no such variable");
         }
 
         let input = self.interface.variable(name)?;
@@ -197,7 +197,10 @@ impl RunCheck<'_> {
                     selection.root_named("var").is_some() && selection.has_step(0, &name)
                 })
             };
-            if self.module.named(SymbolKind::Variable, &[&name]).is_some() || is_used_by_test() {
+            if self.module.named(SymbolKind::Variable, &[&name]).is_some()
+                || self.module.may_hide(&[&name])
+                || is_used_by_test()
+            {
                 continue;
             }
 

@@ -195,7 +195,12 @@ impl Checker<'_> {
         }
 
         // An override file that is not there yet can replace a constraint.
-        self.report(file, diagnostic.at_most(Severity::error_if(self.module.is_complete)));
+        self.report(
+            file,
+            diagnostic.at_most(Severity::error_if(
+                self.module.lacks("required_providers") == Some(Severity::Error),
+            )),
+        );
     }
 
     /// Reports, for each provider in the lock file, the first constraint that excludes its locked version.

@@ -2,9 +2,13 @@
 //!
 //! A module can have [gaps](Gap): parts that cannot be read, such as the template `main.tf.j2`. A name that
 //! seems to be undefined may be defined there.
+//!
+//! A check stays on unless a further file could refute its finding. So a check that reports something as missing
+//! asks [`Module::lacks`], and one that relies on a known definition asks [`Module::may_be_overridden`].
 
 use super::gaps::{Extent, Gap};
 use super::{Module, Symbol, SymbolKind};
+use crate::diagnostic::Severity;
 use crate::suggest::{MOST, similar_name};
 
 /// Maximum number of definitions that an undefined name is compared with.
@@ -15,7 +19,7 @@ const MAX_CANDIDATES: usize = 10_000;
 pub(crate) enum Absence {
     /// No gap can define the name.
     Certain,
-    /// A gap could define the name, but that gap probably belongs to a different module.
+    /// A gap could define the name, but its file probably does not exist.
     Probable,
     /// A gap may define the name, but nothing suggests that it does.
     Possible,
@@ -37,8 +41,30 @@ impl Module {
         match self.gaps.iter().map(|gap| gap.extent).max() {
             None | Some(Extent::Nothing) => Absence::Certain,
             Some(Extent::Doubtful) => Absence::Probable,
-            Some(Extent::Anything) => Absence::Possible,
+            Some(Extent::Anything | Extent::Overrides) => Absence::Possible,
         }
+    }
+
+    /// Returns the severity of a finding that a file with the word `name` would refute, or `None` if there may well
+    /// be such a file.
+    pub(crate) fn lacks(&self, name: &str) -> Option<Severity> {
+        match self.absence(name) {
+            Absence::Certain => Some(Severity::Error),
+            Absence::Probable => Some(Severity::Warning),
+            Absence::Possible | Absence::Unlikely => None,
+        }
+    }
+
+    /// Checks whether a part that cannot be read may have one of these words.
+    pub(crate) fn may_hide(&self, names: &[&str]) -> bool {
+        names.iter().any(|name| self.lacks(name).is_none())
+    }
+
+    /// Checks whether a part that cannot be read may change the known definitions.
+    pub(crate) fn may_be_overridden(&self) -> bool {
+        self.has_broken_override
+            || !self.has_primary_file()
+            || self.gaps.iter().any(|gap| gap.extent == Extent::Overrides)
     }
 
     /// Returns the defined symbol that was probably meant by the undefined `symbol`. It has a different

@@ -99,7 +99,7 @@ pub(crate) enum PassedProviders {
 #[derive(Clone, Debug)]
 pub(crate) struct PassedProvider {
     /// The key, which is the name in the called module.
-    pub(super) in_module: String,
+    pub(crate) in_module: String,
     /// The value, which is the name in the calling module.
     pub(super) in_caller: String,
     /// The span of the value.

@@ -170,7 +170,7 @@ impl ModuleFile {
         } else {
             format!("the contents of a file that `{}` generates are not known", self.name())
         };
-        Some(Gap { text: Some(Arc::clone(text)), ..Gap::unknown(reason) })
+        Some(Gap { text: Some(Arc::clone(text)), ..Gap::file(reason) })
     }
 }
 

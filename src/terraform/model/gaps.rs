@@ -35,16 +35,23 @@ pub(crate) struct Gap {
 pub(super) enum Extent {
     /// No further names.
     Nothing,
-    /// Any name, but the gap probably belongs to a different module.
+    /// Any name, but the file probably does not exist for this module.
     Doubtful,
     /// Any name.
     Anything,
+    /// Any name, and it can also have override files, which change the known definitions.
+    Overrides,
 }
 
 impl Gap {
-    /// Returns a gap that can define any name.
+    /// Returns a gap that can consist of any files.
     pub(crate) fn unknown(reason: impl Into<String>) -> Self {
-        Self { reason: reason.into(), text: None, extent: Extent::Anything }
+        Self { reason: reason.into(), text: None, extent: Extent::Overrides }
+    }
+
+    /// Returns the gap for one file that can define any name.
+    pub(super) const fn file(reason: String) -> Self {
+        Self { reason, text: None, extent: Extent::Anything }
     }
 
     /// Returns the gap for a template. It only defines the names in its text, unless tags compute others.
@@ -53,7 +60,9 @@ impl Gap {
         // such as `$NAME` before the `=`, or on a line without `=`, can.
         let computes_items = |line: &str| {
             let before_value = line.split('=').next().unwrap_or(line);
-            tags::has_opening(before_value) || before_value.contains(['$', '@', '%'])
+            let is_comment = ["#", "//"].iter().any(|start| line.trim_start().starts_with(start));
+            tags::has_opening(before_value)
+                || (!is_comment && before_value.contains(['$', '@', '%']))
         };
 
         let may_define_anything = text.as_ref().is_none_or(|text| text.lines().any(computes_items));
@@ -61,7 +70,7 @@ impl Gap {
         Self { reason: format!("`{name}` is a template"), text, extent }
     }
 
-    /// Checks whether the gap probably belongs to a different module, so that this module counts as complete.
+    /// Checks whether the gap probably does not exist, so that the module counts as complete.
     pub(super) fn is_doubtful(&self) -> bool {
         self.extent == Extent::Doubtful
     }
@@ -99,7 +108,7 @@ fn find_templates_and_encrypted_files(
         if TEMPLATE_EXTENSIONS.contains(&extension) {
             gaps.push(Gap::template(&name, files.text_up_to(&entry.path, SMALL_FILE)));
         } else if ENCRYPTED_EXTENSIONS.contains(&extension) {
-            gaps.push(Gap::unknown(format!("`{name}` is encrypted")));
+            gaps.push(Gap::file(format!("`{name}` is encrypted")));
         }
     }
     gaps

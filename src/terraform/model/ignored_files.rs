@@ -13,13 +13,11 @@ pub(super) fn gaps(directory: &Path, listing: &Listing, files: Files<'_>) -> Vec
     lines.iter().filter_map(|line| line.gap(directory, listing)).collect()
 }
 
-/// Checks whether a pattern in `.gitignore` can be meant for generated files: an exact name, or a pattern
-/// such as `_*.tf`, `*.gen.tf` or `*.tf.json`. Other patterns, such as `*.local.tf`, are for personal
-/// settings, which no committed file needs.
-fn may_be_generated(pattern: &str) -> bool {
-    let mut words = pattern.split(|c: char| !c.is_alphabetic());
-    !pattern.contains('*')
-        || pattern.starts_with('_')
+/// Checks whether a name in `.gitignore` looks like that of a generated file, as `_*.tf`, `zones.gen.tf` and
+/// `*.tf.json` do.
+fn looks_generated(name: &str) -> bool {
+    let mut words = name.split(|c: char| !c.is_alphabetic());
+    name.starts_with('_')
         || words.any(|word| matches!(word, "autogen" | "gen" | "generated" | "json"))
 }
 
@@ -39,8 +37,9 @@ impl IgnoredFile {
     fn parse(line: &str, directory: &Path) -> Option<Self> {
         let name = line.rsplit('/').next().unwrap_or(line);
         // A file such as `backend.tf` is taken to only configure the backend, which defines no names.
+        // A pattern such as `*.local.tf` is for personal settings, which no committed file needs.
         if !can_define_names(name)
-            || !may_be_generated(name)
+            || (name.contains('*') && !looks_generated(name))
             || name.starts_with("backend.")
             || line.starts_with(['#', '!'])
         {
@@ -65,7 +64,8 @@ impl IgnoredFile {
         }
 
         // A line for all directories in a `.gitignore` further up is probably meant for another module.
-        let is_doubtful = self.is_for_all_directories && self.rule.path() != directory;
+        let is_for_others = self.is_for_all_directories && self.rule.path() != directory;
+        let is_doubtful = is_for_others || !looks_generated(&self.name);
         Some(Gap {
             reason: format!("`{}` is in `.gitignore`, so it may be generated", self.name),
             text: None,

@@ -35,7 +35,7 @@ pub(crate) struct Module {
     /// Whether Terragrunt is known to run it.
     pub(crate) is_deployed: bool,
     /// Whether an override file is broken, so that it may change any declaration.
-    has_broken_override: bool,
+    pub(super) has_broken_override: bool,
     /// The id of the first declaration of each address.
     ids: HashMap<ByAddress, DeclarationId>,
 }
@@ -380,6 +380,11 @@ impl Module {
     /// Checks whether it has a block that only a root module has.
     pub(crate) fn has_backend(&self) -> bool {
         self.files.iter().any(|file| file.backend.is_some())
+    }
+
+    /// Checks whether it has more than overrides, values and tests.
+    pub(crate) fn has_primary_file(&self) -> bool {
+        self.files.iter().any(ModuleFile::is_primary)
     }
 
     pub(crate) fn has_variables(&self) -> bool {

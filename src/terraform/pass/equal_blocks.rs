@@ -8,13 +8,10 @@ use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::calls_any;
 use crate::syntax::selections::selections;
 use crate::terraform::model::Declaration;
-use crate::types::{Type, convert};
+use crate::types::{Property, STANDARD_FUNCTIONS, Type, convert};
 use foldhash::HashMap;
 use std::collections::BTreeSet;
 use std::hash::Hash;
-
-/// Functions with a different result in each call, so that equal expressions have different values.
-const IMPURE_FUNCTIONS: [&str; 3] = ["bcrypt", "timestamp", "uuid"];
 
 /// Maximum number of earlier blocks with the same key that a block is compared with.
 const MAX_EARLIER: usize = 16;
@@ -46,9 +43,11 @@ fn tree_of(attribute: Node<'_>) -> Option<ValueTree<'_>> {
 
 /// Checks whether an attribute may have a different value each time that it is evaluated.
 pub(crate) fn may_be_random(attribute: Node<'_>) -> bool {
-    let may_call = IMPURE_FUNCTIONS.iter().any(|function| attribute.has_name_in_code(function));
+    let may_call = attribute.text(attribute.value_span()).contains('(');
     may_call
-        && tree_of(attribute).is_none_or(|tree| calls_any(tree.expression(), &IMPURE_FUNCTIONS))
+        && tree_of(attribute).is_none_or(|tree| {
+            calls_any(tree.expression(), &|name| STANDARD_FUNCTIONS.is(name, Property::Impure))
+        })
 }
 
 /// Checks whether an attribute refers to `each` or `count`.

@@ -175,6 +175,11 @@ impl<'a> ModuleContext<'a> {
         Location { file: (file != reported_in).then(|| self.related(file)), span }
     }
 
+    /// Reports the first of several mistakes that one change fixes, with the others as its related places.
+    pub(crate) fn report_together(&self, mistakes: Vec<UnitDiagnostic>) {
+        self.reporter.borrow_mut().report_together(mistakes, |file| self.related(file));
+    }
+
     pub(crate) fn report(&self, file: FileId, diagnostic: Diagnostic) {
         self.reporter.borrow_mut().report(file, diagnostic);
     }

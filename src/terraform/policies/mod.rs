@@ -6,7 +6,7 @@ mod origin;
 mod part;
 mod reader;
 
-pub(crate) use super::identifiers::FIELD;
+pub(crate) use crate::types::partial::FIELD_GAP as FIELD;
 pub(crate) use actions::{Scope, Service};
 pub(crate) use part::{ANY, Part, Place, Value};
 

@@ -50,7 +50,7 @@ impl ModuleContext<'_> {
         let longest_part = text.split([ANY, FIELD]).max_by_key(|part| part.len())?;
         let readers = self.readers(place);
 
-        for (reader, path) in &self.typing().read_files {
+        for (reader, path) in self.typing().read_files.iter().chain(&self.scenarios().read_files) {
             if !readers.contains(reader) {
                 continue;
             }

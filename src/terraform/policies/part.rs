@@ -4,16 +4,16 @@
 //! character [`ANY`], or [`FIELD`] for one field of an ARN. For example, `"arn:aws:s3:::${var.bucket}/*"`
 //! becomes `arn:aws:s3:::`, then [`ANY`], then `/*`.
 
+use super::FIELD;
 use crate::id::FileId;
 use crate::span::Span;
-use crate::terraform::identifiers::FIELD;
 use crate::text::spelled;
 use crate::types::{Field, Marks, Type, convert, is_gap, known_parts};
 use foldhash::HashSet;
 use serde_json::Value as Json;
 
 /// The gap that stands for any text.
-pub(crate) const ANY: char = '\0';
+pub(crate) const ANY: char = crate::types::UNKNOWN_GAP;
 
 /// A value in a policy, with the place at which its mistakes are reported.
 #[derive(Clone)]

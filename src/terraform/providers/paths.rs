@@ -3,7 +3,7 @@
 //! In `aws_instance.web.root_block_device[0].iops`, the path is `.root_block_device[0].iops`.
 
 use super::SchemaFit;
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{invalid_index, unknown_attribute};
 use crate::providers::{Body, Leaf, Member, flag};
 use crate::span::Span;
@@ -71,7 +71,9 @@ impl SchemaFit {
         address: Option<Span>,
         steps: &[Step<'_>],
     ) -> PathOutcome {
-        let deprecation = address.and_then(|span| self.deprecated_type(|| span, definition));
+        // A deprecated type is reported at the block of the resource.
+        let of_type = address.and_then(|span| self.deprecated_type(|| span, definition));
+        let deprecation = of_type.map(|diagnostic| diagnostic.given(Assumptions::SUPERSEDED));
         let mut cursor = SchemaCursor {
             schema_fit: self,
             member: definition,

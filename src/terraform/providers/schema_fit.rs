@@ -3,7 +3,7 @@
 //! A diagnostic gets the name of the schema, such as `(hashicorp/aws 6.46.0)`. It becomes a warning, or
 //! is dropped, if the version in use may accept what the schema rejects.
 
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::messages::unknown_attribute;
 use crate::providers::{CORE, Fit, Kind, Provider, is_misspelled};
 use crate::version::Version;
@@ -15,7 +15,7 @@ const NEWER_IN_CORE: [&[&str]; 1] = [&["terraform_data", "store"]];
 /// The schema of a resource or a provider block, with what is known about the provider version in use.
 #[derive(Clone)]
 pub(crate) struct SchemaFit {
-    pub(super) provider: Arc<Provider>,
+    pub(crate) provider: Arc<Provider>,
     pub(super) kind: Kind,
     /// The oldest version that the constraints of the module itself allow, if they have a lower bound.
     pub(super) oldest: Option<Version>,
@@ -83,6 +83,8 @@ impl SchemaFit {
     ) -> Option<Diagnostic> {
         let name = path.last()?;
         let is_core = self.provider.address() == CORE;
+        let diagnostic =
+            if is_core { diagnostic.given(Assumptions::KNOWN_RELEASE) } else { diagnostic };
 
         // A later version is known to have the name, and may be the one in use.
         if (is_core && NEWER_IN_CORE.contains(&path))

@@ -160,6 +160,12 @@ impl<'m> Providers<'m> {
     /// Returns the distinct constraints for a provider in all the ways in which the module is run.
     fn find_constraints(&self, name: &str) -> Vec<Constraint> {
         let address = self.module.requirements.address(name);
+
+        // Each tool can have a constraint of its own, and OpenTofu counts its releases differently.
+        if address == CORE && self.module.has_tofu_files() {
+            return vec![Constraint::default()];
+        }
+
         let standalone_run = Run {
             modules: vec![Arc::clone(&self.module.requirements)],
             locks: self.files.get(&self.module.directory),

@@ -15,7 +15,7 @@ use std::path::Path;
 const MAX_SOURCES: usize = 1_000;
 
 /// The placeholder for a wildcard or a variable in a name, which matches any text; see [`may_equal`].
-const ANY: &str = "\0";
+const ANY: &str = crate::types::partial::UNKNOWN_TEXT;
 
 /// Checks whether a file that a script may copy defines or uses `address`, which the file at `path` defines.
 /// Searches the repository.

@@ -5,8 +5,12 @@ mod opentofu;
 use super::analyzer::Roots;
 use super::model::{Module, pinned_version};
 use crate::db::Files;
+use crate::providers::CORE;
+use crate::span::Span;
+use crate::terraform::model::{Demand, Requirements, callers, reachable};
 use crate::version::{Clause, Constraint, Operator, Release};
 use std::cell::OnceCell;
+use std::path::PathBuf;
 
 /// The newest release that the tables of the language describe. It is one of Terraform, which is ahead of OpenTofu.
 const NEWEST: Release = Release::new(1, 17);
@@ -32,6 +36,28 @@ impl<'a> Toolchain<'a> {
     /// Checks whether only releases before `release` are allowed.
     pub(crate) fn is_before(&self, release: Release) -> bool {
         self.requires(|versions| versions.is_before(release))
+    }
+
+    /// Returns a constraint or a version file that rules out `release`, if the tool [is before](Self::is_before) it.
+    pub(crate) fn limit(&self, release: Release) -> Option<(PathBuf, Span)> {
+        let files = self.files;
+        let users = || reachable(&self.module.directory, |called| callers(called, files));
+        for directory in users() {
+            let is_limit =
+                |demand: &&Demand| demand.address == CORE && demand.constraint.is_before(release);
+            if let Some(demand) =
+                files.get::<Requirements>(&directory).demands.iter().find(is_limit)
+            {
+                return Some((demand.path.clone(), demand.span));
+            }
+        }
+
+        let root = users().find(|directory| self.roots.root(directory.clone()).is_some())?;
+        pinned_version(&root, files)?;
+        let path =
+            files.ancestors(&root).find_map(|above| files.file(above, ".terraform-version"))?;
+        let length = files.text(&path)?.trim_end().len();
+        Some((path, Span::new(0, length)))
     }
 
     /// Checks whether only `release` and later ones are allowed.

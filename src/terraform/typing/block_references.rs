@@ -96,7 +96,7 @@ pub(super) fn resolve_resource_instance(
     // After a splat or a computed index, Terraform only finds the mistake if it evaluates the path.
     match followed.mistake {
         Some(diagnostic) if followed.is_computed => {
-            problems.push(Problem::failure(Certainty::Possible, diagnostic))
+            problems.push(Problem::failure(Certainty::Possible, diagnostic));
         }
         Some(diagnostic) => evaluator.report(diagnostic),
         None => {}

@@ -81,6 +81,10 @@ pub(super) fn check_arguments(
             arguments.push(Given::new(variable, item, value));
         } else {
             evaluator.infer_unless_literal(item);
+            // A variable stays secret if its file has a syntax error.
+            if called.as_ref().is_some_and(|called| called.is_secret_variable(&name)) {
+                evaluator.walk.note(Note::Secret(item));
+            }
         }
     }
 

@@ -17,6 +17,7 @@ use crate::terraform::model::{Declaration, Module, SymbolKind};
 use crate::terraform::typing::walk::Dependency;
 use crate::types::{Certainty, Reference};
 use foldhash::HashSet;
+use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
 /// The dependencies between the declarations of a module.
@@ -178,6 +179,21 @@ impl Graph {
         self.references(vertex.id).iter().filter(move |edge| self.depends_on(vertex, edge))
     }
 
+    /// Returns the declarations that an output depends on, directly or not.
+    pub(super) fn needed_by(&self, output: DeclarationId) -> BTreeSet<DeclarationId> {
+        let mut reached = HashSet::default();
+        let mut stack = vec![Vertex::whole(output)];
+        while let Some(vertex) = stack.pop() {
+            for edge in self.edges_of(vertex) {
+                if reached.insert(edge.target) {
+                    stack.push(edge.target);
+                }
+            }
+        }
+
+        reached.into_iter().map(|vertex| vertex.id).collect()
+    }
+
     /// Returns whether a vertex depends on one of the references in its declaration.
     fn depends_on(&self, vertex: Vertex, edge: &Edge) -> bool {
         // A reference outside of the arguments of a call, such as in `count`, affects all parts.
@@ -197,21 +213,8 @@ impl Graph {
     /// Returns the sorted ids of the variables that an output depends on.
     fn variables_of(&self, output: DeclarationId, module: &Module) -> &[DeclarationId] {
         self.nodes[output].variables.get_or_init(|| {
-            let mut reached = HashSet::default();
-            let mut stack = vec![Vertex::whole(output)];
-            while let Some(vertex) = stack.pop() {
-                for edge in self.edges_of(vertex) {
-                    if reached.insert(edge.target) {
-                        stack.push(edge.target);
-                    }
-                }
-            }
-
-            let ids = reached.into_iter().map(|vertex| vertex.id);
-            let mut variables: Box<[DeclarationId]> =
-                ids.filter(|id| module.declarations[*id].variable().is_some()).collect();
-            variables.sort_unstable();
-            variables
+            let needed = self.needed_by(output).into_iter();
+            needed.filter(|id| module.declarations[*id].variable().is_some()).collect()
         })
     }
 

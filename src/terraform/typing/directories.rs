@@ -5,32 +5,26 @@
 
 use super::evaluator::Evaluator;
 use crate::terraform::model::callers;
+use crate::types::partial::{CALLER_GAPS, MODULE_GAP, ROOT_GAP};
 use crate::types::{Type, UNKNOWN_GAP};
 use std::path::{Path, PathBuf};
 
-/// The gap for `path.module`.
-pub(super) const MODULE: char = '\u{1}';
-/// The gap for `path.root`.
-pub(super) const ROOT: char = '\u{2}';
-/// The gaps for the `path.module` of each module in a chain of calls, starting with the outermost.
-const CALLERS: [char; 5] = ['\u{4}', '\u{5}', '\u{6}', '\u{7}', '\u{8}'];
-
 /// Returns an argument as the called module sees it. `depth` is the number of calls above the caller.
 pub(super) fn into_called(argument: &Type, depth: usize) -> Type {
-    argument.replace_gap(MODULE, CALLERS.get(depth).copied().unwrap_or(UNKNOWN_GAP))
+    argument.replace_gap(MODULE_GAP, CALLER_GAPS.get(depth).copied().unwrap_or(UNKNOWN_GAP))
 }
 
 /// Returns an output as the caller sees it. This undoes [`into_called`].
 pub(super) fn into_caller(output: &Type, depth: usize) -> Type {
-    let output = output.replace_gap(MODULE, UNKNOWN_GAP);
-    match CALLERS.get(depth) {
-        Some(caller) => output.replace_gap(*caller, MODULE),
+    let output = output.replace_gap(MODULE_GAP, UNKNOWN_GAP);
+    match CALLER_GAPS.get(depth) {
+        Some(caller) => output.replace_gap(*caller, MODULE_GAP),
         None => output,
     }
 }
 
 /// Splits a path into the gap for the directory that it starts in, and the rest. A relative path starts in
-/// [`ROOT`]. Returns `None` if the path is absolute, is not known, or has a backslash.
+/// [`ROOT_GAP`]. Returns `None` if the path is absolute, is not known, or has a backslash.
 pub(super) fn split_path(path: &Type) -> Option<(char, &Path)> {
     let text = path.as_path()?;
     if text.contains('\\') {
@@ -38,7 +32,7 @@ pub(super) fn split_path(path: &Type) -> Option<(char, &Path)> {
     }
     if path.is_constant() {
         let is_absolute = text.starts_with(['/', '~']) || text.contains(':');
-        return if is_absolute { None } else { Some((ROOT, Path::new(text))) };
+        return if is_absolute { None } else { Some((ROOT_GAP, Path::new(text))) };
     }
 
     let base = text.chars().next()?;
@@ -50,13 +44,13 @@ pub(super) fn split_path(path: &Type) -> Option<(char, &Path)> {
 /// Returns the directory that a gap stands for, if that is certain.
 pub(super) fn directory_of(evaluator: &mut Evaluator<'_>, gap: char) -> Option<PathBuf> {
     let own = &evaluator.facts.module.directory;
-    if gap == MODULE {
+    if gap == MODULE_GAP {
         return Some(own.clone());
     }
 
     let chain = evaluator.walk.read_callers();
-    if gap != ROOT {
-        let depth = CALLERS.iter().position(|caller| *caller == gap)?;
+    if gap != ROOT_GAP {
+        let depth = CALLER_GAPS.iter().position(|caller| *caller == gap)?;
         return chain.get(depth).cloned();
     }
 

@@ -144,6 +144,24 @@ impl Interface {
         self.graph.references(user.id).iter().map(|edge| &self.module.declarations[edge.target()])
     }
 
+    /// Like [`Self::referenced_by`], with the place of each reference.
+    pub(crate) fn references_in(
+        &self,
+        user: &Declaration,
+    ) -> impl Iterator<Item = (&Declaration, FileId, Span)> {
+        let edges = self.graph.references(user.id).iter();
+        edges.map(|edge| (&self.module.declarations[edge.target()], edge.file, edge.span))
+    }
+
+    /// Returns the declarations that an output depends on, directly or not.
+    pub(crate) fn needed_by_output(
+        &self,
+        name: &str,
+    ) -> impl Iterator<Item = &Declaration> + use<'_> {
+        let needed = self.find(SymbolKind::Output, name).map(|id| self.graph.needed_by(id));
+        needed.into_iter().flatten().map(|id| &self.module.declarations[id])
+    }
+
     /// Returns the variables that the expression at a span in `user` refers to, also through local values.
     pub(crate) fn variables_at(
         &self,
@@ -184,7 +202,7 @@ impl Interface {
 
     /// Returns the type of one instance of the module: the object with its outputs.
     pub(super) fn instance(&self) -> Type {
-        if !self.module.is_complete {
+        if self.module.may_hide(&["output"]) {
             return open_object();
         }
 

@@ -169,7 +169,8 @@ impl Typing {
 
     /// Returns the identity of the type of a resource, if its provider defines one.
     pub(crate) fn identity(&self, resource: &Declaration) -> Option<Arc<Member>> {
-        self.matches.of_resource(resource)?.identity()
+        let bound = self.matches.of_resource(resource)?;
+        bound.schema_fit.provider.identity_in_any_version(&bound.member.name)
     }
 
     /// Returns the severity of an unknown name at a span. It is a warning in a value that Terraform may never

@@ -2,13 +2,15 @@
 //! does not exist is reported as missing.
 
 use super::context::Section;
-use super::directories::{ROOT, directory_of, split_path};
+use super::directories::{directory_of, split_path};
 use super::evaluator::Evaluator;
 use super::walk::Note;
-use crate::db::{EntryKind, SMALL_FILE};
+use crate::db::{Derived, EntryKind, Files, SMALL_FILE};
 use crate::terraform::model::{Module, callers, reachable};
-use crate::types::{File, FileRequest, Type};
+use crate::types::partial::ROOT_GAP;
+use crate::types::{File, FileRequest, Marks, Type};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// Returns the file that a function such as `file` or `templatefile` reads from `path`, or `None` if
 /// nothing is known about it.
@@ -26,7 +28,7 @@ pub(super) fn find_file(
     // runs it. Without a scenario, that is not known, so the file cannot be read.
     let Some(directory) = &directory_of(evaluator, base) else {
         // A scenario only reports a missing file in a directory that is known to exist; see below.
-        let is_missing = base == ROOT
+        let is_missing = base == ROOT_GAP
             && !evaluator.walk.has_inputs()
             && is_missing_in_all_roots(evaluator, relative);
         return is_missing.then_some(File::Missing);
@@ -41,33 +43,35 @@ pub(super) fn find_file(
             return None;
         }
         if is_created_later(evaluator, directory, relative) {
+            if request != FileRequest::Existence {
+                evaluator.omit("a file that Git ignores is not there");
+            }
             return None;
         }
         return Some(File::Missing);
     };
 
+    let is_name_secret = path.marks().has(Marks::HIDDEN);
     let (path, EntryKind::File) = located else { return None };
+    if let Some(owner) = evaluator.owner
+        && request != FileRequest::Existence
+        && !is_name_secret
+    {
+        evaluator.walk.note(Note::ReadFile(owner.id, &path));
+    }
+
     match request {
         FileRequest::Text => {
-            add_read_file(evaluator, &path);
             let text = evaluator.facts.files.text_up_to(&path, File::MAX_TEXT_SIZE);
             if text.is_none() {
                 evaluator.omit("a data file is too large, or cannot be read");
+            } else if evaluator.facts.files.get::<IsBrokenJson>(&path).0 {
+                evaluator.omit("a data file is not valid JSON");
             }
             text.map(File::Text)
         }
-        FileRequest::Template => {
-            add_read_file(evaluator, &path);
-            Some(File::Template(evaluator.facts.files.get(&path)))
-        }
+        FileRequest::Template => Some(File::Template(evaluator.facts.files.get(&path))),
         FileRequest::Existence => None,
-    }
-}
-
-/// Records that the current declaration reads a file.
-fn add_read_file(evaluator: &mut Evaluator<'_>, path: &Path) {
-    if let Some(owner) = evaluator.owner {
-        evaluator.walk.note(Note::ReadFile(owner.id, path));
     }
 }
 
@@ -109,4 +113,18 @@ fn may_be_in_git_submodule(evaluator: &Evaluator<'_>, relative: &Path) -> bool {
 fn is_created_later(evaluator: &Evaluator<'_>, directory: &Path, relative: &Path) -> bool {
     relative.iter().any(|name| name == ".terraform")
         || evaluator.facts.files.is_build_product(directory, relative)
+}
+
+/// Whether a file is named like JSON, but has a syntax error.
+struct IsBrokenJson(bool);
+
+impl Derived for IsBrokenJson {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let is_broken =
+            |text: Arc<str>| serde_json::from_str::<serde::de::IgnoredAny>(&text).is_err();
+        Self(
+            path.extension() == Some("json".as_ref())
+                && files.text_up_to(path, File::MAX_TEXT_SIZE).is_some_and(is_broken),
+        )
+    }
 }

@@ -3,7 +3,6 @@
 use super::block_references::{resolve_block, resolve_resource_instance};
 use super::context::Section;
 use super::cycles::add_edge;
-use super::directories::{MODULE, ROOT};
 use super::evaluator::Evaluator;
 use super::fileset::evaluate_fileset;
 use super::read_files::find_file;
@@ -18,6 +17,7 @@ use crate::terraform::identifiers;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::providers;
 use crate::terraform::providers::Providers;
+use crate::types::partial::{MODULE_GAP, ROOT_GAP};
 use crate::types::{
     File, FileRequest, Functions, Marks, Problem, Reference, Scope, Step, StepBudget, Type,
 };
@@ -250,8 +250,8 @@ fn resolve_built_in(evaluator: &mut Evaluator<'_>, reference: &Reference<'_>) ->
                 invalid_reference::not_repeated(span, "count.index", "count", available),
             )
         }
-        ("path", "module") => Type::gap(MODULE),
-        ("path", "root") => Type::gap(ROOT),
+        ("path", "module") => Type::gap(MODULE_GAP),
+        ("path", "root") => Type::gap(ROOT_GAP),
         ("path", "cwd") | ("terraform" | "tofu", "workspace") => Type::STRING,
         ("terraform" | "tofu", "applying") => Type::BOOL.marked(Marks::EPHEMERAL),
         _ => report_invalid(evaluator, unknown_built_in(root, name, reference.steps[0].span)),

@@ -4,7 +4,7 @@
 use super::context::Occasions;
 use super::{ScenarioResults, Typing, legacy};
 use crate::db::Files;
-use crate::diagnostic::{Diagnostic, Related, Severity, UnitDiagnostic};
+use crate::diagnostic::{Assumptions, Diagnostic, Related, RelatedFile, Severity, UnitDiagnostic};
 use crate::id::{DeclarationId, FileId, ScenarioId};
 use crate::messages::exposed_value;
 use crate::span::Span;
@@ -14,6 +14,7 @@ use foldhash::HashMap;
 use indexmap::IndexMap;
 use indexmap::map::Entry;
 use std::cell::LazyCell;
+use std::sync::Arc;
 
 /// The number of related places from which a report gets no further ones.
 const ENOUGH_RELATED: usize = 10;
@@ -108,6 +109,27 @@ impl Reporter {
     /// related places: a loop or a local value can be checked several times.
     pub(crate) fn report(&mut self, file: FileId, diagnostic: Diagnostic) {
         self.insert(Finding::new(file, diagnostic), Origin::AllInputs);
+    }
+
+    /// Reports the first of several mistakes with one cause. It refers to the others, which it supersedes.
+    pub(crate) fn report_together(
+        &mut self,
+        mistakes: Vec<UnitDiagnostic>,
+        related_file: impl Fn(FileId) -> Arc<RelatedFile>,
+    ) {
+        let mut mistakes = mistakes.into_iter();
+        let Some(mut first) = mistakes.next() else { return };
+        for UnitDiagnostic { file, diagnostic } in mistakes {
+            let other_file = (file != first.file).then(|| related_file(file));
+            let place = Related {
+                file: other_file,
+                span: diagnostic.span,
+                message: "also here".to_owned(),
+            };
+            add_related(&mut first.diagnostic, || vec![place]);
+            self.report(file, diagnostic.given(Assumptions::SUPERSEDED));
+        }
+        self.report(first.file, first.diagnostic);
     }
 
     /// Reports a mistake of a lint that only shows in a scenario. See [`Self::report_failure`].
@@ -211,7 +233,7 @@ impl Reporter {
         match entry {
             Entry::Vacant(entry) => _ = entry.insert(finding),
             Entry::Occupied(first) => {
-                add_related(&mut first.into_mut().diagnostic, || finding.diagnostic.related)
+                add_related(&mut first.into_mut().diagnostic, || finding.diagnostic.related);
             }
         }
         self.first_at.entry(place).or_insert(First { position, origin });

@@ -7,9 +7,10 @@ use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::named_values::has_literal;
-use crate::syntax::parse::{passed_names, unwrapped};
+use crate::syntax::parse::unwrapped;
 use crate::terraform::model::{Declaration, FileOrigin, Module, Role, Sources, SymbolKind};
 use crate::terraform::test_run::TestRun;
+use crate::types::passed_names;
 use foldhash::HashSet;
 use hcl_edit::expr::Expression;
 

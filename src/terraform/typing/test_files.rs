@@ -73,7 +73,7 @@ fn check_output_name(
     step: usize,
 ) -> Option<Diagnostic> {
     let name = reference.name(step)?;
-    if !evaluator.facts.module.is_complete
+    if evaluator.facts.module.may_hide(&[name])
         || evaluator.facts.module.named(SymbolKind::Output, &[name]).is_some()
     {
         return None;

@@ -10,7 +10,7 @@ use crate::table_checker::{
 };
 use crate::terragrunt::readers::{own_unit, runs_in_place};
 use crate::terragrunt::settings::may_merge_deeply;
-use crate::types::{Marks, Problem, Reference, Type};
+use crate::types::{Marks, Problem, Reference, Type, UNKNOWN_GAP};
 use crate::version::Release;
 
 /// The number of steps in `dependency.vpc.outputs.id`.
@@ -132,7 +132,7 @@ fn check_output<'a>(
 
     // The state can come from a different version of the module, so mistakes with the type are warnings.
     if let Some(output_type) = output_type {
-        return Some(output_type.erased().marked(Marks::DEFERRED));
+        return Some(as_stored(output_type).marked(Marks::DEFERRED));
     }
 
     let fields = outputs.fields().unwrap_or_default().iter();
@@ -146,4 +146,15 @@ fn check_output<'a>(
     let unknown = unknown_name(attribute, output.span, noun, output.name, suggestion);
     problems.push(failure(unknown.at_most(severity)));
     None
+}
+
+/// Returns the type of an output in the state, which can be older than the code. Of a string, the first letter is
+/// kept too, since it shows that the text is not JSON.
+pub(super) fn as_stored(output: &Type) -> Type {
+    match output.text().and_then(|text| text.chars().next()) {
+        Some(letter) if letter.is_alphabetic() => {
+            Type::partial(&format!("{letter}{UNKNOWN_GAP}")).hidden()
+        }
+        _ => output.erased(),
+    }
 }

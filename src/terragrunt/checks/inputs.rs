@@ -19,7 +19,7 @@ use crate::terragrunt::readers::{is_template, runs_in_place};
 use crate::terragrunt::settings::{ExtraArguments, may_merge_deeply};
 use crate::terragrunt::symbols::ModuleNames;
 use crate::terragrunt::{Readers, Unit};
-use crate::types::{Shape, Type, convert};
+use crate::types::{Shape, Type, convert, may_equal};
 use foldhash::{HashMap, HashSet};
 use std::borrow::Cow;
 use std::path::Path;
@@ -216,5 +216,11 @@ pub(super) fn as_received(input: &Type, variable_type: &Type) -> Option<Type> {
 
 /// Checks whether a string may be the source of a list, an object or `null`, such as `"[1, 2]"`.
 fn may_be_code(string: &Type) -> bool {
-    string.as_str().is_none_or(|text| text.contains(['[', '{']) || text == "null")
+    match (string.as_str(), string.text()) {
+        (Some(text), _) => text.contains(['[', '{']) || text == "null",
+        (None, Some(partial)) => {
+            !partial.starts_with(char::is_alphabetic) || may_equal(partial, "null")
+        }
+        (None, None) => true,
+    }
 }

@@ -196,8 +196,9 @@ impl Rules for TerragruntRules {
 
     fn is_used_elsewhere(&self, item: Item<'_>, name: &str, files: Files<'_>) -> bool {
         // A local value may only exist to run a program, or for Atlantis, which reads some local values.
-        tree_of(item.node).is_none_or(|tree| calls_any(tree.expression(), &FUNCTIONS_WITH_EFFECTS))
-            || name.contains("atlantis")
+        tree_of(item.node).is_none_or(|tree| {
+            calls_any(tree.expression(), &|name| FUNCTIONS_WITH_EFFECTS.contains(&name))
+        }) || name.contains("atlantis")
             || files.get::<ExportedLocals>(item.path()).contains(name)
     }
 

@@ -83,7 +83,9 @@ fn may_decode(variable: &str, directory: &Path, files: Files<'_>) -> bool {
             sources.valid_document(file).and_then(|document| document.attribute_at(span));
         let tree = attribute.and_then(Node::tree);
         tree.is_none_or(|tree| {
-            calls_any(tree.expression(), &["jsondecode", "yamldecode", "templatefile"])
+            calls_any(tree.expression(), &|name| {
+                matches!(name, "jsondecode" | "yamldecode" | "templatefile")
+            })
         })
     };
 

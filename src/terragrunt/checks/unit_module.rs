@@ -1,6 +1,7 @@
 //! The variables and outputs of the module that a unit runs, including those in the files that the unit
 //! generates or copies into it.
 
+use super::dependency_references::as_stored;
 use crate::db::{Derived, Files};
 use crate::syntax::comments::without_comments;
 use crate::terraform::deployment::{Generated, UNKNOWN_NAME};
@@ -58,7 +59,7 @@ impl Derived for UnitModule {
         let module = extended_module.as_ref().unwrap_or(&source);
 
         // A file that the unit adds can replace an output. With such files, only the names are known.
-        let outputs = if !source.is_complete || !has_known_interface(module) {
+        let outputs = if source.may_hide(&["variable", "output"]) || !has_known_interface(module) {
             None
         } else if extended_module.is_some() {
             Some(outputs_as_object(module, None))
@@ -114,7 +115,7 @@ fn outputs_as_object(module: &Module, interface: Option<&Interface>) -> Type {
     Type::object(module.symbols(SymbolKind::Output).map(|output| {
         let name = output.symbol.name();
         match interface.and_then(|interface| interface.output_type(name)) {
-            Some(output_type) => Field::new(name, output_type.erased()),
+            Some(output_type) => Field::new(name, as_stored(output_type)),
             None => Field::new(name, Type::UNKNOWN),
         }
     }))

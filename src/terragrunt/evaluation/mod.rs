@@ -21,8 +21,8 @@ use std::cell::RefCell;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-/// The marker for an unknown part of a text: `"../${get_env("STAGE")}/vpc"` evaluates to `../\0/vpc`.
-pub(super) const UNKNOWN: &str = "\0";
+/// The marker for an unknown part of a text, such as the middle of `"../${get_env("STAGE")}/vpc"`.
+pub(super) const UNKNOWN: &str = crate::types::partial::UNKNOWN_TEXT;
 
 /// The texts that an expression can have, such as `a` and `b` for `x ? "a" : "b"`. There is at least one, and
 /// each can contain [`UNKNOWN`].
@@ -127,6 +127,13 @@ impl Config<'_> {
     /// Returns the texts that an expression can have.
     pub(super) fn texts(self, tree: &ValueTree<'_>, expression: &Expression) -> Texts {
         texts_of_values(self.alternatives(tree, expression))
+    }
+
+    /// Like [`Self::texts`], without the branches that are `null`.
+    pub(super) fn texts_unless_null(self, tree: &ValueTree<'_>) -> Texts {
+        let mut values = self.alternatives(tree, tree.expression());
+        values.retain(|value| !value.is_null());
+        texts_of_values(values)
     }
 
     pub(super) fn texts_of(self, attribute: Node<'_>) -> Texts {

@@ -3,7 +3,7 @@
 use super::patterns::Pattern;
 use super::rule::{self, Failure};
 use super::strings::pattern_to_match;
-use super::{Functions, Signature};
+use super::{Functions, Property, Signature};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_call, unknown_function, wrong_type};
 use crate::span::Span;
@@ -37,14 +37,22 @@ fn is_skipped_by_tool(arguments: &[Type]) -> bool {
     arguments.iter().any(Type::is_unknown)
 }
 
-/// Returns the condition under which the failure of `rule` for the argument `at` makes the tool fail.
-fn certainty_of_failure(rule: &str, arguments: &[Type], failure: &Failure, at: usize) -> Certainty {
-    let is_deferred = rule::marks(rule, arguments).has(Marks::DEFERRED);
+/// Returns the condition under which the failure of a function for the argument `at` makes the tool fail.
+fn certainty_of_failure(
+    function: &Signature,
+    arguments: &[Type],
+    failure: &Failure,
+    at: usize,
+) -> Certainty {
+    let is_deferred = rule::marks(function, arguments).has(Marks::DEFERRED);
 
-    // `merge` and `concat` test each argument on its own. If the wrong argument is not deferred itself, the
-    // call fails whatever the deferred ones turn out to be.
-    let is_independent =
-        matches!(rule, "merge" | "concat") && Certainty::of(&arguments[at]) == Certainty::Always;
+    // If the wrong argument is not deferred itself, the call can fail whatever the deferred ones turn out to be.
+    // A wrong value cannot be due to arguments whose values are unknown.
+    let is_certain = |value: &Type| !value.all_marks().has(Marks::DEFERRED);
+    let is_own_value = matches!(failure, Failure::Value(..))
+        && arguments.iter().all(|value| is_certain(value) || !value.is_present());
+    let is_independent = (function.is(Property::Independent) || is_own_value)
+        && Certainty::of(&arguments[at]) == Certainty::Always;
 
     match failure {
         _ if is_deferred && is_independent => Certainty::Evaluated,
@@ -68,7 +76,7 @@ fn mark_result(result: Type, signature: &Signature, arguments: &[Type]) -> Type 
     // be a guard. Conversely, `rf` can compute a result from partly known arguments before the tool does.
     let is_only_known_to_tool = are_constant && !result.is_constant();
     let is_only_known_here = !are_constant && result.is_constant() && result.is_primitive();
-    let marks = rule::marks(signature.rule, arguments)
+    let marks = rule::marks(signature, arguments)
         | Marks::GUARD.when(is_only_known_to_tool)
         | Marks::DEFERRED.when(is_only_known_here);
 
@@ -292,7 +300,7 @@ impl<'a> Inference<'a> {
         let result = result
             .or_else(|| self.read_file(signature, call, arguments))
             .unwrap_or_else(|| signature.result.clone());
-        mark_result(rule::with_guarantee(signature.rule, result), signature, arguments)
+        mark_result(rule::with_guarantee(signature, result), signature, arguments)
     }
 
     /// Reports the failure of a rule at the argument that causes it.
@@ -306,7 +314,7 @@ impl<'a> Inference<'a> {
         let (Failure::Type(at, reason)
         | Failure::Argument(at, reason)
         | Failure::Value(at, reason)) = failure;
-        let certainty = certainty_of_failure(signature.rule, arguments, failure, *at);
+        let certainty = certainty_of_failure(signature, arguments, failure, *at);
 
         let parameter = signature.parameter(*at).map_or("", |parameter| parameter.name);
         let subject = format!("argument `{parameter}` of `{}`", signature.name);

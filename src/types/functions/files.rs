@@ -126,6 +126,10 @@ impl Inference<'_> {
 
         let name = file_name(path)?;
 
+        if signature.name == "file" && name.rsplit('.').next() == Some("csv") {
+            self.scope.record_skipped_file("CSV files are not read");
+        }
+
         // The name decides, since functions such as `filemd5` share the rule of `file` but return a hash.
         let request = match signature.name {
             "file" if is_data_file(name) => FileRequest::Text,

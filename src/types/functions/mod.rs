@@ -8,6 +8,7 @@
 //! | `name(a: string, [b]: any) -> any` | `b` is optional |
 //! | `name(a: string, b...: any) -> any` | `b` can be repeated or left out |
 //! | `name(a: any) -> any = other` | the rule of `other` applies; `= none` for no rule |
+//! | `name(a: any) -> any \| total not-null` | it has each [`Property`] after the bar |
 //! | `name => other` | `name` does not exist, and `other` is probably meant |
 //! | `name::` | the functions are also in this namespace |
 //!
@@ -22,6 +23,7 @@ mod maps;
 mod network;
 mod numbers;
 mod patterns;
+mod property;
 mod rule;
 mod sequences;
 mod strings;
@@ -29,12 +31,15 @@ mod try_can;
 mod yaml;
 
 pub(crate) use files::{TemplateSpans, check_template_file};
+pub(crate) use property::Property;
 pub(crate) use yaml::decode as decode_yaml;
 
 use super::constraint::constraint;
 use super::value::Type;
-use crate::syntax::parse::expression;
+use crate::syntax::parse::{expression, step_name, unwrapped};
 use foldhash::HashMap;
+use hcl_edit::expr::Expression;
+use smallvec::SmallVec;
 use std::sync::LazyLock;
 
 /// The table of the functions of Terraform and OpenTofu, from which other languages take theirs.
@@ -42,19 +47,6 @@ pub(crate) const STANDARD_TABLE: &str = include_str!("standard.txt");
 
 pub(crate) static STANDARD_FUNCTIONS: LazyLock<Functions> =
     LazyLock::new(|| Functions::new(&[STANDARD_TABLE]));
-
-/// The rules that give a constant for constant arguments, in all but unusual cases.
-#[rustfmt::skip]
-const EVALUATED: [&str; 64] = [
-    "abs", "alltrue", "anytrue", "can", "ceil", "chomp", "cidrcontains", "cidrhost", "cidrnetmask",
-    "cidrsubnet", "coalesce", "coalescelist", "compact", "concat", "contains", "distinct", "element",
-    "endswith", "flatten", "floor", "format", "index", "join", "jsondecode", "keys", "length", "lookup",
-    "lower", "max", "merge", "min", "one", "parseint", "range", "regex", "regexall", "replace",
-    "reverse", "setintersection", "setsubtract", "setunion", "signum", "slice", "sort", "split",
-    "startswith", "strcontains", "substr", "sum", "tobool", "tolist", "tomap", "tonumber", "toset",
-    "tostring", "trim", "trimprefix", "trimspace", "trimsuffix", "try", "upper", "values",
-    "yamldecode", "zipmap",
-];
 
 /// Functions of a language.
 #[derive(Default)]
@@ -78,6 +70,7 @@ pub(crate) struct Signature {
     /// Minimum number of arguments.
     required: usize,
     is_variadic: bool,
+    properties: SmallVec<[Property; 8]>,
 }
 
 /// Parameter of a function.
@@ -114,6 +107,11 @@ impl Functions {
         self.signatures.get(name)
     }
 
+    /// Checks whether a function exists, and has a property.
+    pub(crate) fn is(&self, name: &str, property: Property) -> bool {
+        self.get(name).is_some_and(|signature| signature.is(property))
+    }
+
     /// Returns all signatures, in no particular order.
     pub(crate) fn all(&self) -> impl Iterator<Item = &Signature> {
         self.signatures.values()
@@ -123,6 +121,7 @@ impl Functions {
 impl Signature {
     /// Parses an entry such as `name(a: string, [b]: any) -> any = other`.
     fn parse(line: &'static str) -> Option<Self> {
+        let (line, properties) = line.split_once(" | ").unwrap_or((line, ""));
         let (name, _) = line.split_once('(')?;
         let (label, rule) = line.split_once(" = ").unwrap_or((line, name));
         let (list, result) = label[name.len() + 1..].split_once(") -> ")?;
@@ -152,12 +151,20 @@ impl Signature {
             rule,
             required,
             is_variadic,
+            properties: properties
+                .split_ascii_whitespace()
+                .map(Property::named)
+                .collect::<Option<_>>()?,
         })
     }
 
     /// Checks whether the result of a call can be known.
     pub(crate) fn is_evaluated(&self) -> bool {
-        EVALUATED.contains(&self.rule)
+        self.is(Property::Evaluated)
+    }
+
+    pub(crate) fn is(&self, property: Property) -> bool {
+        self.properties.contains(&property)
     }
 
     /// Returns the parameter that takes the argument with the index `at`.
@@ -178,4 +185,25 @@ fn parse_type(text: &str) -> Option<Type> {
     let mut errors = Vec::new();
     let of = constraint(&expression(text)?, text, &|span| span, &mut errors);
     errors.is_empty().then_some(of)
+}
+
+/// Returns the root and the name of each reference such as `var.db.key` that an expression can result in:
+/// the expression itself, a branch of it, or an argument of a function that returns one unchanged.
+pub(crate) fn passed_names(expr: &Expression) -> Vec<(&str, &str)> {
+    match unwrapped(expr) {
+        Expression::Traversal(traversal) => {
+            let root = unwrapped(&traversal.expr).as_variable();
+            match (root, traversal.operators.first().and_then(|step| step_name(step))) {
+                (Some(root), Some(name)) => vec![(root.as_str(), name)],
+                _ => Vec::new(),
+            }
+        }
+        Expression::Conditional(choice) => {
+            [passed_names(&choice.true_expr), passed_names(&choice.false_expr)].concat()
+        }
+        Expression::FuncCall(call) if STANDARD_FUNCTIONS.is(&call.name.name, Property::Passing) => {
+            call.args.iter().flat_map(passed_names).collect()
+        }
+        _ => Vec::new(),
+    }
 }

@@ -3,7 +3,7 @@
 //! A rule checks the arguments of a call beyond the signature, and computes as much of the result as
 //! is known. The rules are grouped in files, whose `apply` returns `Ok(None)` for any other rule.
 
-use super::{encodings, format, maps, network, numbers, sequences, strings};
+use super::{Property, Signature, encodings, format, maps, network, numbers, sequences, strings};
 use crate::types::convert::convert;
 use crate::types::marks::Marks;
 use crate::types::value::{Collection, Type};
@@ -66,7 +66,7 @@ pub(super) fn apply(rule: &str, arguments: &[Type], result: &Type) -> Outcome {
     match (rule, arguments) {
         ("tobool" | "tonumber" | "tostring" | "tolist" | "toset" | "tomap", [value]) => {
             convert(value, result)
-                .map(Some)
+                .map(|result| Some(if value.is_never_null() { result.not_null() } else { result }))
                 .map_err(|mut all| Failure::Type(0, all.swap_remove(0).reason))
         }
         ("sensitive", [value]) => Ok(Some(value.clone().marked(Marks::SENSITIVE))),
@@ -91,24 +91,13 @@ pub(super) fn apply(rule: &str, arguments: &[Type], result: &Type) -> Outcome {
     }
 }
 
-/// The rules whose result is never `null`. Others, such as `lookup` or `tolist`, can pass one on.
-#[rustfmt::skip]
-const NEVER_NULL: [&str; 26] = [
-    "chunklist", "coalesce", "compact", "concat", "distinct", "flatten", "format", "join", "keys",
-    "lower", "max", "merge", "min", "range", "regexall", "replace", "setintersection", "setproduct",
-    "setsubtract", "setunion", "slice", "sort", "split", "title", "upper", "values",
-];
-
-/// The rules whose result is a whole document, which is taken not to be an empty string.
-const NEVER_EMPTY: [&str; 3] = ["file", "jsonencode", "templatefile"];
-
-/// Records that an unknown result is not `null` or not empty, if the rule guarantees that for all arguments.
-pub(super) fn with_guarantee(rule: &str, result: Type) -> Type {
+/// Records that an unknown result is not `null` or not empty, if the function guarantees that for all arguments.
+pub(super) fn with_guarantee(function: &Signature, result: Type) -> Type {
     if result.is_present() {
         result
-    } else if NEVER_EMPTY.contains(&rule) {
+    } else if function.is(Property::NotEmpty) {
         result.not_empty()
-    } else if NEVER_NULL.contains(&rule) {
+    } else if function.is(Property::NotNull) {
         result.not_null()
     } else {
         result
@@ -116,7 +105,7 @@ pub(super) fn with_guarantee(rule: &str, result: Type) -> Type {
 }
 
 /// Returns the marks that the result of a call certainly gets from its arguments.
-pub(super) fn marks(rule: &str, arguments: &[Type]) -> Marks {
+pub(super) fn marks(function: &Signature, arguments: &[Type]) -> Marks {
     // The marks of the arguments themselves, and those that include their parts.
     let mut outer = Marks::NONE;
     let mut all = Marks::NONE;
@@ -127,30 +116,23 @@ pub(super) fn marks(rule: &str, arguments: &[Type]) -> Marks {
     let first_marks = || arguments.first().map_or(Marks::NONE, Type::marks);
 
     // Which arguments make the result sensitive or ephemeral.
-    let secret = match rule {
+    let secret = match function.rule {
         "nonsensitive" => outer.without(Marks::SENSITIVE),
         "ephemeralasnull" => outer.without(Marks::EPHEMERAL),
-        "issensitive" | "templatefile" | "templatestring" | "none" => Marks::NONE,
+        _ if function.is(Property::NotSecret) => Marks::NONE,
         "lookup" => first_marks(),
-        // A secret element does not make the whole result of these functions secret.
-        "length" | "keys" | "values" | "merge" | "concat" | "element" | "flatten" | "zipmap"
-        | "slice" | "reverse" | "chunklist" | "setproduct" | "tolist" | "tomap" | "sensitive" => {
-            outer
-        }
+        _ if function.is(Property::Shallow) => outer,
         _ => all,
     };
 
     // Which arguments make the result unknown until the apply.
-    let late = match rule {
-        // Only the first argument is certainly used.
-        "coalesce" | "coalescelist" | "lookup" => first_marks(),
+    let late = match function.rule {
+        _ if function.is(Property::Lazy) => first_marks(),
         // The tool knows that a set with an unknown element is not empty.
         "length" if arguments.iter().any(|value| value.kind() == Some(Collection::Set)) => {
             Marks::NONE
         }
-        // These functions read the value of each element, so one late element makes the result late.
-        "toset" | "distinct" | "compact" | "join" | "setunion" | "setintersection"
-        | "setsubtract" => all,
+        _ if function.is(Property::Deep) => all,
         _ => outer,
     };
 

@@ -3,13 +3,12 @@
 use super::check_items_except;
 use crate::messages::{invalid_address, invalid_value, late_repetition};
 use crate::syntax::document::Node;
-use crate::terraform::address::{Address, Step};
+use crate::terraform::address::{Address, Step, lacks_key};
 use crate::terraform::deployment::orchestrator;
-use crate::terraform::model::Repetition;
 use crate::terraform::typing::evaluator::{Evaluator, find};
 use crate::terraform::typing::provider_schemas::check_identity;
 use crate::terraform::typing::repetition::check_iteration;
-use crate::types::{Certainty, Collection, Marks, Type};
+use crate::types::{Certainty, Marks, Type};
 
 pub(super) fn check_import(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
     // With `for_each`, the import can be turned off where its target does not exist.
@@ -59,7 +58,7 @@ fn check_import_key(evaluator: &mut Evaluator<'_>, block: Node<'_>) -> Option<()
     let Step::Key(key) = address.key_of(object)? else { return None };
 
     let target = evaluator.facts.module.symbol(&address.symbol_of(object))?;
-    if !evaluator.facts.module.is_complete || !target.alternatives.is_empty() {
+    if evaluator.facts.module.may_be_overridden() || !target.alternatives.is_empty() {
         return None;
     }
     let repetition = target.repetition?;
@@ -78,21 +77,4 @@ fn check_import_key(evaluator: &mut Evaluator<'_>, block: Node<'_>) -> Option<()
         );
     }
     Some(())
-}
-
-/// Checks whether the value of `count` or `for_each` lacks a key, which is written as in an address. Returns `None`
-/// if that is not known, or if the key has the wrong type, which is reported elsewhere.
-fn lacks_key(instances: &Type, repetition: Repetition, key: &str) -> Option<bool> {
-    if repetition == Repetition::Count {
-        return Some(key.parse::<usize>().ok()? >= instances.as_number()?.as_index()?);
-    }
-    if !key.starts_with('"') || !instances.is_present() {
-        return None;
-    }
-
-    let names: Vec<&str> = match instances.kind() {
-        Some(Collection::Set) => instances.parts().map(Type::as_str).collect::<Option<_>>()?,
-        _ => instances.fields()?.iter().map(|field| &*field.name).collect(),
-    };
-    Some(names.iter().all(|name| format!("{name:?}") != key))
 }

@@ -2,7 +2,7 @@
 
 use super::plans::Observed;
 use super::scenario::Scenario;
-use crate::id::FileId;
+use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::typing::context::{Context, Occasions};
@@ -20,6 +20,7 @@ pub(super) struct Focus {
     pub(super) has_secret: bool,
     /// The values in the current instance, if a lint may ask for them.
     pub(super) observed: Option<Observed>,
+    pub(super) read_files: Vec<(DeclarationId, PathBuf)>,
     /// See [`Scenario::callers`].
     callers: Arc<[PathBuf]>,
     /// Whether a value depends on the `callers`, which can differ between scenarios with the same inputs.
@@ -68,7 +69,11 @@ impl Walk for Focus {
     }
 
     fn note(&mut self, note: Note<'_>) {
-        self.has_secret |= matches!(note, Note::Secret(_));
+        match note {
+            Note::Secret(_) => self.has_secret = true,
+            Note::ReadFile(reader, path) => self.read_files.push((reader, path.to_owned())),
+            _ => {}
+        }
     }
 
     /// Only an item that refers to a refined declaration or to an iterator can have a new value.

@@ -38,14 +38,15 @@ use super::Typing;
 use super::reporter::Finding;
 use crate::db::{Derived, Files};
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
-use crate::id::{FileId, Id};
+use crate::id::{DeclarationId, FileId, Id};
 use crate::omission::Omissions;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, Module, Sources};
 use crate::types::Type;
 use calls::Call;
 use planner::Planner;
-use std::path::Path;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Maximum number of scenarios of a module, and of instances of a block, that are evaluated.
@@ -62,6 +63,8 @@ pub(crate) struct ScenarioResults {
     pub(crate) omissions: Omissions,
     /// Whether a file of the module or with its inputs cannot be read, so that `calls` may lack values.
     lacks_inputs: bool,
+    /// See [`Typing::read_files`].
+    pub(crate) read_files: BTreeSet<(DeclarationId, PathBuf)>,
     checked_files: value_files::CheckedFiles,
     /// The different scenarios that it gives to local modules.
     calls: Vec<Call>,

@@ -36,6 +36,7 @@ use foldhash::HashMap;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::mem;
+use std::path::PathBuf;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -62,6 +63,7 @@ pub(super) struct Planner<'m> {
     // The results.
     reporter: Reporter,
     omissions: Omissions,
+    read_files: BTreeSet<(DeclarationId, PathBuf)>,
     /// The places of its reports, and of the mistakes that show without a scenario.
     reported: ReportedPlaces,
     pub(super) calls: Vec<Call>,
@@ -143,6 +145,7 @@ impl<'m> Planner<'m> {
             scenario_count: 0,
             reporter: Reporter::default(),
             omissions: Omissions::default(),
+            read_files: BTreeSet::new(),
             reported: ReportedPlaces::of(&typing.findings),
             calls: Vec::new(),
             evaluations: HashMap::default(),
@@ -231,6 +234,7 @@ impl<'m> Planner<'m> {
 
         results.findings = self.reporter.into_findings();
         results.findings.sort_by_key(|finding| (finding.file, finding.diagnostic.span));
+        results.read_files = self.read_files;
         results.calls = self.calls;
         results.custom_diagnostics =
             self.custom.map(|run| run.reporter.into_diagnostics()).unwrap_or_default();
@@ -275,6 +279,7 @@ impl<'m> Planner<'m> {
             return;
         }
         self.report(&mut visit);
+        self.read_files.extend(visit.focus.read_files.drain(..));
         if is_observed {
             self.keep_values(&visit, instances);
         }
@@ -398,7 +403,7 @@ impl<'m> Planner<'m> {
 
         // A precondition can be false without any input.
         self.evaluate(visit, |evaluator| {
-            plan_conditions(evaluator, items.iter().copied(), "precondition")
+            plan_conditions(evaluator, items.iter().copied(), "precondition");
         });
         if !visit.is_affected {
             return None;

@@ -1,0 +1,46 @@
+//! The properties that a table can give a function.
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Property {
+    /// Constant arguments give a constant, in all but unusual cases.
+    Evaluated,
+    /// It cannot fail if its arguments have the right types.
+    Total,
+    /// It can return one of its arguments unchanged.
+    Passing,
+    /// Each call has a different result.
+    Impure,
+    /// The result is never `null`.
+    NotNull,
+    /// The result is a whole document, which is taken not to be an empty string.
+    NotEmpty,
+    /// A secret argument does not certainly make the result secret.
+    NotSecret,
+    /// A secret element does not make the whole result secret.
+    Shallow,
+    /// Only the first argument is certainly used.
+    Lazy,
+    /// It reads each element, so one that is unknown until the apply makes the result unknown.
+    Deep,
+    /// It tests each argument on its own.
+    Independent,
+}
+
+impl Property {
+    pub(super) fn named(name: &str) -> Option<Self> {
+        Some(match name {
+            "evaluated" => Self::Evaluated,
+            "total" => Self::Total,
+            "passing" => Self::Passing,
+            "impure" => Self::Impure,
+            "not-null" => Self::NotNull,
+            "not-empty" => Self::NotEmpty,
+            "not-secret" => Self::NotSecret,
+            "shallow" => Self::Shallow,
+            "lazy" => Self::Lazy,
+            "deep" => Self::Deep,
+            "independent" => Self::Independent,
+            _ => return None,
+        })
+    }
+}

@@ -137,3 +137,25 @@ fn editors_follow_the_baseline() {
     client.open("d/a.hcl", &format!("n = a.0\n{OLD}"));
     assert_eq!(client.lints("d/a.hcl"), ["legacy-index"]);
 }
+
+#[test]
+fn an_entry_at_a_variable_hides_the_reports_at_its_values() {
+    let stored = r#"{"version":1}
+{"path":"main.tf","item":"variable.size","lint":"wrong-type","source":"23a0d95c","message":"3b6d5994"}
+"#;
+    let dir = TestDir::new(&[
+        (
+            "main.tf",
+            "variable \"size\" {\n  type = number\n}\noutput \"size\" {\n  value = var.size\n}\n",
+        ),
+        ("env/a.tfvars", "size = \"big\"\n"),
+        ("env/b.tfvars", "size = \"huge\"\n"),
+    ]);
+    assert_eq!(lint(&dir).status(1).out.lines().count(), 2);
+
+    dir.write(FILE, stored);
+    lint(&dir).status(0).out("").err_holds(&["baseline: 1 hidden"]);
+    dir.rf(&["lint", "env"]).out("");
+    dir.rf(&["lint", "--write-baseline", "main.tf"]).status(0);
+    assert_eq!(dir.read(FILE), stored);
+}

@@ -39,7 +39,7 @@ fn a_module_with_a_gap_gets_a_warning_for_a_typo_and_is_listed() {
     for (other, reason) in [
         (("m/a.tf.j2", "{% include 'b' %}"), "`a.tf.j2` is a template"),
         (("m/a.tf.enc", "?"), "`a.tf.enc` is encrypted"),
-        ((".gitignore", "m/made.tf\n"), "`made.tf` is in `.gitignore`, so it may be generated"),
+        ((".gitignore", "m/_made.tf\n"), "`_made.tf` is in `.gitignore`, so it may be generated"),
         (("m/.gitignore", "*.gen.tf\n"), "`*.gen.tf` is in `.gitignore`, so it may be generated"),
         (
             ("m/terragrunt.hcl", GENERATE),
@@ -96,7 +96,7 @@ fn a_name_that_is_ignored_everywhere_only_makes_errors_warnings() {
         diagnostics(&files, &[]),
         [
             "m/main.tf warning unknown local value `team`",
-            "m/main.tf error unknown local value `prefx`"
+            "m/main.tf warning unknown local value `prefx`"
         ]
     );
 }
@@ -161,7 +161,7 @@ fn calls_are_checked_although_one_side_has_a_gap() {
         |ignored| diagnostics(&[called, ("app/main.tf", app), (".gitignore", ignored)], &[]);
     assert_eq!(found("app/made.tf"), found(""));
     assert_eq!(
-        found("m/made.tf"),
+        found("m/_made.tf"),
         [
             "app/main.tf error missing required argument `region`",
             "app/main.tf warning module `../m` has no variable `regoin`",

@@ -57,7 +57,11 @@ fn check_value_files(context: &ModuleContext<'_>, budget: &mut Budget) {
             .analysis()
             .values_of_other_module(file)
             .map(|(directory, _)| context.files().get::<Module>(directory));
-        let module = other.as_deref().unwrap_or(module);
+
+        // A directory with only variables shares them with modules that can have further ones.
+        let is_whole =
+            |other: &&Module| other.declarations.iter().any(|found| found.variable().is_none());
+        let module = other.as_deref().filter(is_whole).unwrap_or(module);
         for value in &file.values {
             let message = || format!("unknown variable `{}`", value.name.name);
             if let Some(diagnostic) = check_argument(module, &value.name, message, budget) {

@@ -80,7 +80,7 @@ impl<'a> Redactor<'a> {
         let name = self.attribute_name(secret);
         without_quotations(message, |quoted| {
             let is_punctuation =
-                matches!(quoted, "," | "=" | ":" | "(" | ")" | "[" | "]" | "{" | "}");
+                matches!(quoted, "," | "=" | ":" | "(" | ")" | "[" | "]" | "{" | "}" | "${…}");
             let is_function =
                 STANDARD_FUNCTIONS.get(quoted).is_some() && source.contains(&format!("{quoted}("));
             Some(quoted) == name || quoted == "null" || is_punctuation || is_function

@@ -6,7 +6,7 @@ use crate::lint::declare_lint;
 use crate::suggest::{Budget, are_siblings, did_you_mean, similar_name};
 use crate::syntax::document::Node;
 use crate::terraform::address::{Address, Object};
-use crate::terraform::model::{Absence, Module, ModuleFile, Sources};
+use crate::terraform::model::{Module, ModuleFile, Sources};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use foldhash::HashSet;
 use std::sync::Arc;
@@ -92,9 +92,8 @@ impl Search<'_> {
                 continue;
             }
 
-            // A typo is evidence, unless a part that cannot be read has the name.
             // Another block can move the object on, also in the called module.
-            if module.absence(symbol.rsplit('.').next()?) == Absence::Unlikely
+            if module.may_hide(&[symbol.rsplit('.').next()?])
                 || self.continued.contains(&path_to(to, object))
                 || !self.budget.spend()
                 || continued_addresses(&Sources::new(module, self.files)).contains(&symbol)

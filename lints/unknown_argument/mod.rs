@@ -53,10 +53,7 @@ fn check_value_files(context: &ModuleContext<'_>, budget: &mut Budget) {
             continue;
         }
 
-        let other = context
-            .analysis()
-            .values_of_other_module(file)
-            .map(|(directory, _)| context.files().get::<Module>(directory));
+        let other = context.module_of_values(file);
 
         // A directory with only variables shares them with modules that can have further ones.
         let is_whole =

@@ -11,7 +11,7 @@ use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};
 use crate::omission::Omissions;
 use crate::span::Span;
 use crate::terraform::checks;
-use crate::terraform::model::{Gap, Module, ModuleFile, SymbolKind, callers};
+use crate::terraform::model::{Absence, Gap, Module, ModuleFile, SymbolKind, callers};
 use crate::terraform::pass::{Analysis, Fixer, ModuleContext, ModulePass, ModuleQueries};
 use crate::terraform::typing::{Reporter, ScenarioResults};
 use crate::types::StepBudget;
@@ -98,6 +98,11 @@ impl<'a> ModuleCheck<'a> {
     fn recognize_fragment(&mut self) -> Option<Module> {
         let Analysis { module, files, .. } = *self.analysis;
         let (file, reference) = self.queries.references().sign_of_fragment(module)?;
+
+        // A template has the variables.
+        if !module.may_be_overridden() && module.absence("variable") == Absence::Unlikely {
+            return None;
+        }
 
         // A directory that Terragrunt runs or that a module calls is used as a whole module.
         if module.is_deployed || !callers(&module.directory, files).is_empty() {

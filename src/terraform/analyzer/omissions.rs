@@ -48,9 +48,7 @@ fn add_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omis
 
         let reason = if !references.unread.is_empty() {
             "the parser rejects a value, such as one that is nested very deeply"
-        } else if !is_module
-            && !file.values.is_empty()
-            && queries.analysis().values_of_other_module(file).is_none()
+        } else if !is_module && !file.values.is_empty() && queries.module_of_values(file).is_none()
         {
             "there is no module in this directory whose variables they could be compared with"
         } else if file.role == Role::Test && !is_module {

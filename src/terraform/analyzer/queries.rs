@@ -8,7 +8,7 @@ use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::unwrapped;
-use crate::terraform::model::{Declaration, Module, References, Sources};
+use crate::terraform::model::{Declaration, Module, ModuleFile, References, Sources};
 use crate::terraform::pass::{Analysis, ModuleQueries};
 use crate::types::{Marks, Type};
 use foldhash::{HashMap, HashSet};
@@ -106,6 +106,11 @@ impl ModuleQueries for Queries<'_> {
 
     fn severity_at(&self, file: FileId, span: Span) -> Severity {
         self.analysis.typing().severity_at(file, span)
+    }
+
+    fn module_of_values(&self, file: &ModuleFile) -> Option<Arc<Module>> {
+        let (directory, _) = self.analysis.values_of_other_module(file)?;
+        Some(self.files.get(directory))
     }
 
     fn analysis(&self) -> &Analysis<'_> {

@@ -11,7 +11,9 @@ use crate::suggest::{Budget, MOST};
 use crate::syntax::document::Node;
 use crate::syntax::named_values::named_values;
 use crate::terraform::editor::owning_module;
-use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind, module_directory};
+use crate::terraform::model::{
+    Absence, Declaration, FileDefinitions, Module, Role, SymbolKind, module_directory,
+};
 use crate::terraform::typing::{Interface, Typing};
 use crate::text::find_word;
 use crate::types::constant_bool;
@@ -52,7 +54,13 @@ fn in_inputs(path: &Path, is_broken: bool, files: Files<'_>) -> Vec<Span> {
 
     // A value in a test can consist of references, such as `run.setup.token`, which reveal no secret.
     let values = named_values(&text, |name| names.contains(name)).into_iter();
-    values.filter(|value| value.has_literal || !is_test).map(|value| value.span).collect()
+    let mut spans: Vec<Span> =
+        values.filter(|value| value.has_literal || !is_test).map(|value| value.span).collect();
+    if !is_test && let [(module, interface)] = &names.modules[..] {
+        spans.extend(values_without_variable(path, module, interface, files));
+    }
+
+    spans
 }
 
 /// Returns the values of the secret variables that a test declares itself, and those for its providers and mocks.
@@ -193,4 +201,29 @@ impl Derived for SensitiveVariables {
 fn has_secret_flag(variable: Node<'_>) -> bool {
     let mut flags = SECRET_FLAGS.iter().filter_map(|name| variable.attribute(name));
     flags.any(|flag| constant_bool(flag) != Some(false))
+}
+
+/// Returns the values in a `*.tfvars` file whose names the module lacks, if it may have a secret variable. Any of
+/// them can be meant for that, under an old or a misspelled name.
+fn values_without_variable(
+    path: &Path,
+    module: &Module,
+    interface: &Interface,
+    files: Files<'_>,
+) -> Vec<Span> {
+    let is_unknown = |name: &str| module.named(SymbolKind::Variable, &[name]).is_none();
+    let is_secret = |variable: &Declaration| interface.is_secret_variable(variable.symbol.name());
+    let is_in_gap = |flag| module.absence(flag) == Absence::Unlikely;
+    let has_unknown =
+        files.get::<FileDefinitions>(path).values.iter().any(|value| is_unknown(&value.name.name));
+    if !has_unknown
+        || !(module.symbols(SymbolKind::Variable).any(is_secret)
+            || SECRET_FLAGS.into_iter().any(is_in_gap))
+    {
+        return Vec::new();
+    }
+
+    let file = files.get::<ParsedFile>(path);
+    let attributes = file.document().into_iter().flat_map(|document| document.top_level().iter());
+    attributes.filter(|attribute| is_unknown(&attribute.name())).map(Node::value_span).collect()
 }

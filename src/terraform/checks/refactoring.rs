@@ -82,7 +82,10 @@ impl<'a> Checker<'a> {
                         Position { file: declaration.file, span: declaration.header },
                     ),
                 };
-                let address = &declaration.symbol.address;
+                let address = &match from.address.key_of(object) {
+                    Some(Step::Key(key)) => format!("{}[{key}]", declaration.symbol.address),
+                    _ => declaration.symbol.address.to_string(),
+                };
                 return self.report(
                     file,
                     invalid_address::still_defined(span, address, block_type, definition),

@@ -22,6 +22,7 @@ use crate::id::FileId;
 use crate::providers::Member;
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::terraform::model::ModuleFile;
 use crate::terraform::tool::Toolchain;
 use crate::terraform::typing::Reporter;
 use crate::types::Type;
@@ -60,6 +61,11 @@ pub(crate) trait ModuleQueries {
     /// Returns the severity of a mistake in a value. It is lower for values that Terraform may never
     /// evaluate, such as those in a `dynamic` block without elements.
     fn severity_at(&self, file: FileId, span: Span) -> Severity;
+
+    /// Returns the module in another directory that a file of values is checked against.
+    fn module_of_values(&self, _file: &ModuleFile) -> Option<Arc<Module>> {
+        None
+    }
 
     fn analysis(&self) -> &Analysis<'_>;
 }

@@ -139,7 +139,12 @@ fn stripped(mut texts: Vec<String>, start: bool, end: bool) -> Vec<String> {
 
 /// Returns the text of a heredoc literal. Heredocs have no escapes except `$${` and `%%{`.
 fn unescape_heredoc(raw: &str) -> String {
-    if raw.contains('{') { raw.replace("$${", "${").replace("%%{", "%{") } else { raw.to_owned() }
+    let is_escape = |brace: usize| raw[..brace].ends_with("$$") || raw[..brace].ends_with("%%");
+    if memchr::memchr_iter(b'{', raw.as_bytes()).any(is_escape) {
+        raw.replace("$${", "${").replace("%%{", "%{")
+    } else {
+        raw.to_owned()
+    }
 }
 
 /// Common indentation of the lines of a `<<-` heredoc, in characters. Blank lines are ignored and

@@ -1,6 +1,6 @@
 //! Evidence that a module with `*.tf` files is run with OpenTofu.
 
-use crate::db::{Files, ParsedFile, SMALL_FILE};
+use crate::db::{Derived, Files, ParsedFile, SMALL_FILE};
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::label_count;
 use crate::terraform::model::{Module, Role, callers, module_paths, reachable};
@@ -37,7 +37,18 @@ pub(super) fn runs(module: &Module, files: Files<'_>) -> bool {
     let units = orchestrator(files).deployments_of(&module.directory, files);
     let mut users = modules.chain(units.iter().map(|unit| unit.directory.clone()));
 
-    users.any(|user| files.ancestors(&user).any(|above| has_evidence(above, files)))
+    users.any(|user| files.ancestors(&user).any(|above| files.get::<HasEvidence>(above).0))
+}
+
+/// The result of [`has_evidence`]. Many modules share their callers and the directories above them.
+struct HasEvidence(bool);
+
+impl Derived for HasEvidence {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(|a, b| a.0 == b.0);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        Self(has_evidence(directory, files))
+    }
 }
 
 /// Checks whether a file in `directory` shows the use of OpenTofu.

@@ -12,11 +12,10 @@ use super::variables::{DefaultValue, check_validations, declare_variable};
 use super::walk::Walk;
 use crate::analysis::cycles::dependencies_first;
 use crate::id::{DeclarationId, FileId, Id};
-use crate::terraform::model::{Declaration, Reference, References, Role, SymbolKind};
+use crate::terraform::model::{Declaration, References, Role, SymbolKind};
 use crate::types::StepBudget;
 use foldhash::HashMap;
 use std::cell::LazyCell;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The result of validating a module.
@@ -83,16 +82,12 @@ pub(super) fn validate(facts: &Facts<'_>, walk: &mut dyn Walk) -> Validated {
 /// Returns the local values, each after those that it refers to.
 fn locals_in_order<'m>(facts: &Facts<'m>) -> impl Iterator<Item = &'m Declaration> {
     let module = facts.module;
-    let references = LazyCell::new(|| {
-        let mut names = BTreeMap::new();
-        for (file, Reference { symbol, span, .. }) in References::of(module, facts.files).all() {
-            if symbol.kind == SymbolKind::Local
-                && let Some(target) = facts.resolve(file, symbol.kind, &[symbol.name()])
-            {
-                names.insert((file, span.start), target.id);
-            }
-        }
-        names
+    let references = LazyCell::new(|| References::of(module, facts.files));
+    let uses = LazyCell::new(|| {
+        let mut uses: Vec<_> =
+            references.all().filter(|(_, found)| found.symbol.kind == SymbolKind::Local).collect();
+        uses.sort_unstable_by_key(|(file, found)| (*file, found.span.start));
+        uses
     });
     let targets_of = |id: DeclarationId| {
         let local = &module.declarations[id];
@@ -100,7 +95,13 @@ fn locals_in_order<'m>(facts: &Facts<'m>) -> impl Iterator<Item = &'m Declaratio
             Some(replacement) => (replacement.file, replacement.span),
             None => (local.file, local.span),
         };
-        references.range((file, span.start)..(file, span.end)).map(|(_, target)| *target)
+        let position = |offset| {
+            uses.partition_point(|(other, found)| (*other, found.span.start) < (file, offset))
+        };
+        let names = uses[position(span.start)..position(span.end)]
+            .iter()
+            .map(|(_, found)| found.symbol.name());
+        names.filter_map(move |name| Some(facts.resolve(file, SymbolKind::Local, &[name])?.id))
     };
 
     let locals = module.declarations.iter().filter(|found| found.symbol.kind == SymbolKind::Local);

@@ -16,7 +16,7 @@
   description: Format HCL files
   entry: rf fmt --force-exclude
   language: python
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf)$|\.rf\.json$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf)$|\.(hcl|rf)\.json$
   types: [text]
   require_serial: true
 - id: rf-lint-wheel
@@ -42,7 +42,7 @@
   description: Format HCL files
   entry: rf fmt --force-exclude
   language: rust
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf)$|\.rf\.json$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf)$|\.(hcl|rf)\.json$
   types: [text]
   require_serial: true
 - id: rf-lint

@@ -118,6 +118,7 @@ fn fmt() -> Value {
             "type": "boolean",
             "description": "Put blank lines around blocks. By default, only where items are moved.",
         },
+            "canonical-json": switch("Give Rootform files in JSON the canonical form.", false),
             "terraform-order": switch("Sort the items in Terraform blocks.", false),
         }),
     )

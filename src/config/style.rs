@@ -20,6 +20,8 @@ pub(crate) struct Style {
     /// Whether constant strings in Rootform files are converted to plain literals.
     pub(crate) literals: bool,
     pub(crate) blank_lines: BlankLines,
+    /// Whether Rootform files in JSON get the canonical form, and not only a layout.
+    pub(crate) canonical_json: bool,
     /// Whether the items in the blocks of Terraform are sorted.
     pub(crate) terraform_order: bool,
     /// Whether line breaks, commas and blank lines are formatted too.
@@ -64,6 +66,7 @@ pub(super) struct FmtTable {
     pub(super) order: Option<bool>,
     pub(super) literals: Option<bool>,
     pub(super) blank_lines: Option<bool>,
+    pub(super) canonical_json: Option<bool>,
     pub(super) terraform_order: Option<bool>,
 }
 
@@ -83,6 +86,7 @@ impl FmtTable {
             order: self.order.or(base.order),
             literals: self.literals.or(base.literals),
             blank_lines: self.blank_lines.or(base.blank_lines),
+            canonical_json: self.canonical_json.or(base.canonical_json),
             terraform_order: self.terraform_order.or(base.terraform_order),
         }
     }
@@ -101,6 +105,7 @@ impl FmtTable {
             order: self.order.unwrap_or(default.order),
             literals: self.literals.unwrap_or(default.literals),
             blank_lines,
+            canonical_json: self.canonical_json.unwrap_or(false),
             terraform_order: self.terraform_order.unwrap_or(false),
             is_full,
             line_width: self.line_width.unwrap_or(DEFAULT_LINE_WIDTH),

@@ -60,6 +60,10 @@ impl Formatter {
         }
         if is_json {
             return match json::format(text) {
+                Ok(out) if style.canonical_json && language.form == Form::Rootform => {
+                    let canonical = canonical::json::format(out.as_deref().unwrap_or(text), style);
+                    Formatted::of(canonical.map(|canonical| canonical.or(out)))
+                }
                 Ok(out) => Formatted::of(Ok(out)),
                 Err(errors) => Formatted::Invalid(errors),
             };

@@ -6,8 +6,15 @@ use crate::suggest::{did_you_mean, similar_name};
 use crate::text::listed;
 use toml::de::DeValue;
 
-const KEYS: [&str; 6] =
-    ["style", "line-width", "order", "literals", "blank-lines", "terraform-order"];
+const KEYS: [&str; 7] = [
+    "style",
+    "line-width",
+    "order",
+    "literals",
+    "blank-lines",
+    "canonical-json",
+    "terraform-order",
+];
 
 impl Decoder<'_> {
     /// Decodes `[fmt]`, or the `fmt` of an override. `place` names it in errors.
@@ -21,6 +28,7 @@ impl Decoder<'_> {
                 "order" => table.order = self.bool(name, value),
                 "literals" => table.literals = self.bool(name, value),
                 "blank-lines" => table.blank_lines = self.bool(name, value),
+                "canonical-json" => table.canonical_json = self.bool(name, value),
                 "terraform-order" => table.terraform_order = self.bool(name, value),
                 _ => self.unknown(key, place, &KEYS),
             }

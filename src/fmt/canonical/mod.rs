@@ -1,4 +1,4 @@
-//! The canonical form of Rootform and Terraform sources in native syntax.
+//! The canonical form of Rootform and Terraform sources. `json` applies that of Rootform to its JSON syntax.
 //!
 //! Passes (`passes`) change values, based on trees from hcl-edit. A pass adds edits for spans, and
 //! everything else stays unchanged. `value` runs passes on a value and drops their edits if they
@@ -13,6 +13,7 @@
 
 mod blank;
 pub(super) mod ending;
+pub(super) mod json;
 mod label;
 mod length;
 mod meaning;

@@ -2,10 +2,13 @@
 //! meaning.
 
 use super::gap::{Gaps, near};
+use super::json::{COMMENT, expression_in, values_in};
 use super::meaning::meaning;
 use super::{Document, Rejection};
 use crate::fmt::skip::is_skipped;
-use crate::schema::{Body, BodyId, Schema};
+use crate::rootform::grammar::STRUCTURE;
+use crate::schema::{Body, BodyId, Schema, Value};
+use crate::syntax::document::{self, BodyRef, Item};
 use crate::syntax::token::TokenKind as T;
 use std::ops::Range;
 
@@ -18,7 +21,7 @@ struct BodyShape {
 }
 
 /// An item, as far as formatting must not change it.
-#[derive(PartialEq, Eq, Debug)]
+#[derive(PartialEq, Eq, Debug, Default)]
 struct ItemShape {
     /// Its name, with its labels if it is a block.
     header: Vec<String>,
@@ -39,8 +42,19 @@ pub(super) fn check(
     schema: &Schema,
     file: BodyId,
 ) -> Result<(), Rejection> {
-    let old = shape(before, schema, file, None);
-    let new = shape(after, schema, file, None);
+    same_file(&shape(before, schema, file, None), &shape(after, schema, file, None))
+}
+
+/// Like [`check`], for Rootform sources in JSON.
+pub(super) fn check_json(
+    before: document::Document<'_>,
+    after: document::Document<'_>,
+) -> Result<(), Rejection> {
+    let [old, new] = [before, after].map(|json| json_shape(json, json.root(), STRUCTURE.file));
+    same_file(&old, &new)
+}
+
+fn same_file(old: &BodyShape, new: &BodyShape) -> Result<(), Rejection> {
     if old.items.len() != new.items.len() {
         return Err(Rejection::Meaning { item: String::new() });
     }
@@ -172,6 +186,58 @@ fn unknown_block(doc: &Document, index: usize) -> String {
     }
     out.extend(words(doc, at..doc.outline.item(index).end, false));
     out.join("\u{0}")
+}
+
+fn json_shape(json: document::Document<'_>, body: BodyRef<'_>, id: BodyId) -> BodyShape {
+    let known = STRUCTURE.schema.body(id);
+    let items = json.items(body, &STRUCTURE.schema, known);
+    let mut items: Vec<_> = items.iter().map(|item| json_item_shape(json, item, known)).collect();
+    items.sort_by_key(|item| item.rank);
+
+    let mut comments = Vec::new();
+    if let BodyRef::Json(object) = body {
+        let properties = object.as_object().unwrap_or_default().iter();
+        let found = properties.filter(|property| property.name.value(json.text()) == COMMENT);
+        comments.extend(found.map(|comment| comment.value.spelling(json.text()).to_owned()));
+    }
+    comments.sort();
+    BodyShape { items, comments }
+}
+
+fn json_item_shape(json: document::Document<'_>, item: &Item<'_>, known: &Body) -> ItemShape {
+    let text = json.text();
+    let mut shape = ItemShape::default();
+    match item {
+        Item::Block(block) => {
+            let names = [&block.block_type].into_iter().chain(&block.labels);
+            shape.header.extend(names.map(|name| name.text.to_string()));
+            shape.body = known
+                .block(&block.block_type.text)
+                .map(|inner| json_shape(json, block.body, inner.body));
+        }
+        Item::Attribute(attribute) => {
+            shape.header.push(attribute.name.text.to_string());
+            let kind =
+                known.attribute(&attribute.name.text).map_or(&Value::Any, |known| &known.value);
+            for (value, kind) in values_in(attribute.value, kind) {
+                let written = value.spelling(text);
+                let source = if matches!(written, "true" | "false") {
+                    Some(written.to_owned())
+                } else {
+                    expression_in(text, value, kind)
+                };
+                // Without a tree, only the spaces may differ.
+                let understood = source.map(|source| {
+                    meaning(kind, &source).unwrap_or_else(|| source.replace([' ', '\t'], ""))
+                });
+                shape.value.extend([understood.as_deref().unwrap_or(written), "\n"]);
+            }
+        }
+    }
+
+    let name = &shape.header[0];
+    shape.rank = known.rank(name, known.block(name).is_some()).unwrap_or(usize::MAX);
+    shape
 }
 
 /// Returns the texts of the tokens in `range`, without comments and line breaks. The quotes of

@@ -11,6 +11,7 @@ use super::row::{self, Columns, Opened, Parent, Row};
 use crate::edit::Edit;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::TokenKind as T;
+use foldhash::HashSet;
 use std::cmp::Reverse;
 use std::ops::Range;
 
@@ -24,25 +25,56 @@ pub(super) fn edits(attribute: &Attribute, line_width: usize) -> Vec<Edit> {
         return Vec::new();
     }
 
-    let expressions = parse_expressions(attribute, long_lines.iter().map(|(line, _)| line));
+    let expressions = parse_expressions(
+        attribute,
+        long_lines.iter().map(|(line, _)| line).filter(|line| is_balanced(attribute, &line.tokens)),
+    );
 
-    let mut edits = Vec::new();
-    for (line, columns) in long_lines {
-        let splitter =
-            Splitter { attribute, expressions: &expressions, columns: &columns, line_width };
+    let mut splits = Vec::new();
+    let mut unsplit_conditions = HashSet::default();
+    for (line, columns) in &long_lines {
+        let splitter = Splitter { attribute, expressions: &expressions, columns, line_width };
         let mut rows = Vec::new();
-        splitter.split_fully(line.clone(), &mut rows);
+        if is_balanced(attribute, &line.tokens) {
+            splitter.split_fully(line.clone(), &mut rows);
+        }
 
         // If most of the line is one string, the new lines would cost more than they gain.
-        let widest = rows.iter().map(|row| columns.width(row)).max().unwrap_or(0);
-        if widest <= line_width || 3 * widest <= 2 * columns.width(&line) {
+        let widest = rows.iter().map(|row| columns.width(row)).max().unwrap_or(columns.width(line));
+        let condition = condition_of(attribute, line);
+        if widest <= line_width || 3 * widest <= 2 * columns.width(line) {
+            splits.push((condition, rows));
+        } else {
+            unsplit_conditions.extend(condition);
+        }
+    }
+
+    // A condition that is split in one row, and not in a similar one, is harder to read than before.
+    let mut edits = Vec::new();
+    for (condition, rows) in splits {
+        if condition.is_none_or(|condition| !unsplit_conditions.contains(&condition)) {
             row::add_edits(attribute.doc, &rows, &mut edits);
         }
     }
     edits
 }
 
-/// Returns `line` as a row if it is long, and neither pinned nor in need of a bracket from another line.
+/// If `&&` or `||` joins a line with the one above or below, returns the first token of the item that has them.
+fn condition_of(attribute: &Attribute, line: &Row) -> Option<usize> {
+    let Parent::Bracket(bracket) = line.parent else { return None };
+    let tokens = attribute.doc.tokens;
+    let has_operator_at = |edge: usize| {
+        let before = tokens[..edge].iter().rfind(|token| !is_trivia(token.kind));
+        let after = tokens[edge..].iter().find(|token| !is_trivia(token.kind));
+        before.into_iter().chain(after).any(|token| matches!(token.kind, T::AndAnd | T::OrOr))
+    };
+
+    let start =
+        bracket.items_in(&line.tokens).first().map_or(bracket.open, |item| item.tokens.start);
+    (has_operator_at(line.tokens.start) || has_operator_at(line.tokens.end)).then_some(start)
+}
+
+/// Returns `line` as a row if it is long, and not pinned.
 fn measure_if_long<'a>(
     attribute: &'a Attribute,
     line: &Line,
@@ -55,11 +87,7 @@ fn measure_if_long<'a>(
     // A line has at least as many bytes as columns, which rules out most lines.
     let line_start = doc.tokens[..tokens.start].last().map_or(0, |token| token.span.end);
     let bytes = doc.tokens[line.tokens.end - 1].span.end - line_start;
-    if bytes as usize <= line_width
-        || line.is_pinned
-        || tokens.is_empty()
-        || !is_balanced(attribute, &tokens)
-    {
+    if bytes as usize <= line_width || line.is_pinned || tokens.is_empty() {
         return None;
     }
 

@@ -12,6 +12,7 @@ mod fix_hcl;
 mod fix_rootform;
 mod fix_style;
 mod fmt_canonical;
+mod fmt_canonical_json;
 mod fmt_full;
 mod fmt_hcl;
 mod fmt_schema;

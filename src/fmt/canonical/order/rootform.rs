@@ -9,12 +9,31 @@ use crate::schema::Body;
 const MAY_FOLLOW_MATCH: [&str; 3] = ["external", "disclose", "prefix"];
 
 #[derive(Clone, Copy)]
-pub(crate) struct RootformOrder(&'static Body);
+pub(crate) struct RootformOrder(pub(crate) &'static Body);
 
 impl RootformOrder {
     pub(crate) fn of_file() -> Self {
         let Structure { schema, file } = &*STRUCTURE;
         Self(schema.body(*file))
+    }
+
+    /// Returns a function that is given the name of each item in turn, and whether it is a block. It returns the rank.
+    pub(crate) fn ranks(self) -> impl FnMut(&str, bool) -> usize {
+        // The ranks of the attributes so far, as bits.
+        let mut seen = 0_u64;
+        let mut is_after_match = false;
+        move |name, is_block| {
+            is_after_match |= is_block && name == "match";
+            match self.0.rank(name, is_block) {
+                Some(rank) if is_block => rank,
+                Some(rank) if seen & (1 << rank) == 0 => {
+                    seen |= 1 << rank;
+                    let follows_match = is_after_match && MAY_FOLLOW_MATCH.contains(&name);
+                    if follows_match { self.0.items.len() + rank } else { rank }
+                }
+                _ => usize::MAX,
+            }
+        }
     }
 }
 
@@ -24,23 +43,10 @@ impl Order for RootformOrder {
     }
 
     fn positions(self, doc: &Document) -> impl FnMut(usize) -> Position {
-        // The ranks of the attributes so far, as bits.
-        let mut seen = 0_u64;
-        let mut is_after_match = false;
-        move |index| {
-            let name = doc.name(index);
-            let is_block = doc.outline.item(index).is_block();
-            is_after_match |= is_block && name == "match";
-            let rank = match self.0.rank(name, is_block) {
-                Some(rank) if is_block => rank,
-                Some(rank) if seen & (1 << rank) == 0 => {
-                    seen |= 1 << rank;
-                    let follows_match = is_after_match && MAY_FOLLOW_MATCH.contains(&name);
-                    if follows_match { self.0.items.len() + rank } else { rank }
-                }
-                _ => usize::MAX,
-            };
-            Position { group: 0, rank }
+        let mut rank = self.ranks();
+        move |index| Position {
+            group: 0,
+            rank: rank(doc.name(index), doc.outline.item(index).is_block()),
         }
     }
 }

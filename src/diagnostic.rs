@@ -130,6 +130,8 @@ impl Assumptions {
     /// The [superseded](Self::SUPERSEDED) diagnostic at its first related place is not suppressed, and is not
     /// in the baseline.
     pub(crate) const SUPERSEDES: Self = Self(1024);
+    /// The code is from an early version of Rootform, so `rf migrate` applies the fix.
+    pub(crate) const OLD_SYNTAX: Self = Self(2048);
 
     /// Returns the union of both sets.
     #[must_use]

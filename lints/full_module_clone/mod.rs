@@ -2,6 +2,7 @@
 
 use super::unpinned_module::BRANCHES;
 use crate::diagnostic::Diagnostic;
+use crate::edit::Edit;
 use crate::lint::declare_lint;
 use crate::terraform::model::SourceKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
@@ -11,6 +12,7 @@ declare_lint! {
     group: Pedantic,
     summary: "pinned Git module that is cloned with its history",
     languages: [Terraform],
+    fix: Unsafe,
     reads_only_names: true,
     passes: [ModulePass(check)],
 }
@@ -29,7 +31,14 @@ fn check(context: &ModuleContext<'_>) {
         {
             let diagnostic =
                 Diagnostic::new(NAME, source.span, "this module is cloned with its history");
-            context.report(block.file, diagnostic.help("add `&depth=1` to the source"));
+            let text = context.text(block.file);
+            let written = text[source.span.range()].trim_end_matches('"');
+            let end = source.span.start as usize + written.len();
+            let edits = written.ends_with(revision).then(|| [Edit::insert(end, "&depth=1")]);
+            context.report(
+                block.file,
+                diagnostic.help("add `&depth=1` to the source").fix_from_help(edits),
+            );
         }
     }
 }

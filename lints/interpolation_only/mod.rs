@@ -7,10 +7,11 @@ mod rootform;
 
 use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Fix, Safety};
+use crate::edit::{Edit, Fix, Safety};
 use crate::languages::{Language, Semantics};
 use crate::lint::declare_lint;
 use crate::rootform::passes::SourcePass;
+use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::literal::{group, is_trivia, span_of, wrapped};
 use crate::syntax::token::{Token, TokenKind as T};
@@ -86,7 +87,7 @@ fn fix_safety(expression: &[Token], after: &[Token], language: &Language) -> Saf
     let keeps_value = match language.name {
         // Packer does not know a bare name as in `"${name}"`, so another program must be replacing it.
         "packer" => expression.len() > 1,
-        "bake" => true,
+        "bake" | "terragrunt" => true,
         // `terraform fmt` removes these interpolations too.
         _ => language.semantics == Semantics::Terraform,
     };
@@ -152,12 +153,18 @@ fn is_whole_value(text: &str, before: &[Token], wrapper: &[Token], after: &[Toke
     previous.kind == T::Equal && next_on_line.is_some_and(|token| token.kind.ends_line())
 }
 
-/// Reports a wrapper that has no fix, because the expression may need parentheses in its place.
+/// Reports a wrapper whose expression may need parentheses in its place.
 fn in_key_or_operand(wrapper: &[Token], after: &[Token]) -> Diagnostic {
     let span = span_of(wrapper);
-    if after.iter().find(|token| !is_trivia(token.kind)).is_some_and(|next| next.kind == T::Equal) {
+    if after.iter().find(|token| !is_trivia(token.kind)).is_some_and(|next| next.kind == T::Equal)
+        && let [_, opening, .., closing, _] = wrapper
+    {
+        let edits = [
+            Edit::replace(Span { end: opening.span.end, ..span }, "("),
+            Edit::replace(Span { start: closing.span.start, ..span }, ")"),
+        ];
         return Diagnostic::new(NAME, span, "unnecessary interpolation in an object key")
-            .help("write the expression in parentheses instead");
+            .fix(Fix::safe("write the expression in parentheses instead", edits));
     }
     Diagnostic::new(NAME, span, MESSAGE)
         .help("remove the quotes and `${…}`; a key or an operation needs parentheses")

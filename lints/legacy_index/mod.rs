@@ -173,7 +173,10 @@ fn in_tokens(
         let message = format!("legacy index syntax `{written}`");
         let diagnostic = Diagnostic::new(NAME, span, message);
         out.push(if follows_splat(tokens, start) {
-            diagnostic.help("write the index in brackets and replace `.*` with `[*]`")
+            let help = "write the index in brackets and replace `.*` with `[*]`";
+            let edit = as_full_splat(text, tokens, start)
+                .map(|edit| Edit { span: place(edit.span), ..edit });
+            diagnostic.help(help).fix_if_any(edit.map(|edit| Fix::safe(help, [edit])))
         } else if has_comment {
             diagnostic.help("write the index in brackets and move the comment")
         } else {
@@ -278,4 +281,29 @@ fn follows_splat(tokens: &[Token], dot: usize) -> bool {
         }
     }
     false
+}
+
+/// Returns the edit that turns `.*.a.0.b` into `[*].a[0].b`, for the index at `dot`. There is none if another
+/// kind of step follows, which would then apply to each element.
+fn as_full_splat(text: &str, tokens: &[Token], dot: usize) -> Option<Edit> {
+    let star = tokens[..dot].iter().rposition(|token| token.kind == T::Star)?;
+    let first = tokens[..star].last().filter(|token| token.kind == T::Dot)?;
+
+    let mut edit = Edit::replace(first.span, "[*]");
+    let mut rest = &tokens[star + 1..];
+    while let [Token { kind: T::Dot, .. }, step, following @ ..] = rest {
+        match (step.kind, step.text(text)) {
+            (T::Identifier, name) => edit.text.extend([".", name]),
+            (T::Number, index) if index.parse::<u64>().is_ok() => {
+                edit.text.extend(["[", index, "]"]);
+            }
+            _ => return None,
+        }
+        edit.span = edit.span.to(step.span);
+        rest = following;
+    }
+
+    let next = rest.iter().find(|token| !is_trivia(token.kind));
+    let goes_on = next.is_some_and(|token| matches!(token.kind, T::Dot | T::OpenBracket));
+    (edit.span.covers(tokens[dot].span) && !goes_on).then_some(edit)
 }

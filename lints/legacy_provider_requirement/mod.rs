@@ -1,13 +1,20 @@
 //! `legacy-provider-requirement`: a provider requirement in the style from before Terraform 0.13.
 
 use super::unpinned_provider::uses::used_providers;
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::edit::{Edit, Fix, Safety};
 use crate::id::FileId;
 use crate::lint::declare_lint;
+use crate::providers::{address, is_built_in};
+use crate::source::text::line_break;
 use crate::span::Span;
+use crate::syntax::document::{Node, ValueRef};
+use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{ModuleFile, Role};
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use foldhash::HashSet;
+use crate::terraform::providers::Locks;
+use crate::version::Release;
+use foldhash::{HashMap, HashSet};
 use std::cell::LazyCell;
 
 declare_lint! {
@@ -15,11 +22,17 @@ declare_lint! {
     group: Style,
     summary: "required provider without `source`, or `version` in a `provider` block",
     languages: [Terraform],
+    fix: Either,
     reads_only_names: true,
     passes: [ModulePass(check)],
 }
 
+/// The first release with sources of providers.
+const SOURCES: Release = Release::new(0, 13);
+
 fn check(context: &ModuleContext<'_>) {
+    context.fix_with(add_sources);
+
     let module = context.module;
     let used = LazyCell::new(|| used_providers(context));
 
@@ -36,9 +49,9 @@ fn check(context: &ModuleContext<'_>) {
         for provider in file.required_providers.iter().filter(|provider| provider.lacks_source()) {
             let name = &provider.name.name;
             let is_overridden = file.role != Role::Override && overridden.contains(name);
-            let is_built_in = &**name == "terraform";
+            let is_core = &**name == "terraform";
 
-            if !is_overridden && !is_built_in && used.contains(name) {
+            if !is_overridden && !is_core && (is_built_in(&address(name)) || used.contains(name)) {
                 context.report(index, missing_source(provider.name.span, name));
             }
         }
@@ -63,5 +76,64 @@ fn check_provider_blocks(context: &ModuleContext<'_>, index: FileId, file: &Modu
                 .help("move it to `required_providers`");
             context.report(index, diagnostic);
         }
+    }
+}
+
+/// Checks whether the default source of a provider certainly exists.
+fn is_of_hashicorp(name: &str, context: &ModuleContext<'_>) -> bool {
+    let address = address(name);
+    let locks = context.files().get::<Locks>(&context.module.directory);
+    is_built_in(&address) || locks.providers.iter().any(|lock| lock.address == address)
+}
+
+/// Writes out the default source, where that is the right one.
+fn add_sources(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
+    if context.toolchain().is_before(SOURCES) {
+        return;
+    }
+
+    // A module that still allows 0.12 may be run with a release that rejects the new form.
+    let allows_older = context.module.requirements.required_version().oldest().is_some()
+        && !context.toolchain().is_at_least(SOURCES);
+    let safety = if allows_older { Safety::Unsafe } else { Safety::Safe };
+
+    let settings = context.sources().blocks("terraform", ModuleFile::is_primary);
+    let lists = settings.iter().flat_map(|block| block.items().blocks("required_providers", 0));
+    let entries: HashMap<_, _> = lists
+        .flat_map(|list| list.items().iter())
+        .map(|entry| ((entry.file, entry.name_span()), entry))
+        .collect();
+    for UnitDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
+        if let Some(&entry) = entries.get(&(*file, diagnostic.span))
+            && is_of_hashicorp(&entry.name(), context)
+            && let source = format!("source = \"hashicorp/{}\"", entry.name())
+            && let Some(edits) = with_source(entry, &source)
+        {
+            diagnostic.set_fix(Fix { message: format!("add `{source}`"), safety, edits });
+        }
+    }
+}
+
+/// Returns the edits that add a `source` to an entry, which is a version or an object.
+fn with_source(entry: Node<'_>, source: &str) -> Option<Vec<Edit>> {
+    let ValueRef::Native([first, second, ..]) = entry.value()? else { return None };
+    let text = entry.document().text();
+    let line = text[..entry.name_span().start as usize].rsplit('\n').next()?;
+    let indent = &line[..line.len() - line.trim_start().len()];
+    let line_break = line_break(text);
+
+    let after =
+        |token: &Token, text: String| Some(vec![Edit::insert(token.span.end as usize, text)]);
+    match (first.kind, second.kind) {
+        (TokenKind::OpenQuote, _) => {
+            let start = format!("{{{line_break}{indent}  {source}{line_break}{indent}  version = ");
+            Some(Edit::around(entry.value_span(), start, format!("{line_break}{indent}}}")).into())
+        }
+        (TokenKind::OpenBrace, TokenKind::CloseBrace) => after(first, format!(" {source} ")),
+        (TokenKind::OpenBrace, next) if next.ends_line() => {
+            after(second, format!("{indent}  {source}{line_break}"))
+        }
+        (TokenKind::OpenBrace, _) => after(first, format!(" {source},")),
+        _ => None,
     }
 }

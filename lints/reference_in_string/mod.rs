@@ -1,9 +1,12 @@
 //! `reference-in-string`: a reference that is in quotes by mistake, such as `"var.zone"`, or that lacks
 //! the dollar sign of an interpolation, such as `"{var.zone}-a"`.
 
+mod rootform;
+
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::lint::declare_lint;
+use crate::rootform::passes::SourcePass;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueRef, ValueTree};
 use crate::syntax::parse::{key_name, step_name};
@@ -19,9 +22,9 @@ declare_lint! {
     name: "reference-in-string",
     group: Suspicious,
     summary: "string that spells a reference",
-    languages: [Terraform],
+    languages: [Rootform, Terraform],
     fix: Unsafe,
-    passes: [ModulePass(check)],
+    passes: [SourcePass(rootform::check), ModulePass(check)],
 }
 
 /// Names of items that contain addresses. `quoted-reference` reports quotes in them.

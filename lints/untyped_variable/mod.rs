@@ -1,5 +1,8 @@
 //! `untyped-variable`: a Terraform variable without a type.
 
+mod fix;
+mod uses;
+
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::terraform::model::SymbolKind;
@@ -10,11 +13,14 @@ declare_lint! {
     group: Style,
     summary: "variable without a type",
     languages: [Terraform],
+    fix: Unsafe,
     is_self_contained: true,
     passes: [ModulePass(check)],
 }
 
 fn check(context: &ModuleContext<'_>) {
+    context.fix_with(fix::add_fixes);
+
     for declaration in context.module.symbols(SymbolKind::Variable) {
         let Some(variable) = declaration.variable() else { continue };
         if variable.has_type {

@@ -6,7 +6,7 @@ use super::regressions::{ErrorCounts, Regressions};
 use super::{Problem, Project};
 use crate::analysis::CountsErrors;
 use crate::config::{BlankLines, Style};
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::edit::Safety;
 use crate::fmt::{Formatted, Formatter};
 use crate::languages::Form;
@@ -66,7 +66,8 @@ pub(super) struct FixSelection<'a> {
 impl FixSelection<'_> {
     fn includes(self, diagnostic: &Diagnostic) -> bool {
         diagnostic.fix.as_ref().is_some_and(|fix| fix.safety <= self.allowed)
-            && self.lint.is_none_or(|lint| lint == diagnostic.lint)
+            && (self.lint.is_none_or(|lint| lint == diagnostic.lint)
+                || (self.is_migration && diagnostic.assumptions.meet(Assumptions::OLD_SYNTAX)))
     }
 }
 

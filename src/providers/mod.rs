@@ -257,3 +257,8 @@ impl Provider {
 pub(crate) fn is_misspelled(name: &str, known: &str) -> bool {
     name.len().abs_diff(known.len()) <= 2 && similar_name(name, &[known]).is_some()
 }
+
+/// Checks whether `rf` has a schema for the provider with an [`address`].
+pub(crate) fn is_built_in(address: &str) -> bool {
+    !builtin::majors(address).is_empty()
+}

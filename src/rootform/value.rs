@@ -171,6 +171,15 @@ pub fn constraint_fault(text: &str) -> Option<String> {
     None
 }
 
+/// Checks whether the source of a JSON string is a reference or a path without `${…}`, as early versions of the
+/// language wrote them.
+pub(super) fn is_plain_reference(source: &str) -> bool {
+    let Some(text) = source.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) else {
+        return false;
+    };
+    text.contains('.') && attribute_path_fault(&text.replace('-', "_")).is_none()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

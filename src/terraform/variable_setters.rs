@@ -48,6 +48,37 @@ impl<'a> VariableSetters<'a> {
 
     /// Checks whether anything in the repository may set the variable `name`.
     pub(crate) fn may_set(&self, name: &str) -> bool {
+        self.may_set_in_code(name)
+            || self.scripts.may_need(name)
+            || orchestrator(self.files).may_set_variable(self.directory, name, self.files)
+    }
+
+    /// Checks whether a call, a test or a file of values may set a variable.
+    pub(crate) fn may_set_in_code(&self, name: &str) -> bool {
+        self.arguments.0.contains(name)
+            || self.receivers(name).next().is_some()
+            || self.is_in_unread_text(name)
+    }
+
+    /// Like [`Self::may_set_in_code`], without the local calls of the module and its own files of values.
+    pub(crate) fn may_set_elsewhere(&self, name: &str) -> bool {
+        let is_own = |receiver: &Receiver| matches!(receiver, Receiver::Nearest(Some(module)) if module == self.directory);
+        !self.receivers(name).all(is_own) || self.is_in_unread_text(name)
+    }
+
+    /// Checks whether a script or Terragrunt may set a variable. They pass all values as text.
+    pub(crate) fn may_set_as_text(&self, name: &str) -> bool {
+        self.scripts.may_pass(name)
+            || orchestrator(self.files).may_set_variable(self.directory, name, self.files)
+    }
+
+    /// Returns the receivers of the assignments to `name` that may reach this module.
+    fn receivers(&self, name: &str) -> impl Iterator<Item = &Receiver> {
+        let all = self.assignments.by_name.get(name).into_iter().flatten();
+        all.filter(move |receiver| self.may_receive(receiver, name))
+    }
+
+    fn is_in_unread_text(&self, name: &str) -> bool {
         let is_mentioned = |text: &Arc<str>| {
             let has_name = |text: &str| {
                 find_word(text, name).is_some() || text.contains(&format!("TF_VAR_{name}"))
@@ -55,13 +86,7 @@ impl<'a> VariableSetters<'a> {
             // The first search is a fast path that avoids removing the comments.
             has_name(text) && has_name(&without_comments(text))
         };
-        let mut receivers = self.assignments.by_name.get(name).into_iter().flatten();
-
-        self.arguments.0.contains(name)
-            || self.scripts.may_need(name)
-            || receivers.any(|receiver| self.may_receive(receiver, name))
-            || orchestrator(self.files).may_set_variable(self.directory, name, self.files)
-            || self.unread_texts.iter().any(is_mentioned)
+        self.unread_texts.iter().any(is_mentioned)
     }
 
     /// Checks whether a value that is assigned to the variable `name` of `receiver` may reach this module.

@@ -9,7 +9,7 @@ use crate::messages::{invalid_policy, invalid_value};
 use crate::rootform::builtins;
 use crate::rootform::typing::Written;
 use crate::rootform::typing::{Position, Static, assertion};
-use crate::rootform::value::{MAX_ITEMS, MAX_NAME, MAX_TEXT, identifier_fault};
+use crate::rootform::value::{MAX_ITEMS, MAX_NAME, MAX_TEXT, identifier_fault, is_plain_reference};
 use crate::schema;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::schema::removal::element_removal;
@@ -39,8 +39,10 @@ impl<'t> Decoder<'_, 't> {
         });
         let is_alone = attributes.len() == 1 && found.blocks.is_empty();
         for (attribute, diagnostic) in attributes {
-            let is_concept = self.takes(&schema::Value::Reference, attribute.value)
-                && self.text()[attribute.value.span().range()].contains("concept.");
+            let source = &self.text()[attribute.value.span().range()];
+            let is_reference = self.takes(&schema::Value::Reference, attribute.value)
+                || (self.document.is_json() && is_plain_reference(source));
+            let is_concept = is_reference && source.contains("concept.");
             self.push(if is_concept {
                 self.legacy_attribute(&attribute, "concept", is_alone)
             } else {

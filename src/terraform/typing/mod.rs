@@ -45,7 +45,7 @@ pub(crate) use query::{Position, type_at, type_of};
 pub(crate) use reporter::{InstanceId, Reporter};
 pub(crate) use scenarios::{
     CauseSearch, Evaluation, Plans, Purpose, ScenarioResults, evaluated_callers,
-    failures_with_defaults, values_in_scenarios,
+    failures_with_defaults, known_inputs, values_in_scenarios,
 };
 
 use super::model::{Declaration, Module, ModuleFile, Sources};

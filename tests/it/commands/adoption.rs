@@ -116,7 +116,7 @@ fn lints_report_what_the_rules_report() {
 #[test]
 fn splats_are_only_fixed_without_an_index() {
     let args = ["lint", "--select", "legacy-index", "--fix", "--stdin-filename", "a.tf"];
-    let rest = "b.*.c[0], b.*.c.0, b.*.c /* x */ [0]] }\n";
+    let rest = "b.*.c[0], b.*.c.0[0], b.*.c /* x */ [0]] }\n";
     TestDir::new(&[])
         .pipe(&args, format!("locals {{ a = [b.*.c.d, {rest}"))
         .out(&format!("locals {{ a = [b[*].c.d, {rest}"));

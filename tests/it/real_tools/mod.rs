@@ -8,6 +8,7 @@ mod migrations;
 mod rename;
 mod safe_fixes;
 mod tools;
+mod typed_variables;
 mod types;
 
 use crate::helpers::program::{Run, TestDir, clean_command, finish};

@@ -69,6 +69,8 @@ const SPELLING: &[&str] = &[
     "invalid-presentation",
     // The old extension only exists for native syntax.
     "legacy-file-name",
+    // Only native syntax has an escape, which shows that `${` is meant as text.
+    "reference-in-string",
     // Only reported if `rf` searches directories.
     "missing-manifest",
     "mixed-line-endings",

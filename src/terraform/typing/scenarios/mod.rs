@@ -44,6 +44,7 @@ use crate::span::Span;
 use crate::terraform::model::{Declaration, Module, Sources};
 use crate::types::Type;
 use calls::Call;
+use foldhash::HashMap;
 use planner::Planner;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -149,4 +150,23 @@ pub(crate) fn values_in_scenarios(
         }
     }
     values
+}
+
+/// Returns for each variable the values that files, calls and Terragrunt units give it. Returns `None` if some of
+/// these were not evaluated. Searches the repository.
+pub(crate) fn known_inputs(
+    typing: &Typing,
+    files: Files<'_>,
+) -> Option<HashMap<DeclarationId, Vec<Type>>> {
+    let found = sources::scenarios_of(typing, Purpose::Proof, files);
+    if !found.is_complete || found.omissions.iter().next().is_some() {
+        return None;
+    }
+
+    let mut values: HashMap<_, Vec<Type>> = HashMap::default();
+    let layers = found.scenarios.iter().flat_map(|scenario| &scenario.layers);
+    for given in layers.flat_map(|layer| layer.given.iter()) {
+        values.entry(given.variable).or_default().push(given.value.clone());
+    }
+    Some(values)
 }

@@ -1,0 +1,34 @@
+//! `${…}` in a static string of a Rootform source in JSON, where it is plain text.
+
+use super::NAME;
+use crate::diagnostic::Diagnostic;
+use crate::rootform::passes::Source;
+use crate::syntax::document::ValueRef;
+
+/// The static strings that can have any text. In all others, `${` is an error.
+const FREE_TEXTS: [&str; 4] = ["description", "message", "prefix", "type"];
+
+pub(super) fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
+    if !source.document.is_json() {
+        return;
+    }
+
+    for body in source.bodies() {
+        for (attribute, _) in body.attributes() {
+            let name = &*attribute.name.text;
+            if FREE_TEXTS.contains(&name)
+                && let ValueRef::Json(value) = attribute.value
+                && let Some(string) = value.as_string()
+                && let Some((_, rest)) = string.value(source.document.text()).split_once("${")
+                && rest.contains('}')
+            {
+                let message = format!("`${{…}}` in `{name}` is not evaluated");
+                out.push(
+                    Diagnostic::new(NAME, value.span, message)
+                        .label("in JSON, this is plain text")
+                        .help("write the resulting text"),
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,7 @@
+variable "region" {
+  default = "eu-west-1"
+}
+
+output "region" {
+  value = var.region
+}

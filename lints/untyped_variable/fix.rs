@@ -1,0 +1,102 @@
+//! The fix that gives a variable the type of its default.
+
+use super::uses::{Primitive, Uses, Verdict};
+use crate::diagnostic::UnitDiagnostic;
+use crate::edit::{Edit, Fix};
+use crate::source::text::line_break;
+use crate::span::Span;
+use crate::syntax::document::{Document, Node};
+use crate::syntax::literal::is_trivia;
+use crate::terraform::pass::ModuleContext;
+use crate::terraform::typing::known_inputs;
+use crate::terraform::variable_setters::VariableSetters;
+use crate::types::Type;
+use crate::version::Release;
+use std::cell::LazyCell;
+
+/// The first release with types that are not quoted.
+const TYPE_EXPRESSIONS: Release = Release::new(0, 12);
+
+pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
+    let (module, typing) = (context.module, context.typing());
+    if module.may_be_overridden() || !typing.is_complete() || typing.has_invalid_reference() {
+        return;
+    }
+
+    // The first searches the module, and the others the repository.
+    let uses = LazyCell::new(|| Uses::of(context));
+    let inputs = LazyCell::new(|| known_inputs(typing, context.files()));
+    let setters = LazyCell::new(|| VariableSetters::of(&module.directory, context.files()));
+    let is_too_old = LazyCell::new(|| context.toolchain().is_before(TYPE_EXPRESSIONS));
+
+    for UnitDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
+        let Some(variable) = context.declaration_at(*file, diagnostic.span) else { continue };
+        let Some(default) = typing.default_of(variable) else { continue };
+        let Some(primitive) = Primitive::of(default) else { continue };
+        let name = variable.symbol.name();
+        if !variable.overrides.is_empty()
+            || !variable.alternatives.is_empty()
+            || module.may_hide(&[name])
+        {
+            continue;
+        }
+
+        let Some(verdict) = uses.as_ref().map(|uses| uses.judge(variable.id, primitive)) else {
+            return;
+        };
+        if verdict == Verdict::Against || *is_too_old {
+            continue;
+        }
+
+        // Text from a script or from Terragrunt stays a string unless the variable has a type.
+        let Some(inputs) = &*inputs else { return };
+        let values = inputs.get(&variable.id).map_or(&[][..], Vec::as_slice);
+        let has_unknown_input = if values.is_empty() {
+            setters.may_set_in_code(name)
+        } else {
+            setters.may_set_elsewhere(name)
+        };
+        let do_inputs_agree =
+            values.iter().all(|value| value.is_null() || Primitive::of(value) == Some(primitive))
+                && !has_unknown_input
+                && (primitive == Primitive::String || !setters.may_set_as_text(name));
+
+        // An empty string often stands for "not set", whatever the type is.
+        let is_evidence = |value: &Type| !value.is_null() && value.as_str() != Some("");
+        let is_shown = verdict == Verdict::For || values.iter().chain([default]).any(is_evidence);
+
+        let line = format!("type = {}", primitive.keyword());
+        if do_inputs_agree
+            && is_shown
+            && let Some(block) = context.sources().nodes(variable).next()
+            && let Some(edits) = insert_before_default(block, &line)
+        {
+            diagnostic.set_fix(Fix::risky(format!("add `{line}`"), edits));
+        }
+    }
+}
+
+/// Returns the edits that add an attribute above the `default` of a block, and above the comments of that.
+fn insert_before_default(block: Node<'_>, attribute: &str) -> Option<Vec<Edit>> {
+    let Document::Native { text, tokens, .. } = block.document() else { return None };
+    let default = block.attribute("default")?.extent();
+    let line_break = line_break(text);
+
+    let before = &tokens[..tokens.partition_point(|token| token.span.start < default.start)];
+    let previous = before.iter().rposition(|token| !is_trivia(token.kind))?;
+    if let Some(line_end) = before[previous..].iter().find(|token| token.kind.ends_line()) {
+        let line = text[..default.start as usize].rsplit('\n').next()?;
+        let indent = &line[..line.len() - line.trim_start().len()];
+        return Some(vec![Edit::insert(
+            line_end.span.end as usize,
+            format!("{indent}{attribute}{line_break}"),
+        )]);
+    }
+
+    // A block in one line can only have one attribute.
+    let opening = Span { start: before[previous].span.end, end: default.start };
+    let closing = Span { start: default.end, end: block.extent().end - 1 };
+    let has_comment = [opening, closing].iter().any(|gap| !text[gap.range()].trim().is_empty());
+    let start = format!("{line_break}  {attribute}{line_break}  ");
+    (!has_comment).then(|| vec![Edit::replace(opening, start), Edit::replace(closing, line_break)])
+}

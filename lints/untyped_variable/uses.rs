@@ -1,0 +1,327 @@
+//! What the uses of a variable say about its type.
+//!
+//! A type converts the inputs. So a use is against it if it can tell `1` from `"1"`, or needs another type.
+
+use crate::id::{DeclarationId, FileId};
+use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::parse::{step_name, unwrapped};
+use crate::terraform::model::SymbolKind;
+use crate::terraform::pass::ModuleContext;
+use crate::terraform::typing::FUNCTIONS;
+use crate::types::{Property, Shape, Type};
+use foldhash::{HashMap, HashSet};
+use hcl_edit::expr::{
+    BinaryOp, BinaryOperator, Expression, FuncCall, ObjectKey, Traversal, TraversalOperator,
+    UnaryOperator,
+};
+use hcl_edit::template::{IfTemplateExpr, Interpolation};
+use hcl_edit::visit::{Visit, visit_expr};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Primitive {
+    String,
+    Number,
+    Bool,
+}
+
+impl Primitive {
+    pub(super) fn of(value: &Type) -> Option<Self> {
+        match value.shape() {
+            Shape::String(_) => Some(Self::String),
+            Shape::Number(_) => Some(Self::Number),
+            Shape::Bool(_) => Some(Self::Bool),
+            _ => None,
+        }
+    }
+
+    pub(super) const fn keyword(self) -> &'static str {
+        match self {
+            Self::String => "string",
+            Self::Number => "number",
+            Self::Bool => "bool",
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Verdict {
+    For,
+    Neutral,
+    Against,
+}
+
+/// What the place of an expression does with its value.
+#[derive(Clone, Copy)]
+enum Usage {
+    /// It takes any value, as an output does.
+    Any,
+    /// It makes any primitive value a part of a string.
+    Text,
+    Needs(Primitive),
+    ComparedWith(Primitive),
+    /// It needs a collection.
+    Collection,
+    /// The type may show in the result, also that of each part, as with `jsonencode`.
+    Encoded,
+    /// It is the value of a local value.
+    Local(DeclarationId),
+    /// It is a part of a collection in a local value.
+    InLocal(DeclarationId),
+}
+
+impl Usage {
+    fn of_target(target: &Type) -> Self {
+        match Primitive::of(target) {
+            Some(primitive) => Self::Needs(primitive),
+            None if target.is_unknown() => Self::Any,
+            None => Self::Collection,
+        }
+    }
+
+    /// Returns the usage of the elements of a collection with this usage.
+    const fn of_parts(self) -> Self {
+        match self {
+            Self::Local(local) | Self::InLocal(local) => Self::InLocal(local),
+            Self::Encoded | Self::ComparedWith(_) => Self::Encoded,
+            _ => Self::Any,
+        }
+    }
+}
+
+/// The usages of each variable and local value of a module.
+#[derive(Default)]
+pub(super) struct Uses(HashMap<DeclarationId, Vec<Usage>>);
+
+impl Uses {
+    /// Returns `None` if a use may be in code that has no tree.
+    pub(super) fn of(context: &ModuleContext<'_>) -> Option<Self> {
+        let mut uses = Self::default();
+        for (file, _) in context.module.configuration() {
+            let mut pending: Vec<Node<'_>> = context.sources().top_level(file).collect();
+            while let Some(item) = pending.pop() {
+                if !item.has_name_in_code("var") && !item.has_name_in_code("local") {
+                    continue;
+                }
+                if item.is_json() {
+                    return None;
+                }
+
+                if item.is_block() {
+                    pending.extend(item.items().iter());
+                } else {
+                    let tree = &item.tree()?;
+                    let usage = usage_of_attribute(item, context);
+                    Search { context, file, tree, usage, uses: &mut uses }
+                        .visit_expr(tree.expression());
+                }
+            }
+        }
+        Some(uses)
+    }
+
+    /// Compares a type with the uses of a variable, also with those through local values.
+    pub(super) fn judge(&self, variable: DeclarationId, primitive: Primitive) -> Verdict {
+        let mut verdict = Verdict::Neutral;
+        let mut seen = HashSet::default();
+        let mut pending = vec![(variable, false)];
+        while let Some((id, is_part)) = pending.pop() {
+            if !seen.insert((id, is_part)) {
+                continue;
+            }
+
+            for usage in self.0.get(&id).into_iter().flatten() {
+                match if is_part { usage.of_parts() } else { *usage } {
+                    Usage::Local(local) => pending.push((local, false)),
+                    Usage::InLocal(local) => pending.push((local, true)),
+                    Usage::Needs(other) | Usage::ComparedWith(other) if other != primitive => {
+                        return Verdict::Against;
+                    }
+                    Usage::Collection | Usage::Encoded => return Verdict::Against,
+                    Usage::Needs(_) | Usage::Text => verdict = Verdict::For,
+                    Usage::Any | Usage::ComparedWith(_) => {}
+                }
+            }
+        }
+        verdict
+    }
+}
+
+fn usage_of_attribute(attribute: Node<'_>, context: &ModuleContext<'_>) -> Usage {
+    if let Some(argument) = context.schema_of_argument(attribute) {
+        return Usage::of_target(&argument.constraint());
+    }
+
+    let owner = context.declaration_at(attribute.file, attribute.name_span());
+    if let Some(local) = owner.filter(|owner| owner.symbol.kind == SymbolKind::Local) {
+        return Usage::Local(local.first);
+    }
+
+    let called = owner.and_then(|owner| context.interface().called(owner));
+    match (&*attribute.name(), called) {
+        ("count", _) => Usage::Needs(Primitive::Number),
+        ("for_each", _) => Usage::Collection,
+        (name, Some(called)) => called.variable_type(name).map_or(Usage::Any, Usage::of_target),
+        ("condition", None) => Usage::Needs(Primitive::Bool),
+        _ => Usage::Any,
+    }
+}
+
+/// The search in one value.
+struct Search<'a> {
+    context: &'a ModuleContext<'a>,
+    file: FileId,
+    tree: &'a ValueTree<'a>,
+    /// The usage of the expression that is visited next.
+    usage: Usage,
+    uses: &'a mut Uses,
+}
+
+impl Search<'_> {
+    fn visit_as(&mut self, expression: &Expression, usage: Usage) {
+        let outer = std::mem::replace(&mut self.usage, usage);
+        self.visit_expr(expression);
+        self.usage = outer;
+    }
+
+    fn type_of(&self, expression: &Expression) -> Type {
+        self.context.type_at(self.file, self.tree.span_of(expression))
+    }
+
+    /// Returns the usage of a value that is compared with `other`.
+    fn compared_with(other: &Type) -> Usage {
+        match Primitive::of(other) {
+            _ if other.is_null() => Usage::Any,
+            Some(primitive) => Usage::ComparedWith(primitive),
+            None => Usage::Encoded,
+        }
+    }
+
+    /// Records the variable or the local value that a traversal starts with.
+    fn record(&mut self, traversal: &Traversal, usage: Usage) -> Option<()> {
+        let kind = match traversal.expr.as_variable()?.as_str() {
+            "var" => SymbolKind::Variable,
+            "local" => SymbolKind::Local,
+            _ => return None,
+        };
+        let (name, steps) = traversal.operators.split_first()?;
+        let declaration = self.context.module.named(kind, &[step_name(name)?])?;
+
+        let usages = self.uses.0.entry(declaration.id).or_default();
+        usages.push(usage);
+        if !steps.is_empty() {
+            usages.push(Usage::Collection);
+        }
+        Some(())
+    }
+}
+
+impl Visit for Search<'_> {
+    fn visit_expr(&mut self, node: &Expression) {
+        let usage = self.usage;
+        match unwrapped(node) {
+            Expression::Conditional(choice) => {
+                self.visit_as(&choice.cond_expr, Usage::Needs(Primitive::Bool));
+                for (branch, other) in [
+                    (&choice.true_expr, &choice.false_expr),
+                    (&choice.false_expr, &choice.true_expr),
+                ] {
+                    // Both branches need one type.
+                    let other = self.type_of(other);
+                    let is_collection = other.is_sequence() || other.is_keyed();
+                    if is_collection && let Expression::Traversal(reference) = unwrapped(branch) {
+                        self.record(reference, Usage::Collection);
+                    }
+                    self.visit_as(branch, usage);
+                }
+            }
+            Expression::UnaryOp(operation) => {
+                let is_not = *operation.operator == UnaryOperator::Not;
+                self.visit_as(
+                    &operation.expr,
+                    Usage::Needs(if is_not { Primitive::Bool } else { Primitive::Number }),
+                );
+            }
+            Expression::ForExpr(each) => {
+                // Its elements are not followed, so they may be encoded.
+                self.visit_as(&each.intro.collection_expr, Usage::Encoded);
+                each.key_expr.iter().for_each(|key| self.visit_as(key, Usage::Text));
+                self.visit_as(&each.value_expr, usage.of_parts());
+                each.cond
+                    .iter()
+                    .for_each(|filter| self.visit_as(&filter.expr, Usage::Needs(Primitive::Bool)));
+            }
+            inner @ (Expression::Array(_) | Expression::Object(_)) => {
+                self.usage = usage.of_parts();
+                visit_expr(self, inner);
+            }
+            inner @ (Expression::StringTemplate(_) | Expression::HeredocTemplate(_)) => {
+                self.usage = Usage::Encoded;
+                visit_expr(self, inner);
+            }
+            inner => visit_expr(self, inner),
+        }
+        self.usage = usage;
+    }
+
+    fn visit_traversal(&mut self, node: &Traversal) {
+        self.record(node, self.usage);
+        self.visit_as(&node.expr, Usage::Encoded);
+        for step in &node.operators {
+            if let TraversalOperator::Index(key) = step.value() {
+                self.visit_as(key, Usage::Any);
+            }
+        }
+    }
+
+    fn visit_binary_op(&mut self, node: &BinaryOp) {
+        for (operand, other) in [(&node.lhs_expr, &node.rhs_expr), (&node.rhs_expr, &node.lhs_expr)]
+        {
+            let usage = match *node.operator {
+                BinaryOperator::Eq | BinaryOperator::NotEq => {
+                    Self::compared_with(&self.type_of(other))
+                }
+                BinaryOperator::And | BinaryOperator::Or => Usage::Needs(Primitive::Bool),
+                _ => Usage::Needs(Primitive::Number),
+            };
+            self.visit_as(operand, usage);
+        }
+    }
+
+    fn visit_func_call(&mut self, node: &FuncCall) {
+        let is_plain = !node.name.is_namespaced() && !node.args.expand_final();
+        let function = FUNCTIONS.get(&node.name.name).filter(|_| is_plain);
+        for (position, argument) in node.args.iter().enumerate() {
+            let parameter = function.and_then(|function| function.parameter(position));
+            let usage = match (node.name.name.as_str(), position, parameter) {
+                (_, _, Some(parameter)) if !parameter.of.is_open() => {
+                    Usage::of_target(&parameter.of)
+                }
+                ("format" | "tostring", ..) => Usage::Text,
+                ("can", ..) => Usage::Any,
+                ("contains", 1, _) => node.args.get(0).map_or(Usage::Encoded, |list| {
+                    Self::compared_with(&self.type_of(list).element())
+                }),
+                ("lookup", 2, _) => self.usage,
+                ("merge" | "concat", ..) if !unwrapped(argument).is_traversal() => self.usage,
+                (name, ..) if is_plain && FUNCTIONS.is(name, Property::Passing) => self.usage,
+                _ => Usage::Encoded,
+            };
+            self.visit_as(argument, usage);
+        }
+    }
+
+    fn visit_object_key(&mut self, node: &ObjectKey) {
+        if let ObjectKey::Expression(key) = node {
+            self.visit_as(key, Usage::Text);
+        }
+    }
+
+    fn visit_interpolation(&mut self, node: &Interpolation) {
+        self.visit_as(&node.expr, Usage::Text);
+    }
+
+    fn visit_if_template_expr(&mut self, node: &IfTemplateExpr) {
+        self.visit_as(&node.cond_expr, Usage::Needs(Primitive::Bool));
+        self.visit_template(&node.template);
+    }
+}

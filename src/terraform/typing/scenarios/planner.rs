@@ -431,8 +431,9 @@ impl<'m> Planner<'m> {
         });
 
         let count = instances.as_ref().and_then(Instances::count);
-        self.states[block.id].has_instances =
-            count.map(|count| count > 0).or(self.is_guarded_by_caller(block).then_some(true));
+        self.states[block.id].has_instances = count
+            .map(|count| count > 0)
+            .or(self.is_guarded_by_caller(block, visit.scenario).then_some(true));
         if count > Some(MAX_EVALUATIONS) {
             self.with_skipped_instances.insert(&block.symbol.address);
         }
@@ -445,7 +446,11 @@ impl<'m> Planner<'m> {
     }
 
     /// Checks whether the repetition of a block uses an input that the call has tested in its own repetition.
-    fn is_guarded_by_caller(&self, block: &Declaration) -> bool {
+    fn is_guarded_by_caller(&self, block: &Declaration, scenario: &Scenario) -> bool {
+        if !scenario.has_repeated_call() {
+            return false;
+        }
+
         let is_guarded = |value: &Option<Type>| {
             value.as_ref().is_some_and(|value| value.marks().has(Marks::GUARD))
         };

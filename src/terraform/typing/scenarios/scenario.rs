@@ -106,6 +106,13 @@ impl Scenario {
         given.any(|given| given.value.marks().has(Marks::SENSITIVE))
     }
 
+    /// Checks whether one of the calls that lead to this run has `count` or `for_each`.
+    pub(super) fn has_repeated_call(&self) -> bool {
+        let innermost = self.layers.last().and_then(|layer| layer.call.as_ref());
+        let mut calls = std::iter::successors(innermost, |call| call.layers.last()?.call.as_ref());
+        calls.any(|call| call.block().repetition.is_some())
+    }
+
     /// Checks whether both have the same values, wherever these are written.
     pub(super) fn has_same_inputs(&self, other: &Self) -> bool {
         let [own, others] = [self, other].map(|scenario| {

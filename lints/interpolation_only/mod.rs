@@ -52,6 +52,8 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
         if !is_whole_value(text, before, wrapper, after) {
             if language.semantics == Semantics::Terraform {
                 out.push(in_key_or_operand(wrapper, after));
+            } else if language.name == "terragrunt" {
+                out.extend(Some(in_key_or_operand(wrapper, after)).filter(|key| key.fix.is_some()));
             }
             continue;
         }

@@ -9,6 +9,7 @@ use crate::providers::{address, is_built_in};
 use crate::source::text::line_break;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
+use crate::syntax::literal::trimmed;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{ModuleFile, Role};
 use crate::terraform::pass::{ModuleContext, ModulePass};
@@ -116,22 +117,24 @@ fn add_sources(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
 
 /// Returns the edits that add a `source` to an entry, which is a version or an object.
 fn with_source(entry: Node<'_>, source: &str) -> Option<Vec<Edit>> {
-    let ValueRef::Native([first, second, ..]) = entry.value()? else { return None };
+    let ValueRef::Native(tokens) = entry.value()? else { return None };
+    let [first, second, ..] = trimmed(tokens) else { return None };
     let text = entry.document().text();
     let line = text[..entry.name_span().start as usize].rsplit('\n').next()?;
     let indent = &line[..line.len() - line.trim_start().len()];
+    let inner = format!("{indent}{}", if indent.ends_with('\t') { "\t" } else { "  " });
     let line_break = line_break(text);
 
     let after =
         |token: &Token, text: String| Some(vec![Edit::insert(token.span.end as usize, text)]);
     match (first.kind, second.kind) {
         (TokenKind::OpenQuote, _) => {
-            let start = format!("{{{line_break}{indent}  {source}{line_break}{indent}  version = ");
+            let start = format!("{{{line_break}{inner}{source}{line_break}{inner}version = ");
             Some(Edit::around(entry.value_span(), start, format!("{line_break}{indent}}}")).into())
         }
         (TokenKind::OpenBrace, TokenKind::CloseBrace) => after(first, format!(" {source} ")),
         (TokenKind::OpenBrace, next) if next.ends_line() => {
-            after(second, format!("{indent}  {source}{line_break}"))
+            after(second, format!("{inner}{source}{line_break}"))
         }
         (TokenKind::OpenBrace, _) => after(first, format!(" {source},")),
         _ => None,

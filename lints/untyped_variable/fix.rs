@@ -48,7 +48,6 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
             continue;
         }
 
-        // Text from a script or from Terragrunt stays a string unless the variable has a type.
         let Some(inputs) = &*inputs else { return };
         let values = inputs.get(&variable.id).map_or(&[][..], Vec::as_slice);
         let has_unknown_input = if values.is_empty() {
@@ -56,13 +55,16 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
         } else {
             setters.may_set_elsewhere(name)
         };
+
+        // A type also changes `null`, which then converts the other arguments of `coalesce`. And text from a
+        // script or from Terragrunt only stays a string without one.
         let do_inputs_agree =
-            values.iter().all(|value| value.is_null() || Primitive::of(value) == Some(primitive))
+            values.iter().all(|value| !value.is_null() && Primitive::of(value) == Some(primitive))
                 && !has_unknown_input
                 && (primitive == Primitive::String || !setters.may_set_as_text(name));
 
         // An empty string often stands for "not set", whatever the type is.
-        let is_evidence = |value: &Type| !value.is_null() && value.as_str() != Some("");
+        let is_evidence = |value: &Type| value.as_str() != Some("");
         let is_shown = verdict == Verdict::For || values.iter().chain([default]).any(is_evidence);
 
         let line = format!("type = {}", primitive.keyword());

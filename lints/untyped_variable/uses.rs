@@ -227,9 +227,12 @@ impl Visit for Search<'_> {
                 ] {
                     // Both branches need one type.
                     let other = self.type_of(other);
-                    let is_collection = other.is_sequence() || other.is_keyed();
-                    if is_collection && let Expression::Traversal(reference) = unwrapped(branch) {
-                        self.record(reference, Usage::Collection);
+                    let unified = match Usage::of_target(&other) {
+                        Usage::Needs(primitive) => Usage::ComparedWith(primitive),
+                        usage => usage,
+                    };
+                    if let Expression::Traversal(reference) = unwrapped(branch) {
+                        self.record(reference, unified);
                     }
                     self.visit_as(branch, usage);
                 }

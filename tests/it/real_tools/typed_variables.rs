@@ -9,7 +9,7 @@ const DEFAULTS: [&str; 7] = ["\"\"", "\"a\"", "\"1\"", "\"true\"", "1", "1.5", "
 const INPUTS: [&str; 8] = ["", "\"b\"", "\"01\"", "\"false\"", "2", "false", "null", "[\"a\"]"];
 
 /// Expressions in which `V` is the variable.
-const USES: [&str; 12] = [
+const USES: [&str; 14] = [
     "V",
     "\"x-${V}\"",
     "V == 1",
@@ -20,6 +20,8 @@ const USES: [&str; 12] = [
     "upper(V)",
     "jsonencode({ a = V })",
     "length(V)",
+    "coalesce(V, 5)",
+    "V == null ? true : V",
     "{ \"${V}\" = 1 }",
     "[{ a = [V] }].*.a.0",
 ];

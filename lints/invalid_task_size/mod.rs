@@ -73,10 +73,9 @@ fn check_instance(task: &Instance<'_>, context: &ModuleContext<'_>) {
     else {
         return;
     };
-    let shown_units = cpu.shown(units);
     if *offered_units != units {
-        let message = format!("Fargate has no tasks with {shown_units} CPU units");
-        let help = format!("the next larger size has {}", cpu.shown(offered_units));
+        let message = format!("Fargate has no tasks with {units} CPU units");
+        let help = format!("the next larger size has {offered_units}");
         return context.report_value(&cpu, Diagnostic::new(NAME, cpu.span, message).help(help));
     }
 
@@ -84,10 +83,8 @@ fn check_instance(task: &Instance<'_>, context: &ModuleContext<'_>) {
         && let Some(size) = whole_number(&memory)
         && !offered_memory.allows(size)
     {
-        let message = format!(
-            "Fargate has no tasks with {shown_units} CPU units and {} MiB of memory",
-            memory.shown(size)
-        );
+        let message =
+            format!("Fargate has no tasks with {units} CPU units and {size} MiB of memory");
         let diagnostic = Diagnostic::new(NAME, memory.span, message).help(offered_memory.help());
         context.report_values(&[&memory, &cpu], diagnostic);
     }

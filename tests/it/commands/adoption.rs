@@ -257,3 +257,15 @@ fn lint_hooks_match_the_json_files_of_all_languages() {
         assert!(pattern.is_match(name), "{name}");
     }
 }
+
+#[test]
+fn format_hooks_match_only_the_json_files_that_are_formatted() {
+    let hooks = include_str!("../../../.pre-commit-hooks.yaml").split("id: rf-fmt").skip(1);
+    let patterns: Vec<_> =
+        hooks.filter_map(|hook| hook.split_once("files: ")?.1.lines().next()).collect();
+    assert_eq!(patterns, [patterns[0]; 2]);
+
+    let pattern = regex::Regex::new(patterns[0]).unwrap();
+    assert!(pattern.is_match("dialect.rf.json") && pattern.is_match("settings.hcl.json"));
+    assert!(!pattern.is_match("package.json"));
+}

@@ -6,7 +6,7 @@ use crate::edit::{Edit, Fix, Safety};
 use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::providers::{address, is_built_in};
-use crate::source::text::line_break;
+use crate::source::text::{indent_at, line_break};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::literal::trimmed;
@@ -120,8 +120,7 @@ fn with_source(entry: Node<'_>, source: &str) -> Option<Vec<Edit>> {
     let ValueRef::Native(tokens) = entry.value()? else { return None };
     let [first, second, ..] = trimmed(tokens) else { return None };
     let text = entry.document().text();
-    let line = text[..entry.name_span().start as usize].rsplit('\n').next()?;
-    let indent = &line[..line.len() - line.trim_start().len()];
+    let indent = indent_at(text, entry.name_span().start);
     let inner = format!("{indent}{}", if indent.ends_with('\t') { "\t" } else { "  " });
     let line_break = line_break(text);
 

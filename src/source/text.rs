@@ -195,6 +195,13 @@ pub(crate) fn line_break(text: &str) -> &'static str {
     first.unwrap_or(LineEnding::Lf).as_str()
 }
 
+/// Returns the spaces and tabs at the start of the line that contains `offset`.
+pub(crate) fn indent_at(text: &str, offset: u32) -> &str {
+    let start = text[..offset as usize].rfind('\n').map_or(0, |line_end| line_end + 1);
+    let line = &text[start..];
+    &line[..line.len() - line.trim_start_matches([' ', '\t']).len()]
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

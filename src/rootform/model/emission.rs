@@ -13,6 +13,7 @@ use crate::rootform::typing::{PathPosition, Position, Static};
 use crate::schema;
 use crate::schema::match_body::BodyContents;
 use crate::schema::removal::element_removal;
+use crate::source::text::indent_at;
 use crate::syntax::comments::with_comments;
 use crate::syntax::document::{Block, Document};
 use crate::syntax::duplicates::for_each_twice;
@@ -96,7 +97,7 @@ impl<'t> Decoder<'_, 't> {
         let order = ["as", "to", "via", "on_null"];
         let before = order.iter().rev().find_map(|name| found.attribute(name))?;
         let text = self.text();
-        let indent = self.indent(before.span);
+        let indent = indent_at(self.text(), before.span.start);
         match self.document {
             Document::Json { .. } => {
                 let property = |name| format!(",\n{indent}\"{name}\": \"indeterminate\"");

@@ -5,8 +5,7 @@ use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
 use crate::messages::legacy_syntax;
 use crate::schema::removal::removal;
-use crate::source::text::line_break;
-use crate::span::Span;
+use crate::source::text::{indent_at, line_break};
 use crate::syntax::comments::with_comments;
 use crate::syntax::document::{Attribute, Block, BodyRef, Document, ValueRef};
 use crate::syntax::literal::{is_trivia, quoted, trimmed};
@@ -109,18 +108,10 @@ impl<'t> Decoder<'_, 't> {
                 }
                 let name = &attribute.name.text;
                 let line = line_break(text);
-                let indent = self.indent(attribute.span);
+                let indent = indent_at(self.text(), attribute.span.start);
                 let block = format!("{name} {{{line}{indent}  {inner} = {source}{line}{indent}}}");
                 Some(Edit::replace(attribute.span, block))
             }
         }
-    }
-
-    /// Returns the indentation of the line that contains the start of `span`.
-    pub(super) fn indent(&self, span: Span) -> &'t str {
-        let text = self.text();
-        let start = text[..span.start as usize].rfind('\n').map_or(0, |n| n + 1);
-        let line = &text[start..];
-        &line[..line.len() - line.trim_start_matches([' ', '\t']).len()]
     }
 }

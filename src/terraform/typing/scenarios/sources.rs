@@ -161,6 +161,8 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
         }
     }
 
+    // Without steps, the validations of the remaining inputs were not evaluated.
+    found.is_complete &= !reader.budget.is_exhausted();
     found.checked_files = reader.checked_files;
     found.add_calls(module, purpose, files);
     if found.scenarios.is_empty() {
@@ -191,6 +193,7 @@ fn layer_of(inputs: &Inputs, reader: &ValueReader<'_>) -> Layer {
     let ValueReader { typing, files, ref budget, .. } = *reader;
     let interface = &typing.interface;
     let sources = Sources::new(&interface.module, files);
+    let is_confidential = files.is_confidential(&inputs.path);
 
     let mut given = Vec::new();
     for input in &inputs.values {
@@ -204,7 +207,7 @@ fn layer_of(inputs: &Inputs, reader: &ValueReader<'_>) -> Layer {
         let constraint = if is_untyped { &Type::STRING } else { &target.constraint };
 
         let value = convert_environment_value(&input.value, constraint).unwrap_or(Type::UNKNOWN);
-        let is_secret = files.is_confidential(&inputs.path) || interface.is_secret(variable);
+        let is_secret = is_confidential || interface.is_secret(variable);
         let value = if is_secret { value.hidden() } else { value };
 
         let (name_span, value_span) = (input.name_span, input.value_span);

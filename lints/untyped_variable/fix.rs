@@ -3,12 +3,13 @@
 use super::uses::{Primitive, Uses, Verdict};
 use crate::diagnostic::UnitDiagnostic;
 use crate::edit::{Edit, Fix};
-use crate::source::text::line_break;
+use crate::source::text::{indent_at, line_break};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::literal::is_trivia;
+use crate::terraform::model::Declaration;
 use crate::terraform::pass::ModuleContext;
-use crate::terraform::typing::known_inputs;
+use crate::terraform::typing::{KnownInputs, known_inputs};
 use crate::terraform::variable_setters::VariableSetters;
 use crate::types::Type;
 use crate::version::Release;
@@ -33,15 +34,14 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
         let Some(variable) = context.declaration_at(*file, diagnostic.span) else { continue };
         let Some(default) = typing.default_of(variable) else { continue };
         let Some(primitive) = Primitive::of(default) else { continue };
-        let name = variable.symbol.name();
         if !variable.overrides.is_empty()
             || !variable.alternatives.is_empty()
-            || module.may_hide(&[name])
+            || module.may_hide(&[variable.symbol.name()])
         {
             continue;
         }
 
-        let Some(verdict) = uses.as_ref().map(|uses| uses.judge(variable.id, primitive)) else {
+        let Some(verdict) = uses.as_ref().map(|uses| uses.verdict(variable.id, primitive)) else {
             return;
         };
         if verdict == Verdict::Against || *is_too_old {
@@ -49,33 +49,44 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
         }
 
         let Some(inputs) = &*inputs else { return };
-        let values = inputs.get(&variable.id).map_or(&[][..], Vec::as_slice);
-        let has_unknown_input = if values.is_empty() {
-            setters.may_set_in_code(name)
-        } else {
-            setters.may_set_elsewhere(name)
-        };
-
-        // A type also changes `null`, which then converts the other arguments of `coalesce`. And text from a
-        // script or from Terragrunt only stays a string without one.
-        let do_inputs_agree =
-            values.iter().all(|value| !value.is_null() && Primitive::of(value) == Some(primitive))
-                && !has_unknown_input
-                && (primitive == Primitive::String || !setters.may_set_as_text(name));
+        if !do_inputs_agree(variable, primitive, inputs, &setters) {
+            continue;
+        }
 
         // An empty string often stands for "not set", whatever the type is.
         let is_evidence = |value: &Type| value.as_str() != Some("");
-        let is_shown = verdict == Verdict::For || values.iter().chain([default]).any(is_evidence);
+        let has_evidence =
+            verdict == Verdict::For || inputs.of(variable).iter().chain([default]).any(is_evidence);
 
         let line = format!("type = {}", primitive.keyword());
-        if do_inputs_agree
-            && is_shown
+        if has_evidence
             && let Some(block) = context.sources().nodes(variable).next()
             && let Some(edits) = insert_before_default(block, &line)
         {
             diagnostic.set_fix(Fix::risky(format!("add `{line}`"), edits));
         }
     }
+}
+
+/// Checks whether a type leaves all inputs that the repository gives to a variable as they are.
+fn do_inputs_agree(
+    variable: &Declaration,
+    primitive: Primitive,
+    inputs: &KnownInputs,
+    setters: &VariableSetters<'_>,
+) -> bool {
+    let (name, values) = (variable.symbol.name(), inputs.of(variable));
+    let has_unknown_input = if values.is_empty() {
+        setters.may_set_in_code(name)
+    } else {
+        setters.may_set_outside(name, &inputs.paths)
+    };
+
+    // A type also changes `null`, which then converts the other arguments of `coalesce`. And text from a
+    // script or from Terragrunt only stays a string without one.
+    !has_unknown_input
+        && values.iter().all(|value| !value.is_null() && Primitive::of(value) == Some(primitive))
+        && (primitive == Primitive::String || !setters.may_set_as_text(name))
 }
 
 /// Returns the edits that add an attribute above the `default` of a block, and above the comments of that.
@@ -87,8 +98,7 @@ fn insert_before_default(block: Node<'_>, attribute: &str) -> Option<Vec<Edit>> 
     let before = &tokens[..tokens.partition_point(|token| token.span.start < default.start)];
     let previous = before.iter().rposition(|token| !is_trivia(token.kind))?;
     if let Some(line_end) = before[previous..].iter().find(|token| token.kind.ends_line()) {
-        let line = text[..default.start as usize].rsplit('\n').next()?;
-        let indent = &line[..line.len() - line.trim_start().len()];
+        let indent = indent_at(text, default.start);
         return Some(vec![Edit::insert(
             line_end.span.end as usize,
             format!("{indent}{attribute}{line_break}"),

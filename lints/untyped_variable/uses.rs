@@ -120,7 +120,7 @@ impl Uses {
     }
 
     /// Compares a type with the uses of a variable, also with those through local values.
-    pub(super) fn judge(&self, variable: DeclarationId, primitive: Primitive) -> Verdict {
+    pub(super) fn verdict(&self, variable: DeclarationId, primitive: Primitive) -> Verdict {
         let mut verdict = Verdict::Neutral;
         let mut seen = HashSet::default();
         let mut pending = vec![(variable, false)];
@@ -159,8 +159,12 @@ fn usage_of_attribute(attribute: Node<'_>, context: &ModuleContext<'_>) -> Usage
     let called = owner.and_then(|owner| context.interface().called(owner));
     match (&*attribute.name(), called) {
         ("count", _) => Usage::Needs(Primitive::Number),
-        ("for_each", _) => Usage::Collection,
-        (name, Some(called)) => called.variable_type(name).map_or(Usage::Any, Usage::of_target),
+        // Neither `each` nor the uses in a called module are followed, so they may encode the value.
+        ("for_each", _) => Usage::Encoded,
+        (name, Some(called)) => {
+            let converted_to = called.variable_type(name).filter(|target| !target.is_open());
+            converted_to.map_or(Usage::Encoded, Usage::of_target)
+        }
         ("condition", None) => Usage::Needs(Primitive::Bool),
         _ => Usage::Any,
     }

@@ -13,6 +13,7 @@ use crate::languages::{FileType, Semantics};
 use crate::syntax::comments::without_comments;
 use crate::text::find_word;
 use foldhash::{HashMap, HashSet};
+use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -60,10 +61,13 @@ impl<'a> VariableSetters<'a> {
             || self.is_in_unread_text(name)
     }
 
-    /// Like [`Self::may_set_in_code`], without the local calls of the module and its own files of values.
-    pub(crate) fn may_set_elsewhere(&self, name: &str) -> bool {
-        let is_own = |receiver: &Receiver| matches!(receiver, Receiver::Nearest(Some(module)) if module == self.directory);
-        !self.receivers(name).all(is_own) || self.is_in_unread_text(name)
+    /// Like [`Self::may_set_in_code`], without the local calls of the module and the given files of values.
+    pub(crate) fn may_set_outside(&self, name: &str, value_files: &BTreeSet<PathBuf>) -> bool {
+        let is_outside = |receiver: &Receiver| match receiver {
+            Receiver::Nearest { file, .. } => !value_files.contains(&**file),
+            _ => true,
+        };
+        self.receivers(name).any(is_outside) || self.is_in_unread_text(name)
     }
 
     /// Checks whether a script or Terragrunt may set a variable. They pass all values as text.
@@ -99,11 +103,13 @@ impl<'a> VariableSetters<'a> {
             Receiver::Any => true,
             Receiver::Module(directory) => directory == self.directory,
             Receiver::Named(directory_name) => self.directory.ends_with(directory_name),
-            Receiver::Nearest(Some(directory)) if directory == self.directory => true,
+            Receiver::Nearest { module: Some(directory), .. } if directory == self.directory => {
+                true
+            }
             // With `-var-file`, a root module can be given any file of values. The value is assumed to be
             // meant for it, unless the module nearest to the file declares the variable.
-            Receiver::Nearest(nearest) => {
-                !self.is_called && !nearest.as_ref().is_some_and(has_variable)
+            Receiver::Nearest { module, .. } => {
+                !self.is_called && !module.as_ref().is_some_and(has_variable)
             }
         }
     }
@@ -154,7 +160,10 @@ impl Derived for PassedArguments {
 enum Receiver {
     Module(PathBuf),
     /// The module at or above a file of values, if there is one. The file is probably meant for it.
-    Nearest(Option<PathBuf>),
+    Nearest {
+        file: Arc<Path>,
+        module: Option<PathBuf>,
+    },
     /// Any module whose directory has this name. It is used for a local `source` that does not exist, as in
     /// a template whose paths only work after it is copied.
     Named(OsString),
@@ -215,7 +224,8 @@ impl Assignments {
                 self.unread.push(path.to_owned());
             }
             Role::Values => {
-                let receiver = Receiver::Nearest(owning_module(path, files));
+                let receiver =
+                    Receiver::Nearest { file: path.into(), module: owning_module(path, files) };
                 self.add(argument_names(&files.get::<FileDefinitions>(path).values), &receiver);
             }
             Role::Test => self.add_test(path, files),

@@ -44,7 +44,7 @@ pub(crate) use interface::Interface;
 pub(crate) use query::{Position, type_at, type_of};
 pub(crate) use reporter::{InstanceId, Reporter};
 pub(crate) use scenarios::{
-    CauseSearch, Evaluation, Plans, Purpose, ScenarioResults, evaluated_callers,
+    CauseSearch, Evaluation, KnownInputs, Plans, Purpose, ScenarioResults, evaluated_callers,
     failures_with_defaults, known_inputs, values_in_scenarios,
 };
 

@@ -152,21 +152,33 @@ pub(crate) fn values_in_scenarios(
     values
 }
 
-/// Returns for each variable the values that files, calls and Terragrunt units give it. Returns `None` if some of
-/// these were not evaluated. Searches the repository.
-pub(crate) fn known_inputs(
-    typing: &Typing,
-    files: Files<'_>,
-) -> Option<HashMap<DeclarationId, Vec<Type>>> {
+/// The values that files, calls and Terragrunt units give to the variables of a module.
+#[derive(Default)]
+pub(crate) struct KnownInputs {
+    values: HashMap<DeclarationId, Vec<Type>>,
+    /// The files that they come from. A file of values that is in no scenario is not among them.
+    pub(crate) paths: BTreeSet<PathBuf>,
+}
+
+impl KnownInputs {
+    pub(crate) fn of(&self, variable: &Declaration) -> &[Type] {
+        self.values.get(&variable.id).map_or(&[], Vec::as_slice)
+    }
+}
+
+/// Returns the inputs in all scenarios of a module, or `None` if some were left out. Searches the repository.
+pub(crate) fn known_inputs(typing: &Typing, files: Files<'_>) -> Option<KnownInputs> {
     let found = sources::scenarios_of(typing, Purpose::Proof, files);
     if !found.is_complete || found.omissions.iter().next().is_some() {
         return None;
     }
 
-    let mut values: HashMap<_, Vec<Type>> = HashMap::default();
-    let layers = found.scenarios.iter().flat_map(|scenario| &scenario.layers);
-    for given in layers.flat_map(|layer| layer.given.iter()) {
-        values.entry(given.variable).or_default().push(given.value.clone());
+    let mut inputs = KnownInputs::default();
+    for layer in found.scenarios.iter().flat_map(|scenario| &scenario.layers) {
+        inputs.paths.insert(layer.path.clone());
+        for given in layer.given.iter() {
+            inputs.values.entry(given.variable).or_default().push(given.value.clone());
+        }
     }
-    Some(values)
+    Some(inputs)
 }

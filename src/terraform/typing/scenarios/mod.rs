@@ -16,6 +16,7 @@
 mod calls;
 mod causes;
 mod custom;
+mod declarations;
 mod defaults;
 mod environments;
 mod focus;

@@ -7,7 +7,6 @@ use super::calls::Call;
 use super::causes::Causes;
 use super::custom::CustomRun;
 use super::focus::Focus;
-use super::instances::{Instances, plan_body, plan_conditions, plan_instances};
 use super::outputs::UsedOutputs;
 use super::places::ReportedPlaces;
 use super::plans::{Evaluation, Observed, Purpose};
@@ -20,18 +19,15 @@ use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::messages::late_repetition;
 use crate::omission::{OmissionKind, Omissions};
 use crate::span::Span;
-use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Sources, SymbolKind};
 use crate::terraform::scripts::Scripts;
 use crate::terraform::typing::Typing;
-use crate::terraform::typing::bodies::{OutputValue, output_value};
-use crate::terraform::typing::body_rules::check_body_rules;
 use crate::terraform::typing::context::Context;
 use crate::terraform::typing::cycles::Edge;
 use crate::terraform::typing::evaluator::{Evaluator, Problems};
 use crate::terraform::typing::facts::{Facts, Values};
 use crate::terraform::typing::reporter::{Origin, Reporter};
-use crate::types::{Marks, StepBudget, Type};
+use crate::types::{StepBudget, Type};
 use foldhash::HashMap;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -56,7 +52,7 @@ pub(super) struct Planner<'m> {
     /// the module itself.
     pub(super) output_budget: Rc<StepBudget>,
     /// By the ids of the declarations.
-    states: Vec<State>,
+    pub(super) states: Vec<State>,
     /// The number of scenarios that have been evaluated.
     scenario_count: usize,
 
@@ -69,19 +65,19 @@ pub(super) struct Planner<'m> {
     pub(super) calls: Vec<Call>,
     evaluations: HashMap<DeclarationId, Vec<Evaluation>>,
     /// The addresses of the blocks with more instances than are evaluated.
-    with_skipped_instances: BTreeSet<&'m str>,
+    pub(super) with_skipped_instances: BTreeSet<&'m str>,
 }
 
 /// A declaration in the latest scenario.
 #[derive(Clone, Copy, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
-struct State {
+pub(super) struct State {
     is_evaluated: bool,
     /// Whether its value is more precise than without a scenario.
     is_refined: bool,
     /// Whether its value differs from that in the scenario before.
     has_changed: bool,
-    has_instances: Option<bool>,
+    pub(super) has_instances: Option<bool>,
     /// Whether it has to be evaluated in each scenario, since it reads files of the callers.
     depends_on_callers: bool,
 }
@@ -92,7 +88,7 @@ pub(super) struct Visit<'a> {
     pub(super) scenario: &'a Scenario,
     pub(super) focus: Focus,
     /// Whether it refers to a refined declaration.
-    is_affected: bool,
+    pub(super) is_affected: bool,
     /// The context of the current instance.
     pub(super) instance: Context,
     pub(super) problems: Problems,
@@ -300,23 +296,6 @@ impl<'m> Planner<'m> {
         }
     }
 
-    /// Updates the value of a declaration, and returns the values in its instances if it has evaluated them.
-    fn plan(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
-        match visit.declaration.symbol.kind {
-            SymbolKind::Variable => {
-                self.plan_variable(visit);
-                None
-            }
-            SymbolKind::Local if visit.is_affected => self.plan_local(visit),
-            SymbolKind::Output => self.plan_output(visit),
-            SymbolKind::Module => self.plan_call(visit),
-            SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
-                self.plan_resource(visit)
-            }
-            SymbolKind::Local | SymbolKind::Provider => None,
-        }
-    }
-
     /// Evaluates code of the current instance, and keeps its problems.
     pub(super) fn evaluate<T>(
         &self,
@@ -336,13 +315,15 @@ impl<'m> Planner<'m> {
     /// Reports the problems of a declaration, with their causes.
     fn report(&mut self, visit: &mut Visit<'_>) {
         self.omissions.extend(&visit.problems.omissions);
+
+        // The search for causes borrows the whole planner.
+        let mut reporter = mem::take(&mut self.reporter);
         for finding in mem::take(&mut visit.problems.findings) {
             // In a test, earlier runs and mocks give values to attributes that are otherwise late.
             if visit.scenario.is_test && finding.diagnostic.lint == late_repetition::NAME {
                 continue;
             }
 
-            let mut reporter = mem::take(&mut self.reporter);
             if reporter.has_place_of(&finding)
                 || finding.diagnostic.is_superseded()
                 || self.reported.insert(&finding)
@@ -350,8 +331,8 @@ impl<'m> Planner<'m> {
                 let (file, span) = (finding.file, finding.diagnostic.span);
                 reporter.report_failure(finding, Origin::Plan, || self.causes(visit, file, span));
             }
-            self.reporter = reporter;
         }
+        self.reporter = reporter;
     }
 
     /// Returns the places of the inputs from which the expression at a span is computed.
@@ -388,119 +369,5 @@ impl<'m> Planner<'m> {
     pub(super) fn set_value(&mut self, declaration: &Declaration, value: Type) {
         let is_secret = self.typing.interface.is_secret(declaration.id);
         self.values.of[declaration.id] = Some(if is_secret { value.hidden() } else { value });
-    }
-
-    fn plan_local(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
-        let attribute = self.facts.sources.nodes(visit.declaration).last()?;
-        let value = self.evaluate(visit, |evaluator| evaluator.infer(attribute));
-        self.set_value(visit.declaration, value);
-        Some(vec![visit.focus.finish_instance()])
-    }
-
-    fn plan_output(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
-        let output = visit.declaration;
-        let items = self.facts.sources.items(output);
-
-        // A precondition can be false without any input.
-        self.evaluate(visit, |evaluator| {
-            plan_conditions(evaluator, items.iter().copied(), "precondition");
-        });
-        if !visit.is_affected {
-            return None;
-        }
-
-        let planned = self.evaluate(visit, |evaluator| output_value(evaluator, output, &items));
-        if let Some(OutputValue { value, is_unmarked }) = planned {
-            self.values.of[output.id] = Some(value.marked(Marks::SENSITIVE.when(is_unmarked)));
-        }
-        self.check_custom(visit);
-        Some(vec![visit.focus.finish_instance()])
-    }
-
-    /// Evaluates the repetition of a block, and returns its instances if they are known. Also records whether
-    /// the block has instances, and whether it has too many to evaluate.
-    pub(super) fn evaluate_repetition(
-        &mut self,
-        visit: &mut Visit<'_>,
-        items: &[Node<'_>],
-    ) -> Option<Instances> {
-        let block = &self.facts.module.declarations[visit.declaration.id];
-        let is_known_without_scenario = self.typing.with_known_instances.contains(&block.id);
-        let instances = self.evaluate(visit, |evaluator| {
-            plan_instances(evaluator, items, is_known_without_scenario)
-        });
-
-        let count = instances.as_ref().and_then(Instances::count);
-        self.states[block.id].has_instances = count
-            .map(|count| count > 0)
-            .or(self.is_guarded_by_caller(block, visit.scenario).then_some(true));
-        if count > Some(MAX_EVALUATIONS) {
-            self.with_skipped_instances.insert(&block.symbol.address);
-        }
-
-        match self.purpose {
-            // A fix also has to be right for a block whose instances are unknown, or that has none here.
-            Purpose::Proof if count.unwrap_or(0) == 0 => Some(Instances::Unknown(block.repetition)),
-            _ => instances,
-        }
-    }
-
-    /// Checks whether the repetition of a block uses an input that the call has tested in its own repetition.
-    fn is_guarded_by_caller(&self, block: &Declaration, scenario: &Scenario) -> bool {
-        if !scenario.has_repeated_call() {
-            return false;
-        }
-
-        let is_guarded = |value: &Option<Type>| {
-            value.as_ref().is_some_and(|value| value.marks().has(Marks::GUARD))
-        };
-        let used = self
-            .typing
-            .interface
-            .graph
-            .references(block.id)
-            .iter()
-            .filter(|edge| edge.is_in_repetition());
-        used.map(Edge::target).any(|id| {
-            is_guarded(&self.values.of[id]) && !is_guarded(&self.typing.declaration_values[id])
-        })
-    }
-
-    fn plan_resource(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
-        let Visit { declaration: resource, is_affected, .. } = *visit;
-
-        // Without any input, `each` can still be known, and a precondition can be false.
-        let is_worth_evaluating = is_affected
-            || self.typing.with_known_instances.contains(&resource.id)
-            || resource.resource().is_some_and(|details| details.has_conditions);
-        if !is_worth_evaluating {
-            self.states[resource.id].has_instances = None;
-            return None;
-        }
-
-        let items = self.facts.sources.items(resource);
-        let instances = self.evaluate_repetition(visit, &items)?;
-
-        // An output cannot get the arguments of a resource, only its instance keys.
-        if self.purpose == Purpose::Outputs {
-            self.values.of[resource.id] = instances.keys();
-            return None;
-        }
-
-        let mut observed = Vec::new();
-        for instance in instances.contexts() {
-            visit.instance = instance;
-            self.evaluate(visit, |evaluator| {
-                plan_body(evaluator, &items);
-                if is_affected {
-                    check_body_rules(evaluator, resource, &items);
-                }
-            });
-            self.check_custom(visit);
-            observed.push(visit.focus.finish_instance());
-        }
-
-        self.values.of[resource.id] = instances.keys();
-        Some(observed)
     }
 }

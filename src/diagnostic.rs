@@ -98,7 +98,8 @@ pub struct Diagnostic {
 }
 
 /// Assumptions that a diagnostic in one file makes about its source root, and that only a check of
-/// the whole root can refute. A diagnostic is dropped if one of its assumptions is refuted.
+/// the whole root can refute. A diagnostic is dropped if one of its assumptions is refuted, unless the
+/// constant names another effect.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 pub struct Assumptions(u16);
 

@@ -99,7 +99,7 @@ impl<'a> ModuleCheck<'a> {
         let Analysis { module, files, .. } = *self.analysis;
         let (file, reference) = self.queries.references().sign_of_fragment(module)?;
 
-        // A template has the variables.
+        // The missing variables are probably in a file that is generated here, not in another directory.
         if !module.may_be_overridden() && module.absence("variable") == Absence::Unlikely {
             return None;
         }

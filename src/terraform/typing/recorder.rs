@@ -131,9 +131,9 @@ pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
         records.secrets.declarations,
     );
     given.files = check_own_files(&facts, &interface, &values.budget, &mut findings);
+    bindings.review_suggestions(sources, &records.types);
 
     // Schema errors are only warnings in a `dynamic` block that may never produce a block.
-    bindings.review_suggestions(sources, &records.types);
     let guarded: Vec<Areas> = records.guarded.into_iter().map(Areas::of).collect();
     for UnitDiagnostic { file, diagnostic } in bindings.found {
         let is_guarded = guarded[file].around(diagnostic.span).is_some();

@@ -80,6 +80,8 @@ pub(in crate::terraform::typing) fn check_own_files(
         {
             let Assignment { input, attribute, checked, .. } = &mut assignment;
             checked.follow_forwards(input, &Written::of(*attribute), budget);
+
+            // The mistakes are reported here, so a scenario gets neither them nor the wrong value.
             checked.rejection = None;
             checked.value.take_if(|_| !checked.problems.is_empty());
 

@@ -36,7 +36,7 @@ impl UsedOutputs {
         for reference in references.filter(|reference| reference.uses_value()) {
             match reference.output() {
                 Some(output) => by_call.entry(reference.target()).or_default().insert(output),
-                None if graph.called[reference.target()].as_ref().is_none() => continue,
+                None if graph.called[reference.target()].is_none() => continue,
                 None => used_as_whole.insert(reference.target()),
             };
         }

@@ -77,6 +77,8 @@ fn given_values(
         let variable = interface.find(SymbolKind::Variable, &attribute.name())?;
         let value = typing.value_of(attribute);
         let mut checked = interface.input(variable)?.check(&Written::of(attribute), &value, budget);
+
+        // The check of the test file reports these. Taking them supersedes the report at the variable.
         checked.take_warnings(&interface.module, files);
         Some(Given::new(variable, attribute, value).with(checked))
     });

@@ -4,14 +4,13 @@
 //! *for all inputs* is what is known without any scenario.
 
 use super::{InstanceId, ModuleContext};
-use crate::diagnostic::{Diagnostic, HIDDEN, Related};
+use crate::diagnostic::{Diagnostic, Related};
 use crate::id::{FileId, ScenarioId};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::{Evaluation, Plans, Typing};
 use crate::types::{Marks, Type, infer_constant};
-use std::fmt::Display;
 use std::ops::Deref;
 
 /// One instance of a declaration in one scenario, or the declaration as it is for all inputs.
@@ -42,11 +41,6 @@ impl Deref for Value {
 }
 
 impl Value {
-    /// Returns a text that is derived from it as a message may show it.
-    pub(crate) fn shown(&self, text: impl Display) -> String {
-        if self.is_secret() { HIDDEN.to_owned() } else { text.to_string() }
-    }
-
     /// Checks whether any part of it must not appear in a message.
     pub(crate) fn is_secret(&self) -> bool {
         self.inferred.all_marks().has(Marks::SECRET)

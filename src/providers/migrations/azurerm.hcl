@@ -1,0 +1,1607 @@
+release "3.62.1" {
+  source = "https://github.com/hashicorp/terraform-provider-azurerm/blob/main/CHANGELOG-v3.md"
+
+  migration "log-without-storage" {
+    blocks = ["resource.azurerm_monitor_diagnostic_setting"]
+    from   = "log"
+    to     = "enabled_log"
+    where  = self.storage_account_id == null
+    keep   = ["category", "category_group"]
+    item "enabled" {
+      only = [true]
+      to   = null
+    }
+    item "retention_policy" { to = null }
+  }
+
+  migration "log" {
+    blocks = ["resource.azurerm_monitor_diagnostic_setting"]
+    from   = "log"
+    to     = "enabled_log"
+    keep   = ["category", "category_group", "retention_policy"]
+    help   = "write an `enabled_log` block only for each category that is enabled"
+    item "enabled" {
+      only = [true]
+      to   = null
+    }
+  }
+
+  migration "log-category-types" {
+    blocks = ["data.azurerm_monitor_diagnostic_categories"]
+    from   = "logs"
+    to     = "log_category_types"
+  }
+
+  migration "private-link-service-network-policies" {
+    blocks = ["resource.azurerm_subnet", "data.azurerm_subnet"]
+    from   = "enforce_private_link_service_network_policies"
+    to     = "private_link_service_network_policies_enabled"
+    value  = !old
+  }
+
+  migration "api-server-access-profile" {
+    blocks = ["resource.azurerm_kubernetes_cluster"]
+    from   = "api_server_authorized_ip_ranges"
+    to     = "api_server_access_profile.authorized_ip_ranges"
+  }
+
+  migration "origin-enabled" {
+    blocks = ["resource.azurerm_cdn_frontdoor_origin"]
+    from   = "health_probes_enabled"
+    to     = "enabled"
+  }
+
+  migration "public-network-access" {
+    blocks = ["resource.azurerm_bot_channels_registration"]
+    from   = "isolated_network_enabled"
+    to     = "public_network_access_enabled"
+    value  = !old
+  }
+
+  migration "api-type" {
+    blocks = ["resource.azurerm_api_management_api"]
+    from   = "soap_pass_through"
+    to     = "api_type"
+    value  = old ? "soap" : "http"
+  }
+
+  migration "termination-notification" {
+    blocks = [
+      "resource.azurerm_linux_virtual_machine_scale_set",
+      "resource.azurerm_windows_virtual_machine_scale_set",
+    ]
+    from = "terminate_notification"
+    to   = "termination_notification"
+  }
+
+  migration "scale-in" {
+    blocks = [
+      "resource.azurerm_linux_virtual_machine_scale_set",
+      "resource.azurerm_windows_virtual_machine_scale_set",
+    ]
+    from = "scale_in_policy"
+    to   = "scale_in.rule"
+  }
+}
+
+release "3.99.0" {
+  source = "https://github.com/hashicorp/terraform-provider-azurerm/blob/main/CHANGELOG-v3.md"
+
+  migration "automatic-failover" {
+    blocks = ["resource.azurerm_cosmosdb_account", "data.azurerm_cosmosdb_account"]
+    from   = "enable_automatic_failover"
+    to     = "automatic_failover_enabled"
+  }
+
+  migration "free-tier" {
+    blocks = ["resource.azurerm_cosmosdb_account", "data.azurerm_cosmosdb_account"]
+    from   = "enable_free_tier"
+    to     = "free_tier_enabled"
+  }
+
+  migration "multiple-write-locations" {
+    blocks = ["resource.azurerm_cosmosdb_account", "data.azurerm_cosmosdb_account"]
+    from   = "enable_multiple_write_locations"
+    to     = "multiple_write_locations_enabled"
+  }
+
+  migration "win32-status-code" {
+    blocks = [
+      "resource.azurerm_linux_web_app.*.site_config.auto_heal_setting.trigger.status_code",
+      "resource.azurerm_linux_web_app_slot.*.site_config.auto_heal_setting.trigger.status_code",
+      "resource.azurerm_windows_web_app.*.site_config.auto_heal_setting.trigger.status_code",
+      "resource.azurerm_windows_web_app_slot.*.site_config.auto_heal_setting.trigger.status_code",
+    ]
+    from  = "win32_status"
+    to    = "win32_status_code"
+    needs = "not-empty"
+  }
+}
+
+release "3.103.0" {
+  source = "https://github.com/hashicorp/terraform-provider-azurerm/blob/main/CHANGELOG-v3.md"
+
+  migration "private-endpoint-network-policies" {
+    blocks = ["resource.azurerm_subnet", "data.azurerm_subnet"]
+    from   = "private_endpoint_network_policies_enabled"
+    to     = "private_endpoint_network_policies"
+    value  = old ? "Enabled" : "Disabled"
+  }
+
+  migration "enforce-endpoint-policies" {
+    blocks = ["resource.azurerm_subnet", "data.azurerm_subnet"]
+    from   = "enforce_private_link_endpoint_network_policies"
+    to     = "private_endpoint_network_policies"
+    value  = old ? "Disabled" : "Enabled"
+  }
+}
+
+release "3.109.0" {
+  source = "https://github.com/hashicorp/terraform-provider-azurerm/blob/main/CHANGELOG-v3.md"
+
+  migration "accelerated-networking" {
+    blocks = ["resource.azurerm_network_interface", "data.azurerm_network_interface"]
+    from   = "enable_accelerated_networking"
+    to     = "accelerated_networking_enabled"
+  }
+
+  migration "ip-forwarding" {
+    blocks = ["resource.azurerm_network_interface", "data.azurerm_network_interface"]
+    from   = "enable_ip_forwarding"
+    to     = "ip_forwarding_enabled"
+  }
+
+  migration "network-data-plane" {
+    blocks = ["resource.azurerm_kubernetes_cluster.*.network_profile"]
+    from   = "ebpf_data_plane"
+    to     = "network_data_plane"
+  }
+
+  migration "partition-key-paths" {
+    blocks = ["resource.azurerm_cosmosdb_sql_container"]
+    from   = "partition_key_path"
+    to     = "partition_key_paths"
+    value  = [old]
+  }
+}
+
+release "3.112.0" {
+  source = "https://github.com/hashicorp/terraform-provider-azurerm/blob/main/CHANGELOG-v3.md"
+
+  migration "power-bi-service" {
+    blocks = ["resource.azurerm_analysis_services_server"]
+    from   = "enable_power_bi_service"
+    to     = "power_bi_service_enabled"
+  }
+
+  migration "route-propagation" {
+    blocks = ["resource.azurerm_route_table"]
+    from   = "disable_bgp_route_propagation"
+    to     = "bgp_route_propagation_enabled"
+    value  = !old
+  }
+
+  migration "batched-operations" {
+    blocks = [
+      "resource.azurerm_servicebus_queue",
+      "resource.azurerm_servicebus_subscription",
+      "resource.azurerm_servicebus_topic",
+    ]
+    from = "enable_batched_operations"
+    to   = "batched_operations_enabled"
+  }
+
+  migration "express" {
+    blocks = ["resource.azurerm_servicebus_queue", "resource.azurerm_servicebus_topic"]
+    from   = "enable_express"
+    to     = "express_enabled"
+  }
+
+  migration "partitioning" {
+    blocks = ["resource.azurerm_servicebus_queue", "resource.azurerm_servicebus_topic"]
+    from   = "enable_partitioning"
+    to     = "partitioning_enabled"
+  }
+}
+
+release "3.114.0" {
+  source = "https://github.com/hashicorp/terraform-provider-azurerm/blob/main/CHANGELOG-v3.md"
+
+  migration "https-traffic-only" {
+    blocks = ["resource.azurerm_storage_account", "data.azurerm_storage_account"]
+    from   = "enable_https_traffic_only"
+    to     = "https_traffic_only_enabled"
+  }
+
+  migration "non-ssl-port" {
+    blocks = ["resource.azurerm_redis_cache"]
+    from   = "enable_non_ssl_port"
+    to     = "non_ssl_port_enabled"
+  }
+
+  migration "authentication" {
+    blocks = ["resource.azurerm_redis_cache.*.redis_configuration"]
+    from   = "enable_authentication"
+    to     = "authentication_enabled"
+  }
+}
+
+release "4.0.0" {
+  source = "https://registry.terraform.io/providers/hashicorp/azurerm/latest/docs/guides/4.0-upgrade-guide"
+
+  migration "resource-provider-registrations" {
+    blocks = ["provider.azurerm"]
+    from   = "skip_provider_registration"
+    to     = "resource_provider_registrations"
+    only   = [true]
+    value  = "none"
+    help   = "`true` becomes `\"none\"`, and `false` becomes `\"legacy\"`"
+  }
+
+  migration "provider-registration-default" {
+    blocks = ["provider.azurerm"]
+    from   = "skip_provider_registration"
+    to     = null
+    only   = [false]
+  }
+
+  migration "provider-registration-condition" {
+    blocks = ["provider.azurerm"]
+    from   = "skip_provider_registration"
+    to     = "resource_provider_registrations"
+    value  = old ? "none" : "legacy"
+  }
+
+  migration "disabled-log" {
+    blocks = ["resource.azurerm_monitor_diagnostic_setting", "resource.azurerm_monitor_aad_diagnostic_setting"]
+    from   = "log"
+    to     = null
+    keep   = ["category", "category_group", "retention_policy"]
+    item "enabled" {
+      required = true
+      only     = [false]
+      to       = null
+    }
+  }
+
+  migration "aad-log" {
+    blocks = ["resource.azurerm_monitor_aad_diagnostic_setting"]
+    from   = "log"
+    to     = "enabled_log"
+    keep   = ["category", "retention_policy"]
+    item "enabled" {
+      only = [true]
+      to   = null
+    }
+  }
+
+  migration "disabled-retention" {
+    blocks = [
+      "resource.azurerm_monitor_diagnostic_setting.*.enabled_log",
+      "resource.azurerm_monitor_diagnostic_setting.*.metric",
+    ]
+    from = "retention_policy"
+    to   = null
+    keep = ["days"]
+    help = "set the retention in an `azurerm_storage_management_policy`, or in the workspace"
+    item "enabled" {
+      required = true
+      only     = [false]
+      to       = null
+    }
+  }
+
+  migration "unlimited-retention" {
+    blocks = [
+      "resource.azurerm_monitor_diagnostic_setting.*.enabled_log",
+      "resource.azurerm_monitor_diagnostic_setting.*.metric",
+    ]
+    from = "retention_policy"
+    to   = null
+    keep = ["enabled"]
+    item "days" {
+      only = [0]
+      to   = null
+    }
+  }
+
+  migration "auto-scaling" {
+    blocks = [
+      "resource.azurerm_kubernetes_cluster.*.default_node_pool",
+      "resource.azurerm_kubernetes_cluster_node_pool",
+      "data.azurerm_kubernetes_cluster_node_pool",
+      "data.azurerm_kubernetes_cluster.*.agent_pool_profile",
+    ]
+    from = "enable_auto_scaling"
+    to   = "auto_scaling_enabled"
+  }
+
+  migration "node-public-ip" {
+    blocks = [
+      "resource.azurerm_kubernetes_cluster.*.default_node_pool",
+      "resource.azurerm_kubernetes_cluster_node_pool",
+      "data.azurerm_kubernetes_cluster_node_pool",
+      "data.azurerm_kubernetes_cluster.*.agent_pool_profile",
+    ]
+    from = "enable_node_public_ip"
+    to   = "node_public_ip_enabled"
+  }
+
+  migration "host-encryption" {
+    blocks = [
+      "resource.azurerm_kubernetes_cluster.*.default_node_pool",
+      "resource.azurerm_kubernetes_cluster_node_pool",
+    ]
+    from = "enable_host_encryption"
+    to   = "host_encryption_enabled"
+  }
+
+  migration "custom-ca-trust" {
+    blocks = [
+      "resource.azurerm_kubernetes_cluster.*.default_node_pool",
+      "resource.azurerm_kubernetes_cluster_node_pool",
+    ]
+    from = "custom_ca_trust_enabled"
+    to   = null
+    only = [false]
+  }
+
+  migration "automatic-upgrade-channel" {
+    blocks = ["resource.azurerm_kubernetes_cluster"]
+    from   = "automatic_channel_upgrade"
+    to     = "automatic_upgrade_channel"
+  }
+
+  migration "node-os-upgrade-channel" {
+    blocks = ["resource.azurerm_kubernetes_cluster"]
+    from   = "node_os_channel_upgrade"
+    to     = "node_os_upgrade_channel"
+  }
+
+  migration "pod-security-policy" {
+    blocks = ["resource.azurerm_kubernetes_cluster"]
+    from   = "enable_pod_security_policy"
+    to     = null
+    only   = [false]
+  }
+
+  migration "cluster-public-access" {
+    blocks = ["resource.azurerm_kubernetes_cluster"]
+    from   = "public_network_access_enabled"
+    to     = null
+  }
+
+  migration "docker-bridge-cidr" {
+    blocks = ["resource.azurerm_kubernetes_cluster.*.network_profile"]
+    from   = "docker_bridge_cidr"
+    to     = null
+  }
+
+  migration "managed-entra" {
+    blocks = ["resource.azurerm_kubernetes_cluster.*.azure_active_directory_role_based_access_control"]
+    from   = "managed"
+    to     = null
+    only   = [true]
+    help   = "only the managed Entra ID integration is supported: migrate the cluster, then remove `managed`"
+  }
+
+  migration "legacy-entra" {
+    blocks  = ["resource.azurerm_kubernetes_cluster.*.azure_active_directory_role_based_access_control"]
+    from    = ["client_app_id", "server_app_id", "server_app_secret"]
+    by_hand = "migrate the cluster to the managed Entra ID integration, which cannot be undone"
+  }
+
+  migration "node-taints" {
+    blocks  = ["resource.azurerm_kubernetes_cluster.*.default_node_pool"]
+    from    = "node_taints"
+    by_hand = "use `only_critical_addons_enabled`, or set the taints in another node pool"
+  }
+
+  migration "disk-driver-version" {
+    blocks = ["resource.azurerm_kubernetes_cluster.*.storage_profile"]
+    from   = "disk_driver_version"
+    to     = null
+    only   = ["v1"]
+  }
+
+  migration "dns-zone-ids" {
+    blocks = ["resource.azurerm_kubernetes_cluster.*.web_app_routing"]
+    from   = "dns_zone_id"
+    to     = "dns_zone_ids"
+    value  = [old]
+    needs  = "not-empty"
+  }
+
+  migration "optional-dns-zone" {
+    blocks = ["resource.azurerm_kubernetes_cluster.*.web_app_routing"]
+    from   = "dns_zone_id"
+    to     = "dns_zone_ids"
+    value  = compact([old])
+  }
+
+  migration "data-non-ssl-port" {
+    blocks = ["data.azurerm_redis_cache"]
+    from   = "enable_non_ssl_port"
+    to     = "non_ssl_port_enabled"
+  }
+
+  migration "data-authentication" {
+    blocks = ["data.azurerm_redis_cache.*.redis_configuration"]
+    from   = "enable_authentication"
+    to     = "authentication_enabled"
+  }
+
+  migration "ip-range-filter" {
+    blocks = ["resource.azurerm_cosmosdb_account"]
+    from   = "ip_range_filter"
+    to     = "ip_range_filter"
+    value  = split(",", old)
+    needs  = "not-empty"
+  }
+
+  migration "optional-ip-range-filter" {
+    blocks = ["resource.azurerm_cosmosdb_account"]
+    from   = "ip_range_filter"
+    to     = "ip_range_filter"
+    value  = compact(split(",", old))
+  }
+
+  migration "connection-strings" {
+    blocks  = ["resource.azurerm_cosmosdb_account"]
+    from    = "connection_strings"
+    by_hand = "use a named attribute, such as `primary_sql_connection_string` or `primary_mongodb_connection_string`"
+  }
+
+  migration "zone-redundant" {
+    blocks = ["resource.azurerm_eventhub_namespace", "resource.azurerm_servicebus_namespace"]
+    from   = "zone_redundant"
+    to     = null
+  }
+
+  migration "kusto-engine" {
+    blocks = ["resource.azurerm_kusto_cluster"]
+    from   = "engine"
+    to     = null
+  }
+
+  migration "lab-storage-type" {
+    blocks = ["resource.azurerm_dev_test_lab"]
+    from   = "storage_type"
+    to     = null
+  }
+
+  migration "key-source" {
+    blocks = ["resource.azurerm_automation_account.*.encryption"]
+    from   = "key_source"
+    to     = null
+  }
+
+  migration "compute-instance-location" {
+    blocks = ["resource.azurerm_machine_learning_compute_instance"]
+    from   = "location"
+    to     = null
+  }
+
+  migration "nat-rule-resource-group" {
+    blocks = ["resource.azurerm_vpn_gateway_nat_rule"]
+    from   = "resource_group_name"
+    to     = null
+  }
+
+  migration "encryption-switch" {
+    blocks = [
+      "resource.azurerm_container_registry.*.encryption",
+      "resource.azurerm_managed_disk.*.encryption_settings",
+      "resource.azurerm_snapshot.*.encryption_settings",
+    ]
+    from = "enabled"
+    to   = null
+    only = [true]
+    help = "the block itself enables encryption: write it only if `enabled` was true"
+  }
+
+  migration "registry-trust" {
+    blocks = ["resource.azurerm_container_registry"]
+    from   = "trust_policy"
+    to     = ""
+    help   = "use `trust_policy_enabled` instead"
+    item "enabled" { to = "trust_policy_enabled" }
+  }
+
+  migration "registry-retention" {
+    blocks = ["resource.azurerm_container_registry"]
+    from   = "retention_policy"
+    to     = ""
+    help   = "set `retention_policy_in_days` if the policy is enabled: the old default was 7, and 0 now disables it"
+    item "enabled" {
+      required = true
+      only     = [true]
+      to       = null
+    }
+    item "days" {
+      required = true
+      needs    = "not-empty"
+      to       = "retention_policy_in_days"
+    }
+  }
+
+  migration "disabled-registry-retention" {
+    blocks = ["resource.azurerm_container_registry"]
+    from   = "retention_policy"
+    to     = null
+    keep   = ["days"]
+    item "enabled" {
+      only = [false]
+      to   = null
+    }
+  }
+
+  migration "registry-virtual-network" {
+    blocks  = ["resource.azurerm_container_registry.*.network_rule_set"]
+    from    = "virtual_network"
+    by_hand = "use an `azurerm_private_endpoint` instead"
+  }
+
+  migration "job-secret" {
+    blocks    = ["resource.azurerm_container_app_job"]
+    from      = "secrets"
+    to        = "secret"
+    unchecked = "added after 3.62.1"
+  }
+
+  migration "job-registry" {
+    blocks    = ["resource.azurerm_container_app_job"]
+    from      = "registries"
+    to        = "registry"
+    unchecked = "added after 3.62.1"
+  }
+
+  migration "deployment-sku" {
+    blocks = ["resource.azurerm_cognitive_deployment"]
+    from   = "scale"
+    to     = "sku"
+    keep   = ["capacity", "family", "size", "tier"]
+    item "type" { to = "name" }
+  }
+
+  migration "operational-default-retention-duration" {
+    blocks = ["resource.azurerm_data_protection_backup_policy_blob_storage"]
+    from   = "retention_duration"
+    to     = "operational_default_retention_duration"
+  }
+
+  migration "gallery-application" {
+    blocks = [
+      "resource.azurerm_linux_virtual_machine_scale_set",
+      "resource.azurerm_windows_virtual_machine_scale_set",
+    ]
+    from = "gallery_applications"
+    to   = "gallery_application"
+    keep = ["order", "tag"]
+    item "package_reference_id" { to = "version_id" }
+    item "configuration_reference_blob_uri" { to = "configuration_blob_uri" }
+  }
+
+  migration "incident" {
+    blocks = ["resource.azurerm_sentinel_alert_rule_scheduled"]
+    from   = "incident_configuration"
+    to     = "incident"
+    item "create_incident" { to = "create_incident_enabled" }
+    item "grouping" {
+      to   = "grouping"
+      keep = ["enabled", "entity_matching_method", "lookback_duration", "reopen_closed_incidents"]
+      item "group_by_alert_details" { to = "by_alert_details" }
+      item "group_by_custom_details" { to = "by_custom_details" }
+      item "group_by_entities" { to = "by_entities" }
+    }
+  }
+
+  migration "address-prefixes" {
+    blocks = ["resource.azurerm_virtual_network.*.subnet"]
+    from   = "address_prefix"
+    to     = "address_prefixes"
+    value  = [old]
+  }
+
+  migration "auto-heal" {
+    blocks = ["resource.azurerm_*_web_app.*.site_config", "resource.azurerm_*_web_app_slot.*.site_config"]
+    from   = "auto_heal_enabled"
+    to     = null
+    only   = [true]
+    help   = "`auto_heal_setting` itself enables auto heal: write it only if `auto_heal_enabled` was true"
+  }
+
+  migration "disabled-auto-heal" {
+    blocks = ["resource.azurerm_*_web_app.*.site_config", "resource.azurerm_*_web_app_slot.*.site_config"]
+    from   = "auto_heal_enabled"
+    to     = null
+    where  = length(self.auto_heal_setting) == 0
+  }
+
+  migration "slow-request-path" {
+    blocks = [
+      "resource.azurerm_*_web_app.*.site_config.auto_heal_setting.trigger.slow_request",
+      "resource.azurerm_*_web_app_slot.*.site_config.auto_heal_setting.trigger.slow_request",
+    ]
+    from    = "path"
+    by_hand = "rename the `slow_request` block to `slow_request_with_path`"
+  }
+
+  migration "linux-docker-image" {
+    blocks = [
+      "resource.azurerm_linux_web_app.*.site_config.application_stack",
+      "resource.azurerm_linux_web_app_slot.*.site_config.application_stack",
+    ]
+    from    = ["docker_image", "docker_image_tag"]
+    to      = "docker_image_name"
+    by_hand = "write `image:tag`, and move the registry and its app settings to the `docker_registry_` arguments"
+  }
+
+  migration "windows-docker-image" {
+    blocks = [
+      "resource.azurerm_windows_web_app.*.site_config.application_stack",
+      "resource.azurerm_windows_web_app_slot.*.site_config.application_stack",
+    ]
+    from    = ["docker_container_name", "docker_container_registry", "docker_container_tag"]
+    to      = "docker_image_name"
+    by_hand = "write `image:tag`, and move the registry and its app settings to the `docker_registry_` arguments"
+  }
+
+  migration "api-management-policy" {
+    blocks  = ["resource.azurerm_api_management"]
+    from    = "policy"
+    to      = "azurerm_api_management_policy"
+    by_hand = true
+  }
+
+  migration "container-app-custom-domain" {
+    blocks  = ["resource.azurerm_container_app.*.ingress"]
+    from    = "custom_domain"
+    to      = "azurerm_container_app_custom_domain"
+    by_hand = "import the existing domain into the new resource"
+  }
+
+  migration "subnet-ids" {
+    blocks  = ["resource.azurerm_container_group"]
+    from    = "network_profile_id"
+    to      = "subnet_ids"
+    by_hand = "list the subnet of the profile, and check the plan for a replacement"
+  }
+
+  migration "key-vault-secret-id" {
+    blocks  = ["resource.azurerm_cdn_endpoint_custom_domain.*.user_managed_https"]
+    from    = "key_vault_certificate_id"
+    to      = "key_vault_secret_id"
+    by_hand = "refer to `secret_id` or `versionless_secret_id` of the certificate"
+  }
+
+  migration "workspace-public-access" {
+    blocks  = ["resource.azurerm_machine_learning_workspace"]
+    from    = "public_access_behind_virtual_network_enabled"
+    to      = "public_network_access_enabled"
+    by_hand = "the two are different settings in Azure: set the value that the workspace has now"
+  }
+
+  migration "parameter-values" {
+    blocks  = ["resource.azurerm_managed_application"]
+    from    = "parameters"
+    to      = "parameter_values"
+    by_hand = "write a JSON object with `{ value = ... }` for each parameter"
+  }
+
+  migration "policy-definition-reference-id" {
+    blocks  = ["resource.azurerm_*_policy_remediation"]
+    from    = "policy_definition_id"
+    to      = "policy_definition_reference_id"
+    by_hand = "use the reference ID that the definition has in its policy set"
+  }
+
+  migration "event-hub-id" {
+    blocks  = ["resource.azurerm_monitor_action_group.*.event_hub_receiver"]
+    from    = "event_hub_id"
+    by_hand = "set `event_hub_name`, `event_hub_namespace` and `subscription_id` instead"
+  }
+
+  migration "condition-json" {
+    blocks  = ["resource.azurerm_sentinel_automation_rule"]
+    from    = "condition"
+    to      = "condition_json"
+    by_hand = true
+  }
+
+  migration "workspace-id" {
+    blocks  = ["resource.azurerm_sentinel_log_analytics_workspace_onboarding"]
+    from    = ["resource_group_name", "workspace_name"]
+    to      = "workspace_id"
+    by_hand = true
+  }
+
+  migration "live-trace" {
+    blocks  = ["resource.azurerm_signalr_service"]
+    from    = "live_trace_enabled"
+    to      = "live_trace.enabled"
+    by_hand = true
+  }
+
+  migration "directory-share" {
+    blocks  = ["resource.azurerm_storage_share_directory"]
+    from    = ["share_name", "storage_account_name"]
+    by_hand = "set `storage_share_url` (before 4.54, `storage_share_id`) to the `url` of the share"
+  }
+
+  migration "storage-table-id" {
+    blocks  = ["resource.azurerm_storage_table_entity", "data.azurerm_storage_table_entity"]
+    from    = ["storage_account_name", "table_name"]
+    to      = "storage_table_id"
+    by_hand = true
+  }
+
+  migration "synapse-workspace-aad-admin" {
+    blocks  = ["resource.azurerm_synapse_workspace"]
+    from    = "aad_admin"
+    to      = "azurerm_synapse_workspace_aad_admin"
+    by_hand = true
+  }
+
+  migration "synapse-workspace-sql-aad-admin" {
+    blocks  = ["resource.azurerm_synapse_workspace"]
+    from    = "sql_aad_admin"
+    to      = "azurerm_synapse_workspace_sql_aad_admin"
+    by_hand = true
+  }
+
+  migration "disabled-rules" {
+    blocks  = ["resource.azurerm_web_application_firewall_policy.*.managed_rules.managed_rule_set.rule_group_override"]
+    from    = "disabled_rules"
+    to      = "rule"
+    by_hand = "write a `rule` block with `id` and `enabled = false` for each rule"
+  }
+
+  migration "namespace-id" {
+    blocks = [
+      "data.azurerm_servicebus_namespace_authorization_rule",
+      "data.azurerm_servicebus_namespace_disaster_recovery_config",
+      "data.azurerm_servicebus_queue",
+      "data.azurerm_servicebus_topic",
+    ]
+    from    = ["namespace_name", "resource_group_name"]
+    to      = "namespace_id"
+    by_hand = true
+  }
+
+  migration "topic-id" {
+    blocks  = ["data.azurerm_servicebus_subscription"]
+    from    = ["namespace_name", "resource_group_name", "topic_name"]
+    to      = "topic_id"
+    by_hand = true
+  }
+
+  migration "default-sku" {
+    blocks  = ["resource.azurerm_lb", "resource.azurerm_public_ip"]
+    from    = "sku"
+    default = "Basic"
+    help    = "the new default `Standard` replaces an existing `Basic` object, but new objects cannot be `Basic`"
+  }
+
+  migration "default-endpoint-policies" {
+    blocks = ["resource.azurerm_subnet"]
+    from   = "private_endpoint_network_policies"
+    where = (
+      self.private_endpoint_network_policies_enabled == null &&
+      self.enforce_private_link_endpoint_network_policies == null
+    )
+    default = "Enabled"
+    help    = "with the new default `Disabled`, security groups and routes do not apply to private endpoints"
+  }
+
+  migration "default-cross-tenant-replication" {
+    blocks  = ["resource.azurerm_storage_account"]
+    from    = "cross_tenant_replication_enabled"
+    default = true
+    by_hand = true
+    help    = "the new default `false` prevents object replication to other tenants"
+  }
+
+  migration "default-cosmosdb-tls" {
+    blocks  = ["resource.azurerm_cosmosdb_account"]
+    from    = "minimal_tls_version"
+    default = "Tls"
+    by_hand = true
+    help    = "the new default `Tls12` also applies to accounts that still accept older clients"
+  }
+
+  migration "default-node-os-upgrade-channel" {
+    blocks  = ["resource.azurerm_kubernetes_cluster"]
+    from    = "node_os_upgrade_channel"
+    where   = self.node_os_channel_upgrade == null
+    default = "None"
+    by_hand = true
+    help    = "the new default `NodeImage` reimages nodes automatically: check which channel the cluster has now"
+  }
+
+  migration "default-image-cleaner-interval-hours" {
+    blocks  = ["resource.azurerm_kubernetes_cluster"]
+    from    = "image_cleaner_interval_hours"
+    where   = self.image_cleaner_enabled == true
+    default = 48
+    help    = "the interval no longer has a default"
+  }
+
+  migration "default-skip-nodes-with-local-storage" {
+    blocks  = ["resource.azurerm_kubernetes_cluster.*.auto_scaler_profile"]
+    from    = "skip_nodes_with_local_storage"
+    default = true
+    help    = "with the new default `false`, the autoscaler deletes nodes whose pods have local storage"
+  }
+
+  migration "default-cpu-cfs-quota" {
+    blocks = [
+      "resource.azurerm_kubernetes_cluster.*.default_node_pool.kubelet_config",
+      "resource.azurerm_kubernetes_cluster_node_pool.*.kubelet_config",
+    ]
+    from    = "cpu_cfs_quota_enabled"
+    default = false
+    help    = "the new default `true` enforces CPU limits and recreates the nodes"
+  }
+
+  migration "default-no-public-ip" {
+    blocks  = ["resource.azurerm_databricks_workspace.*.custom_parameters"]
+    from    = "no_public_ip"
+    default = false
+    by_hand = true
+    help    = "the new default `true` removes the public addresses of clusters"
+  }
+
+  migration "default-public-network-access" {
+    blocks  = ["resource.azurerm_machine_learning_workspace"]
+    from    = "public_network_access_enabled"
+    where   = self.public_access_behind_virtual_network_enabled == null
+    default = false
+    help    = "the new default `true` opens the workspace to public networks"
+  }
+
+  migration "default-logic-app-version" {
+    blocks  = ["resource.azurerm_logic_app_standard"]
+    from    = "version"
+    default = "~3"
+    help    = "the new default `~4` upgrades the runtime"
+  }
+
+  migration "default-size-gb" {
+    blocks  = ["resource.azurerm_log_analytics_cluster"]
+    from    = "size_gb"
+    default = 1000
+    help    = "the new default lowers the capacity reservation to 100 GB a day"
+  }
+
+  migration "default-location" {
+    blocks  = ["resource.azurerm_maps_account", "resource.azurerm_monitor_activity_log_alert"]
+    from    = "location"
+    default = "global"
+    help    = "`location` is now required, and another value replaces the object"
+  }
+
+  migration "default-contact-name" {
+    blocks  = ["resource.azurerm_security_center_contact"]
+    from    = "name"
+    default = "default1"
+    help    = "`name` is now required, and another value replaces the contact"
+  }
+
+  migration "default-storage-account-type" {
+    blocks  = ["resource.azurerm_synapse_sql_pool"]
+    from    = "storage_account_type"
+    default = "GRS"
+    help    = "`storage_account_type` is now required, and another value replaces the pool"
+  }
+
+  migration "default-spark-version" {
+    blocks  = ["resource.azurerm_synapse_spark_pool"]
+    from    = "spark_version"
+    default = "2.4"
+    by_hand = true
+    help    = "`spark_version` is now required, and 2.4 is no longer supported"
+  }
+
+  migration "default-grafana-major-version" {
+    blocks  = ["resource.azurerm_dashboard_grafana"]
+    from    = "grafana_major_version"
+    default = "9"
+    by_hand = true
+    help    = "`grafana_major_version` is now required: set the version that the instance has now"
+  }
+
+  migration "default-email-subscription-admins" {
+    blocks  = ["resource.azurerm_synapse_*_vulnerability_assessment.*.recurring_scans"]
+    from    = "email_subscription_admins_enabled"
+    default = false
+    help    = "the new default `true` sends scan results to the administrators of the subscription"
+  }
+
+  migration "default-capacity" {
+    blocks  = ["resource.azurerm_nginx_deployment"]
+    from    = "capacity"
+    where   = length(self.auto_scale_profile) == 0
+    default = 20
+    by_hand = true
+    help    = "a SKU that supports scaling now needs `capacity` or `auto_scale_profile`"
+  }
+
+  migration "default-permanently-delete-on-destroy" {
+    blocks  = ["provider.azurerm.features.log_analytics_workspace"]
+    from    = "permanently_delete_on_destroy"
+    default = true
+    by_hand = true
+    help    = "with the new default `false`, a destroyed workspace is soft-deleted and its name stays reserved"
+  }
+
+  migration "mssql-server" {
+    blocks  = ["resource.azurerm_sql_server", "data.azurerm_sql_server"]
+    to      = "azurerm_mssql_server"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "mssql-database" {
+    blocks  = ["resource.azurerm_sql_database", "data.azurerm_sql_database"]
+    to      = "azurerm_mssql_database"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "mssql-elasticpool" {
+    blocks  = ["resource.azurerm_sql_elasticpool"]
+    to      = "azurerm_mssql_elasticpool"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "mssql-failover-group" {
+    blocks  = ["resource.azurerm_sql_failover_group"]
+    to      = "azurerm_mssql_failover_group"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "mssql-firewall-rule" {
+    blocks  = ["resource.azurerm_sql_firewall_rule"]
+    to      = "azurerm_mssql_firewall_rule"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "mssql-virtual-network-rule" {
+    blocks  = ["resource.azurerm_sql_virtual_network_rule"]
+    to      = "azurerm_mssql_virtual_network_rule"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "sql-managed-types" {
+    blocks  = ["resource.azurerm_sql_managed_*", "data.azurerm_sql_managed_instance"]
+    by_hand = "use the `azurerm_mssql_managed_` type with the same suffix, and import existing objects"
+  }
+
+  migration "sql-administrator" {
+    blocks  = ["resource.azurerm_sql_active_directory_administrator"]
+    by_hand = "use `azuread_administrator` in `azurerm_mssql_server`, and remove this resource from the state"
+  }
+
+  migration "network-rule-set" {
+    blocks  = ["resource.azurerm_servicebus_namespace_network_rule_set"]
+    by_hand = "use `network_rule_set` in `azurerm_servicebus_namespace`, and remove this resource from the state"
+  }
+
+  migration "mysql-types" {
+    blocks = [
+      "resource.azurerm_mariadb_*",
+      "data.azurerm_mariadb_server",
+      "data.azurerm_mysql_server",
+      "resource.azurerm_mysql_active_directory_administrator",
+      "resource.azurerm_mysql_configuration",
+      "resource.azurerm_mysql_database",
+      "resource.azurerm_mysql_firewall_rule",
+      "resource.azurerm_mysql_server",
+      "resource.azurerm_mysql_server_key",
+      "resource.azurerm_mysql_virtual_network_rule",
+    ]
+    by_hand = "migrate the data to an `azurerm_mysql_flexible_server`: renaming the type destroys it"
+  }
+
+  migration "postgresql-types" {
+    blocks = [
+      "data.azurerm_postgresql_server",
+      "resource.azurerm_postgresql_active_directory_administrator",
+      "resource.azurerm_postgresql_configuration",
+      "resource.azurerm_postgresql_database",
+      "resource.azurerm_postgresql_firewall_rule",
+      "resource.azurerm_postgresql_server",
+      "resource.azurerm_postgresql_server_key",
+      "resource.azurerm_postgresql_virtual_network_rule",
+    ]
+    by_hand = "migrate the data to an `azurerm_postgresql_flexible_server`: renaming the type destroys it"
+  }
+
+  migration "service-plan" {
+    blocks  = ["resource.azurerm_app_service_plan", "data.azurerm_app_service_plan"]
+    to      = "azurerm_service_plan"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "app-service" {
+    blocks  = ["resource.azurerm_app_service", "data.azurerm_app_service"]
+    by_hand = "use `azurerm_linux_web_app` or `azurerm_windows_web_app`, and import an existing app"
+  }
+
+  migration "app-service-slot" {
+    blocks  = ["resource.azurerm_app_service_slot"]
+    by_hand = "use `azurerm_linux_web_app_slot` or `azurerm_windows_web_app_slot`, and import an existing slot"
+  }
+
+  migration "function-app" {
+    blocks  = ["resource.azurerm_function_app", "data.azurerm_function_app"]
+    by_hand = "use `azurerm_linux_function_app` or `azurerm_windows_function_app`, and import an existing app"
+  }
+
+  migration "function-app-slot" {
+    blocks  = ["resource.azurerm_function_app_slot"]
+    by_hand = "use `azurerm_linux_function_app_slot` or `azurerm_windows_function_app_slot`, and import the slot"
+  }
+
+  migration "app-service-parts" {
+    blocks  = ["resource.azurerm_app_service_active_slot", "resource.azurerm_app_service_hybrid_connection"]
+    by_hand = "use the `azurerm_web_app_` or `azurerm_function_app_` type with the same suffix, and import the object"
+  }
+
+  migration "app-service-environment-v3" {
+    blocks  = ["resource.azurerm_app_service_environment", "data.azurerm_app_service_environment"]
+    to      = "azurerm_app_service_environment_v3"
+    by_hand = "migrate the environment in Azure, then import it"
+  }
+
+  migration "portal-dashboard" {
+    blocks  = ["resource.azurerm_dashboard"]
+    to      = "azurerm_portal_dashboard"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "resource-group-template-deployment" {
+    blocks  = ["resource.azurerm_template_deployment"]
+    to      = "azurerm_resource_group_template_deployment"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "static-web-app" {
+    blocks  = ["resource.azurerm_static_site"]
+    to      = "azurerm_static_web_app"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "static-web-app-custom-domain" {
+    blocks  = ["resource.azurerm_static_site_custom_domain"]
+    to      = "azurerm_static_web_app_custom_domain"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "data-factory-integration-runtime-azure-ssis" {
+    blocks  = ["resource.azurerm_data_factory_integration_runtime_managed"]
+    to      = "azurerm_data_factory_integration_runtime_azure_ssis"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "databricks-workspace-root-dbfs-customer-managed-key" {
+    blocks  = ["resource.azurerm_databricks_workspace_customer_managed_key"]
+    to      = "azurerm_databricks_workspace_root_dbfs_customer_managed_key"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "monitor-alert-processing-rule-action-group" {
+    blocks  = ["resource.azurerm_monitor_action_rule_action_group"]
+    to      = "azurerm_monitor_alert_processing_rule_action_group"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "monitor-alert-processing-rule-suppression" {
+    blocks  = ["resource.azurerm_monitor_action_rule_suppression"]
+    to      = "azurerm_monitor_alert_processing_rule_suppression"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "monitor-diagnostic-setting" {
+    blocks  = ["resource.azurerm_monitor_log_profile"]
+    to      = "azurerm_monitor_diagnostic_setting"
+    by_hand = "set `target_resource_id` to the ID of the subscription"
+  }
+
+  migration "scale-set" {
+    blocks  = ["resource.azurerm_virtual_machine_scale_set"]
+    by_hand = "import it as `azurerm_linux_virtual_machine_scale_set` or `azurerm_windows_virtual_machine_scale_set`"
+  }
+}
+
+release "4.12.0" {
+  source = "https://github.com/hashicorp/terraform-provider-azurerm/blob/main/CHANGELOG-v4.md"
+
+  migration "eventhub-namespace" {
+    blocks  = ["resource.azurerm_eventhub"]
+    from    = ["namespace_name", "resource_group_name"]
+    to      = "namespace_id"
+    by_hand = "replace both `namespace_name` and `resource_group_name` with the `id` of the namespace"
+  }
+}
+
+release "4.20.0" {
+  source = "https://github.com/hashicorp/terraform-provider-azurerm/blob/main/CHANGELOG-v4.md"
+
+  migration "container-account" {
+    blocks = ["resource.azurerm_storage_container"]
+    from   = "storage_account_name"
+    to     = "storage_account_id"
+    help   = "use the `id` of the account, which changes the `id` of this object from a URL to a resource ID"
+    reference {
+      types = ["azurerm_storage_account"]
+      from  = "name"
+      to    = "id"
+    }
+  }
+
+  migration "resource-manager-id" {
+    blocks = [
+      "resource.azurerm_storage_container",
+      "resource.azurerm_storage_queue",
+      "resource.azurerm_storage_share",
+      "data.azurerm_storage_container",
+      "data.azurerm_storage_queue",
+      "data.azurerm_storage_share",
+    ]
+    from    = "resource_manager_id"
+    to      = "id"
+    by_hand = "set `storage_account_id` first: with `storage_account_name`, `id` is a URL"
+  }
+
+  migration "static-website" {
+    blocks = ["resource.azurerm_storage_account"]
+    from   = "static_website"
+    to     = ""
+    keep   = ["error_404_document"]
+    help   = "use `azurerm_storage_account_static_website` instead"
+    item "index_document" {
+      required = true
+      to       = "index_document"
+    }
+    resource {
+      type = "azurerm_storage_account_static_website"
+      link = "storage_account_id"
+    }
+  }
+
+  migration "storage-account-queue-properties" {
+    blocks  = ["resource.azurerm_storage_account"]
+    from    = "queue_properties"
+    to      = "azurerm_storage_account_queue_properties"
+    by_hand = "leave out `enabled` in the metrics blocks, and the blocks in which it is false"
+  }
+
+  migration "cluster-id" {
+    blocks = ["resource.azurerm_kusto_attached_database_configuration"]
+    from   = "cluster_resource_id"
+    to     = "cluster_id"
+  }
+
+  migration "eventgrid-event-subscription-id" {
+    blocks = ["resource.azurerm_kusto_eventgrid_data_connection"]
+    from   = "eventgrid_resource_id"
+    to     = "eventgrid_event_subscription_id"
+  }
+
+  migration "managed-identity-id" {
+    blocks = ["resource.azurerm_kusto_eventgrid_data_connection"]
+    from   = "managed_identity_resource_id"
+    to     = "managed_identity_id"
+  }
+}
+
+release "4.27.0" {
+  source = "https://registry.terraform.io/providers/hashicorp/azurerm/latest/docs/guides/5.0-upgrade-guide"
+
+  migration "graceful-shutdown" {
+    blocks = ["provider.azurerm.features.virtual_machine"]
+    from   = "graceful_shutdown"
+    to     = null
+  }
+
+  migration "vm-agent-platform-updates" {
+    blocks = ["resource.azurerm_linux_virtual_machine", "resource.azurerm_windows_virtual_machine"]
+    from   = "vm_agent_platform_updates_enabled"
+    to     = null
+  }
+
+  migration "key-vault-certificate-id" {
+    blocks = [
+      "resource.azurerm_api_management.*.hostname_configuration.*",
+      "resource.azurerm_api_management_custom_domain.*.*",
+    ]
+    from = "key_vault_id"
+    to   = "key_vault_certificate_id"
+  }
+
+  migration "http2" {
+    blocks = ["resource.azurerm_api_management.*.protocols"]
+    from   = "enable_http2"
+    to     = "http2_enabled"
+  }
+
+  migration "backend-ssl30" {
+    blocks = ["resource.azurerm_api_management.*.security"]
+    from   = "enable_backend_ssl30"
+    to     = "backend_ssl30_enabled"
+  }
+
+  migration "backend-tls10" {
+    blocks = ["resource.azurerm_api_management.*.security"]
+    from   = "enable_backend_tls10"
+    to     = "backend_tls10_enabled"
+  }
+
+  migration "backend-tls11" {
+    blocks = ["resource.azurerm_api_management.*.security"]
+    from   = "enable_backend_tls11"
+    to     = "backend_tls11_enabled"
+  }
+
+  migration "frontend-ssl30" {
+    blocks = ["resource.azurerm_api_management.*.security"]
+    from   = "enable_frontend_ssl30"
+    to     = "frontend_ssl30_enabled"
+  }
+
+  migration "frontend-tls10" {
+    blocks = ["resource.azurerm_api_management.*.security"]
+    from   = "enable_frontend_tls10"
+    to     = "frontend_tls10_enabled"
+  }
+
+  migration "frontend-tls11" {
+    blocks = ["resource.azurerm_api_management.*.security"]
+    from   = "enable_frontend_tls11"
+    to     = "frontend_tls11_enabled"
+  }
+}
+
+release "4.31.0" {
+  source = "https://registry.terraform.io/providers/hashicorp/azurerm/latest/docs/guides/5.0-upgrade-guide"
+
+  migration "metric-without-storage" {
+    blocks = ["resource.azurerm_monitor_diagnostic_setting"]
+    from   = "metric"
+    to     = "enabled_metric"
+    where  = self.storage_account_id == null
+    keep   = ["category"]
+    item "enabled" {
+      only = [true]
+      to   = null
+    }
+    item "retention_policy" { to = null }
+  }
+
+  migration "metric" {
+    blocks = ["resource.azurerm_monitor_diagnostic_setting"]
+    from   = "metric"
+    to     = "enabled_metric"
+    keep   = ["category"]
+    help   = "write an `enabled_metric` block only for each category that is enabled, without `retention_policy`"
+    item "enabled" {
+      only = [true]
+      to   = null
+    }
+    item "retention_policy" {
+      to   = null
+      keep = ["days"]
+      item "enabled" {
+        required = true
+        only     = [false]
+        to       = null
+      }
+    }
+  }
+}
+
+release "4.42.0" {
+  source = "https://registry.terraform.io/providers/hashicorp/azurerm/latest/docs/guides/5.0-upgrade-guide"
+
+  migration "rbac-authorization" {
+    blocks = ["resource.azurerm_key_vault", "data.azurerm_key_vault"]
+    from   = "enable_rbac_authorization"
+    to     = "rbac_authorization_enabled"
+  }
+
+  migration "source-resource-id" {
+    blocks = ["resource.azurerm_eventgrid_system_topic"]
+    from   = "source_arm_resource_id"
+    to     = "source_resource_id"
+  }
+
+  migration "transparent-huge-page" {
+    blocks = [
+      "resource.azurerm_kubernetes_cluster.*.default_node_pool.linux_os_config",
+      "resource.azurerm_kubernetes_cluster_node_pool.*.linux_os_config",
+    ]
+    from = "transparent_huge_page_enabled"
+    to   = "transparent_huge_page"
+  }
+
+  migration "export-protocol" {
+    blocks = ["resource.azurerm_netapp_volume.*.export_policy_rule"]
+    from   = "protocols_enabled"
+    to     = "protocol"
+  }
+}
+
+release "4.49.0" {
+  source = "https://github.com/hashicorp/terraform-provider-azurerm/blob/main/CHANGELOG-v4.md"
+
+  migration "queue-account" {
+    blocks = ["resource.azurerm_storage_queue", "data.azurerm_storage_queue"]
+    from   = "storage_account_name"
+    to     = "storage_account_id"
+    help   = "use the `id` of the account, which changes the `id` of this object from a URL to a resource ID"
+    reference {
+      types = ["azurerm_storage_account"]
+      from  = "name"
+      to    = "id"
+    }
+  }
+
+  migration "target-resource-id" {
+    blocks = ["resource.azurerm_network_watcher_flow_log"]
+    from   = "network_security_group_id"
+    to     = "target_resource_id"
+  }
+
+  migration "virtual-network-integration" {
+    blocks = ["resource.azurerm_kubernetes_cluster.*.api_server_access_profile"]
+    from   = "vnet_integration_enabled"
+    to     = "virtual_network_integration_enabled"
+  }
+}
+
+release "4.55.0" {
+  source = "https://github.com/hashicorp/terraform-provider-azurerm/blob/main/CHANGELOG-v4.md"
+
+  # Safe from 4.20, but files and directories must change from `id` to `url` at the same time.
+  migration "share-account" {
+    blocks = ["resource.azurerm_storage_share"]
+    from   = "storage_account_name"
+    to     = "storage_account_id"
+    help   = "use the `id` of the account, which changes the `id` of this object from a URL to a resource ID"
+    reference {
+      types = ["azurerm_storage_account"]
+      from  = "name"
+      to    = "id"
+    }
+  }
+
+  migration "share-url-from-id" {
+    blocks = ["resource.azurerm_storage_share_directory", "resource.azurerm_storage_share_file"]
+    from   = "storage_share_id"
+    to     = "storage_share_url"
+    help   = "use the `url` of the share: its `id` is not a URL if it has `storage_account_id`"
+    reference {
+      types = ["azurerm_storage_share"]
+      from  = "id"
+      to    = "url"
+    }
+  }
+
+  migration "share-url" {
+    blocks = ["resource.azurerm_storage_share_directory", "resource.azurerm_storage_share_file"]
+    from   = "storage_share_id"
+    to     = "storage_share_url"
+    reference {
+      types = ["azurerm_storage_share"]
+      from  = "url"
+      to    = "url"
+    }
+  }
+
+  migration "floating-ip" {
+    blocks = ["resource.azurerm_lb_nat_rule", "resource.azurerm_lb_rule"]
+    from   = "enable_floating_ip"
+    to     = "floating_ip_enabled"
+  }
+
+  migration "tcp-reset" {
+    blocks = ["resource.azurerm_lb_nat_rule", "resource.azurerm_lb_outbound_rule", "resource.azurerm_lb_rule"]
+    from   = "enable_tcp_reset"
+    to     = "tcp_reset_enabled"
+  }
+}
+
+release "4.59.0" {
+  source = "https://registry.terraform.io/providers/hashicorp/azurerm/latest/docs/guides/5.0-upgrade-guide"
+
+  migration "automatic-updates" {
+    blocks = ["resource.azurerm_windows_virtual_machine"]
+    from   = "enable_automatic_updates"
+    to     = "automatic_updates_enabled"
+  }
+
+  migration "calling" {
+    blocks = ["resource.azurerm_bot_channel_ms_teams"]
+    from   = "enable_calling"
+    to     = "calling_enabled"
+  }
+
+  migration "single-sign-on" {
+    blocks = ["resource.azurerm_datadog_monitor_sso_configuration"]
+    from   = "single_sign_on_enabled"
+    to     = "single_sign_on"
+  }
+
+  migration "key-vault-certificate-contacts" {
+    blocks  = ["resource.azurerm_key_vault"]
+    from    = "contact"
+    to      = "azurerm_key_vault_certificate_contacts"
+    by_hand = "import the existing contacts into the new resource"
+  }
+
+  migration "management-group-policy-set-definition" {
+    blocks  = ["resource.azurerm_policy_set_definition"]
+    from    = "management_group_id"
+    to      = "azurerm_management_group_policy_set_definition"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "logic-app-public-access" {
+    blocks  = ["resource.azurerm_logic_app_standard.*.site_config"]
+    from    = "public_network_access_enabled"
+    by_hand = "set `public_network_access` of the resource to `Enabled` or `Disabled` instead"
+  }
+
+  migration "redis-enterprise" {
+    blocks  = ["resource.azurerm_redis_enterprise_cluster", "resource.azurerm_redis_enterprise_database"]
+    to      = "azurerm_managed_redis"
+    by_hand = "migrate the data to a new instance: renaming the type destroys it"
+  }
+}
+
+release "4.62.0" {
+  source = "https://registry.terraform.io/providers/hashicorp/azurerm/latest/docs/guides/5.0-upgrade-guide"
+
+  migration "gateway-http2" {
+    blocks = ["resource.azurerm_application_gateway"]
+    from   = "enable_http2"
+    to     = "http2_enabled"
+  }
+
+  migration "verify-client-certificate-issuer-dn" {
+    blocks = ["resource.azurerm_application_gateway.*.ssl_profile"]
+    from   = "verify_client_cert_issuer_dn"
+    to     = "verify_client_certificate_issuer_dn"
+  }
+
+  migration "bgp" {
+    blocks = ["resource.azurerm_virtual_network_gateway", "resource.azurerm_virtual_network_gateway_connection"]
+    from   = "enable_bgp"
+    to     = "bgp_enabled"
+  }
+
+  migration "proxy-protocol" {
+    blocks = ["resource.azurerm_private_link_service", "data.azurerm_private_link_service"]
+    from   = "enable_proxy_protocol"
+    to     = "proxy_protocol_enabled"
+  }
+
+  migration "internet-security" {
+    blocks = ["resource.azurerm_express_route_connection"]
+    from   = "enable_internet_security"
+    to     = "internet_security_enabled"
+  }
+
+  migration "msi-workspace-id" {
+    blocks = ["resource.azurerm_data_factory_linked_service_azure_databricks"]
+    from   = "msi_work_space_resource_id"
+    to     = "msi_workspace_id"
+  }
+}
+
+release "4.66.0" {
+  source = "https://github.com/hashicorp/terraform-provider-azurerm/blob/main/CHANGELOG-v4.md"
+
+  migration "local-authentication" {
+    blocks = ["resource.azurerm_log_analytics_workspace"]
+    from   = "local_authentication_disabled"
+    to     = "local_authentication_enabled"
+    value  = !old
+  }
+
+  migration "user-assigned-identity-id" {
+    blocks = ["resource.azurerm_federated_identity_credential"]
+    from   = "parent_id"
+    to     = "user_assigned_identity_id"
+  }
+
+  migration "credential-resource-group" {
+    blocks = ["resource.azurerm_federated_identity_credential"]
+    from   = "resource_group_name"
+    to     = null
+  }
+}
+
+release "4.74.0" {
+  source = "https://registry.terraform.io/providers/hashicorp/azurerm/latest/docs/guides/5.0-upgrade-guide"
+
+  migration "data-floating-ip" {
+    blocks = ["data.azurerm_lb_rule"]
+    from   = "enable_floating_ip"
+    to     = "floating_ip_enabled"
+  }
+
+  migration "data-tcp-reset" {
+    blocks = ["data.azurerm_lb_rule"]
+    from   = "enable_tcp_reset"
+    to     = "tcp_reset_enabled"
+  }
+
+  migration "minimum-version" {
+    blocks = ["resource.azurerm_cdn_frontdoor_custom_domain.*.tls"]
+    from   = "minimum_tls_version"
+    to     = "minimum_version"
+  }
+
+  migration "container-log-max-files" {
+    blocks = [
+      "resource.azurerm_kubernetes_cluster.*.default_node_pool.kubelet_config",
+      "resource.azurerm_kubernetes_cluster_node_pool.*.kubelet_config",
+    ]
+    from = "container_log_max_line"
+    to   = "container_log_max_files"
+  }
+
+  migration "sas-token-linked-key-vault-key" {
+    blocks = ["resource.azurerm_data_factory_linked_service_azure_blob_storage"]
+    from   = "key_vault_sas_token"
+    to     = "sas_token_linked_key_vault_key"
+  }
+
+  migration "language-extension" {
+    blocks  = ["resource.azurerm_kusto_cluster"]
+    from    = "language_extensions"
+    to      = "language_extension"
+    by_hand = "write a block with `name` and `image` for each extension"
+  }
+
+  migration "private-link-fast-path" {
+    blocks = ["resource.azurerm_express_route_connection"]
+    from   = "private_link_fast_path_enabled"
+    to     = null
+  }
+
+  migration "soft-delete" {
+    blocks = ["resource.azurerm_recovery_services_vault"]
+    from   = "soft_delete_enabled"
+    to     = null
+    only   = [true]
+    help   = "soft delete can no longer be disabled"
+  }
+
+  migration "managed-hsm-key" {
+    blocks = [
+      "resource.azurerm_cosmosdb_account",
+      "resource.azurerm_disk_encryption_set",
+      "resource.azurerm_mssql_server_transparent_data_encryption",
+      "resource.azurerm_mysql_flexible_server.*.customer_managed_key",
+      "resource.azurerm_storage_account.*.customer_managed_key",
+    ]
+    from    = "managed_hsm_key_id"
+    to      = "key_vault_key_id"
+    by_hand = "keep the value, and check the plan for a replacement"
+  }
+
+  migration "storage-key" {
+    blocks  = ["resource.azurerm_storage_account_customer_managed_key"]
+    from    = ["key_name", "key_vault_id", "key_vault_uri", "key_version", "managed_hsm_key_id"]
+    to      = "key_vault_key_id"
+    by_hand = "use the `id` of the key if `key_version` was set, and its `versionless_id` otherwise"
+  }
+
+  migration "cognitive-account" {
+    blocks  = ["resource.azurerm_ai_services"]
+    to      = "azurerm_cognitive_account"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+}
